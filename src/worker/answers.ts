@@ -14,7 +14,7 @@ import { byKind } from '../sim/api/kinds/index.ts';
 import { parseTime } from '../base/time.ts';
 import { componentAnswer, inspectionOf } from './component-facts.ts';
 import { describe, inputLabel } from './describe.ts';
-import { requestBehind } from './request-behind.ts';
+import { decidedDuring, requestBehind } from './request-behind.ts';
 import { narrate } from './narrate.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { requestStory, stagesOf } from './request-story.ts';
@@ -233,10 +233,10 @@ function routeFor(kernel: Kernel, { id, body, explanations }: TraceEntry): reado
 /** What its sender was handling when it decided on this message; else the nearest cause that was explained. */
 function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefined {
   const decides = (each: TraceEntry | undefined): boolean => each?.explanations.some(({ about }) => about !== 'request') ?? false;
-  let handled = kernel.trace.get(entry.during);
+  let handled = decidedDuring(kernel, entry);
   // What takes several requests goes on with each answer: it was decided before the first of them.
   while (handled?.body.type === 'api-response' && !decides(handled))
-    handled = kernel.trace.get(requestBehind(kernel, handled, 'api-request')?.during ?? 0);
+    handled = decidedDuring(kernel, requestBehind(kernel, handled, 'api-request'));
   if (decides(handled)) return handled;
   if (entry.explanations.length > 0) return undefined;
   let current = kernel.trace.get(entry.cause);

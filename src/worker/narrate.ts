@@ -22,7 +22,7 @@ import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { Login, LoginInput } from '../sim/node/stream-messages.ts';
 import { describe, foundFor, typedInto } from './describe.ts';
-import { requestBehind } from './request-behind.ts';
+import { decidedDuring, requestBehind } from './request-behind.ts';
 import { narrateMembers } from './members.ts';
 import { podNews, podWords } from './pod-summary.ts';
 import type { Narration } from './protocol.ts';
@@ -123,7 +123,7 @@ function ofRequest(kernel: Kernel, entry: TraceEntry, request: ApiRequest, base:
 /** Binding: the winner and the runner-up stand in the scheduler's explanation of the attempt. */
 function ofBinding(kernel: Kernel, entry: TraceEntry, request: ApiRequest, params: Params): readonly [string, Params] {
   const node = (request.body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
-  const attempt = kernel.trace.get(entry.during)?.explanations.find((each) => each.about === 'attempt') as
+  const attempt = decidedDuring(kernel, entry)?.explanations.find((each) => each.about === 'attempt') as
     | (Explanation & Readonly<Record<string, unknown>>)
     | undefined;
   const bound = { ...params, node };

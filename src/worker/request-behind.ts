@@ -10,3 +10,9 @@ export function requestBehind(kernel: Kernel, entry: TraceEntry, type: string): 
   }
   return undefined;
 }
+
+/** What the sender was handling when it decided to send this; a request may have been held back in its client since. */
+export function decidedDuring({ trace }: Kernel, entry: TraceEntry | undefined): TraceEntry | undefined {
+  const handled = entry && trace.get(entry.during);
+  return handled?.body.type === 'request-due' ? trace.get(handled.during) : handled;
+}

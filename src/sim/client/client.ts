@@ -2,7 +2,7 @@ import { extend } from '../../base/extend.ts';
 import { API_SERVER } from '../apiserver/messages.ts';
 import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../apiserver/messages.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { Context } from '../kernel/actor.ts';
+import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
 import { Informer } from './informer.ts';
 import type { Change, InformerSpec } from './informer.ts';
 import { newTokenBucket, reserveUs } from './rate-limiter.ts';
@@ -26,13 +26,22 @@ export interface InformerRetry {
   readonly type: 'informer-retry';
   readonly informer: string;
 }
+/** A request that was held back may be sent now. */
+export interface RequestDue {
+  readonly type: 'request-due';
+}
 /** Messages that belong to the client inside an actor; hand them all to `receive`. */
-export type ClientMessage = FromApiServer | ClientTick | InformerRetry;
+export type ClientMessage = FromApiServer | ClientTick | InformerRetry | RequestDue;
 
 /** `tag` is the continuation: plain data that the asker gets back with the answer. */
-interface Pending<T> {
+interface Asked<T> {
+  readonly spec: RequestSpec;
+  readonly identity: Identity;
   readonly tag: T | undefined;
   readonly informer: string;
+}
+interface Pending<T> {
+  readonly asked: Asked<T>;
   readonly request: ApiRequest;
   readonly sentUs: number;
 }
@@ -47,6 +56,7 @@ const SILENCE_US = 30_000_000;
 const REQUEST_TIMEOUT_US = 34_000_000;
 const RETRY_US = 800_000;
 const RETRY_MAX_US = 30_000_000;
+const REQUEST_DUE: RequestDue = { type: 'request-due' };
 const NONE: readonly never[] = [];
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
 
@@ -65,6 +75,7 @@ export class ApiClient<T> {
   readonly informers = new Map<string, Informer>();
   private nextRequestId = 1;
   private pending = new Map<number, Pending<T>>();
+  private held = new Map<TimerId, { readonly asked: Asked<T>; readonly cause: MessageId }>();
   private buckets = new Map<string, TokenBucket>();
   private watches = new Map<number, string>();
   private lastHeardUs = 0;
@@ -104,11 +115,11 @@ export class ApiClient<T> {
   }
 
   get pendingCount(): number {
-    return this.pending.size;
+    return this.pending.size + this.held.size;
   }
 
   request(ctx: Context, spec: RequestSpec, tag: T, identity: Identity = this.identity): void {
-    this.send(ctx, spec, identity, { tag, informer: '' });
+    this.sendAfter(ctx, 0, { spec, identity, tag, informer: '' });
   }
 
   /** Handles one message of the API server or one of the client's own timers. */
@@ -133,6 +144,9 @@ export class ApiClient<T> {
       case 'informer-retry':
         this.onRetry(ctx, message.informer);
         return NONE;
+      case 'request-due':
+        this.onDue(ctx);
+        return NONE;
       case 'client-tick':
         return this.onTick(ctx);
     }
@@ -143,6 +157,7 @@ export class ApiClient<T> {
     for (const [name, informer] of this.informers) copy.informers.set(name, informer.clone());
     copy.nextRequestId = this.nextRequestId;
     copy.pending = new Map(this.pending);
+    copy.held = new Map(this.held);
     copy.buckets = new Map([...this.buckets].map(([name, bucket]) => [name, { ...bucket }]));
     copy.watches = new Map(this.watches);
     copy.lastHeardUs = this.lastHeardUs;
@@ -151,12 +166,24 @@ export class ApiClient<T> {
     return copy;
   }
 
-  private send(
-    ctx: Context,
-    spec: RequestSpec,
-    identity: Identity,
-    who: { readonly tag: T | undefined; readonly informer: string },
-  ): number {
+  /** A request that has to wait stays in this process: on the connection it would hold up those of every other identity. */
+  private sendAfter(ctx: Context, pauseUs: number, asked: Asked<T>): void {
+    const { identity } = asked;
+    const waitUs = Math.max(pauseUs, identity.qps > 0 ? reserveUs(this.bucket(identity), ctx.nowUs) : 0);
+    if (waitUs === 0) this.send(ctx, asked);
+    else this.held.set(ctx.after(waitUs, REQUEST_DUE), { asked, cause: ctx.cause });
+  }
+
+  private onDue(ctx: Context): void {
+    const held = this.held.get(ctx.messageId);
+    if (!held) return;
+    this.held.delete(ctx.messageId);
+    ctx.cause = held.cause;
+    this.send(ctx, held.asked);
+  }
+
+  private send(ctx: Context, asked: Asked<T>): number {
+    const { spec, identity } = asked;
     const requestId = this.nextRequestId++;
     const { verb, gvr, subresource, namespace, name, options, patchType, body } = spec;
     const request: ApiRequest = {
@@ -175,10 +202,9 @@ export class ApiClient<T> {
       credentials: identity.credentials,
       userAgent: identity.userAgent,
     };
-    const waitUs = identity.qps > 0 ? reserveUs(this.bucket(identity), ctx.nowUs) : 0;
-    if (verb === 'watch') this.watches.set(requestId, who.informer);
-    else this.pending.set(requestId, { tag: who.tag, informer: who.informer, request, sentUs: ctx.nowUs + waitUs });
-    ctx.send(API_SERVER, request, waitUs);
+    if (verb === 'watch') this.watches.set(requestId, asked.informer);
+    else this.pending.set(requestId, { asked, request, sentUs: ctx.nowUs });
+    ctx.send(API_SERVER, request);
     if (!this.ticking) this.tick(ctx);
     return requestId;
   }
@@ -189,15 +215,15 @@ export class ApiClient<T> {
     return bucket;
   }
 
+  /** LIST and WATCH of informers are not held back by the rate limiter. */
+  private sendFor(ctx: Context, informer: Informer, spec: RequestSpec): number {
+    return this.send(ctx, { spec, identity: this.identity, tag: undefined, informer: informer.spec.name });
+  }
+
   private list(ctx: Context, informer: Informer): void {
     informer.phase = 'listing';
     const options: RequestOptions = extend(informer.spec.options ?? {}, { resourceVersion: '0' });
-    informer.requestId = this.send(
-      ctx,
-      listRequest(informer.spec.gvr, informer.spec.namespace ?? '', options),
-      unlimitedOf(this.identity),
-      { tag: undefined, informer: informer.spec.name },
-    );
+    informer.requestId = this.sendFor(ctx, informer, listRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
   }
 
   private startWatch(ctx: Context, informer: Informer): void {
@@ -206,12 +232,7 @@ export class ApiClient<T> {
       resourceVersion: informer.resourceVersion,
       allowWatchBookmarks: true,
     });
-    informer.requestId = this.send(
-      ctx,
-      watchRequest(informer.spec.gvr, informer.spec.namespace ?? '', options),
-      unlimitedOf(this.identity),
-      { tag: undefined, informer: informer.spec.name },
-    );
+    informer.requestId = this.sendFor(ctx, informer, watchRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
   }
 
   private onResponse(ctx: Context, response: ApiResponse): readonly ClientEvent<T>[] {
@@ -220,8 +241,8 @@ export class ApiClient<T> {
     const pending = this.pending.get(response.requestId);
     if (!pending) return NONE;
     this.pending.delete(response.requestId);
-    if (pending.informer !== '') return this.onList(ctx, response, this.informers.get(pending.informer));
-    return [{ kind: 'response', tag: pending.tag as T, request: pending.request, response }];
+    if (pending.asked.informer !== '') return this.onList(ctx, response, this.informers.get(pending.asked.informer));
+    return [{ kind: 'response', tag: pending.asked.tag as T, request: pending.request, response }];
   }
 
   private onList(ctx: Context, response: ApiResponse, informer: Informer | undefined): readonly ClientEvent<T>[] {
@@ -307,11 +328,11 @@ export class ApiClient<T> {
   private expire(sentBeforeUs: number): readonly ClientEvent<T>[] {
     const events: ClientEvent<T>[] = [];
     for (const [requestId, pending] of this.pending) {
-      if (pending.sentUs > sentBeforeUs || pending.informer !== '') continue;
+      if (pending.sentUs > sentBeforeUs || pending.asked.informer !== '') continue;
       this.pending.delete(requestId);
       events.push({
         kind: 'response',
-        tag: pending.tag as T,
+        tag: pending.asked.tag as T,
         request: pending.request,
         response: noResponse(requestId, 'Timeout', TIMED_OUT),
       });
@@ -322,13 +343,15 @@ export class ApiClient<T> {
   /** The server has gone: nothing that was asked will be answered, and the watches are taken up as soon as it listens again. */
   private onClosed(ctx: Context): readonly ClientEvent<T>[] {
     this.pingedUs = -1;
-    const asked = [...this.pending];
+    const unanswered = [...this.pending];
     this.pending.clear();
     this.watches.clear();
     for (const informer of this.informers.values())
       if (informer.phase === 'listing' || informer.phase === 'watching') this.retry(ctx, informer);
-    return asked.flatMap(([requestId, { tag, informer, request }]) =>
-      informer === '' ? [{ kind: 'response', tag: tag as T, request, response: noResponse(requestId, 'EOF', 'unexpected EOF') }] : [],
+    return unanswered.flatMap(([requestId, { asked, request }]) =>
+      asked.informer === ''
+        ? [{ kind: 'response', tag: asked.tag as T, request, response: noResponse(requestId, 'EOF', 'unexpected EOF') }]
+        : [],
     );
   }
 
@@ -337,19 +360,11 @@ export class ApiClient<T> {
     this.pingedUs = -1;
     this.lastHeardUs = ctx.nowUs;
     this.watches.clear();
-    for (const [requestId, pending] of this.pending) if (pending.informer !== '') this.pending.delete(requestId);
+    for (const [requestId, pending] of this.pending) if (pending.asked.informer !== '') this.pending.delete(requestId);
     ctx.send(API_SERVER, { type: 'api-connect' });
     for (const informer of this.informers.values()) {
       if (informer.phase === 'watching') this.startWatch(ctx, informer);
       else if (informer.phase === 'listing') this.list(ctx, informer);
     }
   }
-}
-
-const unlimited = new WeakMap<Identity, Identity>();
-/** LIST and WATCH of informers are not held back by the request limiter. */
-function unlimitedOf(identity: Identity): Identity {
-  let copy = unlimited.get(identity);
-  if (!copy) unlimited.set(identity, (copy = { ...identity, qps: 0 }));
-  return copy;
 }

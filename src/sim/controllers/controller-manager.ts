@@ -252,6 +252,7 @@ class Handler {
       case 'api-closed':
       case 'client-tick':
       case 'informer-retry':
+      case 'request-due':
         for (const event of this.state.client.receive(this.around.ctx, message)) this.onClientEvent(event);
         break;
       default:

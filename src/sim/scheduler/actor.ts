@@ -122,6 +122,7 @@ function handle(state: SchedulerState, message: Message, ctx: Context): void {
     case 'api-closed':
     case 'client-tick':
     case 'informer-retry':
+    case 'request-due':
       for (const event of state.client.receive(ctx, message)) onClientEvent(state, event, ctx);
       return;
     default:

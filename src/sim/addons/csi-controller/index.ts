@@ -162,6 +162,7 @@ function receive(state: CsiControllerState, message: Message, ctx: Context): voi
     case 'api-closed':
     case 'client-tick':
     case 'informer-retry':
+    case 'request-due':
       for (const event of state.client.receive(ctx, message)) onClientEvent(state, event, ctx);
       work(state, ctx);
       return;

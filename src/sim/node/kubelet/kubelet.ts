@@ -160,6 +160,7 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
     case 'api-closed':
     case 'client-tick':
     case 'informer-retry':
+    case 'request-due':
       for (const event of state.client.receive(ctx, message)) onClientEvent(state, event, ctx);
       return;
     case 'cri-container-event':
