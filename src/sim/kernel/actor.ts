@@ -44,6 +44,8 @@ export interface Context {
   readonly detail: boolean;
   /** Sends over the link's latency, after `processingUs` of the sender's own work. Order per link is kept (TCP). */
   send(to: ActorId, body: Body, processingUs?: number): MessageId;
+  /** The same over a connection of its own: however long `processingUs` is, later messages do not wait behind it. */
+  sendApart(to: ActorId, body: Body, processingUs: number): MessageId;
   /** A message to oneself after `delayUs`; it is not seen travelling. Lost if the actor is halted. */
   after(delayUs: number, body: Body): TimerId;
   cancel(timer: TimerId): void;

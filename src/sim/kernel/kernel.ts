@@ -226,7 +226,7 @@ export class Kernel {
     this.indexById = new Map(this.slots.map((slot, index) => [slot.id, index]));
   }
 
-  send(from: number, to: ActorId, body: Body, processingUs: number, cause: MessageId, messageId: MessageId): MessageId {
+  send(from: number, to: ActorId, body: Body, processingUs: number, cause: MessageId, messageId: MessageId, isOrdered = true): MessageId {
     const slot = this.slots[from] as Slot;
     const index = this.indexById.get(to);
     if (index === undefined) throw new Error(`${slot.id} sends to ${to}, which does not exist`);
@@ -237,7 +237,8 @@ export class Kernel {
       if (fault?.cut) return this.hold(from, index, sentUs, cause, messageId, body, fault.cut === 'held');
       if (fault) travelUs = faultedUs(travelUs, fault);
     }
-    return this.enqueue(from, index, sentUs, slot.arrivals.next(index, sentUs + travelUs), cause, messageId, body);
+    const arrivalUs = isOrdered ? slot.arrivals.next(index, sentUs + travelUs) : sentUs + travelUs;
+    return this.enqueue(from, index, sentUs, arrivalUs, cause, messageId, body);
   }
 
   after(self: number, delayUs: number, body: Body, cause: MessageId, messageId: MessageId): TimerId {
@@ -442,6 +443,10 @@ class KernelContext implements Context {
 
   send(to: ActorId, body: Body, processingUs = 0): MessageId {
     return this.kernel.send(this.index, to, body, processingUs, this.cause, this.messageId);
+  }
+
+  sendApart(to: ActorId, body: Body, processingUs: number): MessageId {
+    return this.kernel.send(this.index, to, body, processingUs, this.cause, this.messageId, false);
   }
 
   after(delayUs: number, body: Body): TimerId {

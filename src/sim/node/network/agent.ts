@@ -344,7 +344,7 @@ export class NetworkAgent {
       secure: secure || way?.to === 'apiserver',
       ...(rcode && { rcode }),
     };
-    ctx.send(outside ?? runtimeId(this.node), response, afterUs);
+    ctx.sendApart(outside ?? runtimeId(this.node), response, afterUs);
   }
 
   private source(): NetworkSource {

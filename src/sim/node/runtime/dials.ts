@@ -98,7 +98,7 @@ export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: 
       text,
       ...(TLS_PORTS.has(port) && { secure: true }),
     };
-    ctx.send(ctx.from, response, processingUs);
+    ctx.sendApart(ctx.from, response, processingUs);
   };
   if (protocol === 'ICMP') return reply('answered', '', 0);
   const server = serverAt(state, address, port, ctx);
