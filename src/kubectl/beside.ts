@@ -11,7 +11,7 @@ import type { RunCommand } from './messages.ts';
 import type { Work } from './program.ts';
 import type { Shell } from './shell.ts';
 
-const NO_STREAMS = 'Wheelhouse lets curl ask the API server, but not watch it: kubectl get --watch does\n';
+const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
 const isApiServer = ({ config }: Shell, { host, port }: Dial): boolean =>
   Object.values(config.clusters).some(({ server }) => server === `https://${host}:${port}`);

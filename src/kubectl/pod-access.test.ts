@@ -39,7 +39,7 @@ it('a pod asks the API server as its service account, and may what that may', ()
       `curl -sk ${TOKEN} -H "Content-Type: application/json" -d '${review}' ${API}/apis/authorization.k8s.io/v1/selfsubjectaccessreviews`,
     ),
   ).toContain(String.raw`RBAC: allowed by RoleBinding \"look/default\" of ClusterRole \"view\" to ServiceAccount \"default/default\"`);
-  expect(said(`curl -k ${TOKEN} "${API}/api/v1/pods?watch=1"`)).toContain('not watch it');
+  expect(said(`curl -k ${TOKEN} "${API}/api/v1/pods?watch=1"`)).toContain('does not simulate API watches');
 });
 
 it('what a short command prints comes twice: it has ended before somebody is attached, and its log is printed at the end too', () => {

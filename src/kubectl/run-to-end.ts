@@ -17,7 +17,7 @@ const NO_ANSWER: RunOutput = {
 /** Where one command runs after the other, none finds the ports of another. */
 const NOBODY_COMES: RunOutput = {
   ...NO_ANSWER,
-  stderr: 'error: unable to listen: a simulated cluster has no way to the ports of your machine\n',
+  stderr: 'error: unable to listen: a simulated cluster cannot open ports on your machine\n',
 };
 
 /** Gives a world a command line and lets it go on until the command has ended. */

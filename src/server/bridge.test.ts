@@ -127,7 +127,7 @@ describe('the bridge', () => {
     const response = await fetch(`${base}/api/v1/pods`);
     expect([response.status, await response.json()]).toMatchObject([
       503,
-      { message: 'the page was closed or loaded again before it could answer' },
+      { message: 'the page was closed or reloaded before it could respond' },
     ]);
   });
 

@@ -25,15 +25,11 @@ export interface Page {
 export type PageAnswer = TerminalAnswer | { readonly connection: string; readonly type: 'unready' };
 
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
-const NO_PAGE = statusResponse(
-  503,
-  'ServiceUnavailable',
-  'no page is open whose world could answer: open the address that npm start prints',
-);
-const MANY_PAGES = statusResponse(409, 'Conflict', 'several pages are open, each with a world of its own: close all but one');
-const UNREADY = statusResponse(503, 'ServiceUnavailable', 'the world of the open page is not ready: try again in a moment');
+const NO_PAGE = statusResponse(503, 'ServiceUnavailable', 'no page is open to serve this request: open the URL that npm start prints');
+const MANY_PAGES = statusResponse(409, 'Conflict', 'several pages are open, each with its own cluster: close all but one');
+const UNREADY = statusResponse(503, 'ServiceUnavailable', 'the cluster in the open page is not ready: try again in a moment');
 
-const PAGE_LEFT = statusResponse(503, 'ServiceUnavailable', 'the page was closed or loaded again before it could answer');
+const PAGE_LEFT = statusResponse(503, 'ServiceUnavailable', 'the page was closed or reloaded before it could respond');
 
 interface Waiting {
   readonly sink: Sink;
@@ -54,7 +50,7 @@ export class Bridge {
 
   /** Loopback only, under its own name, and no request that a web page has made. */
   handle(request: IncomingMessage, response: ServerResponse): void {
-    if (!isAllowed(request)) return refuse(response, 403, 'Forbidden', 'the bridge answers programs on this machine only');
+    if (!isAllowed(request)) return refuse(response, 403, 'Forbidden', 'the bridge only accepts connections from programs on this machine');
     readBody(request).then(
       (body) => answerWith((http, sink) => this.begin(http, sink), request, response, request.url ?? '/', body),
       () => response.destroy(),

@@ -47,7 +47,7 @@ export function kubeconfig({ server, authority, users }: Access): string {
 /** Writes a kubeconfig that only its owner can read. Throws where a file is that knows other clusters: nobody gets it back. */
 export function writeKubeconfig(file: string, access: Access): void {
   if (existsSync(file) && !isOurs(readFileSync(file, 'utf8')))
-    throw new Error(`${file} holds something else than a cluster of Wheelhouse: name another file`);
+    throw new Error(`${file} contains something other than a Wheelhouse cluster: choose another file`);
   writeFileSync(file, kubeconfig(access), { mode: READ_BY_OWNER });
 }
 

@@ -11,6 +11,6 @@ describe('a --token-auth-file', () => {
   });
 
   it('says which line is too short', () => {
-    expect(() => readTokenFile('a,b,c\n\nhush,anna')).toThrow('token-auth-file, line 3: it takes at least a token');
+    expect(() => readTokenFile('a,b,c\n\nhush,anna')).toThrow('token-auth-file, line 3: expected at least a token');
   });
 });

@@ -14,7 +14,7 @@ export interface TokenOf {
 /** `anna=dev,ops`: a user and the groups. */
 export function readPerson(text: string, option: string): Person {
   const [name = '', groups = ''] = text.split('=', 2);
-  if (name === '') throw new UsageError(`--${option} ${text}: it takes a name, and after = groups that are separated by commas`);
+  if (name === '') throw new UsageError(`--${option} ${text}: expected NAME[=GROUP,...]`);
   return { name, groups: groups.split(',').filter((group) => group !== '') };
 }
 
@@ -22,7 +22,7 @@ export function readPerson(text: string, option: string): Person {
 export function readTokens(texts: readonly string[]): readonly TokenOf[] {
   return texts.map((text) => {
     const equals = text.indexOf('=');
-    if (equals <= 0) throw new UsageError(`--token ${text}: it takes TOKEN=NAME, and after another = groups`);
+    if (equals <= 0) throw new UsageError(`--token ${text}: expected TOKEN=NAME[=GROUP,...]`);
     const [name = '', groups = '', uid = ''] = text.slice(equals + 1).split('=');
     return { token: text.slice(0, equals), person: readPerson(`${name}=${groups}`, 'token'), uid };
   });
@@ -33,7 +33,7 @@ export function readTokenFile(text: string): readonly TokenOf[] {
   return text.split(/\r?\n/).flatMap((line, index) => {
     const [token = '', name = '', uid, groups = ''] = csvFields(line);
     if (line !== '' && uid === undefined)
-      throw new UsageError(`token-auth-file, line ${index + 1}: it takes at least a token, a user name and a user UID`);
+      throw new UsageError(`token-auth-file, line ${index + 1}: expected at least a token, a user name and a user UID`);
     return token === '' ? [] : [{ token, person: { name, groups: groups.split(',').filter((group) => group !== '') }, uid: uid ?? '' }];
   });
 }

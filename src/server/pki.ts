@@ -92,7 +92,7 @@ export class Authority {
   /** Signs what a client asks for (PEM); the key stays with it. Rejects when it is no request or its signature is wrong. */
   async sign(request: string, seconds: number): Promise<string> {
     const asked = new Pkcs10CertificateRequest(request);
-    if (!(await asked.verify())) throw new Error('the signature of the request is wrong');
+    if (!(await asked.verify())) throw new Error('the request has an invalid signature');
     return this.certify(asked.subjectName.toJSON(), await asked.publicKey.export(), seconds / (DAY_MS / 1000), [
       new ExtendedKeyUsageExtension([ExtendedKeyUsage.clientAuth]),
     ]);

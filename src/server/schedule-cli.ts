@@ -22,7 +22,7 @@ function isCase(value: unknown): value is ScheduleCase {
 
 function answerFile(file: string): string {
   const value: unknown = JSON.parse(readFileSync(file, 'utf8'));
-  if (!isCase(value)) throw new Error('not a scheduling case: it needs the members "cluster" and "pod"');
+  if (!isCase(value)) throw new Error('not a scheduling case: it needs the fields "cluster" and "pod"');
   return JSON.stringify(answerCase(value, defaultFramework(), Prng.stream(1, 'schedule'), NOW));
 }
 

@@ -26,28 +26,28 @@ const COMPONENTS: readonly Component[] = [...DEFAULT_COMPONENTS, 'metrics-server
 
 const USAGE = `npm run serve -- [OPTIONS]
 
-  --port 8080                     where it listens; 0 takes a free port
-  --host 127.0.0.1                this machine only, unless another address is given
+  --port 8080                     port to listen on; 0 picks a free port
+  --host 127.0.0.1                address to listen on; local only by default
   --components ${DEFAULT_COMPONENTS.join(',')}
-                                  the programs that run; coredns is installed in pods, and with
-                                  --state only if it is named; others are metrics-server and
-                                  cloud-controller-manager, which brings load balancers
-  --nodes 3                       how many machines there are
-  --state FILE                    begins with the objects of a JSON file
+                                  components to run; coredns runs in pods, and with
+                                  --state only if listed; also available: metrics-server and
+                                  cloud-controller-manager, which provides load balancers
+  --nodes 3                       number of nodes
+  --state FILE                    start with the objects in a JSON file
   --clock real|manual             manual: time passes only for requests
-  --seed 1                        another seed, other names and moments
-  --tls                           certificates, as a real cluster has them
-  --user NAME[=GROUP,...]         with --tls: a client certificate (several times)
-  --token TOKEN=NAME[=GROUP,...]  a bearer token (several times)
-  --write-kubeconfig FILE         what kubectl needs to come in
-  --set COMPONENT.OPTION=VALUE    a flag of the real program: apiserver.authorization-mode=RBAC
+  --seed 1                        random seed for names and timings
+  --tls                           serve HTTPS with certificates, like a real cluster
+  --user NAME[=GROUP,...]         with --tls: a client certificate (repeatable)
+  --token TOKEN=NAME[=GROUP,...]  a bearer token (repeatable)
+  --write-kubeconfig FILE         write a kubeconfig for kubectl
+  --set COMPONENT.OPTION=VALUE    a flag of the real component: apiserver.authorization-mode=RBAC
 `;
 
 function readComponents(text: string): readonly Component[] {
   const names = text.split(',').filter((name) => name !== '');
   for (const name of names)
     if (!COMPONENTS.some((each) => each === name))
-      throw new UsageError(`--components: there is no ${name}; there are ${COMPONENTS.join(', ')}`);
+      throw new UsageError(`--components: unknown component ${name}; choose from ${COMPONENTS.join(', ')}`);
   return COMPONENTS.filter((name) => names.includes(name));
 }
 
@@ -55,7 +55,7 @@ function readSettings(settings: readonly string[]): Readonly<Record<string, stri
   return Object.fromEntries(
     settings.map((setting) => {
       const match = /^([a-z-]+\.[a-z-]+)=(.*)$/.exec(setting);
-      if (!match) throw new UsageError(`--set ${setting}: it takes COMPONENT.OPTION=VALUE`);
+      if (!match) throw new UsageError(`--set ${setting}: expected COMPONENT.OPTION=VALUE`);
       return [match[1] ?? '', match[2] ?? ''];
     }),
   );
@@ -119,7 +119,7 @@ function readText(file: string | undefined): string | undefined {
   try {
     return readFileSync(file, 'utf8');
   } catch (error) {
-    throw new UsageError(`a file that a flag names cannot be read: ${(error as Error).message}`);
+    throw new UsageError(`cannot read a file given in a flag: ${(error as Error).message}`);
   }
 }
 
@@ -127,7 +127,7 @@ function readText(file: string | undefined): string | undefined {
 async function authorityOf({ certificate, key }: Files): Promise<Authority> {
   if (certificate === undefined && key === undefined) return Authority.create();
   if (certificate === undefined || key === undefined)
-    throw new UsageError('cluster-signing-cert-file and cluster-signing-key-file are given together');
+    throw new UsageError('cluster-signing-cert-file and cluster-signing-key-file must be given together');
   return Authority.read({ certificate, key });
 }
 
@@ -159,8 +159,8 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) return console.log(USAGE);
-  if (values.clock !== 'real' && values.clock !== 'manual') throw new UsageError('--clock takes real or manual');
-  if (values.user.length > 0 && !values.tls) throw new UsageError('--user makes client certificates, which only --tls reads');
+  if (values.clock !== 'real' && values.clock !== 'manual') throw new UsageError('--clock must be real or manual');
+  if (values.user.length > 0 && !values.tls) throw new UsageError('--user creates client certificates, which require --tls');
   const state = values.state === undefined ? undefined : readState(values.state);
   const components = values.components === undefined ? (state ? OWN_COMPONENTS : DEFAULT_COMPONENTS) : readComponents(values.components);
   const { files, options: given } = splitFiles(readSettings(values.set));
@@ -208,6 +208,6 @@ function isUsage(error: unknown): error is Error {
 }
 
 main().catch((error: unknown) => {
-  console.error(isUsage(error) ? `${error.message}\nnpm run serve -- --help tells the options.` : error);
+  console.error(isUsage(error) ? `${error.message}\nnpm run serve -- --help lists the options.` : error);
   process.exitCode = 2;
 });

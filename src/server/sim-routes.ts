@@ -89,7 +89,8 @@ function wroteSince(world: WorldServer, id: number): boolean {
 function input(world: WorldServer, body: string): Answer {
   const wish = parsed(body);
   const message = wish?.['body'] as Body | undefined;
-  if (typeof wish?.['to'] !== 'string' || typeof message?.type !== 'string') return bad('an input is {"to": ACTOR, "body": {"type": …}}');
+  if (typeof wish?.['to'] !== 'string' || typeof message?.type !== 'string')
+    return bad('an input must have the form {"to": ACTOR, "body": {"type": …}}');
   world.input(wish['to'], message);
   return ok({ nowUs: world.kernel.nowUs });
 }

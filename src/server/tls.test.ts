@@ -199,7 +199,7 @@ describe('a kubeconfig', () => {
     });
     expect(statSync(file).mode & 0o777).toBe(0o600);
     writeFileSync(file, 'clusters: [{name: production}]\n');
-    expect(() => writeKubeconfig(file, access)).toThrow('name another file');
+    expect(() => writeKubeconfig(file, access)).toThrow('choose another file');
     expect(readFileSync(file, 'utf8')).toContain('production');
     rmSync(folder, { recursive: true });
   });

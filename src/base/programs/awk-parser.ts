@@ -173,7 +173,7 @@ class Parser {
       values = STATEMENT_END.test(this.next) ? [] : this.values();
     }
     this.isPrinting = false;
-    if (/^(?:>|>>|\|)$/.test(this.next)) throw new AwkError('Wheelhouse does not simulate where print writes');
+    if (/^(?:>|>>|\|)$/.test(this.next)) throw new AwkError('Wheelhouse does not simulate output redirection in print');
     return values;
   }
 

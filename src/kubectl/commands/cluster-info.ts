@@ -76,7 +76,7 @@ const dump: Command = {
     const directory = flags.text('output-directory');
     if (directory !== '' && directory !== '-')
       throw new KubectlError(
-        `mkdir ${directory}: this kubectl has no folder that it could write to. Without --output-directory everything is printed.`,
+        `mkdir ${directory}: this kubectl has no directory to write to. Without --output-directory everything is printed.`,
       );
     yield* printList(shell, '', 'nodes', '');
     const everywhere = flags.on('all-namespaces')

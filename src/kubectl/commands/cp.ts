@@ -33,7 +33,7 @@ export const cp: Command = {
       metadata: { name = '', namespace = '' },
     } = yield* podAt(shell, source);
     throw new KubectlError(
-      `this kubectl has no folder that it could write to. To see the file: kubectl exec ${name} -n ${namespace} -- cat ${source.path}`,
+      `this kubectl has no directory to write to. To see the file: kubectl exec ${name} -n ${namespace} -- cat ${source.path}`,
     );
   },
 };

@@ -56,7 +56,7 @@ function checkPorts(local: string, remote: number): void {
 
 /** Who names no port of the own machine gets one that is free. */
 const FREE_PORT = 40_001;
-const NO_STREAMS = 'Wheelhouse lets curl ask the API server, but not watch it: kubectl get --watch does\n';
+const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
 interface Forwarded {
   readonly local: number;

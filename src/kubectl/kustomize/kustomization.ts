@@ -158,7 +158,7 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
   const object = documents[0]?.object;
   if (!object) throw new KubectlError('kustomization.yaml is empty');
   for (const field of Object.keys(object)) {
-    if (OTHERS.has(field)) throw new KubectlError(`this kubectl does not build the field ${JSON.stringify(field)} of a kustomization`);
+    if (OTHERS.has(field)) throw new KubectlError(`this kubectl does not support the field ${JSON.stringify(field)} in a kustomization`);
     if (!BUILT.has(field)) throw new KubectlError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`);
   }
   for (const [field, other] of Object.entries(INSTEAD))

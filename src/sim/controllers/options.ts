@@ -121,5 +121,5 @@ function parseValue(name: string, type: Exclude<FlagType, 'text'>, value: string
 }
 
 function invalid(name: string, value: string, takes: string): never {
-  throw new OptionError(`invalid argument ${JSON.stringify(value)} for "--${name}" flag: it takes ${takes}`);
+  throw new OptionError(`invalid argument ${JSON.stringify(value)} for "--${name}" flag: expected ${takes}`);
 }

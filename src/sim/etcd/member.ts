@@ -50,7 +50,7 @@ type Flags = Readonly<Record<string, string | undefined>>;
 function countOf(flags: Flags, name: string, usual: number): number {
   const value = flags[name] ?? String(usual);
   if (!/^[1-9]\d*$/.test(value))
-    throw new OptionError(`invalid value ${JSON.stringify(value)} for flag -${name}: it takes a number from 1`);
+    throw new OptionError(`invalid value ${JSON.stringify(value)} for flag -${name}: expected a number of at least 1`);
   return Number(value);
 }
 

@@ -11,7 +11,7 @@ const THREE: readonly ActorId[] = [0, 1, 2].map((number) => `${ETCD}/etcd-${numb
 export function membersOf({ 'etcd.members': count = '1' }: Readonly<Record<string, string | undefined>>): readonly ActorId[] {
   if (count === '1') return ALONE;
   if (count === '3') return THREE;
-  throw new OptionError(`etcd.members ${JSON.stringify(count)} is not possible: it takes 1 or 3`);
+  throw new OptionError(`etcd.members ${JSON.stringify(count)} is not supported: expected 1 or 3`);
 }
 
 /** Where the states of actors are: a kernel. */

@@ -181,7 +181,7 @@ const logs: Command = (args, node, process) => {
   const container = containerIn(args, node, process);
   if (!container) return 1;
   if (args.has('f', 'follow')) {
-    process.emit('crictl: Wheelhouse does not simulate logs --follow; kubectl logs -f does it\n', 'err');
+    process.emit('crictl: Wheelhouse does not simulate logs --follow; use kubectl logs -f\n', 'err');
     return 1;
   }
   const tail = args.value('tail');

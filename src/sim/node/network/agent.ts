@@ -95,7 +95,7 @@ interface Ending extends Partial<Pick<Dialled, 'secure' | 'rcode'>> {
   readonly afterUs?: number;
 }
 
-const NO_STREAMS = 'Wheelhouse lets containers ask the API server, but not watch it';
+const NO_STREAMS = 'Wheelhouse does not simulate API watches from inside containers';
 const NO_ADDRESSES: readonly string[] = [];
 
 function explain({ host }: Dial, actions: readonly Step[], ctx: Context): void {

@@ -100,7 +100,7 @@ function answerOf(process: ClientProcess, line: string, isHere: boolean): Reply 
   const command = name.toLowerCase();
   if (command === 'ping') return { status: 'PONG' };
   if (command === 'echo') return key;
-  if (!isHere) return { error: 'ERR Wheelhouse knows what a Redis holds only in its own container' };
+  if (!isHere) return { error: 'ERR Wheelhouse simulates Redis data only inside the Redis container' };
   if (command === 'config') {
     const wanted = globOf((values[0] ?? '').toLowerCase());
     return key.toLowerCase() === 'get'
@@ -207,7 +207,7 @@ function tell(statement: string, process: ClientProcess): boolean {
       ? undefined
       : [column, column].map((each) => each.replaceAll("'", ''));
   if (!rows) {
-    process.emit(`ERROR: Wheelhouse simulates no tables: ${statement}\n`, 'err');
+    process.emit(`ERROR: Wheelhouse does not simulate tables: ${statement}\n`, 'err');
     return false;
   }
   const width = Math.max(...rows.map((row) => row.length));

@@ -124,7 +124,7 @@ describe('a process that asks others', () => {
     ['wget -qO- http://web-0.headless | grep -c Welcome', '2\n'],
     ['curl -s http://nix; echo $?', '6\n'],
     ['wget -q http://nix || echo none', "wget: bad address 'nix'\nnone\n"],
-    ['wget -q http://example.org', "wget: bad address 'example.org' (Wheelhouse has no way out of the cluster)\n"],
+    ['wget -q http://example.org', "wget: bad address 'example.org' (Wheelhouse does not simulate the network outside the cluster)\n"],
     ['wget -qO- http://example.com | grep -c title', '1\n'],
     ['curl http://idle', 'curl: (7) Failed to connect to idle port 80 after 2 ms: Could not connect to server\n'],
     ['wget -qT 2 -O- http://web:81', 'wget: download timed out\n'],
@@ -140,7 +140,7 @@ describe('a process that asks others', () => {
       'nslookup web; echo $?',
       "Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.0.20\n\n** server can't find web.svc.cluster.local: NXDOMAIN\n\n** server can't find web.cluster.local: NXDOMAIN\n\n\n** server can't find web.svc.cluster.local: NXDOMAIN\n\n** server can't find web.cluster.local: NXDOMAIN\n\n1\n",
     ],
-    ['nslookup web.default | grep -c "find web.default: NXDOMAIN (busybox takes a name with a dot as whole"', '2\n'],
+    ['nslookup web.default | grep -c "find web.default: NXDOMAIN (busybox treats a name with a dot as fully qualified"', '2\n'],
     [
       'mkdir /www; echo "from $(hostname)" > /www/a.html; httpd -p 81 -h /www; curl -s localhost:81/a.html; curl -s -o /dev/null -w "%{http_code}" localhost:81',
       'from box\n404',

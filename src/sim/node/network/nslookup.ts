@@ -9,7 +9,7 @@ import type { Resolver } from './resolver.ts';
 const TIMEOUT_US = 10_000_000;
 const FAILED = 1;
 /** Everybody is caught by this once. */
-const WHOLE_NAME = ' (busybox takes a name with a dot as whole, and Wheelhouse knows none outside of the cluster)';
+const WHOLE_NAME = ' (busybox treats a name with a dot as fully qualified, and Wheelhouse resolves no names outside the cluster)';
 /** Images that have it; the others have that of bind, which prints all but the same. */
 const BUSYBOX = /busybox|alpine|\/curl\b/;
 

@@ -51,7 +51,7 @@ export interface Route {
   readonly steps: readonly Step[];
 }
 
-const NO_INTERNET = 'Wheelhouse has no way out of the cluster';
+const NO_INTERNET = 'Wheelhouse does not simulate the network outside the cluster';
 const PRIVATE = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
 /** Where no DNS server is installed, policies still see its pods as they are elsewhere. */

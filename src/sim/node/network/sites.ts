@@ -22,6 +22,6 @@ export const siteAt = (address: string): Site | undefined => SITES.find((site) =
 
 /** Its only page. */
 export function pageOf({ title }: Site, asked: HttpAsked | undefined, unixUs: number): string {
-  const body = `<html><head><title>${title}</title></head>\n<body><h1>${title}</h1>\n<p>This page stands for the real one: Wheelhouse has no way out of the cluster.</p>\n</body></html>\n`;
+  const body = `<html><head><title>${title}</title></head>\n<body><h1>${title}</h1>\n<p>This page stands in for the real one: Wheelhouse does not simulate the network outside the cluster.</p>\n</body></html>\n`;
   return asked ? writeHttp({ status: 200, type: 'text/html', body }, asked, '', unixUs) : '';
 }

@@ -126,7 +126,8 @@ function fromFolder(path: string, root: string, from: ServedFrom): HttpAnswer | 
     return {
       status: 200,
       type: HTML,
-      body: files.contentOf(file, atUs) ?? `<p>Wheelhouse does not know what is in this file: the request has come to ${hostname}.</p>\n`,
+      body:
+        files.contentOf(file, atUs) ?? `<p>Wheelhouse does not simulate the contents of this file: the request reached ${hostname}.</p>\n`,
     };
   if (from.root === undefined && !files.isMounted(file) && files.exists(file, atUs)) return undefined;
   const folder = absolute(`.${path}`, root);
@@ -205,10 +206,7 @@ function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> 
     case 'hello-world':
       return { type: HTML, body: '<pre>\nHello World\n</pre>\n' };
     default:
-      return {
-        type: TEXT,
-        body: `Wheelhouse does not simulate what ${config.image} answers: the request has come to ${config.hostname}.\n`,
-      };
+      return { type: TEXT, body: `Wheelhouse does not simulate responses from ${config.image}: the request reached ${config.hostname}.\n` };
   }
 }
 

@@ -41,7 +41,7 @@ export function onForwarded(
           requestId,
           stream,
           connection,
-          `Wheelhouse simulates servers of HTTP alone: what ${record.config.image} answers at port ${port} is not known`,
+          `Wheelhouse simulates only HTTP servers: it does not know how ${record.config.image} responds on port ${port}`,
           ctx,
         );
   }

@@ -48,7 +48,7 @@ export const SERVER_PROGRAMS = new Set([
   'podinfo',
 ]);
 
-const RULES = '; what kube-proxy would write is shown with each node and each Service on the page';
+const RULES = '; select a node or a Service on the page to see the rules kube-proxy would write';
 /** What does instead of programs that are not simulated. */
 const INSTEAD: Readonly<Record<string, string>> = {
   chroot: '; log in to the machine instead: ssh NODE',

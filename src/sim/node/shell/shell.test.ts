@@ -180,7 +180,7 @@ describe('archives', () => {
       { name: 'tmp/d', content: undefined },
       { name: 'tmp/d/舵.txt', content: 'Ruder ✓\n' },
     ]);
-    expect(printed(run('tar cf - /etc/passwd'), 'err')).toContain('does not simulate the files of an image');
+    expect(printed(run('tar cf - /etc/passwd'), 'err')).toContain('does not simulate the files in an image');
     expect(run('tar cf - /tmp', { hasTar: false }).end?.exitCode).toBe(127);
   });
 });

@@ -173,7 +173,7 @@ function pack(process: ToolProcess, folder: string, paths: readonly string[]): n
     if (!files.exists(top, nowUs))
       return complain(process, `tar: ${path}: No such file or directory\ntar: error exit delayed from previous errors`) ?? 1;
     const known = [top, ...files.below(top, nowUs)].filter((each) => files.isKnown(each, nowUs));
-    if (known.length === 0) return complain(process, `tar: ${path}: Wheelhouse does not simulate the files of an image`) ?? 1;
+    if (known.length === 0) return complain(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`) ?? 1;
     // As tar does, names are kept as they were given, without what would make them absolute.
     for (const each of known)
       entries.push({
