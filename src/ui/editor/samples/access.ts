@@ -5,9 +5,9 @@ export const access: Sample = {
   fileName: 'access.yaml',
   comments: {
     en: [
-      'Who the pod is when it asks the API server.',
-      'What its account may do, and nothing else.',
-      'Its token stands in a file in every container.',
+      'The identity the pod uses with the API server.',
+      'What its service account is allowed to do.',
+      'Its token is mounted as a file in every container.',
     ],
     'zh-CN': ['Pod 请求 API server 时的身份。', '这个账号可以做的事，仅此而已。', '每个容器里都有一个文件保存它的令牌。'],
   },

@@ -5,10 +5,10 @@ export const autoscaler: Sample = {
   fileName: 'autoscaler.yaml',
   comments: {
     en: [
-      'Half of this, on average, is what the pods shall use.',
-      'Asks without a pause. Delete this pod and the others go, after five quiet minutes.',
+      'The target: pods use half of this on average.',
+      'Sends requests non-stop. Delete this pod and the others scale down after five minutes.',
     ],
-    'zh-CN': ['目标是让 Pod 平均使用其中的一半。', '不停地发请求。删除这个 Pod，平静五分钟后，多出的副本就会减少。'],
+    'zh-CN': ['目标是让 Pod 平均使用其中的一半。', '不停地发请求。删除这个 Pod，五分钟后，多出的副本就会减少。'],
   },
   manifest: `apiVersion: apps/v1
 kind: Deployment

@@ -4,7 +4,7 @@ export const configMap: Sample = {
   id: 'configMap',
   fileName: 'config.yaml',
   comments: {
-    en: ['Read once, when the container starts.', 'When the ConfigMap changes, the file follows within a minute or so.'],
+    en: ['Read once, when the container starts.', 'When the ConfigMap changes, the file is updated within a minute or so.'],
     'zh-CN': ['只在容器启动时读取一次。', 'ConfigMap 修改后，文件会在一分钟左右跟着更新。'],
   },
   manifest: `apiVersion: v1

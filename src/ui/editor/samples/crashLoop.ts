@@ -4,7 +4,7 @@ export const crashLoop: Sample = {
   id: 'crashLoop',
   fileName: 'crash-loop.yaml',
   comments: {
-    en: ['Never or OnFailure would behave differently. Try them under another name.', 'Works for two seconds, then ends with exit code 1.'],
+    en: ['Never or OnFailure would behave differently. Try them under another name.', 'Runs for two seconds, then exits with code 1.'],
     'zh-CN': ['换成 Never 或 OnFailure 会有不同的表现，换个名字试试。', '工作两秒，然后以退出码 1 结束。'],
   },
   manifest: `apiVersion: v1

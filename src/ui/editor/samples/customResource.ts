@@ -5,10 +5,10 @@ export const customResource: Sample = {
   fileName: 'custom-resource.yaml',
   comments: {
     en: [
-      'A rule in CEL. Write sailors: 1 below and apply: the API server refuses it with this message.',
-      'What kubectl get prints, and what the inspector shows of a Crew.',
-      'With it, kubectl scale crew/aurora --replicas=20 changes spec.sailors.',
-      'The first apply makes the definition but does not know this kind yet. Apply once more.',
+      'A CEL rule. Set sailors: 1 below and apply: the API server rejects it with this message.',
+      'What kubectl get prints, and what the inspector shows for a Crew.',
+      'With this, kubectl scale crew/aurora --replicas=20 changes spec.sailors.',
+      'The first apply creates the CRD, but kubectl does not know this kind yet. Apply again.',
     ],
     'zh-CN': [
       '一条 CEL 规则。把下面改成 sailors: 1 再应用，API server 会用这句话拒绝。',

@@ -3,7 +3,7 @@ import type { Sample } from './sample.ts';
 export const daemonSet: Sample = {
   id: 'daemonSet',
   fileName: 'daemon.yaml',
-  comments: { en: ['No number of replicas: there are as many pods as nodes.'], 'zh-CN': ['没有副本数：有多少个节点，就有多少个 Pod。'] },
+  comments: { en: ['No replica count: there is one pod per node.'], 'zh-CN': ['没有副本数：有多少个节点，就有多少个 Pod。'] },
   manifest: `apiVersion: apps/v1
 kind: DaemonSet
 metadata:

@@ -5,10 +5,10 @@ export const devices: Sample = {
   fileName: 'devices.yaml',
   comments: {
     en: [
-      'What the driver of a GPU would publish: node-1 has one.',
-      'Which devices workloads mean by this name.',
-      'Each pod gets a claim of its own, made from this.',
-      'Both pods are made at once, for one GPU.',
+      'What a GPU driver would publish: node-1 has one.',
+      'The devices that workloads can request by this name.',
+      'Each pod gets its own claim from this template.',
+      'Both pods are created at once and compete for one GPU.',
     ],
     'zh-CN': [
       '相当于 GPU 驱动发布的内容：node-1 上有一块。',

@@ -4,7 +4,7 @@ export const firstDeployment: Sample = {
   id: 'firstDeployment',
   fileName: 'web.yaml',
   comments: {
-    en: ['Three equal web servers. Apply the file and watch who does what.'],
+    en: ['Three identical web servers. Apply the file and watch who does what.'],
     'zh-CN': ['三个相同的 Web 服务器。应用它，看各组件做什么。'],
   },
   manifest: `#1

@@ -5,8 +5,12 @@ export const gateway: Sample = {
   id: 'gateway',
   fileName: 'gateway.yaml',
   comments: {
-    en: ['Whose controller shall serve it.', 'Who tests has the new version to themselves.', 'Of the others, one in ten meets it.'],
-    'zh-CN': ['由哪一类控制器来实现。', '测试人员只看到新版本。', '其他请求中，十个里有一个遇到它。'],
+    en: [
+      'Selects the controller that implements it.',
+      'Testers always get the new version.',
+      'One in ten of the other requests goes to it.',
+    ],
+    'zh-CN': ['由哪一类控制器来实现。', '测试人员只看到新版本。', '其他请求中，十分之一转给新版本。'],
   },
   manifest: `apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass

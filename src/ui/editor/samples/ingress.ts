@@ -5,7 +5,7 @@ export const ingress: Sample = {
   id: 'ingress',
   fileName: 'ingress.yaml',
   comments: {
-    en: ['Whose controller shall serve it.', 'The longest path that fits has the request.'],
+    en: ['Selects the controller that implements it.', 'The longest matching path wins.'],
     'zh-CN': ['由哪一类控制器来实现。', '符合的路径中，最长的优先。'],
   },
   manifest: `apiVersion: networking.k8s.io/v1

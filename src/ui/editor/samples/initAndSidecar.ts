@@ -5,8 +5,8 @@ export const initAndSidecar: Sample = {
   fileName: 'sidecar.yaml',
   comments: {
     en: [
-      'Runs to its end before anything else starts.',
-      'An init container that is always restarted is a sidecar: it starts in order and stays.',
+      'Runs to completion before anything else starts.',
+      'An init container that is always restarted is a sidecar: it starts in order and keeps running.',
     ],
     'zh-CN': ['在其他容器启动之前运行到结束。', '总是重启的 init 容器就是 sidecar：按顺序启动，然后一直运行。'],
   },

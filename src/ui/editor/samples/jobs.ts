@@ -4,7 +4,7 @@ export const jobs: Sample = {
   id: 'jobs',
   fileName: 'jobs.yaml',
   comments: {
-    en: ['Three pods have to succeed, two may run at once.', 'At the beginning of every minute.'],
+    en: ['Three pods must succeed; two can run at once.', 'At the beginning of every minute.'],
     'zh-CN': ['要有三个 Pod 成功结束，最多两个同时运行。', '每分钟开始时。'],
   },
   manifest: `apiVersion: batch/v1

@@ -4,7 +4,11 @@ export const networkPolicy: Sample = {
   id: 'networkPolicy',
   fileName: 'policy.yaml',
   comments: {
-    en: ['Whom it protects. All others stay open to everybody.', 'Who may come in.', 'Only one of these two has the label.'],
+    en: [
+      'The pods it protects. Other pods still accept all traffic.',
+      'The pods allowed to connect.',
+      'Only one of these two has the label.',
+    ],
     'zh-CN': ['保护谁。其他 Pod 仍对所有人开放。', '允许谁进来。', '这两个 Pod 中只有一个带有该标签。'],
   },
   manifest: `apiVersion: networking.k8s.io/v1

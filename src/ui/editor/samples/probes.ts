@@ -5,8 +5,8 @@ export const probes: Sample = {
   fileName: 'probes.yaml',
   comments: {
     en: [
-      'Until this succeeds the EndpointSlice of the Service lists the pod as not ready.',
-      'When this fails three times the kubelet restarts the container.',
+      'Until this succeeds, the EndpointSlice of the Service lists the pod as not ready.',
+      'When this fails three times in a row, the kubelet restarts the container.',
     ],
     'zh-CN': ['在它成功之前，Service 的 EndpointSlice 会把这个 Pod 标为未就绪。', '连续失败三次，kubelet 就会重启容器。'],
   },

@@ -4,8 +4,12 @@ export const rollingUpdate: Sample = {
   id: 'rollingUpdate',
   fileName: 'rolling-update.yaml',
   comments: {
-    en: ['At most one pod more than four.', 'At most one pod less than four.', 'Apply first, then write nginx:1.27 here and apply again.'],
-    'zh-CN': ['最多比四个多一个 Pod。', '最多比四个少一个 Pod。', '先应用一次，再把这里改成 nginx:1.27，然后再次应用。'],
+    en: [
+      'At most one pod above the desired four.',
+      'At most one of the four may be unavailable.',
+      'Apply first, then change this to nginx:1.27 and apply again.',
+    ],
+    'zh-CN': ['最多比四个多一个 Pod。', '四个 Pod 中最多一个不可用。', '先应用一次，再把这里改成 nginx:1.27，然后再次应用。'],
   },
   manifest: `apiVersion: apps/v1
 kind: Deployment

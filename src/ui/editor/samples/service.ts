@@ -4,7 +4,7 @@ export const service: Sample = {
   id: 'service',
   fileName: 'service.yaml',
   comments: {
-    en: ['Every pod with this label that is ready is an endpoint.', 'Asks every second. In the terminal: kubectl logs -f client'],
+    en: ['Every ready pod with this label is an endpoint.', 'Sends a request every second. In the terminal: kubectl logs -f client'],
     'zh-CN': ['带有此标签且已就绪的 Pod 都是端点。', '每秒请求一次。在终端查看：kubectl logs -f client'],
   },
   manifest: `apiVersion: v1

@@ -4,8 +4,8 @@ export const statefulSet: Sample = {
   id: 'statefulSet',
   fileName: 'stateful.yaml',
   comments: {
-    en: ['No address of its own: it gives each pod a name in DNS.', 'Makes a claim for each pod: data-db-0, data-db-1 …'],
-    'zh-CN': ['它没有自己的地址，只为每个 Pod 提供一个 DNS 名称。', '为每个 Pod 各建一个声明：data-db-0、data-db-1……'],
+    en: ['Headless: no cluster IP, but a DNS name for each pod.', 'Creates a claim for each pod: data-db-0, data-db-1 …'],
+    'zh-CN': ['它没有自己的地址，只为每个 Pod 提供一个 DNS 名称。', '为每个 Pod 各建一个 PVC：data-db-0、data-db-1……'],
   },
   manifest: `apiVersion: v1
 kind: Service

@@ -5,9 +5,9 @@ export const taints: Sample = {
   fileName: 'taints.yaml',
   comments: {
     en: [
-      'As kubectl taint nodes node-1 dedicated=batch:NoSchedule would do.',
-      'Puts up with the taint, so node-1 is possible.',
-      'Wants the same node without tolerating its taint: it stays Pending.',
+      'Same as kubectl taint nodes node-1 dedicated=batch:NoSchedule.',
+      'Tolerates the taint, so it can run on node-1.',
+      'Selects the same node without tolerating its taint: it stays Pending.',
     ],
     'zh-CN': [
       '相当于 kubectl taint nodes node-1 dedicated=batch:NoSchedule。',

@@ -4,7 +4,7 @@ export const tooLarge: Sample = {
   id: 'tooLarge',
   fileName: 'too-large.yaml',
   comments: {
-    en: ['More than any node has. Write 500m and 256Mi, and under another name it fits.'],
+    en: ['More than any node has. Use 500m and 256Mi, rename the pod, and it fits.'],
     'zh-CN': ['超过了任何节点的容量。改成 500m 和 256Mi，并换个名字，就放得下了。'],
   },
   manifest: `apiVersion: v1

@@ -4,7 +4,7 @@ export const volumeClaim: Sample = {
   id: 'volumeClaim',
   fileName: 'volume.yaml',
   comments: {
-    en: ['One node at a time may write.', 'Delete the pod, apply again: the log still has the old line.'],
+    en: ['Only one node at a time can mount it read-write.', 'Delete the pod, apply again: the log still has the old line.'],
     'zh-CN': ['同一时间只有一个节点可以写入。', '删除 Pod 后再次应用：日志里还有原来那一行。'],
   },
   manifest: `apiVersion: v1
