@@ -74,7 +74,7 @@ test('while somebody holds the world, what kubectl did is seen when they go on; 
     stdout: 'configmap/held created\n',
     stderr: '',
   });
-  await expect(page.getByText('kubectl in the terminal has its answer')).toBeVisible();
+  await expect(page.getByText('kubectl in the terminal has received a response')).toBeVisible();
   await expect(page.getByTestId('play')).toContainText('Play');
   await expect(async () => {
     await page.getByTestId('step').click();

@@ -70,7 +70,7 @@ test('a slip that the parser only hints at is told in plain words, and put right
   await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata：\n  name: settings\n');
   await page.getByTestId('apply').click();
   const advice = page.getByTestId('answer-advice');
-  await expect(advice).toContainText('Line 3 has the full-width sign');
+  await expect(advice).toContainText('Line 3 has a full-width “：”');
   await expectAccessible(page, '[data-testid=answer]');
   await advice.getByRole('button', { name: 'Fix' }).click();
   await expect(advice).toBeHidden();

@@ -130,7 +130,7 @@ test('a control plane that ends without a word is noticed, and its session is re
   ).evaluate(() => {
     self.close();
   });
-  await expect(page.getByTestId('session-failed')).toContainText('gave no reason', { timeout: 10_000 });
+  await expect(page.getByTestId('session-failed')).toContainText('without giving a reason', { timeout: 10_000 });
   await page.getByTestId('session-restore').click();
   await expect(page.getByTestId('session-failed')).toHaveCount(0);
   await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 30_000 });

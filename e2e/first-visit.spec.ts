@@ -7,7 +7,7 @@ test('Tab begins at the way to the stage, and who is new is led to the first les
   await expect(page.getByText('Skip to the stage')).toBeFocused();
   await page.getByTestId('first-lesson').click();
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of', { timeout: 20_000 });
-  await expect(page.getByTestId('narrator')).toContainText('Your task stands at the top');
+  await expect(page.getByTestId('narrator')).toContainText('Your task is at the top');
   await expect(page.getByTestId('first-lesson')).toHaveCount(0);
 });
 

@@ -58,7 +58,7 @@ test('a component: what it believes, and what waits in its queues', async ({ pag
   await page.getByTestId('part-container-runtime/node-1').click();
   await expect(inspector).toContainText('Images on this node');
   await page.getByTestId('part-cni/node-2').click();
-  await expect(inspector).toContainText('Addresses given out');
+  await expect(inspector).toContainText('Allocated IP addresses');
   await page.getByTestId('component-kube-apiserver').getByRole('button').first().click();
   await expect(inspector.getByRole('listitem').filter({ hasText: 'kubelet ×3' })).toContainText(' · pods · ');
   // Where a card has nothing of its own to click on, a click is for the card.

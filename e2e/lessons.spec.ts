@@ -22,7 +22,7 @@ test('a lesson notices what is done, and gives the cluster back that was there b
   await page.getByTestId('lesson-next').click();
 
   await page.getByTestId('lesson-option-2').click();
-  await expect(lesson).toContainText('A kubelet takes the pods');
+  await expect(lesson).toContainText('A kubelet runs the pods');
   await expect(page.getByTestId('lesson-next')).toHaveCount(0);
   await page.getByTestId('lesson-option-1').click();
   await expect(page.getByTestId('lesson-learned')).toContainText('The scheduler.');
@@ -39,7 +39,7 @@ test('a lesson notices what is done, and gives the cluster back that was there b
 
   await page.getByTestId('lesson-hint').click();
   await page.getByTestId('lesson-show').click();
-  await expect(page.getByTestId('lesson-learned')).toContainText('what you want', { timeout: 30_000 });
+  await expect(page.getByTestId('lesson-learned')).toContainText('declared the desired state', { timeout: 30_000 });
   await expect(pods(page, 'Running')).toHaveCount(5);
   await page.getByTestId('lesson-next').click();
   await expect(page.getByTestId('lesson-following')).toBeVisible();

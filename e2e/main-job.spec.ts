@@ -64,7 +64,7 @@ test('steps forward and back, scrubs and forks', async ({ page }) => {
   await page.getByTestId('stage').click({ position: { x: 5, y: 5 } });
   await page.keyboard.press('q');
   await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 20_000 });
-  await expect(narrator).toContainText('3 pods run as asked');
+  await expect(narrator).toContainText('3 pods are running');
   const end = await page.getByTestId('timeline-canvas').getAttribute('aria-valuenow');
   await page.getByTestId('timeline-canvas').click({ position: { x: 30, y: 8 } });
   await expect(page.getByTestId('timeline-canvas')).not.toHaveAttribute('aria-valuenow', end ?? '');
@@ -180,7 +180,7 @@ test('why and because of lead to reasons and causes', async ({ page }) => {
   await page.locator('[data-testid="message-row"][data-label="POST pods/binding"] button').first().click();
   await expect(page.getByTestId('inspector')).toContainText('wins');
   await expect(page.getByTestId('attempt-scores')).toBeVisible();
-  await expect(page.getByTestId('inspector')).toContainText('Because of');
+  await expect(page.getByTestId('inspector')).toContainText('Caused by');
 });
 
 test('a reload while playing comes back to where the playhead was', async ({ page }) => {

@@ -61,13 +61,13 @@ test.describe('without a connection', () => {
     await expect(page.getByTestId('panel-terminal').getByTestId('not-loaded')).toBeVisible();
     await page.unroute(/TerminalPanel.*\.js/);
     // Some browsers keep in mind that a script was missing, until the page is loaded again.
-    await page.getByRole('button', { name: 'Load again' }).click();
+    await page.getByRole('button', { name: 'Reload' }).click();
     await expect(page.getByTestId('panel-terminal').getByTestId('terminal')).toBeVisible();
   });
 
   test('a page that cannot be loaded is not blank', async ({ page }) => {
     await page.route(/assets\/first.*\.js/, (route) => route.abort());
     await page.goto('./');
-    await expect(page.getByRole('link', { name: 'Load it again' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Reload' })).toBeVisible();
   });
 });

@@ -47,8 +47,8 @@ test('preemption is shown as it is weighed, and the history says what woke the p
   await preempting(page);
   const rows = page.getByTestId('attempt-row');
   await expect(rows.first()).toContainText('to node-2', { timeout: 30_000 });
-  await expect(rows.first()).toContainText(/A pod went away[;.].*back-off/);
-  await expect(rows.first()).toContainText('is gone');
+  await expect(rows.first()).toContainText(/A pod was deleted[;.].*back-off/);
+  await expect(rows.first()).toContainText('has been deleted');
   await expect(rows.last()).toContainText('The pod was created');
   await expect(rows.last()).toContainText(/Evicts default\/low-[ab] from node-2/);
   const open = rows.last().getByRole('button', { name: 'Open' });
@@ -92,7 +92,7 @@ test('a cluster with no nodes says so, and takes its first', async ({ page }) =>
   await apply(page, [pod('first', '1')], 'pod/first created');
   await expect(page.getByTestId('scheduling-outcome')).toHaveAttribute('data-outcome', 'noNodes', { timeout: 20_000 });
   await page.getByTestId('scheduling-tab-pending').click();
-  await expect(page.getByTestId('pending')).toContainText('A pod runs on a node, and there is none.');
+  await expect(page.getByTestId('pending')).toContainText('A pod needs a node to run on.');
   await expect(page.getByTestId('pending')).toContainText('no nodes available to schedule pods');
   await page.getByTestId('add-node').click();
   await expect(page.getByTestId('scheduling-newer')).toContainText('to node-1', { timeout: 60_000 });
@@ -169,7 +169,7 @@ test('what if: a request, a label, a taint and the configuration, each beside wh
     await text.fill((await text.inputValue()).replace('spec: {}', 'spec:\n  taints: [{key: team, value: a, effect: NoSchedule}]'));
     await expect(verdict).toHaveText('No node fits any more');
     await expect(side('node-1', 'before')).toHaveAttribute('data-chosen', 'true');
-    await expect(side('node-1', 'after')).toHaveText('refused by TaintToleration');
+    await expect(side('node-1', 'after')).toHaveText('rejected by TaintToleration');
     await reset();
   });
   await test.step('without YAML: a taint as kubectl takes it, a label away, another request', async () => {
@@ -178,28 +178,28 @@ test('what if: a request, a label, a taint and the configuration, each beside wh
     await expect(page.getByTestId('add-taints')).toHaveAttribute('aria-invalid', 'true');
     await page.getByTestId('add-taints').fill('team=a:NoSchedule');
     await page.keyboard.press('Enter');
-    await expect(side('node-1', 'after')).toHaveText('refused by TaintToleration');
+    await expect(side('node-1', 'after')).toHaveText('rejected by TaintToleration');
     await reset();
-    await page.getByRole('button', { name: 'Take disk=ssd away' }).click();
-    await expect(side('node-1', 'after')).toHaveText('refused by NodeAffinity');
+    await page.getByRole('button', { name: 'Remove disk=ssd' }).click();
+    await expect(side('node-1', 'after')).toHaveText('rejected by NodeAffinity');
     await reset();
     await page.getByTestId('request-cpu').fill('16');
-    await expect(side('node-1', 'after')).toHaveText('refused by NodeResourcesFit');
+    await expect(side('node-1', 'after')).toHaveText('rejected by NodeResourcesFit');
     await reset();
   });
   await test.step('a label', async () => {
     await page.getByTestId('what-if-node-choice').selectOption('node-2');
     await expect(text).toHaveValue(/disk: hdd/);
     await text.fill((await text.inputValue()).replace('disk: hdd', 'disk: ssd'));
-    await expect(side('node-2', 'before')).toHaveText('refused by NodeAffinity');
-    await expect(side('node-2', 'after')).not.toContainText('refused');
+    await expect(side('node-2', 'before')).toHaveText('rejected by NodeAffinity');
+    await expect(side('node-2', 'after')).not.toContainText('rejected');
     await reset();
   });
   await test.step('a request', async () => {
     await page.getByTestId('what-if-pod').click();
     const pod = page.getByTestId('what-if-pod-text');
     await pod.fill((await pod.inputValue()).replace('500m', '"16"'));
-    await expect(side('node-1', 'after')).toHaveText('refused by NodeResourcesFit');
+    await expect(side('node-1', 'after')).toHaveText('rejected by NodeResourcesFit');
     await pod.fill('kind: Pod\napiVersion: v1\nspec: {containers: [{name: main, image: x, resources: {requests: {cpu: "-1"}}}]}');
     await expect(page.getByTestId('edit-problems')).toContainText('spec.containers[0].resources.requests');
     await reset();
@@ -207,20 +207,20 @@ test('what if: a request, a label, a taint and the configuration, each beside wh
   await test.step('plugins and the configuration', async () => {
     await page.getByTestId('what-if-plugins').click();
     await page.getByTestId('takes-part-NodeAffinity').uncheck();
-    await expect(side('node-2', 'after')).not.toContainText('refused');
+    await expect(side('node-2', 'after')).not.toContainText('rejected');
     await reset();
     await page.getByTestId('what-if-configuration').click();
     const configuration = page.getByTestId('what-if-configuration-text');
     await expect(configuration).toHaveValue(/kind: KubeSchedulerConfiguration/);
     await configuration.fill('profiles: [{plugins: {filter: {disabled: [{name: NodeAffinity}]}}}]');
-    await expect(side('node-3', 'after')).not.toContainText('refused');
+    await expect(side('node-3', 'after')).not.toContainText('rejected');
     await configuration.fill('profiles: [{plugins: {score: {enabled: [{name: Nope}]}}}]');
     await expect(page.getByTestId('edit-problems')).toContainText('profiles[0].plugins.score.enabled[0].name');
     await expectAccessible(page);
   });
   // The session noticed nothing of all that, and a configuration can be tried before it is applied.
   await page.getByTestId('scheduling-tab-configuration').click();
-  await expect(page.getByTestId('scheduler-configuration')).toContainText('This is what runs.');
+  await expect(page.getByTestId('scheduler-configuration')).toContainText('This is the running configuration.');
   await page.getByTestId('template-packing').click();
   await page.getByTestId('configuration-try').click();
   await expect(page.getByTestId('what-if-configuration-text')).toHaveValue(/MostAllocated/);
@@ -245,7 +245,7 @@ test('a decision over a hundred nodes stays readable: groups, top and bottom, se
   const table = page.getByTestId('score-matrix');
   // The best and the last, and how many stand between them.
   await expect(table.locator('tbody tr')).toHaveCount(41);
-  await expect(table).toContainText('59 nodes between');
+  await expect(table).toContainText('59 nodes hidden');
   await expect(table.locator('tbody tr').first()).toHaveAttribute('data-winner', 'true');
   await page.getByTestId('rows-search').focus();
   await page.keyboard.press('Tab');

@@ -55,7 +55,7 @@ test('a decision of five nodes with taints, affinity and spreading can be walked
   await expect(verdict(page, 'node-3', 'PodTopologySpread')).toHaveAttribute('data-verdict', 'refused');
   await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(3);
   await verdict(page, 'node-2', 'NodeAffinity').getByRole('button').click();
-  await expect(page.getByTestId('cell-detail')).toContainText('The pod wants disk In ssd; the node has hdd.');
+  await expect(page.getByTestId('cell-detail')).toContainText('The pod requires disk In ssd; the node has hdd.');
   await expect(page.getByTestId('excerpt-pod').locator('[data-marked]').first()).toContainText('disk');
   await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toHaveText(/disk: hdd/);
   await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toBeInViewport({ ratio: 1 });
@@ -110,7 +110,7 @@ test('predictions are asked for before anything is shown, and counted', async ({
     await expect(page.getByTestId('situation')).toContainText('disk in (ssd)');
     await expect(page.getByTestId('situation').getByRole('row')).toHaveCount(6);
     await page.locator(`[data-testid=question-choice][data-choice="${asked === 1 ? '' : right[about]}"]`).click();
-    await expect(page.getByTestId('question-answer')).toContainText(asked === 1 ? `It is ${right[about]}.` : 'Right.');
+    await expect(page.getByTestId('question-answer')).toContainText(asked === 1 ? `The answer is ${right[about]}.` : 'Right.');
     await page.getByTestId('question-go-on').click();
   }
   // The two nodes that are left are equal: nobody is asked to foresee a draw.
@@ -148,7 +148,7 @@ test('another weight makes another winner, and the session does not notice', asy
   expect(Number(await page.getByTestId('timeline-canvas').getAttribute('aria-valuenow'))).toBeGreaterThanOrEqual(Number(before));
   await page.getByTestId('configuration-text').fill('profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 30}]}}}]');
   await page.getByTestId('configuration-apply').click();
-  await expect(page.getByTestId('scheduler-configuration')).toContainText('This is what runs.');
+  await expect(page.getByTestId('scheduler-configuration')).toContainText('This is the running configuration.');
   await page.keyboard.press('Escape');
   await apply(page, [pod('next', '500m')], 'pod/next created');
   await openDecision(page, 'next');
@@ -163,7 +163,7 @@ test('a pending pod says why, and another node helps', async ({ page }) => {
   await page.getByTestId('scheduling-tab-pending').click();
   await expect(page.getByTestId('pending-kind')).toHaveAttribute('data-kind', 'never');
   await expect(page.getByTestId('pending-kind')).toContainText('no node can ever take it');
-  await expect(page.getByTestId('obstacle')).toContainText('The pod requests 6 cpu; the node has only 4 in all.');
+  await expect(page.getByTestId('obstacle')).toContainText('The pod requests 6 cpu; the node has only 4 in total.');
   await expectAccessible(page);
   await page.getByTestId('try-request').click();
   await expect(page.getByTestId('what-if-verdict')).toContainText('It fits');

@@ -107,7 +107,7 @@ test('a pod asks a Service, and the way there is explained', async ({ page }) =>
     .getByRole('button')
     .click();
   await expect(page.getByTestId('inspector')).toContainText(
-    /web is web\.default\.svc\.cluster\.local: 10\.96\.[\s\S]*one of its 3 ready endpoints/,
+    /web resolves as web\.default\.svc\.cluster\.local to 10\.96\.[\s\S]*one of its 3 ready endpoints/,
   );
 });
 

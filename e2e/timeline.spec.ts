@@ -54,7 +54,7 @@ test('the same by keyboard, and the sheet of keys lists them', async ({ page }) 
     'Step back by message',
     'Step back by request',
     'Step back by pod phase',
-    'Back to when it was quiet',
+    'Back to the last quiet moment',
     'Apply the file',
     'Find an object',
   ])
@@ -112,5 +112,5 @@ test('playing on from rest goes to what happens next', async ({ page }) => {
     if ((await page.getByTestId('play').textContent())?.includes('Play')) await page.getByTestId('play').click();
     await expect(pods(page, 'Succeeded')).toHaveCount(1, { timeout: 2000 });
   }).toPass();
-  await expect(page.getByTestId('narrator')).toContainText('ended as asked');
+  await expect(page.getByTestId('narrator')).toContainText('pod has completed');
 });

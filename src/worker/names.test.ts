@@ -26,17 +26,17 @@ it('is told question by question, and when nobody answers', () => {
   cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', 'infinity']);
   cluster.run(30);
   expect(shown(cluster, 'getent', 'hosts', 'kubernetes.default')).toEqual([
-    'A process of pod box wants to know who kubernetes.default is: the network plugin of node-1 asks the DNS server.',
-    'The question for kubernetes.default.default.svc.cluster.local reaches the DNS server at 10.244.1.2 on node-1.',
-    'CoreDNS answers: there is no kubernetes.default.default.svc.cluster.local.',
-    'The question for kubernetes.default.svc.cluster.local reaches the DNS server at 10.244.1.2 on node-1.',
-    'CoreDNS answers: kubernetes.default.svc.cluster.local is 10.96.0.1.',
-    'Pod box knows it now: kubernetes.default is 10.96.0.1.',
+    'A process in pod box looks up kubernetes.default: the network plugin on node-1 carries the query to the DNS server.',
+    'The query for kubernetes.default.default.svc.cluster.local reaches the DNS server at 10.244.1.2 on node-1.',
+    'CoreDNS answers: kubernetes.default.default.svc.cluster.local does not exist (NXDOMAIN).',
+    'The query for kubernetes.default.svc.cluster.local reaches the DNS server at 10.244.1.2 on node-1.',
+    'CoreDNS answers: kubernetes.default.svc.cluster.local resolves to 10.96.0.1.',
+    'Pod box has resolved kubernetes.default to 10.96.0.1.',
   ]);
   cluster.kubectl(['scale', 'deployment', 'coredns', '-n', 'kube-system', '--replicas=0']);
   cluster.run(20);
   expect(shown(cluster, 'wget', 'http://kubernetes')).toEqual([
-    'A process of pod box wants to reach kubernetes: the network plugin of node-1 finds the way.',
-    'Pod box gives up: no DNS server has answered, so it cannot know who kubernetes is.',
+    'A process in pod box connects to kubernetes: the network plugin on node-1 looks up the route.',
+    'Pod box cannot resolve kubernetes: no DNS server responded in time.',
   ]);
 });

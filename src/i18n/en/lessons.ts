@@ -1,6 +1,6 @@
 export default {
   title: 'Lessons',
-  explain: 'Each has a cluster of its own. Yours is put aside, and comes back when you leave the lesson.',
+  explain: 'Each lesson has its own cluster. Yours is saved, and restored when you leave the lesson.',
   finished: 'Finished',
   preparing: 'Preparing the cluster for “{{title}}” …',
   progress: 'Task {{task}} of {{count}}',
@@ -10,9 +10,9 @@ export default {
   next: 'Next',
   leave: 'Leave the lesson',
   left: 'Your own cluster is back',
-  over: 'That was “{{title}}”. The cluster is still yours to try things out.',
+  over: 'You have finished “{{title}}”. You can keep experimenting with this cluster.',
   nextLesson: 'Next lesson: {{title}}',
-  allDone: 'That was the last lesson. What you apply from here on, you can explain.',
+  allDone: 'That was the last lesson. Now you can explain what happens when you apply a manifest.',
   run: 'Run in the terminal',
-  unknown: 'There is no lesson “{{id}}”. The button Lessons shows all of them.',
+  unknown: 'There is no lesson “{{id}}”. Click Lessons to see them all.',
 };

@@ -12,9 +12,9 @@ export default {
     Creating: 'On a node; volumes, network and images are being prepared',
     Running: 'At least one container is running',
     NotReady: 'Running, but not all of its containers are ready',
-    Succeeded: 'Every container ended with exit code 0',
-    Failed: 'A container ended with an error, or cannot start',
-    Terminating: 'Asked to stop; its node has not confirmed yet that it has',
+    Succeeded: 'Every container exited with code 0',
+    Failed: 'A container exited with an error, or cannot start',
+    Terminating: 'Being deleted; its node has not yet confirmed that it has stopped',
     Unknown: 'Its node has stopped reporting',
   },
 };

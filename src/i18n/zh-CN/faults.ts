@@ -36,7 +36,7 @@ export default {
   cutThis: '切断与 API server 的连接',
   mendThis: '恢复与 API server 的连接',
   killThis: '终止',
-  killThisHint: '用 SIGKILL 终止容器的首个进程',
+  killThisHint: '用 SIGKILL 终止容器的主进程',
   cutTag: '已切断',
   slowTag: '+{{ms}} ms',
   mendTag: '恢复这条连接',

@@ -28,10 +28,10 @@ export default {
   untilQuiet: '前进到集群静止',
   backToQuiet: '后退到上一次静止',
   start: '回到开头',
-  end: '到已知的末尾',
+  end: '到最新时刻',
   walk: '前进或后退一步',
   walkNode: '前进或后退一个节点',
-  walkStation: '前进或后退一个阶段',
+  walkStation: '前进或后退一个扩展点',
   walkRow: '同一列，换一个节点',
   walkPlay: '播放或暂停决策过程',
 };

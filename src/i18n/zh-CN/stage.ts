@@ -1,6 +1,6 @@
 export default {
   label: '集群',
-  client: { title: 'kubectl', hint: '你在这里：应用的文件会变成发给 API server 的请求。', idle: 'Ctrl+Enter 应用', busy: '等待答复' },
+  client: { title: 'kubectl', hint: '你在这里：应用的文件会变成发给 API server 的请求。', idle: 'Ctrl+Enter 应用', busy: '等待响应' },
   etcd: {
     hint: '保存全部对象的存储，只有 API server 能访问。',
     revision: '版本 {{revision}}',
@@ -14,7 +14,7 @@ export default {
     roleHint: {
       leader: '把每次写入记进日志并发给其他成员。多数成员落盘后，写入才算提交。',
       follower: '与 leader 保持同一份日志，并把收到的写入转给它。',
-      candidate: '听不到 leader，正在向其他成员拉票。',
+      candidate: '收不到 leader 的心跳，正在向其他成员拉票。',
       stopped: '进程已结束，写到磁盘上的内容还在。',
     },
     behindHint: '还差 {{count}} 条已提交的日志',
@@ -43,18 +43,21 @@ export default {
     title: 'metrics-server',
     hint: '每 15 秒向所有 kubelet 询问一次 Pod 的资源用量。kubectl top 和 HorizontalPodAutoscaler 经由 API server 向它查询。',
   },
-  cloud: { title: '云控制器', hint: 'Kubernetes 中与云打交道的部分：为每个需要的 Service 申请负载均衡器。裸机上没有它。' },
+  cloud: {
+    title: '云控制器',
+    hint: 'Kubernetes 中与云平台对接的组件：为每个 LoadBalancer 类型的 Service 申请负载均衡器。裸机集群通常没有它。',
+  },
   balancer: { title: '负载均衡', hint: '云上的机器，在集群之外：它的地址谁都能访问，收到的连接会转给节点。' },
-  dns: { hint: '集群的 DNS 服务器：它监视 Service 和 EndpointSlice，告诉 Pod 某个名字对应哪个地址。' },
+  dns: { hint: '集群的 DNS 服务器：它监视 Service 和 EndpointSlice，为 Pod 把域名解析为 IP 地址。' },
   devices: { hint: '设备驱动，在每个节点上各有一个 Pod：它用 ResourceSlice 告诉集群这台机器有哪些设备。' },
   ingress: { hint: 'Ingress 控制器 Pod 里的程序：它监视 Ingress，并告诉旁边的 nginx 请求该转到哪里。' },
   gateway: { hint: 'Gateway 控制器 Pod 里的程序：它为每个 Gateway 创建一个 nginx，并告诉它各条路由通向哪里。' },
   apiserver: {
-    hint: '集群状态的唯一入口：每个请求都要依次经过它的各个站点。',
+    hint: '集群状态的唯一入口：每个请求都要依次经过它的各个阶段。',
     objects: '{{count}} 个对象',
     objectsHint: '集群知道的一切：每个对象是 etcd 中的一个键。',
-    stations: '请求经过的站点',
-    idle: '每个请求都依次经过这些站点',
+    stations: '请求经过的阶段',
+    idle: '每个请求都依次经过这些阶段',
     stage: {
       authentication: '身份认证',
       audit: '审计',
@@ -101,9 +104,9 @@ export default {
     stopped: '已停止',
   },
   stopped: {
-    apiserver: '已在运行的继续运行，但谁都无法查询或修改任何东西。',
-    controllers: '缺了什么也没有谁来补：不会有新 Pod，也不会清理。',
-    scheduler: '新的 Pod 停在 Pending：没有谁为它们找节点。',
+    apiserver: '已有的 Pod 继续运行，但无法读取或修改任何对象。',
+    controllers: '调谐已停止：不会补建 Pod，也不会清理。',
+    scheduler: '新的 Pod 停在 Pending：没有组件为它们分配节点。',
     etcd: 'API server 什么都写不进去，也读不到最新内容。',
   },
   noNodes: '还没有节点，Pod 无处运行。',
@@ -118,7 +121,7 @@ export default {
   pod: {
     sandbox: '沙箱：pause 容器（pid {{pid}}）持有网络命名空间',
     noSandbox: '还没有沙箱',
-    noAddress: '还没有地址',
+    noAddress: '还没有 IP',
     created: '已创建',
     running: '运行中',
     runningAgain: '运行中，第 {{count}} 次重启',

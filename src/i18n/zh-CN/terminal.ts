@@ -51,7 +51,7 @@ Tab 补全，上箭头找回输入过的命令，Ctrl+C 结束命令，Ctrl+L �
   keys: '{{name}}：这里不生成密钥和证书，这个集群也不要求出示证书。要以其他用户的身份访问：get pods --as=anna',
   folders: '{{name}}：所有文件都是编辑器的标签页，没有别的目录可以进入。文件名里可以带目录：cat conf/a.yaml',
   nothingToRead: '{{name}}：没有可以读取的输入。例如：get pods -o name | while read POD; do echo $POD; done',
-  syntax: '这一行读不懂：“{{near}}”出现在意外的位置。可以用管道、引号、;、&&、||、> 和 $( )，也可以用 for、while 和 if，不能用函数。',
+  syntax: '这一行无法解析：“{{near}}”出现在意外的位置。可以用管道、引号、;、&&、||、> 和 $( )，也可以用 for、while 和 if，不能用函数。',
   past: '页面显示的是过去的时刻，那里不会再发生新的事。请回到最新时刻，再跟踪集群的变化。',
   onlyReads: 'watch 只能重复执行只读的命令。',
 };

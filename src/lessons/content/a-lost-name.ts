@@ -44,10 +44,10 @@ const TYPO = ['forward .', 'foward .'] as const;
 
 export const aLostName: Lesson = {
   id: 'a-lost-name',
-  title: { en: 'A name that nobody knows', 'zh-CN': '谁也不认识的名字' },
+  title: { en: 'A name that does not resolve', 'zh-CN': '解析不了的域名' },
   about: {
-    en: 'DNS is broken. Follow a name from the pod that asks for it to the server that should know it.',
-    'zh-CN': 'DNS 坏了。从查询名字的 Pod 出发，一路找到本该认识它的服务器。',
+    en: 'DNS is broken. Follow a query from the pod that sends it to the server that should answer it.',
+    'zh-CN': 'DNS 坏了。从发出查询的 Pod 开始，一路排查到本该应答的服务器。',
   },
   nodes: 3,
   files: [
@@ -67,23 +67,23 @@ export const aLostName: Lesson = {
     {
       kind: 'question',
       ask: {
-        en: 'A customer wants to buy something every few seconds, and never can. Read its complaints: `kubectl logs customer --tail=3`. What is wrong?',
-        'zh-CN': '顾客每隔几秒就想买点东西，却总是买不成。看看它的抱怨：`kubectl logs customer --tail=3`。问题出在哪？',
+        en: 'A customer pod tries to buy something every few seconds and always fails. Read its log: `kubectl logs customer --tail=3`. What is wrong?',
+        'zh-CN': '顾客每隔几秒就想买点东西，却总是买不成。看看它的日志：`kubectl logs customer --tail=3`。问题出在哪？',
       },
       options: [
         {
           text: { en: 'The shop is closed', 'zh-CN': '商店关门了' },
           because: {
-            en: 'Then the connection would be refused. But it has not come to a connection.',
+            en: 'Then the connection would be refused. But wget never got as far as connecting.',
             'zh-CN': '那样连接会被拒绝。可现在连“连接”这一步都还没到。',
           },
         },
         {
-          text: { en: 'The name “shop” leads to no address', 'zh-CN': '“shop” 这个名字找不到地址' },
+          text: { en: 'The name “shop” does not resolve', 'zh-CN': '“shop” 这个域名无法解析' },
           right: true,
           because: {
-            en: '`bad address` says that nobody could tell wget where `shop` is. Whether the shop is open, we do not know yet.',
-            'zh-CN': '`bad address` 的意思是：没有谁能告诉 wget `shop` 在哪里。商店开没开门，现在还不知道。',
+            en: '`bad address` means that wget could not resolve `shop` to an IP address. We do not know yet whether the shop is open.',
+            'zh-CN': '`bad address` 的意思是：wget 无法把 `shop` 解析为 IP 地址。商店开没开门，现在还不知道。',
           },
         },
       ],
@@ -91,43 +91,43 @@ export const aLostName: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Leave the name out. `kubectl get service shop` says the address; call it: `kubectl exec customer -- wget -qO- http://10.96.0.80`',
-        'zh-CN': '先不用名字。`kubectl get service shop` 会给出地址，直接访问它：`kubectl exec customer -- wget -qO- http://10.96.0.80`',
+        en: 'Bypass DNS. `kubectl get service shop` shows the cluster IP; connect to it directly: `kubectl exec customer -- wget -qO- http://10.96.0.80`',
+        'zh-CN': '先绕过 DNS。`kubectl get service shop` 会给出地址，直接访问它：`kubectl exec customer -- wget -qO- http://10.96.0.80`',
       },
       goal: { command: 'kubectl logs -l app=shop --tail=-1', prints: /GET \/ / },
       solution: { command: 'kubectl exec customer -- wget -qO- http://10.96.0.80' },
       learned: {
-        en: 'The shop is open, and the way there is free: pods, Service and network are well. So it is the name alone.',
-        'zh-CN': '商店开着门，路也是通的：Pod、Service 和网络都正常。那就只是名字的问题。',
+        en: 'The shop is open and reachable: the pods, the Service and the network all work. Only name resolution is broken.',
+        'zh-CN': '商店开着门，路也是通的：Pod、Service 和网络都正常。那就只是域名解析的问题。',
       },
     },
     {
       kind: 'question',
       ask: {
-        en: 'Whom does the customer ask for names? `kubectl exec customer -- cat /etc/resolv.conf` says 10.96.0.10. Who is that? Look around: `kubectl get services -A`',
+        en: 'Which DNS server does the customer use? `kubectl exec customer -- cat /etc/resolv.conf` shows 10.96.0.10. What has that IP address? Check: `kubectl get services -A`',
         'zh-CN':
-          '顾客向谁查询名字？`kubectl exec customer -- cat /etc/resolv.conf` 里写着 10.96.0.10。它是谁？四处看看：`kubectl get services -A`',
+          '顾客用的是哪个 DNS 服务器？`kubectl exec customer -- cat /etc/resolv.conf` 里写着 10.96.0.10。这是谁的地址？查一查：`kubectl get services -A`',
       },
       options: [
         {
-          text: { en: 'A server of the machines, outside of the cluster', 'zh-CN': '集群之外、机器所用的服务器' },
+          text: { en: 'The nodes’ DNS server, outside the cluster', 'zh-CN': '节点所用的集群外 DNS 服务器' },
           because: {
-            en: 'That one would know names of the internet, but none of a Service.',
-            'zh-CN': '那种服务器认识互联网上的名字，却不认识任何 Service。',
+            en: 'That server would resolve internet names, but not Service names.',
+            'zh-CN': '那种服务器能解析互联网域名，却解析不了 Service 的名称。',
           },
         },
         {
           text: { en: 'The Service `kube-dns`', 'zh-CN': '名为 `kube-dns` 的 Service' },
           right: true,
           because: {
-            en: 'Every kubelet writes its address into its pods. It is a Service like the shop’s, so it is as good as the pods behind it.',
+            en: 'Every kubelet configures its pods to use this IP address. Like the shop’s Service, it only works if the pods behind it do.',
             'zh-CN': '每个 kubelet 都把它的地址写进 Pod。它和商店的 Service 没有两样，好不好用要看背后的 Pod。',
           },
         },
         {
           text: { en: 'The API server', 'zh-CN': 'API server' },
           because: {
-            en: 'That is the Service `kubernetes`. It knows all Services, but does not speak DNS.',
+            en: 'The API server is behind the Service `kubernetes`. It stores all Services, but does not serve DNS.',
             'zh-CN': '那是名为 `kubernetes` 的 Service。它知道所有 Service，却不懂 DNS。',
           },
         },
@@ -136,33 +136,33 @@ export const aLostName: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Nobody stands behind it, for its Endpoints are empty: `kubectl describe service kube-dns -n kube-system`. Find out why its pods do not run, mend `coredns.yaml` and apply it.',
+        en: 'This Service has no ready endpoints: `kubectl describe service kube-dns -n kube-system`. Find out why its pods are not running, fix `coredns.yaml` and apply it.',
         'zh-CN':
-          '它背后没有谁，因为 Endpoints 是空的：`kubectl describe service kube-dns -n kube-system`。查明它的 Pod 为什么起不来，改好 `coredns.yaml` 并应用。',
+          '这个 Service 没有就绪的端点：`kubectl describe service kube-dns -n kube-system`。查明它的 Pod 为什么起不来，改好 `coredns.yaml` 并应用。',
       },
       hint: {
-        en: '`kubectl get pods -n kube-system` shows them. A program that gives up says why in its log: `kubectl logs -n kube-system -l k8s-app=kube-dns`',
+        en: '`kubectl get pods -n kube-system` shows them. A program that crashes usually says why in its log: `kubectl logs -n kube-system -l k8s-app=kube-dns`',
         'zh-CN':
-          '`kubectl get pods -n kube-system` 会列出它们。程序放弃之前会在日志里说明原因：`kubectl logs -n kube-system -l k8s-app=kube-dns`',
+          '`kubectl get pods -n kube-system` 会列出它们。程序退出之前通常会在日志里说明原因：`kubectl logs -n kube-system -l k8s-app=kube-dns`',
       },
       goal: { command: 'kubectl get configmap coredns -n kube-system -o jsonpath={.data.Corefile}', prints: /^\s+forward \. /m },
       solution: { apply: COREDNS_MANIFEST.name, changes: [[TYPO[1], TYPO[0]]] },
       learned: {
-        en: 'For the API server a ConfigMap is just text. Only CoreDNS reads its Corefile, and gives up at the first word that it does not know: `foward`.',
-        'zh-CN': '对 API server 来说，ConfigMap 只是一段文字。只有 CoreDNS 会读 Corefile，遇到第一个不认识的词 `foward` 就放弃了。',
+        en: 'To the API server, a ConfigMap is just text. Only CoreDNS parses the Corefile, and it exits at the first unknown directive: `foward`.',
+        'zh-CN': '对 API server 来说，ConfigMap 只是一段文字。只有 CoreDNS 会读 Corefile，遇到第一个不认识的指令 `foward` 就退出了。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'After each crash the pods wait longer before they try again. Have new ones begin at once, and watch the customer: `kubectl rollout restart deployment coredns -n kube-system`',
+        en: 'After each crash the kubelet waits longer before the next restart. Replace the pods now, and watch the customer: `kubectl rollout restart deployment coredns -n kube-system`',
         'zh-CN':
-          '每崩溃一次，Pod 都要等更久才重试。让新的 Pod 马上开始，再看看顾客：`kubectl rollout restart deployment coredns -n kube-system`',
+          '每崩溃一次，Pod 都要等更久才重试。直接换一批新的 Pod，再看看顾客：`kubectl rollout restart deployment coredns -n kube-system`',
       },
       goal: { command: 'kubectl logs customer --tail=2', prints: /^bought$/m },
       solution: { command: 'kubectl rollout restart deployment coredns -n kube-system' },
       learned: {
-        en: 'Name, resolv.conf, Service, endpoints, pods, log: this way leads to the reason whenever “DNS is broken”.',
+        en: 'Name, resolv.conf, Service, endpoints, pods, logs: check them in this order whenever “DNS is broken”.',
         'zh-CN': '名字、resolv.conf、Service、端点、Pod、日志：每当“DNS 坏了”，顺着这条路就能找到原因。',
       },
     },

@@ -12,13 +12,13 @@ export const aNodeDies: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'A pod runs on every node. Cut the power of node-2: “Faults”, then “Stop a node”. Play on until the cluster notices.',
+        en: 'A pod runs on every node. Cut the power to node-2: “Faults”, then “Stop a node”. Keep playing until the cluster notices.',
         'zh-CN': '每个节点上都有一个 Pod。给 node-2 断电：“故障”→“停止节点”。继续播放，直到集群察觉。',
       },
       goal: { command: 'kubectl get node node-2 -o jsonpath={.status.conditions[?(@.type=="Ready")].status}', prints: /^Unknown$/ },
       solution: { input: { type: 'nodeStop', node: 'node-2' } },
       learned: {
-        en: 'A dead node cannot report its death. Its kubelet just stopped renewing its Lease, and after 50 seconds the node lifecycle controller set Ready to Unknown.',
+        en: 'A dead node cannot report its own failure. Its kubelet just stopped renewing its Lease, and after 50 seconds the node lifecycle controller set Ready to Unknown.',
         'zh-CN': '宕机的节点没法报告自己宕机了。它的 kubelet 只是不再续约 Lease；50 秒后，节点生命周期控制器把 Ready 改成了 Unknown。',
       },
     },
@@ -30,17 +30,17 @@ export const aNodeDies: Lesson = {
       },
       options: [
         {
-          text: { en: 'It really still runs', 'zh-CN': '它确实还在运行' },
+          text: { en: 'It really is still running', 'zh-CN': '它确实还在运行' },
           because: {
-            en: 'It could, if only the network had failed. The cluster cannot tell.',
+            en: 'It could be, if only the network had failed. The cluster cannot tell.',
             'zh-CN': '如果只是断网，倒有可能。集群分不清这两种情况。',
           },
         },
         {
-          text: { en: 'Nobody is there to correct it', 'zh-CN': '没有谁能更正它' },
+          text: { en: 'Its kubelet cannot update it', 'zh-CN': '它的 kubelet 无法更新状态' },
           right: true,
           because: {
-            en: 'A pod’s phase is what its kubelet reported last. The controller only marked it as not ready, so that no Service sends anybody there.',
+            en: 'A pod’s phase is whatever its kubelet last reported. The controller only marked the pod as not ready, so that Services stop sending it traffic.',
             'zh-CN': 'Pod 的阶段是 kubelet 最后一次上报的。控制器只是把它标为未就绪，这样 Service 就不会再把请求发过去。',
           },
         },
@@ -49,12 +49,12 @@ export const aNodeDies: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Two pods serve where three are wanted, and yet nothing happens. Play on, and watch the clock.',
+        en: 'Only two of the three desired pods are serving, yet nothing happens. Keep playing, and watch the clock.',
         'zh-CN': '现在只有两个 Pod 在服务，要求是三个，却什么都没发生。继续播放，留意时钟。',
       },
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}', prints: /^3$/ },
       learned: {
-        en: 'By default, pods tolerate a lost node for 300 seconds: most nodes come back sooner. Then the pod is evicted, and the ReplicaSet makes another one.',
+        en: 'By default, pods tolerate an unreachable node for 300 seconds, since most nodes come back sooner. Then the pod is evicted, and the ReplicaSet creates a replacement.',
         'zh-CN': 'Pod 默认容忍节点失联 300 秒：多数节点很快会回来。时间一到，Pod 被驱逐，ReplicaSet 再建一个。',
       },
     },
@@ -68,7 +68,7 @@ export const aNodeDies: Lesson = {
       goal: { command: 'kubectl get node node-2 -o jsonpath={.status.conditions[?(@.type=="Ready")].status}', prints: /^True$/ },
       solution: { input: { type: 'nodeStart', node: 'node-2' } },
       learned: {
-        en: 'It does not. The scheduler places new pods, and never moves those that run. node-2 stays empty until another pod needs a place.',
+        en: 'No. The scheduler places new pods but never moves running ones. node-2 stays empty until a new pod is scheduled there.',
         'zh-CN': '不会。scheduler 只安排新 Pod，从不搬动正在运行的。node-2 会一直空着，直到又有新 Pod 需要节点。',
       },
     },

@@ -42,7 +42,7 @@ export const aReasonPerNode: Lesson = {
   id: 'a-reason-per-node',
   title: { en: 'A telescope without a roof', 'zh-CN': '望远镜无处安放' },
   about: {
-    en: 'A pod waits, and every node has a reason of its own. Read the message, and choose the easiest way out.',
+    en: 'A pod is Pending, and each node is ruled out for a different reason. Read the message and choose the easiest fix.',
     'zh-CN': '一个 Pod 在等待，每个节点各有各的理由。读懂消息，选最省事的办法。',
   },
   nodes: 3,
@@ -59,7 +59,7 @@ export const aReasonPerNode: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Apply `telescope.yaml`, and read why its pod waits: `kubectl describe pods -l app=telescope`',
+        en: 'Apply `telescope.yaml` and find out why its pod is Pending: `kubectl describe pods -l app=telescope`',
         'zh-CN': '应用 `telescope.yaml`，看看它的 Pod 为什么在等：`kubectl describe pods -l app=telescope`',
       },
       goal: {
@@ -68,13 +68,13 @@ export const aReasonPerNode: Lesson = {
       },
       solution: { apply: 'telescope.yaml' },
       learned: {
-        en: 'The message is an inventory: each node is counted under the first reason that rules it out. node-1 is full, node-2 has a taint, node-3 lacks the label `roof=open`.',
-        'zh-CN': '这条消息是一份清单：每个节点都计入排除它的第一条理由。node-1 满了，node-2 有污点，node-3 没有标签 `roof=open`。',
+        en: 'The message is a tally: each node is counted under the first reason that rules it out. node-1 is full, node-2 has a taint, node-3 lacks the label `roof=open`.',
+        'zh-CN': '这条消息是一份统计：每个节点都计入排除它的第一条理由。node-1 满了，node-2 有污点，node-3 没有标签 `roof=open`。',
       },
     },
     {
       kind: 'question',
-      ask: { en: 'How many of the three reasons have to go?', 'zh-CN': '三条理由要消除几条？' },
+      ask: { en: 'How many of the three problems do you need to fix?', 'zh-CN': '三条理由要消除几条？' },
       options: [
         {
           text: { en: 'All three', 'zh-CN': '全部三条' },
@@ -84,8 +84,8 @@ export const aReasonPerNode: Lesson = {
           text: { en: 'One', 'zh-CN': '一条' },
           right: true,
           because: {
-            en: 'A single node without a reason is enough. So look for what is easiest to change, or was never meant to stay.',
-            'zh-CN': '只要有一个节点没有理由拒绝就够了。找最容易改的，或者本来就不该留着的那一条。',
+            en: 'One feasible node is enough. Look for whatever is easiest to change, or was only meant to be temporary.',
+            'zh-CN': '只要有一个可行节点就够了。找最容易改的，或者本来就不该留着的那一条。',
           },
         },
       ],
@@ -93,18 +93,18 @@ export const aReasonPerNode: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'node-2 has been cleaned long ago; somebody forgot the taint. Take it away.',
+        en: 'The cleaning of node-2 finished long ago, but the taint was left behind. Remove it.',
         'zh-CN': 'node-2 早就打扫完了，只是有人忘了去掉污点。把它去掉。',
       },
       hint: {
-        en: 'A minus at the end removes: `kubectl taint nodes node-2 cleaning-`',
+        en: 'A trailing minus removes a taint: `kubectl taint nodes node-2 cleaning-`',
         'zh-CN': '末尾加减号表示删除：`kubectl taint nodes node-2 cleaning-`',
       },
       goal: { command: 'kubectl get deployment telescope -o jsonpath={.status.readyReplicas}', prints: /^1$/ },
       solution: { command: 'kubectl taint nodes node-2 cleaning-' },
       learned: {
-        en: 'Nothing had to be applied again. The scheduler watches the nodes, and tries a waiting pod once more as soon as something changes that could help it.',
-        'zh-CN': '什么都不用重新应用。scheduler 一直看着节点，一旦有可能有帮助的变化，就再试一次等待中的 Pod。',
+        en: 'There was no need to reapply anything. The scheduler watches the nodes and retries a pending pod as soon as a change could help it.',
+        'zh-CN': '什么都不用重新应用。scheduler 一直监视着节点，一旦出现可能有帮助的变化，就再试一次等待中的 Pod。',
       },
     },
   ],

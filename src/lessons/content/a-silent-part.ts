@@ -3,8 +3,8 @@ import { webServers } from './web.ts';
 
 export const aSilentPart: Lesson = {
   id: 'a-silent-part',
-  title: { en: 'A silent part of the control plane', 'zh-CN': '控制平面里有谁没了声音' },
-  about: { en: 'Find out which part has failed from what no longer happens.', 'zh-CN': '从“什么不再发生”推断是哪个组件出了问题。' },
+  title: { en: 'A silent control plane component', 'zh-CN': '失联的控制平面组件' },
+  about: { en: 'Work out which component has failed from what no longer happens.', 'zh-CN': '从“什么不再发生”推断是哪个组件出了问题。' },
   nodes: 3,
   files: [webServers(3)],
   before: [
@@ -15,20 +15,20 @@ export const aSilentPart: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Something is wrong with this cluster, but users notice nothing: the three web servers answer. Ask for five, and see how far it gets.',
+        en: 'Something is wrong with this cluster, but users notice nothing: the three web servers still respond. Scale to five and see how far the change gets.',
         'zh-CN': '这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常应答。把数量改成五个，看看能走到哪一步。',
       },
       hint: { en: '`kubectl scale deployment web --replicas=5`', 'zh-CN': '`kubectl scale deployment web --replicas=5`' },
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.replicas}/{.status.readyReplicas}', prints: /^5\/3$/ },
       solution: { command: 'kubectl scale deployment web --replicas=5' },
       learned: {
-        en: 'Five pods exist, so the API server, etcd and the controllers are well. But two of them have no node, and not one event says why.',
+        en: 'Five pods exist, so the API server, etcd and the controllers are working. But two of them have no node, and no event explains why.',
         'zh-CN': '五个 Pod 都已创建，说明 API server、etcd 和控制器都正常。但有两个没有节点，也没有任何事件说明原因。',
       },
     },
     {
       kind: 'question',
-      ask: { en: 'Two pods are waiting for a node. Whose turn is it?', 'zh-CN': '两个 Pod 在等节点。现在该轮到谁了？' },
+      ask: { en: 'Two pods are waiting for a node. Which component should act next?', 'zh-CN': '两个 Pod 在等节点。现在该轮到谁了？' },
       options: [
         {
           text: { en: 'The ReplicaSet controller', 'zh-CN': 'ReplicaSet 控制器' },
@@ -38,15 +38,15 @@ export const aSilentPart: Lesson = {
           text: { en: 'The scheduler', 'zh-CN': 'scheduler' },
           right: true,
           because: {
-            en: 'Either it finds a node, or it writes an event, FailedScheduling. If neither comes, it does not know of the pods, or cannot answer.',
-            'zh-CN': '它要么选出节点，要么写下事件 FailedScheduling。两样都没有，说明它不知道这些 Pod，或者没法回话。',
+            en: 'It either finds a node or records a FailedScheduling event. If neither happens, it has not seen the pods or cannot reach the API server.',
+            'zh-CN': '它要么选出节点，要么写下事件 FailedScheduling。两样都没有，说明它不知道这些 Pod，或者连不上 API server。',
           },
         },
         {
-          text: { en: 'The kubelet of node-1', 'zh-CN': 'node-1 的 kubelet' },
+          text: { en: 'The kubelet on node-1', 'zh-CN': 'node-1 的 kubelet' },
           because: {
-            en: 'It waits for pods that carry its node’s name. These carry none.',
-            'zh-CN': '它只等写着自己节点名字的 Pod，而这些 Pod 上没有名字。',
+            en: 'It only runs pods that are bound to its node. These are not bound to any.',
+            'zh-CN': '它只运行绑定到本节点的 Pod，而这些 Pod 还没有绑定。',
           },
         },
       ],
@@ -54,14 +54,14 @@ export const aSilentPart: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'The link between the scheduler and the API server is cut. Mend it, and wait a little.',
+        en: 'The link between the scheduler and the API server is cut. Restore it and wait a moment.',
         'zh-CN': 'scheduler 与 API server 之间的连接断了。把它接好，稍等片刻。',
       },
-      hint: { en: '“Faults”, then “Mend a link”.', 'zh-CN': '“故障”→“恢复连接”。' },
+      hint: { en: '“Faults”, then “Restore a link”.', 'zh-CN': '“故障”→“恢复连接”。' },
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}', prints: /^5$/ },
       solution: { input: { type: 'linkRestore', a: 'kube-apiserver', b: 'kube-scheduler' } },
       learned: {
-        en: 'Nothing had to be done again. Each part compares what is with what is wanted, so it can always go on from where things stand.',
+        en: 'Nothing had to be redone. Each component compares the current state with the desired state, so it can always pick up where it left off.',
         'zh-CN': '什么都不用重做。每个组件都在比较现状与期望，所以随时能从当前状态继续。',
       },
     },

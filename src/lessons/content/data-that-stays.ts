@@ -33,7 +33,7 @@ spec:
 
 export const dataThatStays: Lesson = {
   id: 'data-that-stays',
-  title: { en: 'Data that stays', 'zh-CN': '留得住的数据' },
+  title: { en: 'Persistent data', 'zh-CN': '留得住的数据' },
   about: { en: 'Why a database can lose its pod and keep its data.', 'zh-CN': '为什么数据库的 Pod 没了，数据还在。' },
   nodes: 3,
   files: [{ name: 'diary.yaml', text: DIARY }],
@@ -42,13 +42,13 @@ export const dataThatStays: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'The pod of this StatefulSet writes a line into its diary whenever it starts. Apply `diary.yaml`, and watch where the volume comes from.',
+        en: 'This StatefulSet’s pod adds a line to its diary whenever it starts. Apply `diary.yaml`, and watch where the volume comes from.',
         'zh-CN': '这个 StatefulSet 的 Pod 每次启动都会写一行日记。应用 `diary.yaml`，看看存日记的卷是从哪里来的。',
       },
       goal: { command: 'kubectl logs diary-0', prints: /^diary-0 was here$/ },
       solution: { apply: 'diary.yaml' },
       learned: {
-        en: 'The PersistentVolumeClaim waited until the scheduler had chosen a node. Only then was a volume created in that node’s zone, attached and mounted.',
+        en: 'The PersistentVolumeClaim waited until the scheduler had chosen a node. Only then was a volume provisioned in that node’s zone, attached and mounted.',
         'zh-CN': 'PVC 先等 scheduler 选好节点，之后才在该节点所在的可用区创建卷，挂接到节点，再为 Pod 挂载。',
       },
     },
@@ -61,15 +61,15 @@ export const dataThatStays: Lesson = {
       goal: { command: 'kubectl logs diary-0', prints: /was here\n.*was here$/ },
       solution: { command: 'kubectl delete pod diary-0' },
       learned: {
-        en: 'There are two lines now: `kubectl logs diary-0`. A pod of a StatefulSet comes back under its old name, and finds the volume that belongs to this name.',
+        en: 'There are two lines now: `kubectl logs diary-0`. A StatefulSet recreates its pod with the same name, so it gets the same claim and volume.',
         'zh-CN': '现在有两行了：`kubectl logs diary-0`。StatefulSet 的 Pod 会以原来的名字回来，并找到属于这个名字的卷。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Now delete all that is running: `kubectl delete statefulset diary`',
-        'zh-CN': '现在把运行的都删掉：`kubectl delete statefulset diary`',
+        en: 'Now delete the whole workload: `kubectl delete statefulset diary`',
+        'zh-CN': '现在删除整个工作负载：`kubectl delete statefulset diary`',
       },
       goal: { command: 'kubectl get statefulsets,pods -o name', prints: /^$/ },
       solution: { command: 'kubectl delete statefulset diary' },
@@ -83,18 +83,19 @@ export const dataThatStays: Lesson = {
       ask: { en: 'Why does Kubernetes keep the claim and its volume?', 'zh-CN': 'Kubernetes 为什么保留 PVC 和卷？' },
       options: [
         {
-          text: { en: 'It was forgotten', 'zh-CN': '忘了删' },
+          text: { en: 'It forgot to delete them', 'zh-CN': '忘了删' },
           because: {
-            en: 'What an object owns usually goes with it. Here it is kept on purpose.',
+            en: 'Dependents are usually deleted with their owner. A StatefulSet’s claims are kept on purpose.',
             'zh-CN': '删除属主，通常会连它拥有的一起删除。这里是有意不删。',
           },
         },
         {
-          text: { en: 'Data cannot be made again', 'zh-CN': '数据无法重新生成' },
+          text: { en: 'Data cannot be recreated', 'zh-CN': '数据无法重新生成' },
           right: true,
           because: {
-            en: 'A pod can be made again from its template, data cannot. Apply `diary.yaml` again, and the diary goes on. Only deleting the claim deletes the data.',
-            'zh-CN': 'Pod 可以按模板重建，数据不行。再次应用 `diary.yaml`，日记会接着写。删除 PVC，数据才会真正删除。',
+            en: 'A pod can be recreated from its template; data cannot. Apply `diary.yaml` again and the diary continues. The data goes only when you delete the claim, and only if the reclaim policy is Delete.',
+            'zh-CN':
+              'Pod 可以按模板重建，数据不行。再次应用 `diary.yaml`，日记会接着写。只有删除 PVC，且回收策略为 Delete，数据才会真正删除。',
           },
         },
       ],

@@ -52,7 +52,7 @@ export const detective: Lesson = {
         'zh-CN': '`bakery.yaml` 顺利被接受，却没有一个 Pod 能启动。找出错误，改好后再应用。',
       },
       hint: {
-        en: 'Ask the pods: `kubectl get pods`, and then `kubectl describe pods -l app=bakery`',
+        en: 'Check the pods: `kubectl get pods`, and then `kubectl describe pods -l app=bakery`',
         'zh-CN': '问问 Pod：`kubectl get pods`，再看 `kubectl describe pods -l app=bakery`',
       },
       goal: {
@@ -68,7 +68,7 @@ export const detective: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Now they start, but before long their containers are restarted. Who keeps stopping a healthy server?',
+        en: 'Now they start, but before long their containers are restarted. What keeps stopping a healthy server?',
         'zh-CN': '现在能启动了，可过不了多久容器又会重启。是谁在不断终止一个健康的服务器？',
       },
       hint: {
@@ -82,14 +82,14 @@ export const detective: Lesson = {
       },
       solution: { apply: 'bakery.yaml', changes: [['port: 8080', 'port: 80']] },
       learned: {
-        en: 'The kubelet did, as it was told: the liveness probe failed three times on port 8080, where nobody listens. A wrong probe does more harm than none.',
+        en: 'The kubelet, as configured: the liveness probe failed three times on port 8080, where nothing is listening. A wrong probe is worse than no probe.',
         'zh-CN': '是 kubelet，它照吩咐办事：8080 端口没人监听，存活探针连续三次失败。错误的探针比没有探针更糟。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Two healthy pods, and still customers are refused at `http://bakery`. What is the Service looking for?',
+        en: 'Both pods are healthy, but connections to `http://bakery` are still refused. What is the Service looking for?',
         'zh-CN': '两个健康的 Pod，顾客访问 `http://bakery` 却仍被拒绝。Service 在找什么？',
       },
       hint: {
@@ -102,8 +102,8 @@ export const detective: Lesson = {
       },
       solution: { apply: 'bakery.yaml', changes: [['bakrey', 'bakery']] },
       learned: {
-        en: 'A selector that finds nothing is no error: the pods might come later. So when nobody answers, look first whether the Service has endpoints.',
-        'zh-CN': '选择器什么都没找到并不算错误：Pod 可能稍后才来。所以没人应答时，先看 Service 有没有端点。',
+        en: 'A selector that matches nothing is not an error: the pods might be created later. When a Service does not respond, first check that it has endpoints.',
+        'zh-CN': '选择算符什么都没找到并不算错误：Pod 可能稍后才来。所以没人应答时，先看 Service 有没有端点。',
       },
     },
   ],

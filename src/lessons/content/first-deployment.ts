@@ -12,24 +12,24 @@ export const firstDeployment: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the messages until all three run.',
+        en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the messages until all three are running.',
         'zh-CN': '编辑器里的 `servers.yaml` 要求三个 Web 服务器。应用它，跟着消息看，直到三个都运行起来。',
       },
       hint: {
-        en: 'The button Apply is below the text; Ctrl+Enter does the same. “Speed” sets how fast the messages travel.',
+        en: 'The Apply button is below the editor; Ctrl+Enter does the same. “Speed” sets how fast the messages travel.',
         'zh-CN': '“应用”按钮在编辑器下方，也可以按 Ctrl+Enter。嫌慢可以调高“速度”。',
       },
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}', prints: /^3$/ },
       solution: { apply: 'servers.yaml' },
       learned: {
-        en: 'You sent one object. The Deployment controller made a ReplicaSet for it, and the ReplicaSet controller made three pods. Only the API server ever talks to etcd.',
+        en: 'You sent one object. The Deployment controller created a ReplicaSet for it, and the ReplicaSet controller created three pods. Only the API server ever talks to etcd.',
         'zh-CN':
           '你只提交了一个对象。Deployment 控制器为它创建了 ReplicaSet，ReplicaSet 控制器又创建了三个 Pod。能读写 etcd 的始终只有 API server。',
       },
     },
     {
       kind: 'question',
-      ask: { en: 'A new pod has no node yet. Who gives it one?', 'zh-CN': '新建的 Pod 还没有节点。由谁来决定？' },
+      ask: { en: 'A new pod has no node yet. Which component assigns one?', 'zh-CN': '新建的 Pod 还没有节点。由谁来决定？' },
       options: [
         {
           text: { en: 'The Deployment controller', 'zh-CN': 'Deployment 控制器' },
@@ -39,15 +39,15 @@ export const firstDeployment: Lesson = {
           text: { en: 'The scheduler', 'zh-CN': 'scheduler' },
           right: true,
           because: {
-            en: 'It watches for pods without a node, picks a node for each and writes its name into the pod. That node’s kubelet then starts the pod.',
-            'zh-CN': '它盯着还没有节点的 Pod，为每个选好节点，把节点名写进 Pod；启动 Pod 则由那个节点的 kubelet 负责。',
+            en: 'It watches for pods without a node, picks a node for each and binds the pod to it. That node’s kubelet then starts the pod.',
+            'zh-CN': '它监视还没有节点的 Pod，为每个选好节点，再把 Pod 绑定上去；启动 Pod 则由那个节点的 kubelet 负责。',
           },
         },
         {
           text: { en: 'The kubelet with the most room', 'zh-CN': '最空闲的 kubelet' },
           because: {
-            en: 'A kubelet takes the pods that carry its node’s name. It never asks for one.',
-            'zh-CN': 'kubelet 只接手写着自己节点名字的 Pod，从不主动去要。',
+            en: 'A kubelet runs the pods that are bound to its node. It never chooses them.',
+            'zh-CN': 'kubelet 只接手绑定到本节点的 Pod，从不主动去要。',
           },
         },
       ],
@@ -56,7 +56,7 @@ export const firstDeployment: Lesson = {
       kind: 'look',
       at: 'past',
       ask: {
-        en: 'Now go back in time: click an earlier place in the timeline, and see the pods disappear again. ← goes back by one message.',
+        en: 'Now go back in time: click an earlier point on the timeline and watch the pods disappear. ← steps back one message.',
         'zh-CN': '现在回到过去：在时间线上点一个更早的位置，看 Pod 重新消失。按 ← 则退回一条消息。',
       },
       learned: {
@@ -67,7 +67,7 @@ export const firstDeployment: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Make five of them: write `replicas: 5` in `servers.yaml` and apply it again.',
+        en: 'Scale to five: set `replicas: 5` in `servers.yaml` and apply it again.',
         'zh-CN': '改成五个：在 `servers.yaml` 里写上 `replicas: 5`，再应用一次。',
       },
       hint: {
@@ -77,8 +77,8 @@ export const firstDeployment: Lesson = {
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}', prints: /^5$/ },
       solution: { apply: 'servers.yaml', changes: [['replicas: 3', 'replicas: 5']] },
       learned: {
-        en: 'You never said “start two more”. You said what you want, and the controllers made up the difference. All of Kubernetes works this way.',
-        'zh-CN': '你从没说过“再启动两个”，只说了想要的样子，差额由控制器补上。整个 Kubernetes 都是这样工作的。',
+        en: 'You never said “start two more”. You declared the desired state, and the controllers made up the difference. All of Kubernetes works this way.',
+        'zh-CN': '你从没说过“再启动两个”，只声明了期望状态，差额由控制器补上。整个 Kubernetes 都是这样工作的。',
       },
     },
   ],

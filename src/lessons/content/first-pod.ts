@@ -20,20 +20,20 @@ export const firstPod: Lesson = {
       goal: { command: 'kubectl get pods hello -o jsonpath={.status.phase}', prints: /^Running$/ },
       solution: { command: 'kubectl run hello --image=nginx:1.27' },
       learned: {
-        en: 'kubectl only told the API server what you want. The scheduler chose a node for the pod, and the kubelet there had the container started.',
-        'zh-CN': 'kubectl 只是把你的要求告诉 API server。scheduler 为 Pod 选了一个节点，那里的 kubelet 让容器启动起来。',
+        en: 'kubectl only told the API server what you want. The scheduler chose a node for the pod, and the kubelet on that node asked the runtime to start the container.',
+        'zh-CN': 'kubectl 只是把你的要求告诉 API server。scheduler 为 Pod 选了一个节点，那里的 kubelet 再请容器运行时启动容器。',
       },
     },
     {
       kind: 'question',
       ask: {
-        en: 'Let the cluster tell the pod’s story: `kubectl describe pod hello`. Which event is the last one?',
-        'zh-CN': '让集群讲讲这个 Pod 的经历：`kubectl describe pod hello`。最后一个事件是哪个？',
+        en: 'See what has happened to the pod: `kubectl describe pod hello`. Which event comes last?',
+        'zh-CN': '看看这个 Pod 经历了什么：`kubectl describe pod hello`。最后一个事件是哪个？',
       },
       options: [
         {
           text: { en: 'Scheduled', 'zh-CN': 'Scheduled' },
-          because: { en: 'That was the first: the pod got its node.', 'zh-CN': '那是第一个：Pod 有了节点。' },
+          because: { en: 'That came first: the pod was assigned to a node.', 'zh-CN': '那是第一个：Pod 有了节点。' },
         },
         {
           text: { en: 'Pulled', 'zh-CN': 'Pulled' },
@@ -43,7 +43,7 @@ export const firstPod: Lesson = {
           text: { en: 'Started', 'zh-CN': 'Started' },
           right: true,
           because: {
-            en: 'Its events stand at the end of what `describe` prints. When a pod does not start, look there first.',
+            en: 'Events are listed at the end of the `describe` output. When a pod does not start, look there first.',
             'zh-CN': '事件列在 `describe` 输出的末尾。Pod 启动不了的时候，先看这里。',
           },
         },
@@ -52,13 +52,13 @@ export const firstPod: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Run a second program inside the container, one that asks the web server for its page: `kubectl exec hello -- curl -s http://hello`',
+        en: 'Run a second program inside the container to request a page from the web server: `kubectl exec hello -- curl -s http://hello`',
         'zh-CN': '在容器里再运行一个程序，向 Web 服务器请求网页：`kubectl exec hello -- curl -s http://hello`',
       },
       goal: { command: 'kubectl logs hello', prints: /GET \/ / },
       solution: { command: 'kubectl exec hello -- curl -s http://hello' },
       learned: {
-        en: 'The web server has written your request down: `kubectl logs hello`. With `describe`, `exec` and `logs` you find out most of what there is to know about a pod.',
+        en: 'The web server has logged your request: `kubectl logs hello`. Together, `describe`, `exec` and `logs` tell you most of what you need to know about a pod.',
         'zh-CN': 'Web 服务器记下了你的请求：`kubectl logs hello`。用好 `describe`、`exec` 和 `logs`，一个 Pod 的情况大多都能查清。',
       },
     },
@@ -71,8 +71,8 @@ export const firstPod: Lesson = {
       goal: { command: 'kubectl get pods -o name', prints: /^$/ },
       solution: { command: 'kubectl delete pod hello' },
       learned: {
-        en: 'It does not: nobody is there to replace it. That is why pods are rarely made by hand. The next lesson leaves it to a Deployment.',
-        'zh-CN': '不会：没有谁来补上它。所以很少有人手工创建 Pod。下一课把这件事交给 Deployment。',
+        en: 'No: there is no controller to replace it. That is why pods are rarely created directly. The next lesson uses a Deployment instead.',
+        'zh-CN': '不会：没有控制器来重建它。所以很少有人手工创建 Pod。下一课把这件事交给 Deployment。',
       },
     },
   ],

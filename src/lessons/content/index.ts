@@ -44,11 +44,11 @@ export const CHAPTERS: readonly Chapter[] = [
     lessons: [rollingUpdate, settings, dataThatStays, workThatEnds, moreUnderLoad],
   },
   {
-    title: { en: 'Looking after a cluster', 'zh-CN': '照看集群' },
+    title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
     lessons: [keepANodeFree, aNodeDies, behindANode, aFullDisk, maintenance, whoMayWhat, whoIsMissed, twoOfThree],
   },
   {
-    title: { en: 'Find the fault', 'zh-CN': '找出故障' },
+    title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
     lessons: [detective, noPodsAtAll, aReasonPerNode, startsAndDies, outOfReach, aLostName, aSilentPart],
   },
 ];

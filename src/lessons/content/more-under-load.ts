@@ -66,7 +66,7 @@ const USE = 'kubectl get hpa counter -o jsonpath={.status.currentMetrics[0].reso
 export const moreUnderLoad: Lesson = {
   id: 'more-under-load',
   title: { en: 'More pods under load', 'zh-CN': '负载升高，Pod 增多' },
-  about: { en: 'Let the number of pods follow the number of users.', 'zh-CN': '让 Pod 的数量跟上用户的数量。' },
+  about: { en: 'Scale the number of pods automatically with demand.', 'zh-CN': '让 Pod 的数量跟上用户的数量。' },
   nodes: 3,
   files: [
     { name: 'counter.yaml', text: COUNTER },
@@ -81,13 +81,13 @@ export const moreUnderLoad: Lesson = {
         'zh-CN': '`counter.yaml` 里有一个服务器和它的自动扩缩器。应用它，等到扩缩器知道服务器有多忙。',
       },
       hint: {
-        en: '`kubectl get hpa -w` shows what it knows. The first measurements take about a minute.',
-        'zh-CN': '`kubectl get hpa -w` 显示它知道些什么。第一次测量大约需要一分钟。',
+        en: '`kubectl get hpa -w` shows its current metrics. The first measurements take about a minute.',
+        'zh-CN': '`kubectl get hpa -w` 显示它当前的指标。第一次测量大约需要一分钟。',
       },
       goal: { command: USE, prints: /^\d+\/1$/ },
       solution: { apply: 'counter.yaml' },
       learned: {
-        en: 'metrics-server asks every kubelet what its containers use. Every 15 seconds, the autoscaler compares that with what the pods request.',
+        en: 'metrics-server collects container resource usage from every kubelet. Every 15 seconds, the autoscaler compares that with the pods’ CPU requests.',
         'zh-CN': 'metrics-server 向每个 kubelet 询问容器的用量；扩缩器每 15 秒拿它与 Pod 的请求量比较一次。',
       },
     },
@@ -100,7 +100,7 @@ export const moreUnderLoad: Lesson = {
       goal: { command: 'kubectl get deployment counter -o jsonpath={.status.readyReplicas}', prints: /^[3-6]$/ },
       solution: { apply: 'crowd.yaml' },
       learned: {
-        en: 'The autoscaler wants so many pods that each uses half of what it requests. It only writes the number into the Deployment; the rest you know.',
+        en: 'The autoscaler picks a replica count at which pods use, on average, half their CPU request. It only sets that count on the Deployment; you know the rest.',
         'zh-CN': '扩缩器会算出一个数量，让每个 Pod 平均只用到请求量的一半。它只把这个数字写进 Deployment，后面的事你已经知道了。',
       },
     },
@@ -113,8 +113,8 @@ export const moreUnderLoad: Lesson = {
       goal: { command: 'kubectl get deployment counter -o jsonpath={.status.replicas}', prints: /^1$/ },
       solution: { command: 'kubectl delete pod crowd' },
       learned: {
-        en: 'Up at once, down only after five quiet minutes: the crowd might come back. The clock skips the time in which nothing happens.',
-        'zh-CN': '扩容很快，缩容却要等五分钟的平静：人群可能还会回来。没有事情发生的时间，时钟会直接跳过。',
+        en: 'Scaling up is immediate, but scaling down waits for a five-minute stabilisation window in case the load returns. The clock skips idle time.',
+        'zh-CN': '扩容很快，缩容却要等五分钟的稳定窗口：人群可能还会回来。没有事情发生的时间，时钟会直接跳过。',
       },
     },
   ],

@@ -35,8 +35,8 @@ export const noPodsAtAll: Lesson = {
   id: 'no-pods-at-all',
   title: { en: 'A choir without singers', 'zh-CN': '没有歌手的合唱团' },
   about: {
-    en: 'A Deployment has no pods, not even waiting ones. Who was told why?',
-    'zh-CN': 'Deployment 一个 Pod 都没有，连等待中的也没有。原因告诉了谁？',
+    en: 'A Deployment has no pods, not even pending ones. Where is the error reported?',
+    'zh-CN': 'Deployment 一个 Pod 都没有，连等待中的也没有。错误记录在哪里？',
   },
   nodes: 2,
   files: [{ name: 'choir.yaml', text: CHOIR }],
@@ -45,39 +45,39 @@ export const noPodsAtAll: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: '`choir` should have three pods and has none. Find out who tried to create them, and mend what got in the way.',
+        en: '`choir` should have three pods but has none. Find out what tried to create them, and fix what got in the way.',
         'zh-CN': '`choir` 应该有三个 Pod，现在却一个都没有。找出是谁在创建它们，再解决拦路的问题。',
       },
       hint: {
-        en: 'A Deployment leaves its pods to a ReplicaSet. Ask that: `kubectl describe replicasets -l app=choir`',
+        en: 'A Deployment creates pods through a ReplicaSet. Check there: `kubectl describe replicasets -l app=choir`',
         'zh-CN': 'Deployment 把创建 Pod 的事交给 ReplicaSet。问问它：`kubectl describe replicasets -l app=choir`',
       },
       goal: { command: SINGING, prints: /^[23]$/ },
       solution: { command: 'kubectl create serviceaccount singer' },
       learned: {
-        en: 'The API server refused every pod, because there was no ServiceAccount `singer`. Only the ReplicaSet hears of that. It writes an event and tries again, each time after a longer wait.',
+        en: 'The API server rejected every pod because the ServiceAccount `singer` did not exist. The ReplicaSet controller gets the error, records an event and retries with increasing back-off.',
         'zh-CN':
-          'API server 拒绝了每一个 Pod，因为没有叫 `singer` 的 ServiceAccount。知道这件事的只有 ReplicaSet：它写下事件，再重试，间隔一次比一次长。',
+          'API server 拒绝了每一个 Pod，因为没有叫 `singer` 的 ServiceAccount。收到错误的是 ReplicaSet 控制器：它记录事件，再重试，间隔一次比一次长。',
       },
     },
     {
       kind: 'deed',
       ask: { en: 'Two are singing. What keeps the third one off the stage?', 'zh-CN': '两个已经开唱了。第三个为什么上不了台？' },
       hint: {
-        en: 'The ReplicaSet knows this as well. So does `kubectl describe quota`, and the number stands in `choir.yaml`.',
+        en: 'The ReplicaSet reports this too, as does `kubectl describe quota`. The limit is set in `choir.yaml`.',
         'zh-CN': 'ReplicaSet 同样知道，`kubectl describe quota` 也看得到。那个数字写在 `choir.yaml` 里。',
       },
       goal: { command: SINGING, prints: /^3$/ },
       solution: { apply: 'choir.yaml', changes: [['pods: "2"', 'pods: "3"']] },
       learned: {
-        en: 'A ResourceQuota refuses what would go beyond it, and touches nothing that is there already. The Deployment says so too, in its condition ReplicaFailure.',
+        en: 'A ResourceQuota rejects new objects that would exceed it and leaves existing ones alone. The Deployment also reports this in its ReplicaFailure condition.',
         'zh-CN': 'ResourceQuota 只拒绝会超出限额的新对象，不动已有的。Deployment 的状况 ReplicaFailure 里也写着这件事。',
       },
     },
     {
       kind: 'question',
       ask: {
-        en: 'Another day a pod does exist, but it stays Pending and has no node. Who knows why?',
+        en: 'Suppose a pod does exist, but stays Pending with no node. Which component knows why?',
         'zh-CN': '换个情形：Pod 存在，却一直是 Pending，也没有节点。谁知道原因？',
       },
       options: [
@@ -89,14 +89,14 @@ export const noPodsAtAll: Lesson = {
           text: { en: 'The scheduler', 'zh-CN': 'scheduler' },
           right: true,
           because: {
-            en: 'It found no node, and wrote its reasons into the pod: `kubectl describe pod` shows them.',
+            en: 'It found no node and recorded why in the pod’s status and events: `kubectl describe pod` shows them.',
             'zh-CN': '它没找到合适的节点，把理由写进了 Pod：`kubectl describe pod` 就能看到。',
           },
         },
         {
           text: { en: 'The kubelet', 'zh-CN': 'kubelet' },
           because: {
-            en: 'A kubelet hears of a pod only once it has a node. From then on, it is the one to ask.',
+            en: 'A kubelet only sees a pod once it is bound to its node. From then on, the kubelet reports any problems.',
             'zh-CN': 'Pod 分到节点之后，kubelet 才知道它；从那时起才该问 kubelet。',
           },
         },

@@ -35,7 +35,7 @@ export const oneAddressForAll: Lesson = {
   id: 'one-address-for-all',
   title: { en: 'One address for all', 'zh-CN': '共用一个地址' },
   about: {
-    en: 'What an Ingress does, and who does it: requests find their Service by host and path.',
+    en: 'What an Ingress does, and what implements it: requests are routed to Services by host and path.',
     'zh-CN': 'Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。',
   },
   nodes: 3,
@@ -55,40 +55,40 @@ export const oneAddressForAll: Lesson = {
       goal: { command: 'kubectl get ingresses -o name', prints: /\/web$/ },
       solution: { apply: 'ingress.yaml' },
       learned: {
-        en: 'The API server has stored it, and nothing else has happened: `kubectl get ingress web` shows no address. An Ingress is a wish, and nobody is here to grant it.',
-        'zh-CN': 'API server 把它存了下来，此外什么也没发生：`kubectl get ingress web` 没有地址。Ingress 只是愿望，这里还没有谁来实现它。',
+        en: 'The API server has stored it, and nothing else has happened: `kubectl get ingress web` shows no address. An Ingress has no effect without an ingress controller.',
+        'zh-CN': 'API server 把它存了下来，此外什么也没发生：`kubectl get ingress web` 没有地址。没有 Ingress 控制器，Ingress 不会生效。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Install somebody who does. `ingress-nginx.yaml` has an ingress controller, with the rights that it needs and a load balancer in front. Apply it, and wait for the address.',
-        'zh-CN': '装一个能实现它的。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。',
+        en: 'Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.',
+        'zh-CN': '安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。',
       },
       goal: { command: 'kubectl get ingress web -o jsonpath={.status.loadBalancer.ingress[0].ip}', prints: /^203\./ },
       solution: { apply: 'ingress-nginx.yaml' },
       learned: {
-        en: 'It is a pod like any other. It watches Ingresses, makes a configuration of them for the nginx inside, and writes into each where it can be reached.',
+        en: 'The controller is an ordinary pod. It watches Ingresses, generates an nginx configuration from them, and writes its address to each Ingress’s status.',
         'zh-CN': '它和别的 Pod 没有两样：监视 Ingress，据此给里面的 nginx 生成配置，并在每个 Ingress 里写上访问地址。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'No DNS leads example.com here, so say the name yourself: `curl -H Host:example.com http://203.0.113.2/`',
-        'zh-CN': '没有 DNS 把 example.com 指到这里，所以自己报上名字：`curl -H Host:example.com http://203.0.113.2/`',
+        en: 'No DNS record points example.com here, so set the Host header yourself: `curl -H Host:example.com http://203.0.113.2/`',
+        'zh-CN': '没有 DNS 记录把 example.com 指到这里，所以手动指定 Host 请求头：`curl -H Host:example.com http://203.0.113.2/`',
       },
       goal: { command: LOG, prints: /\[default-shop-80\]/ },
       solution: { command: 'curl -H Host:example.com http://203.0.113.2/' },
       learned: {
-        en: 'Load balancer, node, nginx: it read the name in the request and asked a pod of the shop. Leave the name out, and it knows nothing: 404.',
-        'zh-CN': '负载均衡器、节点、nginx：nginx 读出请求里的名字，去问商店的一个 Pod。不报名字，它就不知道该找谁：404。',
+        en: 'Load balancer, node, then nginx, which read the Host header and proxied the request to a shop pod. Without that host name no rule matches: 404.',
+        'zh-CN': '负载均衡器、节点、nginx：nginx 读取 Host 请求头，把请求转发给商店的一个 Pod。不指定这个域名，就没有规则匹配：404。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'The blog shall be at example.com/blog. Copy the path in `ingress.yaml`, make it `/blog` and `name: blog`, and apply. Then ask: `curl -H Host:example.com http://203.0.113.2/blog`',
+        en: 'Serve the blog at example.com/blog. Copy the path in `ingress.yaml`, change it to `/blog` and `name: blog`, and apply. Then try it: `curl -H Host:example.com http://203.0.113.2/blog`',
         'zh-CN':
           '让博客出现在 example.com/blog。在 `ingress.yaml` 中复制那段路径，改成 `/blog` 和 `name: blog`，应用后访问：`curl -H Host:example.com http://203.0.113.2/blog`',
       },
@@ -99,26 +99,26 @@ export const oneAddressForAll: Lesson = {
       goal: { command: 'kubectl get ingress web -o jsonpath={.spec.rules[*].http.paths[*].backend.service.name}', prints: /\bblog\b/ },
       solution: { apply: 'ingress.yaml', changes: [[INGRESS, INGRESS + BLOG_PATH]] },
       learned: {
-        en: 'Two Services, one address, one load balancer to pay for. The blog need not have a door of its own.',
-        'zh-CN': '两个 Service，一个地址，只为一个负载均衡器付费。博客不需要自己的门。',
+        en: 'Two Services, one address, one load balancer to pay for. The blog does not need its own entry point.',
+        'zh-CN': '两个 Service，一个地址，只为一个负载均衡器付费。博客不需要单独的入口。',
       },
     },
     {
       kind: 'question',
       ask: {
-        en: 'Both paths fit `/blog/today`: `/` and `/blog`. Who gets the request?',
+        en: 'Both paths match `/blog/today`: `/` and `/blog`. Which Service gets the request?',
         'zh-CN': '`/blog/today` 同时符合 `/` 和 `/blog` 两条路径。请求归谁？',
       },
       options: [
         {
           text: { en: 'The shop, because its path comes first', 'zh-CN': '商店，因为它的路径写在前面' },
-          because: { en: 'The order in the file does not count.', 'zh-CN': '文件里的先后顺序不起作用。' },
+          because: { en: 'The order in the file does not matter.', 'zh-CN': '文件里的先后顺序不起作用。' },
         },
         {
           text: { en: 'The blog, because its path is longer', 'zh-CN': '博客，因为它的路径更长' },
           right: true,
           because: {
-            en: 'The longest path that fits has it. `/blogger` would go to the shop: a Prefix matches whole parts of a path.',
+            en: 'The longest matching path wins. `/blogger` would go to the shop: Prefix matches whole path segments.',
             'zh-CN': '符合的路径中最长的优先。`/blogger` 则归商店：Prefix 按路径的整段来匹配。',
           },
         },

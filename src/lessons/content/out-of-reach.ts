@@ -76,11 +76,12 @@ export const outOfReach: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Both pods run, and yet the passenger is refused: `kubectl exec passenger -- curl -sS -m 3 http://ferry` Why does the Service send nobody to them?',
-        'zh-CN': '两个 Pod 都在运行，乘客却被拒绝：`kubectl exec passenger -- curl -sS -m 3 http://ferry` Service 为什么不把人送过去？',
+        en: 'Both pods are running, yet the passenger’s connection is refused: `kubectl exec passenger -- curl -sS -m 3 http://ferry`. Why does the Service send them no traffic?',
+        'zh-CN':
+          '两个 Pod 都在运行，乘客却被拒绝：`kubectl exec passenger -- curl -sS -m 3 http://ferry`。Service 为什么不把流量转给它们？',
       },
       hint: {
-        en: '`kubectl get pods` shows 0/1: running is not ready. Does nginx have the page that the probe asks for? `/` it has.',
+        en: '`kubectl get pods` shows 0/1: running, but not ready. Does nginx serve the path that the probe requests? It does serve `/`.',
         'zh-CN': '`kubectl get pods` 显示 0/1：在运行，但没有就绪。探针要的页面 nginx 有吗？`/` 是有的。',
       },
       goal: {
@@ -89,32 +90,33 @@ export const outOfReach: Lesson = {
       },
       solution: { apply: 'ferry.yaml', changes: [['path: /ready', 'path: /']] },
       learned: {
-        en: 'A Service sends connections to ready pods only. Where there is none, the node refuses at once. A failing readiness probe restarts nothing, so it is easily overlooked.',
+        en: 'A Service sends connections to ready pods only. If there are none, the node refuses the connection at once. A failing readiness probe restarts nothing, so it is easily overlooked.',
         'zh-CN': 'Service 只把连接交给就绪的 Pod；一个都没有时，节点立刻拒绝。就绪探针失败不会引起重启，所以容易被忽略。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Call again. This time nobody refuses, and nobody answers. Who lets the passenger wait?',
-        'zh-CN': '再访问一次。这回没人拒绝，也没人应答。是谁让乘客干等？',
+        en: 'Try again. This time the connection is not refused: it times out. What keeps the passenger waiting?',
+        'zh-CN': '再访问一次。这回连接没有被拒绝，而是超时了。是什么让乘客干等？',
       },
       hint: {
-        en: 'Something drops the packets: `kubectl describe networkpolicy ferry`. Who may come in? `kubectl label pod passenger ticket=valid`',
+        en: 'Something is dropping the packets: `kubectl describe networkpolicy ferry`. Which pods are allowed in? `kubectl label pod passenger ticket=valid`',
         'zh-CN': '有东西把数据包丢掉了：`kubectl describe networkpolicy ferry`。谁可以进来？`kubectl label pod passenger ticket=valid`',
       },
       goal: { command: CALL, prints: /^[07]$/ },
       solution: { command: 'kubectl label pod passenger ticket=valid' },
       learned: {
-        en: 'A connection that times out was dropped on its way: by a NetworkPolicy, a firewall, or a node that is gone. One that is refused did reach a machine, which said no.',
-        'zh-CN': '超时说明数据包在半路被丢掉了：可能是 NetworkPolicy、防火墙，也可能是节点没了。被拒绝则说明到达了某台机器，只是它说了不。',
+        en: 'A timeout usually means that packets were lost on the way: to a NetworkPolicy, a firewall or a dead node. A refused connection did reach a machine, which rejected it.',
+        'zh-CN':
+          '超时通常说明数据包在半路被丢掉了：可能是 NetworkPolicy、防火墙，也可能是节点没了。被拒绝则说明到达了某台机器，只是它不接受连接。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Refused once more, although both pods are ready. So the passenger gets there. Is it the right door?',
-        'zh-CN': '又被拒绝了，可两个 Pod 都已就绪。说明乘客到了。敲的是对的门吗？',
+        en: 'Refused again, although both pods are ready. So the connection does reach a pod. Is it using the right port?',
+        'zh-CN': '又被拒绝了，可两个 Pod 都已就绪。说明连接到达了 Pod。端口对吗？',
       },
       hint: {
         en: 'Compare `kubectl describe service ferry` with the port that the probe uses successfully.',
@@ -123,7 +125,7 @@ export const outOfReach: Lesson = {
       goal: { command: CALL, prints: /^0$/ },
       solution: { apply: 'ferry.yaml', changes: [['targetPort: 8080', 'targetPort: 80']] },
       learned: {
-        en: '`port` is where the Service can be reached, `targetPort` where its pods listen. nginx listens on 80. What the pod declares as `containerPort` opens and closes nothing.',
+        en: '`port` is where the Service can be reached, `targetPort` where its pods listen. nginx listens on 80. Declaring a `containerPort` does not open or close any port.',
         'zh-CN':
           '`port` 是访问 Service 的端口，`targetPort` 是 Pod 监听的端口，nginx 监听的是 80。Pod 里声明的 `containerPort` 既不打开也不关闭任何端口。',
       },

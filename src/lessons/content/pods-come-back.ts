@@ -5,7 +5,7 @@ export const podsComeBack: Lesson = {
   id: 'pods-come-back',
   title: { en: 'Pods come back', 'zh-CN': 'Pod 会回来' },
   about: {
-    en: 'A container that ends, a pod that is deleted, an owner that is gone: three different things.',
+    en: 'A container exits, a pod is deleted, an owner is deleted: three different outcomes.',
     'zh-CN': '容器退出、Pod 被删、属主消失：这是三件不同的事。',
   },
   nodes: 3,
@@ -21,7 +21,7 @@ export const podsComeBack: Lesson = {
       goal: { command: 'kubectl get pods -l app=web -o jsonpath={.items[*].status.containerStatuses[0].restartCount}', prints: /[1-9]/ },
       solution: { command: 'kubectl exec deploy/web -- nginx -s quit' },
       learned: {
-        en: 'The kubelet on the pod’s node started the container again. It is still the same pod, with its old name and address. `kubectl get pods` counts one restart.',
+        en: 'The kubelet on the pod’s node restarted the container. It is still the same pod, with the same name and IP address. `kubectl get pods` shows one restart.',
         'zh-CN': '是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里多了一次重启。',
       },
     },
@@ -34,7 +34,7 @@ export const podsComeBack: Lesson = {
       goal: { command: 'kubectl get events --field-selector reason=SuccessfulCreate -o name', prints: /(?:event\S+\s*){4}/ },
       solution: { command: 'kubectl delete pods --field-selector spec.nodeName=node-1' },
       learned: {
-        en: 'The ReplicaSet controller counted two pods where three are wanted, and made another. It has a name of its own: the old pod itself is gone for good.',
+        en: 'The ReplicaSet controller counted two pods instead of the desired three and created another. It has a new name: the old pod is gone for good.',
         'zh-CN': 'ReplicaSet 控制器发现应有三个却只剩两个，于是新建了一个。新 Pod 有自己的名字：旧的那个不会再回来。',
       },
     },
@@ -46,24 +46,24 @@ export const podsComeBack: Lesson = {
       },
       options: [
         {
-          text: { en: 'The pods run on without it', 'zh-CN': 'Pod 继续独自运行' },
+          text: { en: 'The pods keep running without it', 'zh-CN': 'Pod 继续独自运行' },
           because: {
-            en: 'Only with `--cascade=orphan`. Otherwise what an object owns goes with it.',
+            en: 'Only with `--cascade=orphan`. Otherwise dependents are deleted with their owner.',
             'zh-CN': '只有加上 `--cascade=orphan` 才会这样；否则它拥有的对象会一起被删除。',
           },
         },
         {
           text: { en: 'The pods are gone for good', 'zh-CN': 'Pod 从此消失' },
           because: {
-            en: 'They do go, but the Deployment still wants three of them.',
+            en: 'They are deleted, but the Deployment still wants three of them.',
             'zh-CN': '它们确实会消失，但 Deployment 仍然要求有三个。',
           },
         },
         {
-          text: { en: 'A new ReplicaSet makes new pods', 'zh-CN': '会出现新的 ReplicaSet 和新的 Pod' },
+          text: { en: 'A new ReplicaSet creates new pods', 'zh-CN': '会出现新的 ReplicaSet 和新的 Pod' },
           right: true,
           because: {
-            en: 'The Deployment controller notices that its ReplicaSet is missing, and makes another. Try it, if you like: `kubectl delete replicasets -l app=web`',
+            en: 'The Deployment controller notices that its ReplicaSet is missing, and creates another. Try it, if you like: `kubectl delete replicasets -l app=web`',
             'zh-CN': 'Deployment 控制器发现 ReplicaSet 不见了，就会再建一个。可以试试：`kubectl delete replicasets -l app=web`',
           },
         },
@@ -72,8 +72,8 @@ export const podsComeBack: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'So how do you get rid of them for good? Delete the object at the top.',
-        'zh-CN': '那么怎样才能彻底去掉它们？删除最上面的那个对象。',
+        en: 'So how do you get rid of them for good? Delete the top-level owner.',
+        'zh-CN': '那么怎样才能彻底去掉它们？删除最顶层的属主。',
       },
       hint: {
         en: 'Everything here belongs to the Deployment: `kubectl delete deployment web`',
@@ -82,8 +82,8 @@ export const podsComeBack: Lesson = {
       goal: { command: 'kubectl get deployments,replicasets,pods -o name', prints: /^$/ },
       solution: { command: 'kubectl delete deployment web' },
       learned: {
-        en: 'Nothing asks for pods any more. The garbage collector followed the owners down: first the ReplicaSet went, then its pods.',
-        'zh-CN': '现在没有谁再需要这些 Pod。垃圾回收器沿着归属关系往下清理：先是 ReplicaSet，然后是它的 Pod。',
+        en: 'Nothing asks for pods any more. The garbage collector followed the owner references: it deleted the ReplicaSet first, then its pods.',
+        'zh-CN': '现在没有谁再需要这些 Pod。垃圾收集器沿着属主引用往下清理：先是 ReplicaSet，然后是它的 Pod。',
       },
     },
   ],

@@ -6,9 +6,9 @@ const VERSIONS =
 
 export const rollingUpdate: Lesson = {
   id: 'rolling-update',
-  title: { en: 'A new version, and back', 'zh-CN': '升级，再退回' },
+  title: { en: 'Roll out, roll back', 'zh-CN': '滚动更新与回滚' },
   about: {
-    en: 'How a Deployment replaces its pods without a break, and why a bad version does little harm.',
+    en: 'How a Deployment replaces its pods without downtime, and why a bad version does little harm.',
     'zh-CN': 'Deployment 如何不中断地更换 Pod，以及为什么一个坏版本造成不了多大影响。',
   },
   nodes: 3,
@@ -18,20 +18,21 @@ export const rollingUpdate: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Four pods run nginx 1.27. Write `nginx:1.28` in `servers.yaml`, apply it, and watch the pods being replaced.',
+        en: 'Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml`, apply it, and watch the pods being replaced.',
         'zh-CN': '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里改成 `nginx:1.28` 并应用，看 Pod 如何逐个更换。',
       },
       goal: { command: VERSIONS, prints: /^(?:nginx:1\.28 ?){4}\/true true true true$/ },
       solution: { apply: 'servers.yaml', changes: [['nginx:1.27', 'nginx:1.28']] },
       learned: {
-        en: 'A second ReplicaSet grew while the first one shrank. Together they wanted five pods at most, and at least three could always answer: a quarter more, a quarter less.',
-        'zh-CN': '第二个 ReplicaSet 逐步变大，第一个逐步变小。两者合计最多要五个 Pod，随时至少有三个能应答：上下各浮动四分之一。',
+        en: 'A second ReplicaSet scaled up while the first scaled down. Together they had at most five replicas, with at least three available: `maxSurge` and `maxUnavailable` both default to 25%.',
+        'zh-CN':
+          '第二个 ReplicaSet 逐步扩容，第一个逐步缩容。两者合计最多五个副本，随时至少有三个可用：`maxSurge` 和 `maxUnavailable` 默认都是 25%。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Now a typo: write `nginx:1.82`, which does not exist, and apply it. Wait until the kubelets stop trying and back off.',
+        en: 'Now make a typo: use `nginx:1.82`, which does not exist, and apply it. Wait until the pull fails and the kubelets back off.',
         'zh-CN': '现在故意打错：写成并不存在的 `nginx:1.82`，再应用。等到 kubelet 拉取失败，开始退避。',
       },
       goal: {
@@ -40,13 +41,13 @@ export const rollingUpdate: Lesson = {
       },
       solution: { apply: 'servers.yaml', changes: [['nginx:1.28', 'nginx:1.82']] },
       learned: {
-        en: 'The update has stopped: until a new pod is ready, no more old ones may go. Three old pods keep serving, and users notice nothing.',
+        en: 'The rollout has stalled: until a new pod is ready, no more old ones can be removed. Three old pods keep serving, and users notice nothing.',
         'zh-CN': '更新停住了：没有就绪的新 Pod，就不能再撤走旧的。三个旧 Pod 继续服务，用户毫无察觉。',
       },
     },
     {
       kind: 'deed',
-      ask: { en: 'Go back to the version that worked.', 'zh-CN': '退回到能用的那个版本。' },
+      ask: { en: 'Roll back to the version that worked.', 'zh-CN': '退回到能用的那个版本。' },
       hint: {
         en: 'The Deployment has kept its older ReplicaSets: `kubectl rollout undo deployment web`',
         'zh-CN': 'Deployment 保留着以前的 ReplicaSet：`kubectl rollout undo deployment web`',
@@ -54,7 +55,7 @@ export const rollingUpdate: Lesson = {
       goal: { command: VERSIONS, prints: /^(?:nginx:1\.2\d ?){4}\/true true true true$/ },
       solution: { command: 'kubectl rollout undo deployment web' },
       learned: {
-        en: 'Undoing is an update like any other, only towards an older template. That is why the ReplicaSets of earlier versions are kept, without pods.',
+        en: 'A rollback is an ordinary rollout to an older template. That is why old ReplicaSets are kept, scaled to zero.',
         'zh-CN': '回滚也是一次普通的更新，只是用回旧模板。所以旧版本的 ReplicaSet 会保留下来，只是没有 Pod。',
       },
     },
@@ -66,17 +67,17 @@ export const rollingUpdate: Lesson = {
       },
       options: [
         {
-          text: { en: 'Nothing, it was undone', 'zh-CN': '什么也不会发生，已经回滚了' },
+          text: { en: 'Nothing, it was rolled back', 'zh-CN': '什么也不会发生，已经回滚了' },
           because: {
-            en: 'Undoing changed the object, not the file. To the cluster, this is a new request.',
+            en: 'The rollback changed the live object, not the file. To the cluster, this is a new request.',
             'zh-CN': '回滚改的是集群里的对象，不是文件。对集群来说，这是一个新的要求。',
           },
         },
         {
-          text: { en: 'The bad update begins again', 'zh-CN': '坏的更新重新开始' },
+          text: { en: 'The bad rollout starts again', 'zh-CN': '坏的更新重新开始' },
           right: true,
           because: {
-            en: 'The cluster goes by what it was told last. So correct the file, too: it is what people will apply.',
+            en: 'The cluster follows whatever was applied last. So fix the file too: it is what people will apply.',
             'zh-CN': '集群只认最后一次收到的要求。所以文件也要改好：大家以后应用的是它。',
           },
         },

@@ -27,7 +27,7 @@ export const roomOnANode: Lesson = {
   id: 'room-on-a-node',
   title: { en: 'Which node, and why', 'zh-CN': '选哪个节点，为什么' },
   about: {
-    en: 'Read one of the scheduler’s decisions, and help a pod that is waiting.',
+    en: 'Read one of the scheduler’s decisions, and help a pending pod find a node.',
     'zh-CN': '读懂 scheduler 的一次决策，帮一个正在等待的 Pod 找到节点。',
   },
   nodes: 3,
@@ -37,7 +37,7 @@ export const roomOnANode: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Every node has 4 CPUs. The pod in `report.yaml` asks for 6. Apply it.',
+        en: 'Every node has 4 CPUs. The pod in `report.yaml` requests 6. Apply it.',
         'zh-CN': '每个节点有 4 个 CPU，而 `report.yaml` 里的 Pod 要 6 个。应用它。',
       },
       goal: {
@@ -46,7 +46,7 @@ export const roomOnANode: Lesson = {
       },
       solution: { apply: 'report.yaml' },
       learned: {
-        en: 'The pod stays Pending, because none of the 3 nodes is big enough. The scheduler has written its reasons into the pod, and waits for something to change.',
+        en: 'The pod stays Pending, because none of the 3 nodes is big enough. The scheduler records why in the pod’s status and waits for something to change.',
         'zh-CN': 'Pod 停在 Pending：3 个节点都不够大。scheduler 把原因写进了 Pod，等情况有变再试。',
       },
     },
@@ -54,7 +54,7 @@ export const roomOnANode: Lesson = {
       kind: 'look',
       at: 'decision',
       ask: {
-        en: 'Look at the decision itself: click the waiting pod in the scheduler’s box, then “Scheduling” in the inspector.',
+        en: 'Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the inspector.',
         'zh-CN': '看看这次决策本身：点击 scheduler 方框里等待的 Pod，再点检查器里的“调度”。',
       },
       hint: {
@@ -62,14 +62,14 @@ export const roomOnANode: Lesson = {
         'zh-CN': 'Pod 就是那个小圆环。旁边的“逐步查看一次决策”也能到那里。',
       },
       learned: {
-        en: 'Each column is a plugin, each row a node. One refusal is enough to rule a node out. “Why pending?” says what would have to change.',
+        en: 'Each column is a plugin, each row a node. One rejection is enough to rule a node out. “Why pending?” says what would have to change.',
         'zh-CN': '每一列是一个插件，每一行是一个节点。只要有一个插件拒绝，节点就出局。“为什么等待？”会说明需要改变什么。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Does the report really need so much? Write `cpu: "2"` in `report.yaml` and apply it again.',
+        en: 'Does the report really need so much? Set `cpu: "2"` in `report.yaml` and apply it again.',
         'zh-CN': '这个报表真的需要这么多吗？在 `report.yaml` 里改成 `cpu: "2"`，再应用一次。',
       },
       goal: { command: 'kubectl get deployment report -o jsonpath={.status.readyReplicas}/{.status.replicas}', prints: /^1\/1$/ },
@@ -88,20 +88,20 @@ export const roomOnANode: Lesson = {
       options: [
         {
           text: { en: 'The first node in the list', 'zh-CN': '列表里的第一个节点' },
-          because: { en: 'Then node-1 would fill up while the others stay empty.', 'zh-CN': '那样 node-1 早就满了，其他节点却空着。' },
+          because: { en: 'Then node-1 would fill up while the others stayed empty.', 'zh-CN': '那样 node-1 早就满了，其他节点却空着。' },
         },
         {
-          text: { en: 'The one with the highest total', 'zh-CN': '总分最高的节点' },
+          text: { en: 'The one with the highest score', 'zh-CN': '总分最高的节点' },
           right: true,
           because: {
-            en: 'Plugins give points: for free room, for spreading, for an image that is there already. The points are weighted and added up; a tie is decided at random.',
+            en: 'Plugins score each node on free resources, spreading and whether it already has the image. The scores are weighted and added up; ties are broken at random.',
             'zh-CN': '插件各自打分：空闲资源、分散程度、镜像是否已在节点上。加权求和，分高者胜；同分则随机选一个。',
           },
         },
         {
-          text: { en: 'The one that uses least CPU now', 'zh-CN': '当前 CPU 用量最低的节点' },
+          text: { en: 'The one using the least CPU', 'zh-CN': '当前 CPU 用量最低的节点' },
           because: {
-            en: 'The scheduler never asks how busy a node is. It adds up requests.',
+            en: 'The scheduler never checks how busy a node is. It adds up requests.',
             'zh-CN': 'scheduler 从不询问节点有多忙，它只把请求量加起来。',
           },
         },

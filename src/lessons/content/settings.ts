@@ -45,8 +45,8 @@ export const settings: Lesson = {
   id: 'settings',
   title: { en: 'Settings that change', 'zh-CN': '会变的配置' },
   about: {
-    en: 'A ConfigMap reaches a container in two ways, and only one of them follows a change.',
-    'zh-CN': 'ConfigMap 有两种方式到达容器，只有一种会跟着变化。',
+    en: 'A ConfigMap reaches a container in two ways, and only one of them picks up changes.',
+    'zh-CN': 'ConfigMap 有两种方式传入容器，只有一种会跟着变化。',
   },
   nodes: 2,
   files: [{ name: 'painter.yaml', text: PAINTER }],
@@ -55,21 +55,21 @@ export const settings: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'The container in `painter.yaml` reads a color in two ways: from a variable and from a file. Apply it.',
+        en: 'The container in `painter.yaml` reads a colour in two ways: from an environment variable and from a file. Apply it.',
         'zh-CN': '`painter.yaml` 里的容器用两种方式读取颜色：环境变量和文件。应用它。',
       },
       goal: { command: SAYS, prints: /^variable blue, file blue$/ },
       solution: { apply: 'painter.yaml' },
       learned: {
-        en: 'Listen to it: `kubectl logs -f deploy/painter`. Both say blue. The kubelet read the ConfigMap before it started the container, set the variable and wrote the file.',
+        en: 'Follow its log: `kubectl logs -f deploy/painter`. Both say blue. The kubelet read the ConfigMap before it started the container, set the variable and wrote the file.',
         'zh-CN':
-          '听听它怎么说：`kubectl logs -f deploy/painter`。两处都是 blue：kubelet 在启动容器之前读取了 ConfigMap，设好环境变量，写好文件。',
+          '看看它的日志：`kubectl logs -f deploy/painter`。两处都是 blue：kubelet 在启动容器之前读取了 ConfigMap，设好环境变量，写好文件。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Write `color: green` in the ConfigMap and apply it. Then give it a good minute.',
+        en: 'Set `color: green` in the ConfigMap and apply it. Then wait a minute or so.',
         'zh-CN': '把 ConfigMap 里的颜色改成 `color: green` 并应用，然后等上一分多钟。',
       },
       goal: { command: SAYS, prints: /^variable blue, file green$/ },
@@ -89,7 +89,7 @@ export const settings: Lesson = {
       goal: { command: SAYS, prints: /^variable green, file green$/ },
       solution: { command: 'kubectl rollout restart deployment painter' },
       learned: {
-        en: 'Look: `kubectl logs deploy/painter`. A new container gets the new value. `rollout restart` writes the time into the pod template, so the Deployment replaces its pods.',
+        en: 'Look: `kubectl logs deploy/painter`. A new container gets the new value. `rollout restart` writes a timestamp to the pod template, so the Deployment replaces its pods.',
         'zh-CN':
           '看看：`kubectl logs deploy/painter`。新容器拿到的是新值。`rollout restart` 把时间写进 Pod 模板，模板变了，Deployment 就更换 Pod。',
       },

@@ -38,7 +38,7 @@ export const startsAndDies: Lesson = {
   id: 'starts-and-dies',
   title: { en: 'The mill stands still', 'zh-CN': '磨坊停工了' },
   about: {
-    en: 'Three ways in which a container fails to run, and where each one leaves its reason.',
+    en: 'Three ways a container can fail to run, and where to find the reason for each.',
     'zh-CN': '容器跑不起来的三种情形，以及各自的原因留在哪里。',
   },
   nodes: 2,
@@ -48,7 +48,7 @@ export const startsAndDies: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'The pod has a node, and its image is there. Still the container is not even created. What does it lack?',
+        en: 'The pod has a node and its image has been pulled, but the container is never created. What is missing?',
         'zh-CN': 'Pod 有了节点，镜像也在，容器却连创建都没创建。它缺什么？',
       },
       hint: {
@@ -62,24 +62,24 @@ export const startsAndDies: Lesson = {
       },
       solution: { command: 'kubectl create secret generic storehouse --from-literal=grain=rye' },
       learned: {
-        en: 'CreateContainerConfigError: one of its variables comes from a Secret that did not exist. The kubelet had kept looking for it, so there was nothing to apply again.',
+        en: 'CreateContainerConfigError: one of its environment variables comes from a Secret that did not exist. The kubelet kept retrying, so there was nothing to reapply.',
         'zh-CN': 'CreateContainerConfigError：有个环境变量取自一个不存在的 Secret。kubelet 一直在重试，所以什么都不用重新应用。',
       },
     },
     {
       kind: 'deed',
       ask: {
-        en: 'Now it starts and ends, again and again. Its own program says why. Correct the file and apply it.',
-        'zh-CN': '现在它启动、退出，反反复复。原因它的程序自己说了。改好文件再应用。',
+        en: 'Now it starts and exits, over and over. The program itself says why. Correct the file and apply it.',
+        'zh-CN': '现在它启动、退出，反反复复。程序已经输出了原因。改好文件再应用。',
       },
       hint: {
-        en: 'What a container prints outlives it: `kubectl logs deploy/mill`. Look for that name in the file.',
+        en: 'A container’s log is kept after it exits: `kubectl logs deploy/mill`. Look for that name in the file.',
         'zh-CN': '容器退出了，输出还在：`kubectl logs deploy/mill`。在文件里找找这个名字。',
       },
       goal: { command: 'kubectl get deployment mill -o jsonpath={.spec.template.spec.containers[0].env[*].name}', prints: /\bGRAIN\b/ },
       solution: { apply: 'mill.yaml', changes: [['GRIAN', 'GRAIN']] },
       learned: {
-        en: 'One letter was in the wrong place, and no check can know that. CrashLoopBackOff is not the fault, only the pause before the next try: 10 seconds, then 20, up to 5 minutes.',
+        en: 'Two letters were swapped, which validation cannot catch. CrashLoopBackOff is not the fault itself, only the delay before the next restart: 10 seconds, then 20, up to 5 minutes.',
         'zh-CN':
           '两个字母写反了，这是任何校验都发现不了的。CrashLoopBackOff 不是故障本身，只是下次重试前的等待：10 秒、20 秒……最长 5 分钟。',
       },
@@ -87,18 +87,18 @@ export const startsAndDies: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'It has its grain, begins to grind, and is stopped within a second. By whom? Let it work.',
+        en: 'It has its grain and starts to grind, but is killed within a second. By what? Get it working.',
         'zh-CN': '粮食有了，刚开始磨，不到一秒又停了。是谁干的？让它正常运转。',
       },
       hint: {
-        en: 'Read “Last State” in `kubectl describe pods -l app=mill`. It wants 150 MB; how much may it have?',
+        en: 'Read “Last State” in `kubectl describe pods -l app=mill`. It needs 150 MB; what is its memory limit?',
         'zh-CN': '看 `kubectl describe pods -l app=mill` 里的 “Last State”。它要用 150 MB，上限是多少？',
       },
       goal: { command: 'kubectl get deployment mill -o jsonpath={.status.availableReplicas}', prints: /^1$/ },
       solution: { apply: 'mill.yaml', changes: [['memory: 100Mi', 'memory: 200Mi']] },
       learned: {
-        en: 'OOMKilled: it took more memory than its limit, and the kernel of the node killed it. A program that reaches its limit of CPU only gets slower.',
-        'zh-CN': 'OOMKilled：内存用量超过上限，节点的内核就把它杀掉了。而 CPU 到了上限，程序只会变慢。',
+        en: 'OOMKilled: the container exceeded its memory limit, so the node’s kernel killed it. A container that reaches its CPU limit is only throttled.',
+        'zh-CN': 'OOMKilled：内存用量超过上限，节点的内核就把它杀掉了。而 CPU 到了上限，程序只会被限流而变慢。',
       },
     },
   ],

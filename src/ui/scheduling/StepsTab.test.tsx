@@ -47,7 +47,7 @@ test('every step of a decision can be shown, and the choice explains what made t
   expect(shown.filter(({ says }) => !/\w{4}/.test(says))).toEqual([]);
   for (const { detail } of shown.filter(({ part }) => part === 'choose'))
     expect(detail).toContain(
-      'NodeResourcesFit on node-1 How full would the node be? Fractions are dropped.cpu: (4000 − 1000) × 100 / 4000 = 75',
+      'NodeResourcesFit on node-1 How full would the node be? Results are rounded down.cpu: (4000 − 1000) × 100 / 4000 = 75',
     );
   act(() => root.unmount());
 });

@@ -26,7 +26,7 @@ test('a part that cannot be loaded says so in its place, and offers to load the 
   const Part = later(() => Promise.reject(new TypeError('Failed to fetch')));
   await act(async () => root.render(<Part />));
   expect(place.textContent).toContain('could not be loaded');
-  expect([...place.querySelectorAll('button')].map((button) => button.textContent)).toEqual(['Load again']);
+  expect([...place.querySelectorAll('button')].map((button) => button.textContent)).toEqual(['Reload']);
 });
 
 test('a dialog that cannot be loaded can be closed', async () => {

@@ -68,13 +68,13 @@ test.each([
   ['containers:', 'contianers:', 'Did you mean containers instead of contianers?'],
   ['imagePullPolicy', 'image_pull_policy', 'Did you mean imagePullPolicy instead of image_pull_policy?'],
   ['kind: Pod', 'kind: Pdo', 'Did you mean Pod instead of Pdo?'],
-  ['apiVersion: v1', 'apiVersion: apps/v1', 'Pod is not in apps/v1 but in v1.'],
+  ['apiVersion: v1', 'apiVersion: apps/v1', 'Pod is in v1, not in apps/v1.'],
   ['apiVersion', 'apiversion', 'Did you mean apiVersion instead of apiversion?'],
   ['restartPolicy: Always', 'restartPolicy: always', 'Did you mean Always instead of always?'],
   ['protocol: TCP', 'protocol: tcp', 'Did you mean TCP instead of tcp?'],
   ['containerPort: 80', 'containerPort: "80"', 'Write 80 here without quotes.'],
-  ['value: "1"', 'value: 1', 'Only text can stand here: put 1 into quotes.'],
-  ['- name: LEVEL\n          value: "1"', 'LEVEL: 1', 'Each entry of env has a name and a value.'],
+  ['value: "1"', 'value: 1', 'A string is expected here: put 1 in quotes.'],
+  ['- name: LEVEL\n          value: "1"', 'LEVEL: 1', 'Each item in env needs a name and a value.'],
   ['    app: web', '    - app: web', 'labels is not a list: write its fields without dashes.'],
 ])('%s instead of %s', (right, wrong, sentence) => {
   const text = POD.replace(right, wrong);
@@ -121,7 +121,7 @@ describe('a field in another place', () => {
 test('fields without dashes become the entry of their list', () => {
   const text = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    name: web\n    image: nginx\n';
   const meant = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    - name: web\n      image: nginx\n';
-  expect(told(text, 'name: web', meant)).toBe('containers is a list: each of its entries begins with a dash.');
+  expect(told(text, 'name: web', meant)).toBe('containers is a list: each item starts with a dash.');
 });
 
 test('where nothing is near, or nothing is wrong, nothing is guessed', () => {

@@ -16,20 +16,20 @@ beforeAll(async () => {
   await import('./texts.ts');
 });
 
-const NO_DEFINITION = 'Apply its CustomResourceDefinition first, or write it into this file.';
+const NO_DEFINITION = 'Apply its CustomResourceDefinition first, or add it to this file.';
 
 test.each([
   ['apps/v1', 'Deploymnet', 'Did you mean Deployment instead of Deploymnet?', 'apps/v1 Deployment'],
   ['v1', 'pod', 'Did you mean Pod instead of pod?', 'v1 Pod'],
-  ['v1', 'Deployment', 'Deployment is not in v1 but in apps/v1.', 'apps/v1 Deployment'],
-  ['extensions/v1beta1', 'Deployment', 'Deployment is not in extensions/v1beta1 but in apps/v1.', 'apps/v1 Deployment'],
+  ['v1', 'Deployment', 'Deployment is in apps/v1, not in v1.', 'apps/v1 Deployment'],
+  ['extensions/v1beta1', 'Deployment', 'Deployment is in apps/v1, not in extensions/v1beta1.', 'apps/v1 Deployment'],
   [
     'autoscaling/v2beta2',
     'HorizontalPodAutoscaler',
-    'HorizontalPodAutoscaler is not in autoscaling/v2beta2 but in autoscaling/v1, autoscaling/v2.',
+    'HorizontalPodAutoscaler is in autoscaling/v1, autoscaling/v2, not in autoscaling/v2beta2.',
     'autoscaling/v2 HorizontalPodAutoscaler',
   ],
-  ['example.org/v2', 'Lecture', 'Lecture is not in example.org/v2 but in example.org/v1.', 'example.org/v1 Lecture'],
+  ['example.org/v2', 'Lecture', 'Lecture is in example.org/v1, not in example.org/v2.', 'example.org/v1 Lecture'],
   ['apps/v1', 'Widget', 'apps/v1 has no kind Widget. It has Deployment, StatefulSet.', ''],
   ['policy/v1beta1', 'PodSecurityPolicy', 'This version of Kubernetes has no kind PodSecurityPolicy.', ''],
   ['example.com/v1', 'Widget', `The cluster has no kind Widget in example.com/v1. ${NO_DEFINITION}`, ''],

@@ -14,7 +14,7 @@ beforeAll(async () => {
 
 test('a slip is told before the words of the parser, which are those of kubectl', () => {
   expect(said('Implicit keys need to be on a single line', 'kind：Pod\na: b', 1, 'YAML')).toBe(
-    "Line 1 has the full-width sign “：”. YAML wants the plain one, with a space after it.\nyaml: could not find expected ':'",
+    "Line 1 has a full-width “：”. YAML requires the ASCII character, followed by a space.\nyaml: could not find expected ':'",
   );
   expect(said('Unresolved alias', 'a: b', 1, 'YAML')).toBe('yaml: Unresolved alias');
 });
