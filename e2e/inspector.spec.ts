@@ -175,3 +175,17 @@ test('the inspector answers while the cluster plays', async ({ page }) => {
   await expect(page.getByTestId('inspector')).toContainText('All objects by kind', { timeout: 2000 });
   await expect(page.getByTestId('play')).toContainText('Pause');
 });
+
+test('requests that find no seat wait or are rejected, and the inspector says which and why', async ({ page }) => {
+  await openWorld(page);
+  await page.getByTestId('add-file').click();
+  await page.getByTestId('open-samples').click();
+  await page.getByTestId('sample-fairness').click();
+  await page.getByTestId('sample-open').click();
+  await applyAndRun(page, 15);
+  await pause(page);
+  await page.getByTestId('component-kube-apiserver').getByRole('button').first().click();
+  const level = page.getByTestId('inspector').getByRole('row', { name: 'narrow' });
+  await expect(level.getByRole('cell')).toHaveText(['narrow', '0 / 3', '0', '2']);
+  await expectAccessible(page);
+});

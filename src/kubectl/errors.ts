@@ -1,6 +1,7 @@
 // Errors as kubectl has them, and how it words them at the end (models cmd/util's CheckErr).
 import type { ApiResponse } from '../sim/apiserver/messages.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
+import { statusOf } from '../sim/client/errors.ts';
 import type { FieldProblem } from './messages.ts';
 
 interface Cause {
@@ -62,8 +63,9 @@ export function isRefused({ code }: ApiResponse): boolean {
 }
 
 /** What the API server refused. `context` stands before its message: `error when creating "shop.yaml": `. */
-export function refusal({ body, code }: ApiResponse, context = '', problems: readonly FieldProblem[] = []): KubectlError {
-  const status = body as Status;
+export function refusal(response: ApiResponse, context = '', problems: readonly FieldProblem[] = []): KubectlError {
+  const { code } = response;
+  const status = statusOf(response) as Status;
   const message = `${context}${status.message ?? `unexpected code ${code}`}`;
   return new KubectlError(message, { status: { ...status, message, code }, problems });
 }

@@ -45,13 +45,14 @@ function requestHeaders({ patchType, body }: RequestSpec, { token = '' }: Creden
   ];
 }
 
-function responseHeaders({ body, warnings }: ApiResponse, length: number, unixUs: number): readonly string[] {
+function responseHeaders({ body, warnings, headers = {} }: ApiResponse, length: number, unixUs: number): readonly string[] {
   return [
     'Cache-Control: no-cache, private',
     `Content-Length: ${length}`,
     `Content-Type: ${'plainText' in body ? 'text/plain; charset=utf-8' : 'application/json'}`,
     `Date: ${httpDate(unixUs)}`,
     ...warnings.map((warning) => `Warning: 299 - ${goQuote(warning)}`),
+    ...Object.entries(headers).map(([name, value]) => `${name.replace(/\b[a-z]/g, (first) => first.toUpperCase())}: ${value}`),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { instanceOf, kindOf } from '../base/actor-id.ts';
-import { by } from '../base/order.ts';
+import { by, byKey } from '../base/order.ts';
 import type { LoadBalancerState } from '../sim/addons/cloud-controller-manager/load-balancer.ts';
 import { CLOUD_CONTROLLER_MANAGER, LOAD_BALANCER } from '../sim/addons/cloud-controller-manager/messages.ts';
 import type { MetricsServerState } from '../sim/addons/metrics-server/index.ts';
@@ -167,6 +167,7 @@ function factsOf(kernel: Kernel, actor: string, state: unknown): readonly Fact[]
       ];
     case API_SERVER:
       return [
+        levelsTable(state as Server),
         watchesTable(state as Server),
         table(
           'links',
@@ -176,6 +177,18 @@ function factsOf(kernel: Kernel, actor: string, state: unknown): readonly Fact[]
     default:
       return [];
   }
+}
+
+function levelsTable({ flowControl }: Server): Fact {
+  const rows = [...flowControl.levels]
+    .sort(byKey)
+    .map(([name, { executing, isExempt, limit, waiting, rejected }]) => [
+      name,
+      `${executing} / ${isExempt ? '∞' : limit}`,
+      waiting.size,
+      rejected,
+    ]);
+  return { ...table('priorityLevels', rows), columns: ['level', 'seats', 'waiting', 'rejected'] };
 }
 
 /** Whom the API server tells of changes, and of what; parts that every node has stand together. */

@@ -183,6 +183,8 @@ function ofResponse(kernel: Kernel, entry: TraceEntry, response: ApiResponse, ba
     name: body.metadata?.name ?? (request ? nameOf(request) : ''),
   };
   if (response.code === 0) return ['notListening', params];
+  const seconds = response.headers?.['retry-after'];
+  if (seconds !== undefined) return ['tooManyRequests', { ...params, seconds }];
   if (response.code === 404 && request?.verb === 'get') return ['notFound', { ...params, name: nameOf(request) }];
   if (response.code >= 400)
     return [

@@ -394,7 +394,11 @@ export interface ComponentAnswer {
     readonly keys: readonly string[];
   }[];
   readonly queues: readonly { readonly name: string; readonly waiting: readonly string[]; readonly working: readonly string[] }[];
-  readonly facts: readonly { readonly title: string; readonly rows: readonly (readonly string[])[] }[];
+  readonly facts: readonly {
+    readonly title: string;
+    readonly columns?: readonly ('level' | 'seats' | 'waiting' | 'rejected')[];
+    readonly rows: readonly (readonly string[])[];
+  }[];
 }
 export interface NodeAnswer {
   readonly type: 'node';

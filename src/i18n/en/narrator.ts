@@ -90,6 +90,7 @@ export default {
     answered_plain: 'The API server responds to {{to}}: {{code}}.',
     notFound: 'The API server responds to {{to}}: {{resource}}/{{name}} does not exist yet (404).',
     refused: 'The API server rejects the request with {{code}}: {{message}}',
+    tooManyRequests: 'The API server has no free seat for this request (429): {{to}} may retry in {{seconds}} s.',
     outdated: 'The API server rejects the request with {{code}}: {{resource}}/{{name}} has changed since {{to}} read it.',
     watch_ADDED: '{{to}} learns from its watch of a new {{kind}}: {{name}}.',
     watch_MODIFIED: '{{to}} learns from its watch that {{kind}} {{name}} has changed.',

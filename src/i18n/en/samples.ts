@@ -96,6 +96,11 @@ export default {
     watch:
       'The pod asks the API server for pods every five seconds: kubectl logs -f asker. Delete the RoleBinding and its requests are denied.',
   },
+  fairness: {
+    title: 'API Priority and Fairness',
+    watch:
+      'Eight requests compete for three seats: three wait, two get 429 and are retried. Click the API server to see its priority levels.',
+  },
   customResource: {
     title: 'A custom resource',
     watch:

@@ -100,8 +100,10 @@ export default {
       changed: 'changed the object',
       refused: 'rejected the request',
       skipped: 'not needed',
+      waiting: 'queued the request',
     },
     note: {
+      waiting: 'Waiting for a seat',
       stored: 'Stored in etcd',
       changed: 'Changed by: {{stage}}',
       refused: 'Rejected: {{stage}}',

@@ -84,6 +84,7 @@ export default {
     answered_plain: 'API server 答复 {{to}}：{{code}}。',
     notFound: 'API server 答复 {{to}}：{{resource}}/{{name}} 还不存在（404）。',
     refused: 'API server 以 {{code}} 拒绝：{{message}}',
+    tooManyRequests: 'API server 没有空闲席位处理这个请求（429）：{{to}} 可在 {{seconds}} 秒后重试。',
     outdated: 'API server 以 {{code}} 拒绝：{{to}} 读取之后，{{resource}}/{{name}} 又有了新版本。',
     watch_ADDED: '{{to}} 从 watch 得知：新增 {{kind}} {{name}}。',
     watch_MODIFIED: '{{to}} 从 watch 得知：{{kind}} {{name}} 有变化。',

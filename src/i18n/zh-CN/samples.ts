@@ -54,6 +54,10 @@ export default {
     title: 'Pod 的 API 访问权限',
     watch: 'Pod 每五秒向 API server 查询一次 Pod 列表：kubectl logs -f asker。删除 RoleBinding，请求就会被拒绝。',
   },
+  fairness: {
+    title: 'API 优先级和公平性',
+    watch: '八个请求争用三个席位：三个排队，两个收到 429 后重试。点击 API server 可查看各个优先级。',
+  },
   customResource: {
     title: '自定义资源',
     watch: '应用两次：第一次 API server 注册一个新的 kind，连同它的 schema、规则和列；第二次才保存这种对象。',

@@ -82,8 +82,14 @@ export default {
       validatingAdmission: '准入',
       etcd: 'etcd',
     },
-    outcome: { idle: '没有请求', passed: '通过', changed: '修改了对象', refused: '拒绝了请求', skipped: '无需处理' },
-    note: { stored: '已存入 etcd', changed: '由“{{stage}}”修改', refused: '被“{{stage}}”拒绝', missing: '没有这个对象' },
+    outcome: { idle: '没有请求', passed: '通过', changed: '修改了对象', refused: '拒绝了请求', skipped: '无需处理', waiting: '让请求排队' },
+    note: {
+      waiting: '正在等候席位',
+      stored: '已存入 etcd',
+      changed: '由“{{stage}}”修改',
+      refused: '被“{{stage}}”拒绝',
+      missing: '没有这个对象',
+    },
   },
   node: {
     label: '{{node}}，{{state}}，{{count}} 个 Pod',

@@ -18,14 +18,16 @@ import { refreshDefinitions } from './definitions/registry.ts';
 import { newEtcdClient } from './etcd-client.ts';
 import type { EtcdSilence } from './etcd-client.ts';
 import { isAnswered, onConnection, onSilence } from './etcd-failover.ts';
-import { followFlowControl } from './flow-control.ts';
+import { configureFlowControl, followFlowControl, isFlowControl } from './flow-control/controller.ts';
+import { FlowControl } from './flow-control/flow-control.ts';
+import type { QUEUES_TICK, RequestDequeued } from './flow-control/flow-control.ts';
 import { onHealthTimeout } from './health.ts';
 import type { HealthTimeout } from './health.ts';
 import { API_SERVER } from './messages.ts';
 import type { ApiPong, ApiRequest, ToApiServer } from './messages.ts';
 import { endProcess, refuseConnection } from './process.ts';
 import type { ApiClientGone, ApiExit } from './process.ts';
-import { expire, handle, onRetry, resume, resumeParent } from './pipeline.ts';
+import { expire, handle, onDequeued, onRetry, resume, resumeParent } from './pipeline.ts';
 import { Scheme } from './scheme.ts';
 import { REQUEST_TIMEOUT_US, cloneServer, newCaches } from './server.ts';
 import type { RequestRetry, Server } from './server.ts';
@@ -43,6 +45,8 @@ type Timer =
   | { readonly type: 'request-timeouts' }
   | WatchTimeout
   | RequestRetry
+  | RequestDequeued
+  | typeof QUEUES_TICK
   | KubeletTimeout
   | EtcdSilence
   | HealthTimeout
@@ -83,6 +87,7 @@ function newServer(scheme: Scheme, config: ServerConfig, args: unknown): Server 
     definitions: new Map(),
     caches: newCaches(scheme),
     etcd: newEtcdClient(args),
+    flowControl: new FlowControl(config.seats),
     pending: new Map(),
     nextId: 1,
     etcdWatches: new Map(),
@@ -129,6 +134,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'start':
       return start(server, ctx);
     case 'watch-stop':
+      server.flowControl.cancel(({ client, request }) => client === ctx.from && request.requestId === message.requestId, ctx);
       if (server.streams.size > 0) closeStreams(server, ctx.from, message.requestId, ctx);
       return closeWatch(server, ctx.from, message.requestId, false, ctx);
     case 'stream-sent':
@@ -156,6 +162,10 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
       return closeWatch(server, message.client, message.requestId, true, ctx);
     case 'health-timeout':
       return onHealthTimeout(server, message, ctx);
+    case 'request-dequeued':
+      return onDequeued(server, message, ctx);
+    case 'queues-tick':
+      return server.flowControl.onTick(ctx);
     case 'request-retry':
       return onRetry(server, message, ctx);
     case 'request-timeouts':
@@ -167,6 +177,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
 }
 
 function start(server: Server, ctx: Context): void {
+  configureFlowControl(server, ctx);
   fillAll(server, ctx);
   ctx.after(BOOKMARK_US, BOOKMARK_TICK);
   ctx.after(COMPACT_US, COMPACT_TICK);
@@ -185,6 +196,7 @@ function onRequest(server: Server, request: ApiRequest, client: ActorId, ctx: Co
 
 function forgetClient(server: Server, client: ActorId, ctx: Context): void {
   server.clients.delete(client);
+  server.flowControl.cancel((call) => call.client === client, ctx);
   if (server.streams.size > 0) closeStreams(server, client, undefined, ctx);
   for (const { watcher } of server.watches.values())
     if (watcher.client === client) closeWatch(server, client, watcher.requestId, false, ctx);
@@ -202,6 +214,7 @@ function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): v
     case 'fill': {
       const cache = onFilled(server, pending, response, ctx);
       if (cache?.resource.name === DEFINITIONS) refreshDefinitions(server, ctx);
+      if (cache && isFlowControl(cache)) configureFlowControl(server, ctx);
       if (cache && becomesReady(server)) onReady(server, ctx);
       return;
     }

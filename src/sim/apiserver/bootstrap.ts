@@ -29,6 +29,8 @@ const priorityClass = (name: string, value: number, description: string): ApiObj
 
 const flowControl = (kind: string, name: string, spec: object): ApiObject =>
   objectOf('flowcontrol.apiserver.k8s.io/v1', kind, { name, annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' } }, { spec });
+const PRIORITY_LEVELS = DEFAULT_PRIORITY_LEVELS.map(({ name, spec }) => flowControl('PriorityLevelConfiguration', name, spec));
+const FLOW_SCHEMAS = DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('FlowSchema', name, spec));
 
 /** The server's own Service and where it leads: nowhere, if that is an address that no endpoint may have. */
 function ownService(config: ServerConfig): readonly ApiObject[] {
@@ -103,7 +105,7 @@ function batches(config: ServerConfig, today: string): readonly (readonly ApiObj
         2_000_000_000,
         'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
       ),
-      ...DEFAULT_PRIORITY_LEVELS.map(({ name, spec }) => flowControl('PriorityLevelConfiguration', name, spec)),
+      ...PRIORITY_LEVELS,
       objectOf(
         'v1',
         'ConfigMap',
@@ -118,7 +120,7 @@ function batches(config: ServerConfig, today: string): readonly (readonly ApiObj
       ...roleBindings,
       ...(config.distribution === 'openshift' ? openshiftRoles() : []),
     ],
-    DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('FlowSchema', name, spec)),
+    FLOW_SCHEMAS,
   ];
 }
 
@@ -151,26 +153,22 @@ export interface OwnObjectMissing {
   readonly object: ApiObject;
 }
 
-/** How often the server looks after its own Service and ServiceCIDR, and after its namespaces (kubernetesservice, defaultservicecidr, systemnamespaces). */
+/** How often the server checks its Service and ServiceCIDR; and its namespaces and the default configuration of flow control. */
 const SERVICE_CHECK_US = 10_000_000;
-const NAMESPACES_CHECK_US = 60_000_000;
+const OTHERS_CHECK_US = 60_000_000;
+const OTHERS = [...NAMESPACES.map(namespace), ...PRIORITY_LEVELS, ...FLOW_SCHEMAS];
 
-/** Has deleted objects that no cluster can do without made again. */
+/** Has deleted objects that no cluster can do without made again (kubernetesservice, defaultservicecidr, systemnamespaces, the APF ensurer). */
 export function followOwnObjects({ config }: Server, { events }: EtcdWatchEvent, ctx: Context): void {
   for (const { type, kv } of events) {
     if (type !== 'DELETE') continue;
-    const {
-      kind,
-      metadata: { name = '', namespace: where },
-    } = kv.value as ApiObject;
-    const isNamespace = kind === 'Namespace' && NAMESPACES.includes(name);
-    const object = isNamespace
-      ? namespace(name)
-      : name !== DEFAULT_RANGE
-        ? undefined
-        : [defaultRange(config), ...ownService(config)].find((own) => own.kind === kind && own.metadata.namespace === where);
+    const { kind, metadata } = kv.value as ApiObject;
+    const isService = metadata.name === DEFAULT_RANGE;
+    const object = (isService ? [defaultRange(config), ...ownService(config)] : OTHERS).find(
+      (own) => own.kind === kind && own.metadata.name === metadata.name && own.metadata.namespace === metadata.namespace,
+    );
     if (!object) continue;
-    const everyUs = isNamespace ? NAMESPACES_CHECK_US : SERVICE_CHECK_US;
+    const everyUs = isService ? SERVICE_CHECK_US : OTHERS_CHECK_US;
     const missing: OwnObjectMissing = { type: 'own-object-missing', object };
     ctx.after(everyUs - (ctx.nowUs % everyUs), missing);
   }

@@ -1,4 +1,5 @@
 import type { ActorId } from '../kernel/actor.ts';
+import type { Classification } from './flow-control/priority-level.ts';
 import type { ApiRequest, Stage, StageOutcome } from './messages.ts';
 import type { Resource } from './scheme.ts';
 import type { GroupResource } from './status.ts';
@@ -29,6 +30,8 @@ export interface Call {
   resource: Resource | undefined;
   /** The stage that is at work. */
   stage: Stage;
+  /** Where it has a seat until it is answered; streams and the server's own requests need none. */
+  seat: Classification | undefined;
   stages: StageOutcome[];
   warnings: readonly string[];
   /** What routing warned of: said whatever becomes of the request. */
@@ -48,6 +51,7 @@ export function newCall(request: ApiRequest, client: ActorId, nowUs: number): Ca
     user: NOBODY,
     resource: undefined,
     stage: 'authentication',
+    seat: undefined,
     stages: [],
     warnings: NO_WARNINGS,
     routeWarnings: NO_WARNINGS,
@@ -65,6 +69,7 @@ export function subCall(of: Call, request: ApiRequest, parent: number, resource:
     user: of.user,
     resource,
     stage: 'decode',
+    seat: undefined,
     stages: [],
     warnings: NO_WARNINGS,
     routeWarnings: NO_WARNINGS,
@@ -73,8 +78,8 @@ export function subCall(of: Call, request: ApiRequest, parent: number, resource:
 
 /** The call to go on with: what waits for etcd keeps its own list of stages. Written out, as `extend` takes eight times as long. */
 export function resumed(call: Call): Call {
-  const { request, client, parent, receivedUs, tries, user, resource, stage, stages, warnings, routeWarnings } = call;
-  return { request, client, parent, receivedUs, tries, user, resource, stage, stages: stages.slice(), warnings, routeWarnings };
+  const { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages, warnings, routeWarnings } = call;
+  return { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages: stages.slice(), warnings, routeWarnings };
 }
 
 /** The same call at the moment before it touches the object: for another attempt. */
@@ -109,4 +114,9 @@ export function resourceOf(call: Call): Resource {
 /** How the request's own errors name the resource. */
 export function subjectOf(call: Call): GroupResource {
   return call.request;
+}
+
+/** A namespace counts as being in itself, so that rules about a namespace cover its own object. */
+export function namespaceOf({ group, resource, namespace, name }: ApiRequest): string {
+  return resource === 'namespaces' && group === '' ? name : namespace;
 }

@@ -56,7 +56,7 @@ describe('--service-cluster-ip-range', () => {
 
   it('must be an IPv4 network that is neither too large nor too small', () => {
     expect(() => serviceRange('10.0.0.0')).toThrow('invalid argument "10.0.0.0" for "--service-cluster-ip-range" flag');
-    expect(() => serviceRange('fd00::/112')).toThrow('it takes one IPv4 network');
+    expect(() => serviceRange('fd00::/112')).toThrow('expected one IPv4 network');
     expect(() => serviceRange('10.0.0.0/11')).toThrow(
       'specified --service-cluster-ip-range is too large; for 32-bit addresses, the mask must be >= 12',
     );

@@ -25,6 +25,8 @@ export interface ServerConfig {
   readonly authorizationModes: readonly AuthorizationMode[];
   /** Whether who shows no credentials is system:anonymous and not refused. */
   readonly anonymousAuth: boolean;
+  /** How many requests execute at once, over all priority levels. */
+  readonly seats: number;
   /** Whose build it is: OpenShift's adds a few things of its own. */
   readonly distribution: Distribution;
   /** What /version says. */
@@ -37,6 +39,9 @@ type Distribution = (typeof DISTRIBUTIONS)[number];
 const AUTHORIZATION_MODES = ['Node', 'RBAC', 'AlwaysAllow', 'AlwaysDeny'] as const;
 export type AuthorizationMode = (typeof AUTHORIZATION_MODES)[number];
 
+/** With priority and fairness only their sum matters. */
+const INFLIGHT = { 'max-requests-inflight': 400, 'max-mutating-requests-inflight': 200 };
+
 const NO_PLUGINS: ReadonlySet<string> = new Set();
 export const DEFAULT_CONFIG: ServerConfig = {
   address: '10.0.0.1:6443',
@@ -46,6 +51,7 @@ export const DEFAULT_CONFIG: ServerConfig = {
   authorizationModes: ['Node', 'RBAC'],
   anonymousAuth: true,
   tokens: {},
+  seats: seatsOf({}),
   distribution: 'kubernetes',
   gitVersion: VERSION.gitVersion,
 };
@@ -69,8 +75,8 @@ type Flags = Readonly<Record<string, string | undefined>>;
 
 /**
  * The flags of kube-apiserver that mean something here, given without dashes in front: `advertise-address`, `secure-port`, `external-hostname`,
- * `service-cluster-ip-range`, `disable-admission-plugins`, `authorization-mode`, `anonymous-auth` and `version`. `distribution`
- * is no flag of the real one, which has it built in. Throws OptionError.
+ * `service-cluster-ip-range`, `disable-admission-plugins`, `authorization-mode`, `anonymous-auth`, `max-requests-inflight`,
+ * `max-mutating-requests-inflight` and `version`. `distribution` is no flag of the real one, which has it built in. Throws OptionError.
  */
 export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
   const flags = (args as { readonly flags?: Flags } | undefined)?.flags ?? {};
@@ -88,7 +94,20 @@ export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
     }),
     ...(version !== undefined && { gitVersion: customVersion(version) }),
     ...accessFlags(config, flags),
+    seats: seatsOf(flags),
   };
+}
+
+function seatsOf(flags: Flags): number {
+  let seats = 0;
+  for (const [name, standard] of Object.entries(INFLIGHT)) {
+    const text = flags[name] ?? String(standard);
+    if (!/^\d{1,9}$/.test(text))
+      throw new OptionError(`invalid argument ${JSON.stringify(text)} for "--${name}" flag: expected a whole number`);
+    seats += Number(text);
+  }
+  if (seats === 0) throw new OptionError('--max-requests-inflight and --max-mutating-requests-inflight must add up to something positive');
+  return seats;
 }
 
 /** With AlwaysAllow nobody is anonymous (kubeapiserver's authentication options, ApplyAuthorization). */
@@ -101,7 +120,7 @@ function accessFlags(
       ? config.authorizationModes
       : modes.split(',').map((mode) => oneOf(AUTHORIZATION_MODES, mode, `authorization-mode ${JSON.stringify(mode)} is not a valid mode`));
   if (anonymous !== undefined && anonymous !== 'true' && anonymous !== 'false')
-    throw new OptionError(`invalid argument ${JSON.stringify(anonymous)} for "--anonymous-auth" flag: it takes true or false`);
+    throw new OptionError(`invalid argument ${JSON.stringify(anonymous)} for "--anonymous-auth" flag: expected true or false`);
   return {
     authorizationModes,
     anonymousAuth: (anonymous === undefined ? config.anonymousAuth : anonymous === 'true') && !authorizationModes.includes('AlwaysAllow'),

@@ -88,6 +88,8 @@ export interface ApiResponse {
   /** The object, the List, or a Status. */
   readonly body: JsonObject | ApiObject;
   readonly warnings: readonly string[];
+  /** Those that the handler chain sets, by their names in lower case. */
+  readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
 export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
@@ -165,7 +167,7 @@ export type Stage =
 /** What one stage of the pipeline did to one request. */
 export interface StageOutcome {
   readonly stage: Stage;
-  readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped';
+  readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped' | 'waiting';
   /** A code that the page words, with parameters: `allowedBy`, {rule: …}. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
@@ -184,6 +186,6 @@ export interface MutationStep {
 export interface RequestExplanation {
   readonly about: 'request';
   readonly stages: readonly StageOutcome[];
-  /** 0 while the answer waits for etcd. */
+  /** 0 while the answer waits for a seat or for etcd. */
   readonly code: number;
 }

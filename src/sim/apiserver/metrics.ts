@@ -1,15 +1,18 @@
 // What /metrics and /metrics/slis tell, in Prometheus' text form: of the real server's metrics those that its state says at
-// any moment. Nothing is counted for them as requests pass.
+// any moment.
 import { MEDIA_TYPE, metricText } from '../../base/prometheus.ts';
 import type { Labels, Sample } from '../../base/prometheus.ts';
 import FEATURES from './data/features.json';
 import { healthChecks } from './discovery.ts';
 import type { Document } from './documents.ts';
+import { dumpPriorityLevels, flowControlMetrics } from './flow-control/report.ts';
 import type { Server } from './server.ts';
 import { buildInfo } from './version.ts';
 
-/** The answer of a path below /metrics; undefined for other paths. */
+/** The answer of a path below /metrics or /debug; undefined for other paths. */
 export function metricsAt(path: string, server: Server): Document | undefined {
+  if (path === '/debug/api_priority_and_fairness/dump_priority_levels')
+    return { code: 200, body: { plainText: dumpPriorityLevels(server.flowControl) } };
   const text = path === '/metrics' ? serverMetrics(server) : path === '/metrics/slis' ? healthMetrics() : undefined;
   return text === undefined ? undefined : { code: 200, body: { plainText: text, mediaType: MEDIA_TYPE } };
 }
@@ -18,6 +21,7 @@ function serverMetrics(server: Server): string {
   const objects = [...server.caches.values()].map(({ resource: { group, resource, name }, size }) => ({ group, resource, name, size }));
   const help = 'Number of stored objects at the time of last check split by kind. In case of a fetching error, the value will be -1.';
   return [
+    flowControlMetrics(server.flowControl),
     metricText(
       'gauge',
       'apiserver_longrunning_requests',

@@ -15,6 +15,7 @@ import { checkCustom } from './definitions/serve.ts';
 import { apiGroup } from './discovery.ts';
 import { isUnavailable } from './etcd-client.ts';
 import { documentAt, takesOnlyGet } from './documents.ts';
+import type { RequestDequeued } from './flow-control/flow-control.ts';
 import { asksEtcd, onHealthy } from './health.ts';
 import { metricsAt } from './metrics.ts';
 import { isReview, review } from './reviews.ts';
@@ -26,7 +27,7 @@ import { authentication } from './stages/authentication.ts';
 import { authorization } from './stages/authorization/index.ts';
 import { decode } from './stages/decode.ts';
 import { impersonation } from './stages/impersonation.ts';
-import { priorityAndFairness } from './stages/priority-and-fairness.ts';
+import { afterQueue, priorityAndFairness } from './stages/priority-and-fairness.ts';
 import { isPodStream, podStream } from './storage/pod-streams.ts';
 import { proxy } from './storage/proxy.ts';
 import { NoSuchPath, Refusal, internalError, methodNotAllowed, noSuchResource, timeout, unclassified } from './status.ts';
@@ -41,16 +42,14 @@ import { bindingKind } from './storage/subresources.ts';
 import { onRefreshed, onUpdated, update, writeUpdate } from './storage/update.ts';
 import { onWatchRevision, watch } from './storage/watch.ts';
 
-/** The handler chain (DefaultBuildHandlerChain): who asks, may they, and does anybody write it down. */
+/** The handler chain (DefaultBuildHandlerChain) up to where a request may have to wait: who asks, and is it written down. */
 const CHAIN = [
   { stage: 'authentication', run: authentication },
   { stage: 'audit', run: (_: Server, call: Call) => audit(call) },
   { stage: 'impersonation', run: impersonation },
-  { stage: 'priorityAndFairness', run: (_: Server, call: Call) => priorityAndFairness(call) },
-  { stage: 'authorization', run: authorization },
 ] as const;
 
-/** Handles a request up to its message to etcd, or up to the answer. */
+/** Handles a request up to its queue, its message to etcd, or up to the answer. */
 export function handle(server: Server, request: ApiRequest, client: ActorId, ctx: Context): void {
   const call = newCall(request, client, ctx.nowUs);
   guard(server, call, ctx, () => {
@@ -58,10 +57,24 @@ export function handle(server: Server, request: ApiRequest, client: ActorId, ctx
       call.stage = stage;
       run(server, call, ctx);
     }
-    const backend = request.options.refusal ? undefined : backendOf(request.group, request.version, ctx);
-    if (backend !== undefined) return passOn(server, call, backend, ctx);
-    routeAndServe(server, call, ctx);
+    call.stage = 'priorityAndFairness';
+    if (priorityAndFairness(server, call, ctx)) execute(server, call, ctx);
   });
+}
+
+/** Goes on with a request that waited for a seat. */
+export function onDequeued(server: Server, message: RequestDequeued, ctx: Context): void {
+  const call = afterQueue(server, message, ctx);
+  if (call) guard(server, call, ctx, () => execute(server, call, ctx));
+}
+
+function execute(server: Server, call: Call, ctx: Context): void {
+  const { request } = call;
+  call.stage = 'authorization';
+  authorization(server, call);
+  const backend = request.options.refusal ? undefined : backendOf(request.group, request.version, ctx);
+  if (backend !== undefined) return passOn(server, call, backend, ctx);
+  routeAndServe(server, call, ctx);
 }
 
 function routeAndServe(server: Server, call: Call, ctx: Context): void {

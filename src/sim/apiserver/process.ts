@@ -31,7 +31,7 @@ export function endProcess(server: Server, ctx: Context): void {
   }
   server.phase = 'stopped';
   server.caches = newCaches(server.scheme);
-  for (const known of [server.pending, server.etcdWatches, server.watches, server.clients]) known.clear();
+  for (const known of [server.pending, server.etcdWatches, server.watches, server.clients, server.flowControl.levels]) known.clear();
   server.early = [];
 }
 

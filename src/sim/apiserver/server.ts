@@ -9,6 +9,7 @@ import type { ServerConfig } from './config.ts';
 import { askEtcd, cloneEtcdClient } from './etcd-client.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { KnownDefinition } from './definitions/registry.ts';
+import type { FlowControl } from './flow-control/flow-control.ts';
 import type { ApiRequest, ApiResponse, RequestExplanation, StageOutcome, WatchEvent } from './messages.ts';
 import type { Pending } from './pending.ts';
 import type { PodStream } from './storage/pod-streams.ts';
@@ -46,6 +47,7 @@ export interface Server {
   /** By Resource.prefix: versions of one resource share a cache. */
   caches: ReadonlyMap<string, WatchCache>;
   readonly etcd: EtcdClient;
+  readonly flowControl: FlowControl;
   /** What waits for etcd, by the number of the etcd request; or for a part of itself. */
   pending: Map<number, Waiting>;
   nextId: number;
@@ -146,8 +148,16 @@ export function askTxn(
 // ---- answers ----
 
 /** Answers a call and says what its stages did. */
-export function finish(server: Server, call: Call, code: number, body: ApiResponse['body'], processingUs: number, ctx: Context): void {
-  const response: ApiResponse = { type: 'api-response', requestId: call.request.requestId, code, body, warnings: call.warnings };
+export function finish(
+  server: Server,
+  call: Call,
+  code: number,
+  body: ApiResponse['body'],
+  processingUs: number,
+  ctx: Context,
+  headers = call.seat?.headers,
+): void {
+  const response: ApiResponse = { type: 'api-response', requestId: call.request.requestId, code, body, warnings: call.warnings, headers };
   if (call.client === '') {
     server.results.push({ parent: call.parent, response });
     return;
@@ -155,6 +165,7 @@ export function finish(server: Server, call: Call, code: number, body: ApiRespon
   const explanation: RequestExplanation = { about: 'request', stages: call.stages, code };
   ctx.explain(explanation);
   ctx.send(call.client, response, processingUs);
+  server.flowControl.release(call, ctx);
 }
 
 /** Answers a call with the Status that refuses it. */
@@ -200,7 +211,7 @@ function retryLater(server: Server, call: Call, delayUs: number, ctx: Context): 
   ctx.after(delayUs, timer);
 }
 
-/** Says how far a call has come that now waits for etcd. */
+/** Says how far a call has come that now waits for a seat or for etcd. */
 export function explainWaiting(call: Call, ctx: Context): void {
   if (call.client === '') return;
   // A list that has grown has room for sixteen more, and this one is kept.
@@ -234,6 +245,7 @@ export function cloneServer(server: Server): Server {
     ...server,
     caches: new Map([...server.caches].map(([prefix, cache]) => [prefix, cache.clone()])),
     etcd: cloneEtcdClient(server.etcd),
+    flowControl: server.flowControl.clone(),
     pending: new Map(server.pending),
     etcdWatches: new Map(server.etcdWatches),
     watches: new Map(server.watches),

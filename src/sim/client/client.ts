@@ -3,6 +3,7 @@ import { API_SERVER } from '../apiserver/messages.ts';
 import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../apiserver/messages.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
+import { statusOf } from './errors.ts';
 import { Informer } from './informer.ts';
 import type { Change, InformerSpec } from './informer.ts';
 import { newTokenBucket, reserveUs } from './rate-limiter.ts';
@@ -39,6 +40,7 @@ interface Asked<T> {
   readonly identity: Identity;
   readonly tag: T | undefined;
   readonly informer: string;
+  readonly retries: number;
 }
 interface Pending<T> {
   readonly asked: Asked<T>;
@@ -56,6 +58,7 @@ const SILENCE_US = 30_000_000;
 const REQUEST_TIMEOUT_US = 34_000_000;
 const RETRY_US = 800_000;
 const RETRY_MAX_US = 30_000_000;
+const MAX_RETRIES = 10;
 const REQUEST_DUE: RequestDue = { type: 'request-due' };
 const NONE: readonly never[] = [];
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
@@ -119,7 +122,7 @@ export class ApiClient<T> {
   }
 
   request(ctx: Context, spec: RequestSpec, tag: T, identity: Identity = this.identity): void {
-    this.sendAfter(ctx, 0, { spec, identity, tag, informer: '' });
+    this.sendAfter(ctx, 0, { spec, identity, tag, informer: '', retries: 0 });
   }
 
   /** Handles one message of the API server or one of the client's own timers. */
@@ -217,7 +220,7 @@ export class ApiClient<T> {
 
   /** LIST and WATCH of informers are not held back by the rate limiter. */
   private sendFor(ctx: Context, informer: Informer, spec: RequestSpec): number {
-    return this.send(ctx, { spec, identity: this.identity, tag: undefined, informer: informer.spec.name });
+    return this.send(ctx, { spec, identity: this.identity, tag: undefined, informer: informer.spec.name, retries: 0 });
   }
 
   private list(ctx: Context, informer: Informer): void {
@@ -242,7 +245,17 @@ export class ApiClient<T> {
     if (!pending) return NONE;
     this.pending.delete(response.requestId);
     if (pending.asked.informer !== '') return this.onList(ctx, response, this.informers.get(pending.asked.informer));
+    if (response.code === 429) return this.onTooManyRequests(ctx, pending, response);
     return [{ kind: 'response', tag: pending.asked.tag as T, request: pending.request, response }];
+  }
+
+  /** A server that says when to come back is asked again, and the caller hears only of the last attempt (rest's withRetry). */
+  private onTooManyRequests(ctx: Context, { asked, request }: Pending<T>, response: ApiResponse): readonly ClientEvent<T>[] {
+    const seconds = response.headers?.['retry-after'];
+    if (seconds === undefined || asked.retries === MAX_RETRIES)
+      return [{ kind: 'response', tag: asked.tag as T, request, response: { ...response, body: statusOf(response) } }];
+    this.sendAfter(ctx, Number(seconds) * 1_000_000, { ...asked, retries: asked.retries + 1 });
+    return NONE;
   }
 
   private onList(ctx: Context, response: ApiResponse, informer: Informer | undefined): readonly ClientEvent<T>[] {

@@ -9,6 +9,9 @@ import { byKind } from '../../sim/api/kinds/index.ts';
 import type { HttpResponse } from '../../sim/apiserver/http/present.ts';
 import type { HttpRequest } from '../../sim/apiserver/http/request.ts';
 import { schemaOf } from '../../sim/api/schema.ts';
+import { API_SERVER } from '../../sim/apiserver/messages.ts';
+import { REQUEST_TIMEOUT_US } from '../../sim/apiserver/server.ts';
+import type { Server } from '../../sim/apiserver/server.ts';
 import type { EtcdState } from '../../sim/etcd/state.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
 import { exchange } from '../../server/exchange.ts';
@@ -38,6 +41,7 @@ export function fuzz(seed: number, count: number, scenarios: readonly Scenario[]
     if (i % CHECK_EVERY === CHECK_EVERY - 1) run.checkStore();
   }
   run.checkStore();
+  run.checkSeats();
   return { requests: count, statuses: run.statuses, objects: run.objects, problems: run.problems };
 }
 
@@ -47,6 +51,7 @@ const OWN_WRITES = [
   '/registry/apiextensions.k8s.io/customresourcedefinitions/',
   '/registry/apiregistration.k8s.io/',
   '/registry/flowschemas/',
+  '/registry/prioritylevelconfigurations/',
   '/registry/ipaddresses/',
   '/registry/servicecidrs/',
   '/registry/services/specs/default/kubernetes',
@@ -178,6 +183,13 @@ class Run {
       const [error] = validationOf(kind, value);
       if (error) this.tell(`${key} is not valid: ${error.path}: ${error.message}\n  ${JSON.stringify(value).slice(0, 1500)}`);
     }
+  }
+
+  /** However a request ended, it has given its seat back, and only once. */
+  checkSeats(): void {
+    this.world.advance(REQUEST_TIMEOUT_US);
+    for (const [name, { executing }] of (this.world.kernel.stateOf(API_SERVER) as Server).flowControl.levels)
+      if (executing !== 0) this.tell(`priority level ${name} is left with ${executing} occupied seats`);
   }
 }
 

@@ -80,18 +80,29 @@ function Recent({ actor }: { readonly actor: string }): React.JSX.Element | null
   );
 }
 
-/** Pairs stand in a table; what has more parts has its name on one line and the rest below it, so that nothing is cut. */
-function FactRows({ rows }: { readonly rows: readonly (readonly string[])[] }): React.JSX.Element {
+/** Pairs and named columns make a table; any other row has its name on one line and the rest below it, so that nothing is cut. */
+function FactRows({ rows, columns }: ComponentAnswer['facts'][number]): React.JSX.Element {
   const { t } = useTranslation('inspector');
-  if (rows.every((row) => row.length <= 2)) {
+  if (columns || rows.every((row) => row.length <= 2)) {
     return (
       <table className={styles['table']} data-wraps>
+        {columns && (
+          <thead>
+            <tr>
+              {columns.map((name) => (
+                <th key={name} scope="col">
+                  {t(`column.${name}`)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+        )}
         <tbody>
           {rows.map((row, i) => (
             <tr key={i}>
               {row.map((cell, j) => (
                 <td key={j} title={cell}>
-                  {isRowName(cell) ? t(`row.${cell}`) : cell}
+                  {!columns && isRowName(cell) ? t(`row.${cell}`) : cell}
                 </td>
               ))}
             </tr>
@@ -188,7 +199,7 @@ export function ComponentView({ actor }: { readonly actor: string }): React.JSX.
         .filter((fact) => fact.rows.length > 0)
         .map((fact) => (
           <Section key={fact.title} title={isTitle(fact.title) ? t(`facts.${fact.title}`) : fact.title}>
-            <FactRows rows={fact.rows.slice(0, 100)} />
+            <FactRows {...fact} rows={fact.rows.slice(0, 100)} />
           </Section>
         ))}
       {answer.informers.length > 0 && <Caches informers={answer.informers} />}

@@ -64,7 +64,8 @@ export function ApiServerCard(): React.JSX.Element {
   const handled = useRequest();
   const label = useWorld((state) => handled && state.marks.byId(handled.messageId)?.label);
   const stages = handled?.stages ?? NONE;
-  const decisive = stages.find((stage) => stage.outcome === 'refused') ?? stages.findLast((stage) => stage.outcome === 'changed');
+  const decisive =
+    stages.find(({ outcome }) => outcome === 'refused' || outcome === 'waiting') ?? stages.findLast((stage) => stage.outcome === 'changed');
   return (
     <Card
       actor="kube-apiserver"
@@ -99,9 +100,9 @@ export function ApiServerCard(): React.JSX.Element {
   );
 }
 
-function noteOf({ stage, outcome, code }: Stages[number]): 'missing' | 'refused' | 'stored' | 'changed' {
+function noteOf({ stage, outcome, code }: Stages[number]): 'missing' | 'refused' | 'waiting' | 'stored' | 'changed' {
   // An answer to a question, not a refusal.
   if (code === 'NotFound') return 'missing';
-  if (outcome === 'refused') return 'refused';
+  if (outcome === 'refused' || outcome === 'waiting') return outcome;
   return stage === 'etcd' ? 'stored' : 'changed';
 }

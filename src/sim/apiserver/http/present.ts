@@ -28,9 +28,22 @@ export function isPlainText(body: object): body is PlainText {
   return 'plainText' in body;
 }
 
+type Answer = Pick<ApiResponse, 'code' | 'body' | 'warnings' | 'headers'>;
+
 /** The answer to a request. `kind` is the one that the path names; undefined for paths outside resources. */
 export function present(
-  response: Pick<ApiResponse, 'code' | 'body' | 'warnings'>,
+  response: Answer,
+  presentation: Presentation,
+  kind: Kind | undefined,
+  nowMs: number,
+  writeYaml: YamlWriter,
+): HttpResponse {
+  const { status, headers, body } = presentBody(response, presentation, kind, nowMs, writeYaml);
+  return { status, headers: Object.assign({}, headers, response.headers), body };
+}
+
+function presentBody(
+  response: Answer,
   presentation: Presentation,
   kind: Kind | undefined,
   nowMs: number,

@@ -24,7 +24,7 @@ export const DEFAULT_SERVICE_RANGE = '10.96.0.0/16';
 export function serviceRange(text: string): ServiceRange {
   const range = parseCidr(text);
   if (!range || !isIpv4(range.ip))
-    throw new OptionError(`invalid argument ${JSON.stringify(text)} for "${FLAG}" flag: it takes one IPv4 network such as 10.96.0.0/16`);
+    throw new OptionError(`invalid argument ${JSON.stringify(text)} for "${FLAG}" flag: expected one IPv4 network such as 10.96.0.0/16`);
   const { prefix } = range;
   if (prefix < SHORTEST_MASK)
     throw new OptionError(`specified ${FLAG} is too large; for 32-bit addresses, the mask must be >= ${SHORTEST_MASK}`);

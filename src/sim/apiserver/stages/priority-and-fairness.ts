@@ -1,39 +1,63 @@
-import { record } from '../call.ts';
-import type { Call, User } from '../call.ts';
-import type { ApiRequest, StageOutcome } from '../messages.ts';
+import type { Context } from '../../kernel/actor.ts';
+import { record, resumed } from '../call.ts';
+import type { Call } from '../call.ts';
+import type { Rejected, RequestDequeued } from '../flow-control/flow-control.ts';
+import type { Classification, Rejection } from '../flow-control/priority-level.ts';
+import type { StageOutcome } from '../messages.ts';
+import { explainWaiting, finish } from '../server.ts';
+import type { Server } from '../server.ts';
+import { isPodStream } from '../storage/pod-streams.ts';
 
-function level(flowSchema: string, priorityLevel: string): StageOutcome {
-  return { stage: 'priorityAndFairness', outcome: 'passed', code: 'dispatched', params: { flowSchema, priorityLevel } };
+const LONG_RUNNING: StageOutcome = { stage: 'priorityAndFairness', outcome: 'skipped', code: 'longRunning', params: {} };
+const TOO_MANY = { plainText: 'Too many requests, please try again later.\n' };
+const CODES: Readonly<Record<Rejection, string>> = {
+  'concurrency-limit': 'noSeat',
+  'queue-full': 'queueFull',
+  'time-out': 'waitedTooLong',
+};
+
+/** Gets the call a seat at its priority level. False if it cannot go on now: it waits in a queue, or has been answered with 429. */
+export function priorityAndFairness(server: Server, call: Call, ctx: Context): boolean {
+  const { subresource } = call.request;
+  if (isPodStream(subresource) || subresource === 'proxy') {
+    record(call, LONG_RUNNING);
+    return true;
+  }
+  const classification = server.flowControl.classify(call);
+  const verdict = server.flowControl.admit(call, classification, ctx);
+  if (verdict === 'seated') {
+    call.seat = classification;
+    record(call, classification.dispatched);
+  } else if (verdict === 'queued') {
+    const shown = resumed(call);
+    record(shown, outcomeOf(classification, 'waiting', 'queued', { seats: server.flowControl.levelOf(classification).limit }));
+    explainWaiting(shown, ctx);
+  } else turnAway(server, call, classification, verdict, ctx);
+  return verdict === 'seated';
 }
 
-const EXEMPT = level('exempt', 'exempt');
-const NODE_HIGH = level('system-node-high', 'node-high');
-const NODES = level('system-nodes', 'system');
-const LEADER_ELECTION = level('system-leader-election', 'leader-election');
-const CONTROLLER_MANAGER = level('kube-controller-manager', 'workload-high');
-const SCHEDULER = level('kube-scheduler', 'workload-high');
-const SYSTEM_ACCOUNTS = level('kube-system-service-accounts', 'workload-high');
-const SERVICE_ACCOUNTS = level('service-accounts', 'workload-low');
-const GLOBAL_DEFAULT = level('global-default', 'global-default');
-const CATCH_ALL = level('catch-all', 'catch-all');
-
-/**
- * Assigns the request to a priority level as the default FlowSchemas do. A level's seats are not counted: they are so
- * many (600 in all) that no scenario here fills them, so nothing ever waits in this stage.
- */
-export function priorityAndFairness(call: Call): void {
-  record(call, outcomeFor(call.user, call.request));
+/** The call that has left its queue, if it has a seat; otherwise it is answered here. */
+export function afterQueue(server: Server, { queued, rejected }: RequestDequeued, ctx: Context): Call | undefined {
+  const call = resumed(queued.call);
+  if (rejected) {
+    turnAway(server, call, queued.classification, rejected, ctx);
+    return undefined;
+  }
+  call.seat = queued.classification;
+  record(call, outcomeOf(call.seat, 'passed', 'dequeued', { ms: Math.ceil((ctx.nowUs - queued.sinceUs) / 1000) }));
+  return call;
 }
 
-function outcomeFor(user: User, request: ApiRequest): StageOutcome {
-  if (user.groups.includes('system:masters')) return EXEMPT;
-  if (user.groups.includes('system:nodes'))
-    return request.resource === 'leases' || (request.resource === 'nodes' && request.subresource !== '') ? NODE_HIGH : NODES;
-  if (request.resource === 'leases' && (user.name === 'system:kube-controller-manager' || user.name === 'system:kube-scheduler'))
-    return LEADER_ELECTION;
-  if (user.name === 'system:kube-controller-manager') return CONTROLLER_MANAGER;
-  if (user.name === 'system:kube-scheduler') return SCHEDULER;
-  if (user.groups.includes('system:serviceaccounts:kube-system')) return SYSTEM_ACCOUNTS;
-  if (user.groups.includes('system:serviceaccounts')) return SERVICE_ACCOUNTS;
-  return user.groups.includes('system:authenticated') || user.groups.includes('system:unauthenticated') ? GLOBAL_DEFAULT : CATCH_ALL;
+function turnAway(server: Server, call: Call, classification: Classification, { reason, retryAfterSeconds }: Rejected, ctx: Context): void {
+  record(call, outcomeOf(classification, 'refused', CODES[reason], { retryAfterSeconds }));
+  finish(server, call, 429, TOO_MANY, 0, ctx, { ...classification.headers, 'retry-after': String(retryAfterSeconds) });
+}
+
+function outcomeOf(
+  { dispatched }: Classification,
+  outcome: StageOutcome['outcome'],
+  code: string,
+  more: StageOutcome['params'],
+): StageOutcome {
+  return { stage: dispatched.stage, outcome, code, params: { ...dispatched.params, ...more } };
 }

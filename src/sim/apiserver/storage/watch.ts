@@ -40,7 +40,7 @@ export function watch(server: Server, call: Call, ctx: Context): void {
   if (!options.resourceVersion && options.sendInitialEvents !== false) return openConsistent(server, call, scope, ctx);
   recordCache(call);
   open(server, call, scope, options.resourceVersion ? revision : cacheOf(server, resource).revision, ctx);
-  explainOpen(call, ctx);
+  onOpen(server, call, ctx);
 }
 
 /** Without a resourceVersion a watch begins with the state of now: etcd says what that is. */
@@ -60,13 +60,15 @@ export function onWatchRevision(server: Server, pending: WatchPending, response:
   recordRead(call, prefix, response.revision, ctx.nowUs - call.receivedUs);
   guard(server, call, ctx, () => {
     open(server, call, pending.scope, 0, ctx);
-    explainOpen(call, ctx);
+    onOpen(server, call, ctx);
   });
 }
 
-function explainOpen(call: Call, ctx: Context): void {
+/** A watch occupies its seat only until it has caught up. */
+function onOpen(server: Server, call: Call, ctx: Context): void {
   const explanation: RequestExplanation = { about: 'request', stages: call.stages, code: 200 };
   ctx.explain(explanation);
+  server.flowControl.release(call, ctx);
 }
 
 /** `from` 0: begin with all objects as ADDED, or with now for those who have asked for none of them. */

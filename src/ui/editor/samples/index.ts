@@ -8,6 +8,7 @@ import { crashLoop } from './crashLoop.ts';
 import { customResource } from './customResource.ts';
 import { daemonSet } from './daemonSet.ts';
 import { devices } from './devices.ts';
+import { fairness } from './fairness.ts';
 import { firstDeployment } from './firstDeployment.ts';
 import { gateway } from './gateway.ts';
 import { gatewayController } from './gatewayController.ts';
@@ -49,5 +50,6 @@ export const SAMPLES: readonly Sample[] = [
   autoscaler,
   networkPolicy,
   access,
+  fairness,
   customResource,
 ];

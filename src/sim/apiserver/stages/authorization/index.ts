@@ -1,5 +1,5 @@
 import { parseFieldSelector } from '../../../api/selectors.ts';
-import { record } from '../../call.ts';
+import { namespaceOf, record } from '../../call.ts';
 import type { Call, User } from '../../call.ts';
 import type { StageOutcome } from '../../messages.ts';
 import type { Server } from '../../server.ts';
@@ -41,13 +41,11 @@ export function authorizeCreate(server: Server, call: Call): void {
 }
 
 function attributesOf({ request, user }: Call, verb: string): Attributes {
-  const { group, version, resource, subresource, namespace, options } = request;
+  const { group, version, resource, subresource, options } = request;
   const { fieldSelector } = options;
   const name =
     request.name === '' && fieldSelector !== undefined && fieldSelector.includes('metadata.name') ? nameIn(fieldSelector) : request.name;
-  // A namespace counts as being in itself, so that a role there can allow to read it.
-  const where = resource === 'namespaces' && group === '' ? request.name : namespace;
-  return { user, verb, group, version, resource, subresource, namespace: where, name, fieldSelector };
+  return { user, verb, group, version, resource, subresource, namespace: namespaceOf(request), name, fieldSelector };
 }
 
 function nameIn(fieldSelector: string): string {

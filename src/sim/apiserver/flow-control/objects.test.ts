@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { FlowSchema } from '../api/generated/types.ts';
-import { allKinds, byResource } from '../api/kinds/index.ts';
-import type { ApiObject } from '../api/meta.ts';
-import { createRequest, deleteRequest, getRequest, listRequest, patchRequest } from '../client/requests.ts';
-import { tableOf } from './http/table.ts';
-import { TestWorld } from './testing.ts';
+import type { FlowSchema } from '../../api/generated/types.ts';
+import { allKinds, byResource } from '../../api/kinds/index.ts';
+import type { ApiObject } from '../../api/meta.ts';
+import { createRequest, deleteRequest, getRequest, listRequest, patchRequest } from '../../client/requests.ts';
+import { tableOf } from '../http/table.ts';
+import { TestWorld } from '../testing.ts';
 
 const SCHEMAS = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' };
 const LEVELS = { ...SCHEMAS, resource: 'prioritylevelconfigurations' };

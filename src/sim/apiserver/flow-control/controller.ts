@@ -1,0 +1,71 @@
+// Puts FlowSchemas and priority levels into force, and says of every schema whether its level exists (models util/flowcontrol's
+// config controller, which lives in the real API server as well).
+import { formatTime } from '../../../base/time.ts';
+import { findCondition } from '../../api/conditions.ts';
+import type { FlowSchema } from '../../api/generated/types.ts';
+import type { ApiObject } from '../../api/meta.ts';
+import type { EtcdWatchEvent } from '../../etcd/messages.ts';
+import type { Context } from '../../kernel/actor.ts';
+import { askOneself } from '../own-requests.ts';
+import { cacheNamed } from '../server.ts';
+import type { Server } from '../server.ts';
+import type { WatchCache } from '../watch-cache.ts';
+import type { Configured } from './flow-control.ts';
+
+const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io';
+const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io';
+const EVERY = { namespace: '', name: '', labels: undefined, fields: undefined, view: undefined };
+
+/** Makes what the caches hold now decide about requests. */
+export function configureFlowControl(server: Server, ctx: Context): void {
+  server.flowControl.configure(configured(server, SCHEMAS), configured(server, LEVELS), ctx);
+}
+
+function configured<Spec>(server: Server, resource: string): readonly Configured<Spec>[] {
+  const objects = (cacheNamed(server, resource)?.list(EVERY) ?? []) as readonly (ApiObject & { readonly spec?: Spec })[];
+  return objects.flatMap(({ metadata: { name = '', uid }, spec }) => (spec ? [{ name, uid, spec }] : []));
+}
+
+export const isFlowControl = ({ resource }: WatchCache): boolean => resource.name === SCHEMAS || resource.name === LEVELS;
+
+/** Follows what etcd reported to a cache. */
+export function followFlowControl(server: Server, cache: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
+  if (events.length === 0 || !isFlowControl(cache)) return;
+  configureFlowControl(server, ctx);
+  const levels = cacheNamed(server, LEVELS);
+  const schemas = cacheNamed(server, SCHEMAS);
+  if (!levels?.ready || !schemas?.ready) return;
+  const changed = new Set(events.map(({ kv }) => (kv.value as ApiObject).metadata.name));
+  for (const object of schemas.list(EVERY)) {
+    const schema = object as FlowSchema;
+    const name = schema.spec?.priorityLevelConfiguration.name ?? '';
+    if (changed.has(cache === levels ? name : schema.metadata.name)) tell(server, schema, name, levels.get('', name) !== undefined, ctx);
+  }
+}
+
+function tell(server: Server, schema: FlowSchema, level: string, exists: boolean, ctx: Context): void {
+  const status = exists ? 'False' : 'True';
+  const before = findCondition(schema.status?.conditions, 'Dangling');
+  if (before?.status === status) return;
+  const found = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)} `;
+  const condition = {
+    type: 'Dangling',
+    status,
+    lastTransitionTime: formatTime(ctx.unixUs),
+    reason: exists ? 'Found' : 'NotFound',
+    message: `${found}${exists ? 'and it exists' : 'but there is no such object'}`,
+  };
+  const conditions = [...(schema.status?.conditions ?? []).filter(({ type }) => type !== 'Dangling'), condition];
+  askOneself(
+    server,
+    server.scheme.named(SCHEMAS),
+    {
+      verb: 'update',
+      name: schema.metadata.name ?? '',
+      subresource: 'status',
+      body: { ...schema, status: { ...schema.status, conditions } },
+    },
+    { step: 'upkeep' },
+    ctx,
+  );
+}

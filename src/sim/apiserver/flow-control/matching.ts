@@ -1,0 +1,51 @@
+// Which requests a FlowSchema is about (models the rule matching of util/flowcontrol).
+import type { FlowSchemaSpec, FlowcontrolSubject, NonResourcePolicyRule, ResourcePolicyRule } from '../../api/generated/types.ts';
+import { namespaceOf } from '../call.ts';
+import type { User } from '../call.ts';
+import type { ApiRequest } from '../messages.ts';
+
+const NONE: readonly never[] = [];
+const SERVICE_ACCOUNT = 'system:serviceaccount:';
+
+/** Whether one of the schema's rules names both the user and the request. */
+export function matches({ rules = NONE }: FlowSchemaSpec, user: User, request: ApiRequest): boolean {
+  for (const { subjects, resourceRules = NONE, nonResourceRules = NONE } of rules) {
+    const isCovered = request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request);
+    if (isCovered) for (const subject of subjects) if (isSubject(subject, user)) return true;
+  }
+  return false;
+}
+
+/** What tells the flows of one schema apart; '' where all its requests are one flow. */
+export function distinguisherOf({ distinguisherMethod }: FlowSchemaSpec, user: User, request: ApiRequest): string {
+  if (!distinguisherMethod) return '';
+  return distinguisherMethod.type === 'ByUser' ? user.name : namespaceOf(request);
+}
+
+function isSubject({ user, group, serviceAccount }: FlowcontrolSubject, { name, groups }: User): boolean {
+  if (group) return group.name === '*' || groups.includes(group.name);
+  if (user) return user.name === '*' || user.name === name;
+  if (!serviceAccount) return false;
+  const prefix = `${SERVICE_ACCOUNT}${serviceAccount.namespace}:`;
+  return serviceAccount.name === '*' ? name.startsWith(prefix) : name === prefix + serviceAccount.name;
+}
+
+/** Validation lets a star stand only by itself. */
+const names = (list: readonly string[], name: string): boolean => list[0] === '*' || list.includes(name);
+
+function coversResource(rules: readonly ResourcePolicyRule[], request: ApiRequest): boolean {
+  const { verb, group, resource, subresource } = request;
+  const namespace = namespaceOf(request);
+  for (const rule of rules) {
+    const isInScope = namespace === '' ? rule.clusterScope : names(rule.namespaces ?? NONE, namespace);
+    if (!isInScope || !names(rule.verbs, verb) || !names(rule.apiGroups, group)) continue;
+    if (rule.resources[0] === '*' || rule.resources.includes(subresource === '' ? resource : `${resource}/${subresource}`)) return true;
+  }
+  return false;
+}
+
+/** Unlike in RBAC, a URL covers everything below it even without a star. */
+function coversPath(rules: readonly NonResourcePolicyRule[], { verb, name: path }: ApiRequest): boolean {
+  const covers = (url: string): boolean => url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
+  return rules.some(({ verbs, nonResourceURLs }) => names(verbs, verb) && nonResourceURLs.some(covers));
+}

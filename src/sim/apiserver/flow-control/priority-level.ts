@@ -1,0 +1,104 @@
+import type { FlowSchemaSpec, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
+import type { MessageId } from '../../kernel/actor.ts';
+import type { ApiResponse, StageOutcome } from '../messages.ts';
+import type { Call } from '../call.ts';
+import { QueueSet } from './queue-set.ts';
+import { ONE_SECOND } from './retry-after.ts';
+import { SeatDemand } from './seats.ts';
+import type { Bounds } from './seats.ts';
+
+/** A FlowSchema whose priority level exists, with what all its requests share. */
+export interface Classification {
+  readonly flowSchema: string;
+  readonly priorityLevel: string;
+  readonly spec: FlowSchemaSpec;
+  readonly headers: ApiResponse['headers'];
+  /** What the stage says of a request that did not have to wait. */
+  readonly dispatched: StageOutcome;
+}
+
+export interface Queued {
+  readonly call: Call;
+  readonly classification: Classification;
+  readonly sinceUs: number;
+  /** The request's message: what follows is caused by it, not by the request that freed a seat. */
+  readonly cause: MessageId;
+}
+
+/** As the real server's metrics name them. */
+export const REJECTIONS = ['concurrency-limit', 'queue-full', 'time-out'] as const;
+export type Rejection = (typeof REJECTIONS)[number];
+export type Counts = Record<'waiting' | 'executing' | 'dispatched' | Rejection, number>;
+
+/** The state of one PriorityLevelConfiguration. A request occupies one seat from its dispatch to its answer. */
+export class PriorityLevel {
+  spec: PriorityLevelConfigurationSpec;
+  /** Its object was deleted; it stays until its last request has left. */
+  isQuiescing = false;
+  bounds: Bounds = { nominal: 0, lower: 0, upper: 0 };
+  /** Seats, those that are borrowed or lent considered. */
+  limit = 0;
+  executing = 0;
+  retryAfter = ONE_SECOND;
+  demand: SeatDemand;
+  waiting = new QueueSet<Queued>();
+  /** By FlowSchema. */
+  counts = new Map<string, Counts>();
+
+  constructor(spec: PriorityLevelConfigurationSpec, nowUs: number) {
+    this.spec = spec;
+    this.demand = new SeatDemand(nowUs);
+  }
+
+  get isExempt(): boolean {
+    return !this.spec.limited;
+  }
+
+  get isIdle(): boolean {
+    return this.executing === 0 && this.waiting.size === 0;
+  }
+
+  /** A level without queues serves one request at a time even if it has no seats at all. */
+  get hasSeat(): boolean {
+    return this.executing < this.limit || this.isExempt || (this.executing === 0 && !this.spec.limited?.limitResponse?.queuing);
+  }
+
+  /** Since the server started. */
+  get rejected(): number {
+    return REJECTIONS.reduce((sum, reason) => sum + this.total(reason), 0);
+  }
+
+  total(what: keyof Counts): number {
+    return [...this.counts.values()].reduce((sum, counts) => sum + counts[what], 0);
+  }
+
+  countsOf(flowSchema: string): Counts {
+    let counts = this.counts.get(flowSchema);
+    if (!counts)
+      this.counts.set(
+        flowSchema,
+        (counts = { waiting: 0, executing: 0, dispatched: 0, 'concurrency-limit': 0, 'queue-full': 0, 'time-out': 0 }),
+      );
+    return counts;
+  }
+
+  /** A request takes (1) or leaves (-1) a seat. */
+  noteExecuting(flowSchema: string, change: 1 | -1, nowUs: number): void {
+    const counts = this.countsOf(flowSchema);
+    if (change > 0) counts.dispatched++;
+    counts.executing += change;
+    this.executing += change;
+    this.demand.add(change, nowUs);
+  }
+
+  /** A request has entered (1) or left (-1) a queue. */
+  noteWaiting(flowSchema: string, change: 1 | -1, nowUs: number): void {
+    this.countsOf(flowSchema).waiting += change;
+    this.demand.add(change, nowUs);
+  }
+
+  clone(): PriorityLevel {
+    const counts = new Map([...this.counts].map(([name, each]) => [name, { ...each }]));
+    return Object.assign(new PriorityLevel(this.spec, 0), this, { demand: this.demand.clone(), waiting: this.waiting.clone(), counts });
+  }
+}

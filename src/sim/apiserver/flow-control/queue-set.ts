@@ -1,0 +1,74 @@
+// The queues of one priority level (models fairqueuing/queueset). Every request counts as the same amount of work, so fair
+// queuing comes down to taking turns.
+import { sha256 } from '../../../base/sha256.ts';
+import type { QueuingConfiguration } from '../../api/generated/types.ts';
+
+/**
+ * Shuffle sharding: the queues that a flow may use, the same ones as on a real server. Two flows hardly ever share all of
+ * theirs, so a flood leaves the other flows a short queue.
+ */
+export function handOf(flowSchema: string, distinguisher: string, { queues = 1, handSize = 1 }: QueuingConfiguration): readonly number[] {
+  let hash = new DataView(sha256(`${flowSchema}\0${distinguisher}`).buffer).getBigUint64(0, true);
+  const hand: number[] = [];
+  for (let left = BigInt(queues); hand.length < handSize; hash /= left--) {
+    // The position among the queues that have not been dealt yet.
+    let queue = Number(hash % left);
+    for (const dealt of hand.toSorted((a, b) => a - b)) if (dealt <= queue) queue++;
+    hand.push(queue);
+  }
+  return hand;
+}
+
+export class QueueSet<T> {
+  size = 0;
+  /** Those that are not empty, by number, in the order of their turns. Lists are replaced, so that clones can share them. */
+  private queues = new Map<number, readonly T[]>();
+
+  get activeQueues(): number {
+    return this.queues.size;
+  }
+
+  items(): readonly T[] {
+    return [...this.queues.values()].flat();
+  }
+
+  /** Appends to the shortest queue of the hand; false if even that one is full. */
+  add(item: T, hand: readonly number[], lengthLimit: number): boolean {
+    const queueAt = (index: number): readonly T[] => this.queues.get(index) ?? [];
+    const shortest = hand.reduce((best, index) => (queueAt(index).length < queueAt(best).length ? index : best));
+    if (queueAt(shortest).length >= lengthLimit) return false;
+    this.queues.set(shortest, [...queueAt(shortest), item]);
+    this.size++;
+    return true;
+  }
+
+  /** The first of the queue whose turn it is. */
+  take(): T | undefined {
+    const [next] = this.queues;
+    if (!next) return undefined;
+    const [index, queue] = next;
+    this.queues.delete(index);
+    if (queue.length > 1) this.queues.set(index, queue.slice(1));
+    this.size--;
+    return queue[0];
+  }
+
+  /** Takes out and returns all that are picked. */
+  remove(isPicked: (item: T) => boolean): readonly T[] {
+    const picked = this.items().filter(isPicked);
+    for (const [index, queue] of this.queues) {
+      const rest = queue.filter((item) => !isPicked(item));
+      if (rest.length === 0) this.queues.delete(index);
+      else this.queues.set(index, rest);
+    }
+    this.size -= picked.length;
+    return picked;
+  }
+
+  clone(): QueueSet<T> {
+    const copy = new QueueSet<T>();
+    copy.size = this.size;
+    copy.queues = new Map(this.queues);
+    return copy;
+  }
+}

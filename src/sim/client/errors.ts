@@ -1,0 +1,30 @@
+import type { ApiResponse } from '../apiserver/messages.ts';
+import { failure } from '../apiserver/status.ts';
+
+/** The body of a refusal as a client sees it: a Status, even if the server answered in plain text. */
+export function statusOf({ code, body }: ApiResponse): ApiResponse['body'] {
+  const { plainText } = body as { readonly plainText?: string };
+  return plainText === undefined ? body : (failure(code, ...unexplained(code, plainText.trim())) as unknown as ApiResponse['body']);
+}
+
+/** Reason and message that client-go makes up for an answer that is no Status (NewGenericServerResponse). */
+function unexplained(code: number, text: string): readonly [string, string] {
+  switch (code) {
+    case 400:
+      return ['BadRequest', 'the server rejected our request for an unknown reason'];
+    case 401:
+      return ['Unauthorized', 'the server has asked for the client to provide credentials'];
+    case 403:
+      return ['Forbidden', text];
+    case 405:
+      return ['MethodNotAllowed', 'the server does not allow this method on the requested resource'];
+    case 429:
+      return ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'];
+    case 503:
+      return ['ServiceUnavailable', 'the server is currently unable to handle the request'];
+    default:
+      return code >= 500
+        ? ['InternalError', `an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`]
+        : ['NotFound', 'the server could not find the requested resource'];
+  }
+}
