@@ -11,6 +11,7 @@ import type {
   CsiRequest,
   CsiResponse,
   MountVolume,
+  NodeGetInfoResponse,
   ReadStorage,
   StorageContent,
   StorageWritten,
@@ -50,7 +51,7 @@ function receive(state: CsiState, message: CsiNodeMessage, ctx: Context): void {
   const { requestId } = message;
   switch (message.type) {
     case 'csi-node-get-info':
-      respond(state, { type: 'csi-node-get-info-response', requestId, drivers: [state.driver] }, ctx, 0);
+      respond(state, { type: 'csi-node-get-info-response', requestId, drivers: [state.driver], mounted: mounted(state) }, ctx, 0);
       return;
     case 'csi-node-stage-volume':
       state.staged.set(volumeOf(state, message.volumeHandle), message.stagingTargetPath);
@@ -95,6 +96,14 @@ function receive(state: CsiState, message: CsiNodeMessage, ctx: Context): void {
     default:
       unreachable(message);
   }
+}
+
+function mounted({ driver, staged, published }: CsiState): NodeGetInfoResponse['mounted'] {
+  return [...staged.keys()].map((volume) => ({
+    driver: driver.name,
+    handle: volume.slice(driver.name.length + 1),
+    targetPaths: [...published.keys()].filter((path) => published.get(path) === volume),
+  }));
 }
 
 /** As the machine calls it. */

@@ -449,6 +449,8 @@ export interface CsiDriverInfo {
 }
 export interface NodeGetInfoResponse extends Response<'csi-node-get-info-response'> {
   readonly drivers: readonly CsiDriverInfo[];
+  /** Not a part of CSI: a real kubelet finds these by looking through its directories. */
+  readonly mounted: readonly { readonly driver: string; readonly handle: string; readonly targetPaths: readonly string[] }[];
 }
 interface VolumeRequest<T extends string> extends Request<T> {
   readonly driver: string;

@@ -7,6 +7,7 @@ import type {
   ExecSyncResponse,
   ListResponse,
   RuntimeCondition,
+  RuntimeContainer,
   RuntimeSandbox,
   StatusResponse,
 } from '../messages.ts';
@@ -15,7 +16,7 @@ import { isExited } from './containers.ts';
 import { newCall, takeCall, toRuntime } from './calls.ts';
 import type { NodeResponse } from './calls.ts';
 import { onPrepared } from './device-claims.ts';
-import { onPublished, onStaged, onUnpublished, onUnstaged } from './devices.ts';
+import { onPublished, onStaged, onUnpublished, onUnstaged, reconstructVolumes } from './devices.ts';
 import { onImageFsInfo } from './disk-eviction.ts';
 import { preStopAnswered, stopAnswered } from './kill.ts';
 import { registerSoon, setTroubles } from './node-status.ts';
@@ -30,6 +31,8 @@ import { advance, claimsArrived, hasEnded, listed, mountNow, requestSync, sandbo
 
 export function onNodeAnswer(state: KubeletState, message: NodeResponse, ctx: Context): void {
   const call = takeCall(state, message.requestId);
+  // A sandbox that was given up for lost is there after all: it must not keep its address beside the pod's next one.
+  if (!call && message.type === 'cri-run-pod-sandbox-response' && message.sandbox) onLateSandbox(state, message.sandbox, ctx);
   if (!call) return;
   switch (message.type) {
     case 'cri-status-response':
@@ -44,6 +47,7 @@ export function onNodeAnswer(state: KubeletState, message: NodeResponse, ctx: Co
       return;
     case 'csi-node-get-info-response':
       state.drivers = message.drivers;
+      reconstructVolumes(state, message);
       return;
     case 'cri-remove-pod-sandbox-response':
     case 'cri-remove-container-response':
@@ -81,6 +85,10 @@ export function onNodeAnswer(state: KubeletState, message: NodeResponse, ctx: Co
   }
   const worker = state.pods.edit(call.uid);
   if (worker) onPodAnswer(state, worker, call, message, ctx);
+}
+
+function onLateSandbox(state: KubeletState, { id, podUid }: RuntimeSandbox, ctx: Context): void {
+  if (knowsPods(state) && state.pods.get(podUid)?.sandbox?.id !== id) removeSandbox(state, id, ctx);
 }
 
 function resumeMount(state: KubeletState, uid: string, ctx: Context): void {
@@ -192,15 +200,20 @@ function onList(state: KubeletState, message: ListResponse, ctx: Context): void 
   state.listed = true;
   state.images = message.images;
   state.imagesSeenUs = new Map(message.images.map(({ ref }) => [ref, ctx.nowUs]));
-  for (const sandbox of message.sandboxes) {
-    const found = state.found.get(sandbox.podUid) ?? { sandboxes: [], containers: [] };
-    state.found.set(sandbox.podUid, { ...found, sandboxes: [...found.sandboxes, sandbox] });
-  }
-  for (const container of message.containers) {
-    const found = state.found.get(container.podUid) ?? { sandboxes: [], containers: [] };
-    state.found.set(container.podUid, { ...found, containers: [...found.containers, container] });
-  }
+  for (const sandbox of message.sandboxes) keepFound(state, sandbox);
+  for (const container of message.containers) keepFound(state, container);
   registerSoon(state, ctx);
+}
+
+/** Until the API server has said which pods belong here, nothing in the runtime is an orphan (SourcesReady). */
+const knowsPods = ({ client }: KubeletState): boolean => client.informers.get('pods')?.synced ?? false;
+
+/** Notes the latest state of something whose pod is not known yet. */
+function keepFound(state: KubeletState, part: RuntimeSandbox | RuntimeContainer): void {
+  const { sandboxes = [], containers = [] } = state.found.get(part.podUid) ?? {};
+  const isOther = ({ id }: { readonly id: string }): boolean => id !== part.id;
+  if ('sandboxId' in part) state.found.set(part.podUid, { sandboxes, containers: [...containers.filter(isOther), part] });
+  else state.found.set(part.podUid, { sandboxes: [...sandboxes.filter(isOther), part], containers });
 }
 
 /** The relist of the PLEG, for when events may have been missed. */
@@ -214,12 +227,14 @@ function onRelist(state: KubeletState, { sandboxes, containers, error }: ListRes
   const changed = new Set<string>();
   for (const sandbox of sandboxes) {
     const worker = state.pods.edit(sandbox.podUid);
-    if (!worker) removeSandbox(state, sandbox.id, ctx);
+    if (!worker && !knowsPods(state)) keepFound(state, sandbox);
+    else if (!worker) removeSandbox(state, sandbox.id, ctx);
     else if (adoptSandbox(worker, sandbox)) changed.add(worker.uid);
   }
   for (const container of containers) {
     const worker = state.pods.edit(container.podUid);
-    if (worker && adoptContainer(state, worker, container, ctx)) changed.add(worker.uid);
+    if (!worker && !knowsPods(state)) keepFound(state, container);
+    else if (worker && adoptContainer(state, worker, container, ctx)) changed.add(worker.uid);
   }
   for (const uid of changed) resync(state, uid, ctx);
 }
@@ -244,6 +259,7 @@ function resync(state: KubeletState, uid: string, ctx: Context): void {
 
 export function onContainerEvent(state: KubeletState, { container }: ContainerEvent, ctx: Context): void {
   const worker = state.pods.edit(container.podUid);
+  if (!worker && !knowsPods(state)) keepFound(state, container);
   if (!worker) return;
   const isAwaited = hasEnded(worker) || worker.kills.some(({ containerId }) => containerId === container.id);
   if (isExited(container) && !isAwaited) exited(state, container, ctx);

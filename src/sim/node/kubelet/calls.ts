@@ -121,7 +121,7 @@ function deadlineResponse(kind: CallKind, requestId: number): NodeResponse {
     case 'probe':
       return { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error };
     case 'csi-info':
-      return { type: 'csi-node-get-info-response', requestId, drivers: [], error };
+      return { type: 'csi-node-get-info-response', requestId, drivers: [], mounted: [], error };
     case 'stage':
       return { type: 'csi-node-stage-volume-response', requestId, error };
     case 'publish':

@@ -5,8 +5,8 @@ import type { Call, KubeletState, PodWorker, StagedDevice, VolumeView } from './
 import { errorText, newCall, toCsi } from './calls.ts';
 import { podEvent } from './events.ts';
 import { requestNodeStatus } from './node-status.ts';
-import { mountSoon, setVolume } from './volumes.ts';
-import type { RpcError } from '../messages.ts';
+import { mountSoon, setVolume, uniqueVolumeName } from './volumes.ts';
+import type { NodeGetInfoResponse, RpcError } from '../messages.ts';
 
 function stagingPath({ driver, handle }: Pick<VolumeView, 'driver' | 'handle'>): string {
   return `/var/lib/kubelet/plugins/kubernetes.io/csi/${driver}/${handle}/globalmount`;
@@ -14,6 +14,33 @@ function stagingPath({ driver, handle }: Pick<VolumeView, 'driver' | 'handle'>):
 
 function targetPath(worker: Readonly<PodWorker>, volume: VolumeView): string {
   return `/var/lib/kubelet/pods/${worker.uid}/volumes/kubernetes.io~csi/${volume.pvName}/mount`;
+}
+
+const podUidIn = (path: string): string => path.split('/')[5] ?? '';
+
+/** What a restarted kubelet finds mounted counts as in use from the start (models the volume manager's reconstruction). */
+export function reconstructVolumes(state: KubeletState, { mounted }: NodeGetInfoResponse): void {
+  for (const { driver, handle, targetPaths } of mounted) {
+    const name = uniqueVolumeName(driver, handle);
+    if (!state.devices.has(name))
+      state.devices.set(name, { phase: 'staged', driver, handle, users: targetPaths.map(podUidIn), inherited: targetPaths });
+  }
+}
+
+/** Unmounts what was reconstructed for pods that have ended or gone. */
+export function unpublishInherited(state: KubeletState, hasEnded: (podUid: string) => boolean, ctx: Context): void {
+  for (const [name, device] of state.devices) {
+    const { driver, handle, inherited, phase } = device;
+    if (!inherited || phase !== 'staged') continue;
+    const ended = inherited.filter((path) => hasEnded(podUidIn(path)));
+    for (const path of ended) {
+      const requestId = newCall(state, ctx, 'unpublish', '', 0);
+      toCsi(state, ctx, { type: 'csi-node-unpublish-volume', requestId, driver, volumeHandle: handle, targetPath: path });
+    }
+    const users = device.users.filter((uid) => !ended.some((path) => podUidIn(path) === uid));
+    if (users.length === 0) unstage(state, name, device, ctx);
+    else state.devices.set(name, { ...device, users, inherited: inherited.filter((path) => !ended.includes(path)) });
+  }
 }
 
 function isAttached(state: KubeletState, volume: VolumeView): boolean {
@@ -53,7 +80,11 @@ function stage(state: KubeletState, worker: PodWorker, volume: VolumeView, ctx: 
     });
     return;
   }
-  if (!device.users.includes(worker.uid)) state.devices.set(volume.uniqueName, { ...device, users: [...device.users, worker.uid] });
+  state.devices.set(volume.uniqueName, {
+    ...device,
+    users: [...new Set([...device.users, worker.uid])],
+    ...(device.inherited && { inherited: device.inherited.filter((path) => path !== targetPath(worker, volume)) }),
+  });
   if (device.phase === 'staged') publish(state, worker, volume, ctx);
 }
 
@@ -110,6 +141,7 @@ function failed(
 
 /** Takes the pod's CSI volumes down; true if there is anything to wait for. */
 export function unpublishVolumes(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
+  if (state.devices.size > 0) unpublishInherited(state, (uid) => uid === worker.uid, ctx);
   let waits = false;
   for (const volume of worker.volumes) {
     if (volume.uniqueName === '') continue;

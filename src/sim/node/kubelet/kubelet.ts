@@ -368,9 +368,12 @@ function onResponse(
     case 'get-node':
       onRegistered(state, response, ctx);
       return;
-    case 'node-status':
+    case 'node-status': {
+      const before = state.node;
       onNodeStatusWritten(state, response, ctx);
+      mountAttached(state, before, ctx);
       return;
+    }
     case 'csi-node':
       return;
     case 'lease-get':
@@ -440,6 +443,12 @@ function onNodeChange(state: KubeletState, change: Change, ctx: Context): void {
     requestNodeStatus(state, ctx);
   const [old, now] = [before?.status, state.node?.status];
   if (old?.capacity !== now?.capacity && !sameJson(old?.capacity, now?.capacity)) requestNodeStatus(state, ctx);
+  mountAttached(state, before, ctx);
+}
+
+/** The news that a volume is attached comes by the watch or with the answer to a status update, whichever is first. */
+function mountAttached(state: KubeletState, before: Node | undefined, ctx: Context): void {
+  const [old, now] = [before?.status, state.node?.status];
   if (old?.volumesAttached === now?.volumesAttached && old?.volumesInUse === now?.volumesInUse) return;
   for (const uid of state.pods.keys()) {
     if (!state.pods.get(uid)?.volumes.some((volume) => volume.phase === 'waitingForAttach')) continue;

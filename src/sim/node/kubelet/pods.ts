@@ -8,6 +8,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../messages.ts';
 import { conditionOf, considerResize, lastAllocation, queueResize, rejectionBy, retryAfter, retryResizes } from './allocation.ts';
 import { newCall, toRuntime } from './calls.ts';
+import { unpublishInherited } from './devices.ts';
 import { newViews } from './containers.ts';
 import { sameJson } from './equal.ts';
 import { containerEvent, podEvent } from './events.ts';
@@ -196,6 +197,7 @@ export function removeOrphans(state: KubeletState, ctx: Context): void {
         );
     for (const { id } of sandboxes) removeSandbox(state, id, ctx);
   }
+  unpublishInherited(state, (uid) => (state.pods.get(uid)?.phase ?? 'terminated') === 'terminated', ctx);
 }
 
 /** A sandbox that belongs to no pod. */

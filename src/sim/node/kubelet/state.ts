@@ -265,6 +265,8 @@ export interface StagedDevice {
   readonly driver: string;
   readonly handle: string;
   readonly users: readonly string[];
+  /** Target paths at which an earlier life of the kubelet published it, and that no pod worker has taken over. */
+  readonly inherited?: readonly string[];
 }
 
 /** A claim to devices that pods of this node use, and the drivers that have yet to prepare it. */

@@ -41,6 +41,8 @@ export function newVolumes(pod: Pod): VolumeView[] {
   }));
 }
 
+export const uniqueVolumeName = (driver: string, handle: string): string => `kubernetes.io/csi/${driver}^${handle}`;
+
 /** Volumes that this node needs or still has, for status.volumesInUse: they must not be detached. */
 export function volumesInUse(state: KubeletState): readonly string[] {
   const names = new Set(state.devices.keys());
@@ -257,7 +259,7 @@ function fromVolume(state: KubeletState, worker: PodWorker, volume: PersistentVo
   const view: Partial<VolumeView> = {
     driver: csi.driver,
     handle: csi.volumeHandle,
-    uniqueName: `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`,
+    uniqueName: uniqueVolumeName(csi.driver, csi.volumeHandle),
     pvName,
     readOnly,
   };

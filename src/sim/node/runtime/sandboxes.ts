@@ -120,7 +120,7 @@ export function onCniResponse(state: RuntimeState, message: CniResponse, ctx: Co
 
 function networkAdded(state: RuntimeState, call: CniCall, result: CniResult | undefined, error: RpcError | undefined, ctx: Context): void {
   const sandbox = state.sandboxes.get(call.sandboxId);
-  if (!sandbox) return;
+  if (!sandbox) return deleteNetwork(state, call.sandboxId, 0, ctx);
   if (result) {
     state.networks.set(sandbox.id, result);
     startPause(state, sandbox, result.address.split('/')[0] ?? '', call.requestId, ctx);
@@ -149,6 +149,11 @@ export function stopPodSandbox(state: RuntimeState, { requestId, sandboxId }: St
     answer(state, ctx, { type: 'cri-stop-pod-sandbox-response', requestId }, TEARDOWN_US);
     return;
   }
+  deleteNetwork(state, sandboxId, requestId, ctx);
+}
+
+/** `requestId` is the kubelet's call that waits for it; 0 if none does. */
+function deleteNetwork(state: RuntimeState, sandboxId: string, requestId: number, ctx: Context): void {
   const call: CniDelRequest = {
     type: 'cni-del',
     requestId: newCniCall(state, { kind: 'del', sandboxId, requestId }),
@@ -168,16 +173,7 @@ export function forget(state: RuntimeState, containerId: string): void {
 
 /** Forgets a sandbox and all its containers; what was not stopped is stopped first. */
 export function removePodSandbox(state: RuntimeState, { requestId, sandboxId }: RemovePodSandboxRequest, ctx: Context): void {
-  if (state.networks.delete(sandboxId)) {
-    const call: CniDelRequest = {
-      type: 'cni-del',
-      requestId: newCniCall(state, { kind: 'del', sandboxId, requestId: 0 }),
-      containerId: sandboxId,
-      netns: netnsPath(sandboxId),
-      ifName: 'eth0',
-    };
-    ctx.send(cniId(state.nodeName), call);
-  }
+  if (state.networks.delete(sandboxId)) deleteNetwork(state, sandboxId, 0, ctx);
   const podUid = state.sandboxes.get(sandboxId)?.podUid;
   state.sandboxes.delete(sandboxId);
   for (const [id, record] of state.containers) {
