@@ -1,0 +1,140 @@
+// Seeded fault injection: workloads are changed while components and links fail in the middle of their work. Then everything
+// is repaired, and the cluster has to converge.
+import { Prng } from '../../base/prng.ts';
+import { KUBECTL } from '../../kubectl/messages.ts';
+import type { RunCommand } from '../../kubectl/messages.ts';
+import type { Pod } from '../../sim/api/generated/types.ts';
+import { API_SERVER } from '../../sim/apiserver/messages.ts';
+import { partsOfPlane } from '../../sim/cluster.ts';
+import type { Boot, ClusterInput } from '../../sim/cluster.ts';
+import { TestCluster } from '../clusters.ts';
+import { violations } from './invariants.ts';
+import { WORKLOADS } from './workloads.ts';
+
+const NODES = ['node-1', 'node-2', 'node-3'];
+const STEPS = 24;
+/** Longer than the longest back-off of a work queue (1,000 s), with time for what follows from it. */
+const SETTLE_S = 1800;
+/** From within one request to beyond the eviction of a dead node's pods. */
+const PAUSES_S = [0.01, 0.03, 0.1, 0.5, 2, 5, 20, 70, 450];
+const OPTIONS: readonly Boot['options'][] = [
+  {},
+  {},
+  { 'etcd.members': '3' },
+  { 'apiserver.max-requests-inflight': '20', 'apiserver.max-mutating-requests-inflight': '0' },
+];
+
+type Fault = readonly [cause: ClusterInput, repair: ClusterInput];
+
+export class Chaos {
+  readonly cluster: TestCluster;
+  /** What was done and when, to be read when a seed fails. */
+  readonly log: string[] = [];
+  private readonly random: Prng;
+  private readonly options: Boot['options'];
+  /** By their JSON, so that nothing is repaired twice. */
+  private readonly repairs = new Map<string, ClusterInput>();
+
+  constructor(seed: number) {
+    this.random = Prng.stream(seed, 'chaos');
+    this.options = this.oneOf(OPTIONS);
+    this.cluster = new TestCluster(seed, NODES.length, undefined, [], this.options);
+    this.note(JSON.stringify(this.options));
+  }
+
+  /** Returns the invariants that do not hold in the end. */
+  run(): readonly string[] {
+    this.kubectl('apply -f workloads.yaml');
+    for (let step = 0; step < STEPS; step++) {
+      this.pause();
+      if (this.random.below(3) < this.repairs.size) this.repair(this.oneOf([...this.repairs.values()]));
+      else this.inject(this.fault());
+      this.pause();
+      this.kubectl(this.command());
+    }
+    for (const repair of this.repairs.values()) this.repair(repair);
+    this.cluster.run(SETTLE_S);
+    return violations(this.cluster);
+  }
+
+  private command(): string {
+    const pods = this.cluster.stored<Pod>('pods/shop').map(({ metadata }) => metadata.name);
+    return this.oneOf([
+      'apply -f workloads.yaml',
+      'apply -f workloads.yaml',
+      `scale deployment/web --replicas=${this.random.below(9)}`,
+      `scale statefulset/db --replicas=${this.random.below(4)}`,
+      `rollout restart ${this.oneOf(['deployment/web', 'statefulset/db', 'daemonset/agent'])}`,
+      `delete pod ${this.oneOf([...pods, 'db-0'])} --wait=false${this.oneOf(['', '', ' --force'])}`,
+      `delete ${this.oneOf(['deployment/web', 'statefulset/db', 'job/batch', 'namespace/shop'])} --wait=false --cascade=${this.oneOf(['background', 'foreground'])}`,
+    ]);
+  }
+
+  private fault(): Fault {
+    const node = this.oneOf(NODES);
+    const component = this.oneOf(partsOfPlane({ components: ['controller-manager', 'scheduler'], options: this.options }));
+    const ends = this.oneOf([
+      ...['etcd', 'kube-controller-manager', 'kube-scheduler', 'csi-controller', `kubelet/${node}`].map((b) => ({ a: API_SERVER, b })),
+      { a: `kubelet/${node}`, b: `container-runtime/${node}` },
+    ]);
+    const link = (cut: boolean, extraUs: number): Fault => [
+      { type: 'link', ...ends, cut, factor: 1, extraUs },
+      { type: 'link-restore', ...ends },
+    ];
+    return this.oneOf<Fault>([
+      [
+        { type: 'node-stop', node },
+        { type: 'node-start', node },
+      ],
+      [
+        { type: 'kubelet-stop', node },
+        { type: 'kubelet-start', node },
+      ],
+      [
+        { type: 'component-stop', component },
+        { type: 'component-start', component },
+      ],
+      link(true, 0),
+      link(false, this.oneOf([50_000, 2_000_000])),
+    ]);
+  }
+
+  private inject([cause, repair]: Fault): void {
+    this.repairs.set(JSON.stringify(repair), repair);
+    this.do(cause);
+  }
+
+  private repair(repair: ClusterInput): void {
+    this.repairs.delete(JSON.stringify(repair));
+    this.do(repair);
+  }
+
+  private do(input: ClusterInput): void {
+    this.note(Object.values(input).join(' '));
+    this.cluster.do(input);
+  }
+
+  /** Does not wait for the command, which may well fail. */
+  private kubectl(line: string): void {
+    this.note(`kubectl ${line}`);
+    const command: RunCommand = {
+      type: 'kubectl-run',
+      args: [...line.split(' '), '-n', 'shop'],
+      files: [{ name: 'workloads.yaml', text: WORKLOADS }],
+    };
+    this.cluster.session.input(KUBECTL, command);
+  }
+
+  private pause(): void {
+    const { session } = this.cluster;
+    session.runUntil(session.kernel.nowUs + this.random.below(this.oneOf(PAUSES_S) * 1_000_000));
+  }
+
+  private note(text: string): void {
+    this.log.push(`${(this.cluster.session.kernel.nowUs / 1_000_000).toFixed(3)} s  ${text}`);
+  }
+
+  private oneOf<T>(choices: readonly T[]): T {
+    return choices[this.random.below(choices.length)] as T;
+  }
+}
