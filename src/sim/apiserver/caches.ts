@@ -45,7 +45,7 @@ export function becomesReady(server: Server): boolean {
 
 function watchFrom(server: Server, prefix: string, startRevision: number, ctx: Context): void {
   const watchId = server.nextId++;
-  server.etcdWatches.set(watchId, { prefix, fresh: true });
+  server.etcdWatches.set(watchId, { prefix });
   const watch: EtcdWatch = { type: 'etcd-watch', watchId, prefix, startRevision };
   ctx.send(server.etcd.at, watch);
 }
@@ -54,14 +54,18 @@ function watchFrom(server: Server, prefix: string, startRevision: number, ctx: C
 export function onWatchEvent(server: Server, event: EtcdWatchEvent, ctx: Context): WatchCache | undefined {
   const watch = server.etcdWatches.get(event.watchId);
   const cache = watch && server.caches.get(watch.prefix);
-  if (!watch || !cache) return undefined;
+  if (!watch || !cache) {
+    // An event of a watch that was just cancelled is no hole: under steady writes the watches would be renewed for ever.
+    if (ctx.from === server.etcd.at && event.events[0]?.kv.modRevision === server.revision + 1) server.revision++;
+    return undefined;
+  }
   if (event.compactRevision > 0) {
     server.etcdWatches.delete(event.watchId);
     fill(server, watch.prefix, ctx);
     return undefined;
   }
-  if (watch.fresh) {
-    server.etcdWatches.set(event.watchId, { prefix: watch.prefix, fresh: false });
+  if (cache.missingFrom !== undefined) {
+    cache.missingFrom = undefined;
     server.revision = Math.max(server.revision, event.revision);
   } else if (!hear(server, event.revision, 1, ctx)) return undefined;
   const deliver = delivery(cache.resource, ctx);
@@ -97,7 +101,11 @@ export function stopWatches(server: Server, ctx: Context): void {
 }
 
 export function openWatches(server: Server, revision: number, ctx: Context): void {
-  for (const [prefix, cache] of server.caches) if (cache.ready) watchFrom(server, prefix, revision + 1, ctx);
+  for (const [prefix, cache] of server.caches) {
+    // A cache that is still catching up starts where it was, however far the server has come since.
+    cache.missingFrom ??= revision + 1;
+    if (cache.ready) watchFrom(server, prefix, cache.missingFrom, ctx);
+  }
 }
 
 export const BOOKMARK_US = 60_000_000;

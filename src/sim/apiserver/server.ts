@@ -26,10 +26,9 @@ export interface Waiting {
   readonly pending: Pending;
   readonly sinceUs: number;
 }
-/** A watch that this server has on etcd. It is fresh until its first message, which tells all that was missed. */
+/** A watch that this server has on etcd. Its first message tells all that was missed. */
 export interface EtcdWatchState {
   readonly prefix: string;
-  readonly fresh: boolean;
 }
 
 export interface EventLease {
@@ -79,9 +78,10 @@ export interface Server {
   results: { readonly parent: number; readonly response: ApiResponse }[];
 }
 
+/** Throws NoSuchPath for a custom resource whose definition has gone since the request was routed. */
 export function cacheOf(server: Server, resource: Resource): WatchCache {
   const cache = server.caches.get(resource.prefix);
-  if (!cache) throw new Error(`no cache for ${resource.name}`);
+  if (!cache) throw resource.custom ? new NoSuchPath() : new Error(`no cache for ${resource.name}`);
   return cache;
 }
 

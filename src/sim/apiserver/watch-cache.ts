@@ -9,6 +9,7 @@ import { stampRevision } from '../etcd/store.ts';
 import type { ActorId } from '../kernel/actor.ts';
 import { keyIn } from './scheme.ts';
 import type { Resource } from './scheme.ts';
+import { RetryLater, failure } from './status.ts';
 import { asVersion } from './stored-versions.ts';
 
 /** What a list or watch asks for. undefined selectors select everything. */
@@ -52,6 +53,9 @@ export type Deliver = (watcher: Watcher, type: CacheEvent['type'], object: ApiOb
 const MIN_EVENTS = 100;
 const MAX_EVENTS = 102_400;
 const FRESH_US = 75_000_000;
+const CATCH_UP_US = 20_000;
+const CATCH_UP_ATTEMPTS = 100;
+const NOT_READY = failure(429, 'TooManyRequests', 'storage is (re)initializing', { retryAfterSeconds: 1 });
 const NO_OBJECTS: readonly ApiObject[] = [];
 
 /**
@@ -63,6 +67,8 @@ export class WatchCache {
   /** The cache holds everything up to this revision. */
   revision = 0;
   ready = false;
+  /** The first revision that it may have missed, until etcd confirms its watch; undefined while it follows etcd. */
+  missingFrom: number | undefined = 0;
   /** Counts the changes of the cache's content: what is derived from it is out of date when this moves. */
   changes = 0;
   /** Revision of the last bookmark. */
@@ -113,6 +119,7 @@ export class WatchCache {
     }
     if (!this.ready) this.oldestRevision = revision;
     this.revision = Math.max(this.revision, revision);
+    this.missingFrom = revision + 1;
     this.ready = true;
   }
 
@@ -122,6 +129,11 @@ export class WatchCache {
     const old = previous?.value;
     this.note(type === 'DELETE' ? 'DELETED' : old ? 'MODIFIED' : 'ADDED', kv.key, kv.value, old, kv.modRevision, nowUs, deliver);
     this.revision = Math.max(this.revision, kv.modRevision);
+  }
+
+  /** Throws RetryLater if changes up to `revision`, which the server has heard of, may not have reached this cache yet. */
+  checkCaughtUp(revision: number): void {
+    if (this.missingFrom !== undefined && this.missingFrom <= revision) throw new RetryLater(CATCH_UP_US, CATCH_UP_ATTEMPTS, NOT_READY);
   }
 
   /** Whether a watch may start after `revision`; the real error names both numbers. */
@@ -173,6 +185,7 @@ export class WatchCache {
     const copy = new WatchCache(this.resource);
     copy.revision = this.revision;
     copy.ready = this.ready;
+    copy.missingFrom = this.missingFrom;
     copy.changes = this.changes;
     copy.bookmarkedRevision = this.bookmarkedRevision;
     copy.oldestRevision = this.oldestRevision;

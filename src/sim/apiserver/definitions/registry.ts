@@ -72,6 +72,7 @@ function stopServing(server: Server, prefix: string, ctx: Context): void {
   for (const { prefix: watched, watcher } of server.watches.values()) {
     if (watched === prefix) closeWatch(server, watcher.client, watcher.requestId, true, ctx);
   }
+  for (const [id, { pending }] of server.pending) if (pending.step === 'fill' && pending.prefix === prefix) server.pending.delete(id);
   for (const [watchId, watch] of server.etcdWatches) {
     if (watch.prefix !== prefix) continue;
     server.etcdWatches.delete(watchId);

@@ -6,13 +6,9 @@ import { compareVersions } from '../catalog.ts';
 import type { Resource } from '../scheme.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
-import { NoSuchPath, Refusal, RetryLater, failure, forbidden, notFound, unsupportedMedia } from '../status.ts';
+import { NoSuchPath, Refusal, forbidden, notFound, unsupportedMedia } from '../status.ts';
 import { isTerminating } from './conditions.ts';
 import { definitionOf } from './lookup.ts';
-
-const WAIT_US = 20_000;
-const ATTEMPTS = 100;
-const NOT_READY = failure(429, 'TooManyRequests', 'storage is (re)initializing', { retryAfterSeconds: 1 });
 
 /** Throws Refusal (403, 404, 415), NoSuchPath, and RetryLater until the objects are known. */
 export function checkCustom(server: Server, call: Call, resource: Resource): void {
@@ -27,7 +23,7 @@ export function checkCustom(server: Server, call: Call, resource: Resource): voi
   const version = definition?.spec.versions.find(({ name }) => name === kind.version);
   if (definition && version?.deprecated)
     call.warnings = call.routeWarnings = [version.deprecationWarning ?? deprecation(definition, kind.version)];
-  if (!cacheOf(server, resource).ready) throw new RetryLater(WAIT_US, ATTEMPTS, NOT_READY);
+  cacheOf(server, resource).checkCaughtUp(0);
 }
 
 /** Nothing new comes while everything is going. Throws Refusal (403). */

@@ -72,6 +72,7 @@ export function list(server: Server, call: Call, ctx: Context): void {
   if (plan.from === 'cache') {
     // Other resources may have moved etcd on; of this one nothing is missing up to what the server has heard.
     checkFresh(plan.revision, Math.max(cache.revision, server.revision));
+    cache.checkCaughtUp(plan.revision);
     recordCache(call);
     return answerFromCache(server, call, plan, Math.max(cache.revision, plan.revision), ctx);
   }
@@ -91,6 +92,7 @@ export function onListed(server: Server, pending: ListPending, response: EtcdRes
   guard(server, call, ctx, () => {
     if (plan.from === 'consistent') {
       const cache = cacheOf(server, resourceOf(call));
+      cache.checkCaughtUp(response.revision);
       cache.revision = Math.max(cache.revision, response.revision);
       return answerFromCache(server, call, plan, response.revision, ctx);
     }

@@ -55,10 +55,11 @@ function openConsistent(server: Server, call: Call, scope: Scope, ctx: Context):
 export function onWatchRevision(server: Server, pending: WatchPending, response: EtcdResponse, ctx: Context): void {
   const call = resumed(pending.call);
   const { prefix } = resourceOf(call);
-  const cache = cacheOf(server, resourceOf(call));
-  cache.revision = Math.max(cache.revision, response.revision);
   recordRead(call, prefix, response.revision, ctx.nowUs - call.receivedUs);
   guard(server, call, ctx, () => {
+    const cache = cacheOf(server, resourceOf(call));
+    cache.checkCaughtUp(response.revision);
+    cache.revision = Math.max(cache.revision, response.revision);
     open(server, call, pending.scope, 0, ctx);
     onOpen(server, call, ctx);
   });

@@ -1,0 +1,88 @@
+// What clients see while a cache is being replaced or is catching up with etcd.
+import { describe, expect, it } from 'vitest';
+import { allKinds } from '../api/kinds/index.ts';
+import type { ApiObject } from '../api/meta.ts';
+import { CONFIG_MAPS, CRDS } from '../api/resources.ts';
+import { createRequest, deleteRequest, listRequest, patchRequest } from '../client/requests.ts';
+import { TestWorld } from './testing.ts';
+
+interface List {
+  readonly metadata: { readonly resourceVersion: string };
+  readonly items: readonly ApiObject[];
+}
+
+const NAME = 'widgets.example.org';
+const WIDGETS = { group: 'example.org', version: 'v1', resource: 'widgets' };
+const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
+const DEFINITION = {
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: NAME },
+  spec: { group: 'example.org', scope: 'Namespaced', names: { plural: 'widgets', kind: 'Widget' }, versions },
+};
+
+const newWidget = (name: string) => createRequest(WIDGETS, { apiVersion: 'example.org/v1', kind: 'Widget', metadata: { name } }, 'default');
+const newConfigMap = (name: string) => createRequest(CONFIG_MAPS, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }, 'default');
+const redefine = (name: string) => patchRequest(CRDS, '', NAME, 'merge', { spec: { names: { shortNames: [name] } } });
+const LIST = listRequest(WIDGETS, 'default', {});
+const revisionOf = ({ metadata }: ApiObject | List): number => Number(metadata.resourceVersion);
+
+function newWorld(): TestWorld {
+  const world = new TestWorld(allKinds);
+  world.must(createRequest(CRDS, DEFINITION, ''));
+  world.run(1);
+  return world;
+}
+
+const ROUNDS = 200;
+
+/** Sends requests faster than they are answered, and returns their tags. */
+function burst(world: TestWorld, send: (round: number) => number): readonly number[] {
+  const tags = Array.from({ length: ROUNDS }, (_, round) => {
+    world.kernel.runUntil(world.kernel.nowUs + 300);
+    return send(round);
+  });
+  world.run(3);
+  return tags;
+}
+
+function churn(world: TestWorld, round: number): void {
+  if (round % 30 === 0) world.send(redefine(`w${round}`));
+  world.send(newWidget(`w${round}`));
+}
+
+describe('a definition that changes while its objects are written', () => {
+  it('costs the watchers of other resources no event', () => {
+    const world = newWorld();
+    const watch = world.watch(CONFIG_MAPS, 'default');
+    burst(world, (round) => {
+      churn(world, round);
+      return world.send(newConfigMap(`c${round}`));
+    });
+    expect(world.events(watch)).toHaveLength(ROUNDS);
+    expect(world.server.etcdWatches.size).toBe(world.server.caches.size);
+  });
+
+  it('leaves every list complete as of its resourceVersion', () => {
+    const world = newWorld();
+    const tags = burst(world, (round) => {
+      churn(world, round);
+      return world.send(LIST);
+    });
+    const { items } = world.must<List>(LIST);
+    expect(items).toHaveLength(ROUNDS);
+    for (const tag of tags) {
+      const list = world.answer(tag)?.body as unknown as List;
+      expect(list.items).toHaveLength(items.filter((item) => revisionOf(item) <= revisionOf(list)).length);
+    }
+  });
+});
+
+describe('a definition that is deleted', () => {
+  it('turns the requests under way into 404', () => {
+    const world = newWorld();
+    world.send(deleteRequest(CRDS, '', NAME));
+    const tags = burst(world, () => world.send(LIST));
+    expect(new Set(tags.map((tag) => world.answer(tag)?.code))).toEqual(new Set([200, 404]));
+  });
+});
