@@ -4,6 +4,7 @@ import { allKinds } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { CONFIG_MAPS, CRDS } from '../api/resources.ts';
 import { createRequest, deleteRequest, listRequest, patchRequest } from '../client/requests.ts';
+import { API_SERVER } from './messages.ts';
 import { TestWorld } from './testing.ts';
 
 interface List {
@@ -84,5 +85,17 @@ describe('a definition that is deleted', () => {
     world.send(deleteRequest(CRDS, '', NAME));
     const tags = burst(world, () => world.send(LIST));
     expect(new Set(tags.map((tag) => world.answer(tag)?.code))).toEqual(new Set([200, 404]));
+  });
+});
+
+describe('a cache that was just filled', () => {
+  it('refuses a watch that would miss the last write before that', () => {
+    const world = newWorld();
+    const revision = revisionOf(world.must(newConfigMap('last')));
+    world.kernel.spawn(API_SERVER, undefined, 0);
+    world.run(1);
+    const eventsAfter = (from: number) => world.events(world.watch(CONFIG_MAPS, 'default', { resourceVersion: String(from) }));
+    expect(eventsAfter(revision - 1)).toMatchObject([{ event: 'ERROR', object: { code: 410 } }]);
+    expect(eventsAfter(revision)).toEqual([]);
   });
 });

@@ -73,7 +73,7 @@ export class WatchCache {
   changes = 0;
   /** Revision of the last bookmark. */
   bookmarkedRevision = 0;
-  /** A watch can start from this revision or later. */
+  /** The first revision whose event a watch can still be sent. */
   private oldestRevision = 0;
   private objects = new KeySpace<ApiObject>();
   /** Keys of objects by the value of the indexed field. */
@@ -117,7 +117,7 @@ export class WatchCache {
       if (this.ready) this.note(old ? 'MODIFIED' : 'ADDED', key, value, old, Number(value.metadata.resourceVersion), nowUs, deliver);
       else this.store(key, value, old);
     }
-    if (!this.ready) this.oldestRevision = revision;
+    if (!this.ready) this.oldestRevision = revision + 1;
     this.revision = Math.max(this.revision, revision);
     this.missingFrom = revision + 1;
     this.ready = true;
