@@ -36,7 +36,7 @@ import { ServiceAllocator } from './services/allocator.ts';
 import { closeStreams, onKubeletStream, onKubeletTimeout, onStreamSent } from './storage/pod-streams.ts';
 import type { KubeletTimeout } from './storage/pod-streams.ts';
 import { onProxied } from './storage/proxy.ts';
-import { closeWatch } from './storage/watch.ts';
+import { abandonWatch, closeWatch } from './storage/watch.ts';
 import type { WatchTimeout } from './storage/watch.ts';
 
 type Timer =
@@ -136,7 +136,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'watch-stop':
       server.flowControl.cancel(({ client, request }) => client === ctx.from && request.requestId === message.requestId, ctx);
       if (server.streams.size > 0) closeStreams(server, ctx.from, message.requestId, ctx);
-      return closeWatch(server, ctx.from, message.requestId, false, ctx);
+      return abandonWatch(server, ctx.from, message.requestId, ctx);
     case 'stream-sent':
       return onStreamSent(server, message, ctx.from, ctx);
     case 'kubelet-stream':

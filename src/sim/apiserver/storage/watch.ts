@@ -144,3 +144,12 @@ export function closeWatch(server: Server, client: ActorId, requestId: number, t
   const end: WatchEnd = { type: 'watch-end', requestId };
   ctx.send(client, end);
 }
+
+/** The client has left. Its watch may still be waiting to open, and would then be served to nobody. */
+export function abandonWatch(server: Server, client: ActorId, requestId: number, ctx: Context): void {
+  if (server.watches.has(watcherKey(client, requestId))) return closeWatch(server, client, requestId, false, ctx);
+  const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
+    call.client === client && call.request.requestId === requestId && call.request.verb === 'watch';
+  server.early = server.early.filter((call) => !isMeant(call));
+  for (const [id, { pending }] of server.pending) if ('call' in pending && isMeant(pending.call)) server.pending.delete(id);
+}

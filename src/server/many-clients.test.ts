@@ -1,0 +1,61 @@
+// Clients that overlap, leave or outlive the API server. The tests move the clock themselves.
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { API_SERVER } from '../sim/apiserver/messages.ts';
+import type { Server } from '../sim/apiserver/server.ts';
+import { CLUSTER } from '../sim/cluster.ts';
+import type { ClusterInput } from '../sim/cluster.ts';
+import { exchange } from './exchange.ts';
+import { WallClock } from './wall-clock.ts';
+import { WorldServer } from './world-server.ts';
+
+const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+
+let world: WorldServer;
+let clock: WallClock;
+
+beforeEach(() => {
+  // Immediates wait a millisecond, or a clock that polls with them would never see time pass.
+  vi.useFakeTimers();
+  vi.stubGlobal('setImmediate', (work: () => void) => setTimeout(work, 1));
+  world = new WorldServer({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
+  clock = new WallClock(world, (error) => expect.unreachable(String(error)));
+});
+afterEach(() => {
+  clock.stop();
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+const pass = (ms: number): void => void vi.advanceTimersByTime(ms);
+const give = (input: ClusterInput): void => world.input(CLUSTER, input);
+const slowEtcd = (extraUs: number): void => give({ type: 'link', a: API_SERVER, b: 'etcd', cut: false, factor: 1, extraUs });
+
+/** `heard` gets the status of an answer, or 'open', the type of each event and 'end'. */
+function ask(method: string, url: string, body?: object) {
+  const heard: (number | string)[] = [];
+  const headers = { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
+  const stream = exchange(
+    world,
+    { method, url, headers, body: body ? JSON.stringify(body) : '', credentials: { user: 'admin', groups: ['system:masters'] } },
+    {
+      answer: ({ status }) => heard.push(status),
+      line: (text) => {
+        if (heard.length === 0) heard.push('open');
+        if (text !== '') heard.push((JSON.parse(text) as { readonly type: string }).type);
+      },
+      end: () => heard.push('end'),
+    },
+  );
+  return { heard, leave: () => stream && world.stop(stream.requestId) };
+}
+
+describe('a watch that waits for etcd', () => {
+  it('is forgotten when its client leaves', () => {
+    const { watches } = world.kernel.stateOf(API_SERVER) as Server;
+    const before = watches.size;
+    slowEtcd(100_000);
+    ask('GET', `${CONFIG_MAPS}?watch=true`).leave();
+    pass(1000);
+    expect(watches.size).toBe(before);
+  });
+});
