@@ -35,9 +35,11 @@ export interface OpenStream {
 export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): OpenStream | undefined {
   const translated = translate(http, readYaml);
   const { presentation, request } = translated;
-  const kind = kindFor(world, presentation);
+  let kind = kindFor(world, presentation);
   let [isOpen, isFirst] = [true, true];
   const requestId = world.send(request, (output: GatewayOutput) => {
+    // Its definition may have taken effect while the request was on its way.
+    kind ??= kindFor(world, presentation);
     switch (output.type) {
       case 'api-response':
         isOpen = false;

@@ -59,3 +59,45 @@ describe('a watch that waits for etcd', () => {
     expect(watches.size).toBe(before);
   });
 });
+
+describe('definitions', () => {
+  const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+  const WIDGETS = '/apis/example.org/v1/widgets';
+  const name = 'widgets.example.org';
+  const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
+  const spec = { group: 'example.org', scope: 'Cluster', names: { plural: 'widgets', kind: 'Widget' }, versions };
+  const definition = { metadata: { name }, spec };
+  const widget = { apiVersion: 'example.org/v1', kind: 'Widget', metadata: { name: 'a', finalizers: ['example.org/keep'] } };
+
+  function statusOf(method: string, url: string, body?: object): unknown {
+    const { heard } = ask(method, url, body);
+    for (let ms = 0; ms < 1000 && heard.length === 0; ms++) pass(1);
+    return heard[0];
+  }
+
+  it('can be read without silencing the watches of others', () => {
+    const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
+    ask('GET', `${DEFINITIONS}/${name}`);
+    ask('GET', CONFIG_MAPS);
+    pass(1000);
+    expect(statusOf('POST', CONFIG_MAPS, { metadata: { name: 'a' } })).toBe(201);
+    expect(watch.heard).toEqual(['open', 'ADDED']);
+  });
+
+  it('have come or gone by the time the writer is answered', () => {
+    expect(statusOf('POST', DEFINITIONS, definition)).toBe(201);
+    expect(statusOf('POST', WIDGETS, widget)).toBe(201);
+    expect(statusOf('DELETE', `${DEFINITIONS}/${name}`)).toBe(200);
+    expect(statusOf('PATCH', `${WIDGETS}/a`, { metadata: { finalizers: null } })).toBe(200);
+    expect(statusOf('GET', `${DEFINITIONS}/${name}`)).toBe(404);
+  });
+
+  it('serve a watch that was sent just before they took effect', () => {
+    ask('POST', DEFINITIONS, definition);
+    pass(1);
+    give({ type: 'link', a: 'gateway', b: API_SERVER, cut: false, factor: 1, extraUs: 200_000 });
+    const watch = ask('GET', `${WIDGETS}?watch=true`);
+    expect(statusOf('POST', WIDGETS, widget)).toBe(201);
+    expect(watch.heard).toEqual(['open', 'ADDED']);
+  });
+});

@@ -67,17 +67,13 @@ function coreDns(options: Boot['options']): readonly ApiObject[] {
   return parseAllDocuments(text).map((document) => document.toJS() as ApiObject);
 }
 
-/** What a definition of resources needs to take effect; a client that hurries would find it half done. */
+/** The longest that a writer is kept waiting for a definition to take effect. */
 const DEFINITION_SETTLES_US = 100_000;
 
-/** Whether a request changes what the server serves. */
-function definesResources({ verb, resource }: Omit<ApiRequest, 'requestId'>): boolean {
-  return resource === 'customresourcedefinitions' && verb !== 'get' && verb !== 'list' && verb !== 'watch';
-}
-
-/** With the last of its objects a definition that was deleted goes as well: whoever has just removed that one looks for it. */
-function asksForDefinition({ verb, resource }: Omit<ApiRequest, 'requestId'>): boolean {
-  return resource === 'customresourcedefinitions' && verb === 'get';
+/** Whether a request may change what the server serves. A definition that is being deleted goes with the last of its objects. */
+function mayRedefine({ verb, group, version, resource }: ApiRequest): boolean {
+  if (verb === 'get' || verb === 'list' || verb === 'watch') return false;
+  return resource === 'customresourcedefinitions' || !byResource(group, version, resource);
 }
 
 /** A command that reads nothing ends by itself, and whoever asked waits for that. */
@@ -102,7 +98,9 @@ export class WorldServer {
   /** Requests that wait for their answer, streams not among them. */
   private readonly awaited = new Set<number>();
   private nextRequestId = 1;
-  private listeners = new Map<number, Listener>();
+  private readonly open = new Map<number, { readonly request: ApiRequest; readonly listener: Listener }>();
+  /** Answers that wait for definitions to take effect, oldest first: a client that hurries would find them half done. */
+  private readonly held: { readonly answer: GatewayOutput; readonly untilUs: number }[] = [];
 
   constructor({
     seed,
@@ -131,20 +129,22 @@ export class WorldServer {
 
   /** Sends a request; the listener hears the answer and, for a watch, its events until `stop`. */
   send(request: Omit<ApiRequest, 'requestId'>, listener: Listener): number {
+    this.clock?.catchUp();
+    // Requests must leave in the order of their numbers, or the API server takes the gateway for restarted and drops its watches.
     const requestId = this.nextRequestId++;
-    this.listeners.set(requestId, listener);
     const message: GatewayRequest = { type: 'gateway-request', request: { ...request, requestId } };
-    if (this.clock) return this.sendInTime(message, listener, this.clock);
+    this.open.set(requestId, { request: message.request, listener });
+    if (!isStream(request)) this.awaited.add(requestId);
     this.kernel.input(GATEWAY, message);
-    this.carryThrough(requestId, waitsForEnd(request) ? ANSWER_WITHIN_US : STREAM_TURN_US);
-    if (definesResources(request) && !this.listeners.has(requestId)) this.advance(DEFINITION_SETTLES_US);
+    if (this.clock) this.clock.expect();
+    else this.carryThrough(requestId, waitsForEnd(request) ? ANSWER_WITHIN_US : STREAM_TURN_US);
     return requestId;
   }
 
   /** Lets time pass until the client has all of its answer, but no more than that. */
   private carryThrough(requestId: number, withinUs: number): void {
     const untilUs = this.kernel.nowUs + withinUs;
-    while (this.listeners.has(requestId) && this.kernel.nextTimeUs() <= untilUs) {
+    while (this.open.has(requestId) && this.kernel.nextTimeUs() <= untilUs) {
       this.kernel.step();
       this.dispatch();
     }
@@ -154,27 +154,9 @@ export class WorldServer {
     return this.awaited.size > 0;
   }
 
-  /** The request comes in now, and its answer when it is time for it. */
-  private sendInTime(message: GatewayRequest, listener: Listener, clock: Clock): number {
-    const { request } = message;
-    const { requestId } = request;
-    if (definesResources(request))
-      this.listeners.set(requestId, (output) => setTimeout(() => listener(output), DEFINITION_SETTLES_US / 1000));
-    if (!isStream(request)) this.awaited.add(requestId);
-    const give = (): void => {
-      if (!this.listeners.has(requestId)) return;
-      clock.catchUp();
-      this.kernel.input(GATEWAY, message);
-      clock.expect();
-    };
-    if (asksForDefinition(request)) setTimeout(give, DEFINITION_SETTLES_US / 1000);
-    else give();
-    return requestId;
-  }
-
   /** More of what a client sends on a stream that it has open. */
   feed(requestId: number, sent: Sent): void {
-    if (!this.listeners.has(requestId)) return;
+    if (!this.open.has(requestId)) return;
     const message: GatewaySent = { type: 'gateway-sent', requestId, sent };
     this.clock?.catchUp();
     this.kernel.input(GATEWAY, message);
@@ -183,7 +165,7 @@ export class WorldServer {
   }
 
   stop(requestId: number): void {
-    if (!this.listeners.delete(requestId)) return;
+    if (!this.open.delete(requestId)) return;
     this.awaited.delete(requestId);
     const message: GatewayStop = { type: 'gateway-stop', requestId };
     this.kernel.input(GATEWAY, message);
@@ -210,24 +192,46 @@ export class WorldServer {
   }
 
   kindOf(group: string, version: string, resource: string): Kind | undefined {
-    return (
-      byResource(group, version, resource) ??
-      (this.kernel.stateOf(API_SERVER) as Server | undefined)?.scheme.find(group, version, resource)?.kind
-    );
+    return byResource(group, version, resource) ?? this.server?.scheme.find(group, version, resource)?.kind;
+  }
+
+  private get server(): Server | undefined {
+    return this.kernel.stateOf(API_SERVER) as Server | undefined;
+  }
+
+  private get isDefining(): boolean {
+    for (const { pending } of this.server?.pending.values() ?? [])
+      if (pending.step === 'definition' || pending.step === 'fill') return true;
+    return false;
   }
 
   /** Gives out what came back. */
   private dispatch(): void {
     this.dispatchToBackends();
+    this.releaseHeld();
     // An actor has no state before its first message.
     const output = (this.kernel.stateOf(GATEWAY) as GatewayState | undefined)?.output;
     if (!output || output.length === 0) return;
     for (const message of output.splice(0)) {
-      const listener = this.listeners.get(message.requestId);
-      this.awaited.delete(message.requestId);
-      if (message.type !== 'watch-event' && !(message.type === 'stream-chunk' && !message.done)) this.listeners.delete(message.requestId);
-      listener?.(message);
+      const request = this.open.get(message.requestId)?.request;
+      if (request && mayRedefine(request) && this.isDefining)
+        this.held.push({ answer: message, untilUs: this.kernel.nowUs + DEFINITION_SETTLES_US });
+      else this.tell(message);
     }
+  }
+
+  private releaseHeld(): void {
+    for (let next = this.held[0]; next && (next.untilUs <= this.kernel.nowUs || !this.isDefining); next = this.held[0]) {
+      this.held.shift();
+      this.tell(next.answer);
+    }
+  }
+
+  private tell(message: GatewayOutput): void {
+    const listener = this.open.get(message.requestId)?.listener;
+    this.awaited.delete(message.requestId);
+    if (message.type !== 'watch-event' && !(message.type === 'stream-chunk' && !message.done)) this.open.delete(message.requestId);
+    listener?.(message);
   }
 
   private dispatchToBackends(): void {
