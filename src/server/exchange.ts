@@ -45,6 +45,8 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
         isOpen = false;
         if (sink.openApi && presentation.info.path === '/openapi/v2' && output.code === 200) return sink.openApi(output.body as JsonObject);
         return sink.answer(present(output, presentation, kind, nowMs(world), goYaml));
+      case 'watch-open':
+        return sink.line('', 'application/json');
       case 'watch-end':
         if (isFirst) sink.line('', 'application/json');
         isOpen = false;
@@ -59,20 +61,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
     }
   });
   if (!isStream(request) || !isOpen) return undefined;
-  if (isFirst && request.verb === 'watch') openWatch(world, sink, () => isOpen && isFirst);
   return { requestId, timeoutSeconds: request.options.timeoutSeconds };
-}
-
-/** How long it is waited whether a watch is refused. */
-const WATCH_OPENS_MS = 30;
-
-/** A watch of which nothing has come yet is open all the same. */
-function openWatch({ clock }: WorldServer, sink: Sink, isSilent: () => boolean): void {
-  const open = (): void => {
-    if (isSilent()) sink.line('', 'application/json');
-  };
-  if (clock) setTimeout(open, WATCH_OPENS_MS);
-  else open();
 }
 
 /** Gives a part of a stream to whoever waits for it. */

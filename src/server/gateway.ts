@@ -26,7 +26,12 @@ export interface GatewayStop {
   readonly type: 'gateway-stop';
   readonly requestId: number;
 }
-export type GatewayOutput = ApiResponse | StreamChunk | WatchEvent | WatchEnd;
+/** The API server has accepted a watch. A first event says so too, and may come instead. */
+interface WatchOpen {
+  readonly type: 'watch-open';
+  readonly requestId: number;
+}
+export type GatewayOutput = ApiResponse | StreamChunk | WatchOpen | WatchEvent | WatchEnd;
 
 /** What came back and was not fetched yet; the façade takes it out between two events of the world. */
 export interface GatewayState {

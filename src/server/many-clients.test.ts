@@ -50,6 +50,23 @@ function ask(method: string, url: string, body?: object) {
 }
 
 describe('a watch that waits for etcd', () => {
+  it.each(['real', 'manual'])('can still be refused, with a %s clock', (kind) => {
+    if (kind === 'manual') clock.stop();
+    slowEtcd(60_000_000);
+    const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
+    pass(40_000);
+    expect(heard).toEqual([504]);
+  });
+
+  it('opens when the API server has opened it', () => {
+    slowEtcd(500_000);
+    const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
+    pass(900);
+    expect(heard).toEqual([]);
+    pass(200);
+    expect(heard).toEqual(['open']);
+  });
+
   it('is forgotten when its client leaves', () => {
     const { watches } = world.kernel.stateOf(API_SERVER) as Server;
     const before = watches.size;

@@ -9,6 +9,7 @@ import { API_SERVER } from '../sim/apiserver/messages.ts';
 import { openApi } from '../sim/apiserver/openapi/index.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { snapshotEntries } from '../sim/apiserver/snapshot.ts';
+import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { CLUSTER } from '../sim/cluster.ts';
 import type { Boot, Component, MachineSpec } from '../sim/cluster.ts';
@@ -81,6 +82,10 @@ function waitsForEnd(request: Omit<ApiRequest, 'requestId'>): boolean {
   return !isStream(request) || (request.subresource === 'exec' && request.options.streams?.stdin === false);
 }
 
+function isLast(output: GatewayOutput): boolean {
+  return output.type === 'api-response' || output.type === 'watch-end' || (output.type === 'stream-chunk' && output.done);
+}
+
 /** What makes virtual time pass for a world that does not hurry with requests. */
 export interface Clock {
   catchUp(): void;
@@ -97,6 +102,8 @@ export class WorldServer {
   clock: Clock | undefined;
   /** Requests that wait for their answer, streams not among them. */
   private readonly awaited = new Set<number>();
+  /** Watches that are neither accepted nor refused yet. */
+  private readonly opening = new Set<number>();
   private nextRequestId = 1;
   private readonly open = new Map<number, { readonly request: ApiRequest; readonly listener: Listener }>();
   /** Answers that wait for definitions to take effect, oldest first: a client that hurries would find them half done. */
@@ -135,23 +142,31 @@ export class WorldServer {
     const message: GatewayRequest = { type: 'gateway-request', request: { ...request, requestId } };
     this.open.set(requestId, { request: message.request, listener });
     if (!isStream(request)) this.awaited.add(requestId);
+    if (request.verb === 'watch') this.opening.add(requestId);
     this.kernel.input(GATEWAY, message);
     if (this.clock) this.clock.expect();
     else this.carryThrough(requestId, waitsForEnd(request) ? ANSWER_WITHIN_US : STREAM_TURN_US);
     return requestId;
   }
 
-  /** Lets time pass until the client has all of its answer, but no more than that. */
+  /** Lets time pass until the client has all of its answer, but no more than that. A watch gets as long as it needs to open. */
   private carryThrough(requestId: number, withinUs: number): void {
-    const untilUs = this.kernel.nowUs + withinUs;
-    while (this.open.has(requestId) && this.kernel.nextTimeUs() <= untilUs) {
+    const startUs = this.kernel.nowUs;
+    const untilUs = (): number => startUs + (this.opening.has(requestId) ? ANSWER_WITHIN_US : withinUs);
+    while (this.open.has(requestId) && this.kernel.nextTimeUs() <= untilUs()) {
       this.kernel.step();
       this.dispatch();
+      this.announceWatches();
     }
   }
 
+  private announceWatches(): void {
+    for (const requestId of this.opening)
+      if (this.server?.watches.has(watcherKey(GATEWAY, requestId))) this.tell({ type: 'watch-open', requestId });
+  }
+
   get isAwaited(): boolean {
-    return this.awaited.size > 0;
+    return this.awaited.size > 0 || this.opening.size > 0;
   }
 
   /** More of what a client sends on a stream that it has open. */
@@ -167,6 +182,7 @@ export class WorldServer {
   stop(requestId: number): void {
     if (!this.open.delete(requestId)) return;
     this.awaited.delete(requestId);
+    this.opening.delete(requestId);
     const message: GatewayStop = { type: 'gateway-stop', requestId };
     this.kernel.input(GATEWAY, message);
   }
@@ -179,6 +195,7 @@ export class WorldServer {
       this.kernel.step();
       this.dispatch();
     }
+    this.announceWatches();
     this.kernel.runUntil(untilUs, BUDGET);
   }
 
@@ -230,7 +247,8 @@ export class WorldServer {
   private tell(message: GatewayOutput): void {
     const listener = this.open.get(message.requestId)?.listener;
     this.awaited.delete(message.requestId);
-    if (message.type !== 'watch-event' && !(message.type === 'stream-chunk' && !message.done)) this.open.delete(message.requestId);
+    this.opening.delete(message.requestId);
+    if (isLast(message)) this.open.delete(message.requestId);
     listener?.(message);
   }
 

@@ -186,7 +186,7 @@ export class WorldHost {
       this.atNewest(() => {
         this.giveNow({ type: 'request', http });
         terminal.expect(session.kernel, session.kernel.lastId, connection, translated);
-        if (!isStream(translated.request)) terminal.hearOut(session, connection);
+        if (translated.request.verb === 'watch' || !isStream(translated.request)) terminal.hearOut(session, connection);
       });
     return this.update(NOTHING_MOVED);
   }

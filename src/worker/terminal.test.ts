@@ -123,6 +123,12 @@ describe('a client in a terminal', () => {
     expect(heard.filter((each) => each.connection === 'w')).toHaveLength(lines.length);
   });
 
+  it('is told why a watch is refused', () => {
+    ask('w', { ...http('GET', `${PATH}?watch=true`), credentials: { user: 'nobody', groups: [] } });
+    play();
+    expect(heard).toMatchObject([{ type: 'answer', response: { status: 403 } }]);
+  });
+
   it('does not cut the known future off: in the past it is refused', () => {
     ask('a', http('POST', PATH, settings('three')));
     const { position, endPosition } = play();

@@ -11,6 +11,7 @@ import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type { ApiRequest, ApiResponse, StreamChunk, WatchEnd, WatchEvent } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { failure } from '../sim/apiserver/status.ts';
+import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
@@ -39,7 +40,7 @@ interface Connection {
   readonly connection: string;
   readonly request: ApiRequest | Omit<ApiRequest, 'requestId'>;
   readonly presentation: Presentation;
-  readonly kind: Kind | undefined;
+  kind: Kind | undefined;
   first: boolean;
 }
 
@@ -69,7 +70,6 @@ export class Terminal {
     { request, presentation }: Extract<Translated, { readonly ok: true }>,
   ): void {
     this.open.set(messageId, { connection, request, presentation, kind: kindOf(kernel, presentation), first: true });
-    if (request.verb === 'watch') this.pending.push({ connection, type: 'line', text: '', contentType: 'application/json' });
   }
 
   forget(messageId: number): void {
@@ -90,12 +90,17 @@ export class Terminal {
     return answers;
   }
 
-  /** Lets the world go on until a client has its answer, or long enough that there will be none. */
+  /** Lets the world go on until a client has its answer or its watch is accepted, or long enough that neither will happen. */
   hearOut(session: Session, connection: string): void {
     const untilUs = session.kernel.nowUs + PATIENCE_US;
-    while (this.isOpen(connection) !== undefined && session.nextTimeUs <= untilUs) {
+    const messageId = this.isOpen(connection) ?? 0;
+    while (this.open.has(messageId) && session.nextTimeUs <= untilUs) {
       session.step();
       this.listen(session);
+      if (serverIn(session.kernel)?.watches.has(watcherKey(TERMINAL, messageId))) {
+        this.pending.push({ connection, type: 'line', text: '', contentType: 'application/json' });
+        return;
+      }
     }
   }
 
@@ -120,7 +125,10 @@ export class Terminal {
     if (!entry || entry.from === entry.to || kernel.actorId(entry.to) !== TERMINAL) return;
     const message = entry.body as FromServer;
     const connection = this.open.get(message.requestId);
-    if (connection) this.write(message, connection, (kernel.config.epochUs + entry.deliverUs) / 1000);
+    if (!connection) return;
+    // Its definition may have taken effect while the request was on its way.
+    connection.kind ??= kindOf(kernel, connection.presentation);
+    this.write(message, connection, (kernel.config.epochUs + entry.deliverUs) / 1000);
   }
 
   private write(message: FromServer, open: Connection, nowMs: number): void {
@@ -156,11 +164,11 @@ export class Terminal {
   }
 }
 
+const serverIn = (kernel: Kernel): Server | undefined => kernel.stateOf(API_SERVER) as Server | undefined;
+
 function kindOf(kernel: Kernel, { info: { isResource, group, version, resource } }: Presentation): Kind | undefined {
   if (!isResource) return undefined;
-  return (
-    byResource(group, version, resource) ?? (kernel.stateOf(API_SERVER) as Server | undefined)?.scheme.find(group, version, resource)?.kind
-  );
+  return byResource(group, version, resource) ?? serverIn(kernel)?.scheme.find(group, version, resource)?.kind;
 }
 
 export function refused(translated: Extract<Translated, { readonly ok: false }>): HttpResponse {
