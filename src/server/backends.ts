@@ -110,11 +110,9 @@ class Bridge {
   }
 
   follow(): void {
-    this.world.send({ ...apiServices, type: 'api-request', verb: 'watch', subresource: '', name: '', options: {} }, (output) => {
-      if (output.type === 'watch-end') setImmediate(() => this.follow());
-      // The world is in the middle of a step.
-      else if (output.type === 'watch-event') setImmediate(() => this.onService(output.event, output.object as APIService));
-    });
+    this.world.follow({ ...apiServices, type: 'api-request', verb: 'watch', subresource: '', name: '', options: {} }, ({ event, object }) =>
+      this.onService(event, object as APIService),
+    );
   }
 
   private onService(event: string, service: APIService): void {

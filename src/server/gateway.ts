@@ -1,5 +1,6 @@
 import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type {
+  ApiClosed,
   ApiRequest,
   ApiResponse,
   FromApiServer,
@@ -35,7 +36,7 @@ export type GatewayOutput = ApiResponse | StreamChunk | WatchOpen | WatchEvent |
 
 /** What came back and was not fetched yet; the façade takes it out between two events of the world. */
 export interface GatewayState {
-  output: GatewayOutput[];
+  output: (GatewayOutput | ApiClosed)[];
 }
 
 /** All HTTP clients together, as one client of the API server: requests go in as inputs, answers are fetched. */
@@ -61,10 +62,9 @@ export const gatewayActor: Actor<GatewayState, GatewayRequest | GatewaySent | Ga
       case 'stream-chunk':
       case 'watch-event':
       case 'watch-end':
+      case 'api-closed':
         state.output.push(message);
         return;
-      // Nobody can stop the API server of a served world.
-      case 'api-closed':
       case 'api-pong':
       case 'start':
         return;

@@ -4,6 +4,7 @@ import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { CLUSTER } from '../sim/cluster.ts';
 import type { ClusterInput } from '../sim/cluster.ts';
+import { bridgeBackends } from './backends.ts';
 import { exchange } from './exchange.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
@@ -116,5 +117,32 @@ describe('definitions', () => {
     const watch = ask('GET', `${WIDGETS}?watch=true`);
     expect(statusOf('POST', WIDGETS, widget)).toBe(201);
     expect(watch.heard).toEqual(['open', 'ADDED']);
+  });
+});
+
+describe('the end of the API server', () => {
+  it.each(['component-stop', 'component-start'] as const)('by %s ends watches and fails requests under way', (type) => {
+    const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
+    pass(100);
+    slowEtcd(500_000);
+    const waiting = [ask('GET', CONFIG_MAPS), ask('GET', `${CONFIG_MAPS}?watch=true`)];
+    pass(100);
+    give({ type, component: API_SERVER });
+    pass(100);
+    expect(watch.heard).toEqual(['open', 'end']);
+    expect(waiting.map(({ heard }) => heard)).toEqual([[502], [502]]);
+    expect(world.isAwaited).toBe(false);
+  });
+
+  it("is outlived by the façade's own watches", () => {
+    const watched = (): number => (world.kernel.stateOf(API_SERVER) as Server).watches.size;
+    bridgeBackends(world);
+    pass(100);
+    const before = watched();
+    give({ type: 'component-stop', component: API_SERVER });
+    pass(3000);
+    give({ type: 'component-start', component: API_SERVER });
+    pass(3000);
+    expect(watched()).toBe(before);
   });
 });

@@ -23,13 +23,10 @@ const requests = {
 
 /** Follows the requests of a world from now on. */
 export function signRequests(world: WorldServer, authority: Authority): void {
-  world.send(
+  world.follow(
     { ...requests, type: 'api-request', verb: 'watch', subresource: '', name: '', options: {}, patchType: undefined, body: undefined },
-    (output) => {
-      if (output.type === 'watch-end') setImmediate(() => signRequests(world, authority));
-      // The world is in the middle of a step.
-      else if (output.type === 'watch-event' && output.event !== 'DELETED')
-        setImmediate(() => void signIfApproved(world, authority, output.object as CertificateSigningRequest));
+    ({ event, object }) => {
+      if (event !== 'DELETED') void signIfApproved(world, authority, object as CertificateSigningRequest);
     },
   );
 }

@@ -4,9 +4,10 @@ import type { Kind } from '../sim/api/kind.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { apiServerActor } from '../sim/apiserver/actor.ts';
-import type { ApiRequest } from '../sim/apiserver/messages.ts';
+import type { ApiRequest, WatchEvent } from '../sim/apiserver/messages.ts';
 import { API_SERVER } from '../sim/apiserver/messages.ts';
 import { openApi } from '../sim/apiserver/openapi/index.ts';
+import { connectionRefused } from '../sim/apiserver/process.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { snapshotEntries } from '../sim/apiserver/snapshot.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
@@ -60,6 +61,7 @@ const TRACE_LIMIT = 500_000;
 const ANSWER_WITHIN_US = 70_000_000;
 /** Time that may pass at once for a stream when it is opened, and with all that its client sends. */
 const STREAM_TURN_US = 100_000;
+const WATCH_AGAIN_MS = 1000;
 const BUDGET = 20_000_000;
 
 /** What kubeadm would install, with the address that the kubelets tell their pods. */
@@ -149,6 +151,16 @@ export class WorldServer {
     return requestId;
   }
 
+  /** Watches for good: starts over whenever the watch ends or is refused. `onEvent` runs between two steps of the world. */
+  follow(request: Omit<ApiRequest, 'requestId'>, onEvent: (event: WatchEvent) => void): void {
+    const again = (): void => this.follow(request, onEvent);
+    this.send(request, (output) => {
+      if (output.type === 'watch-event') setImmediate(() => onEvent(output));
+      else if (output.type === 'watch-end') setImmediate(again);
+      else if (output.type === 'api-response') setTimeout(again, WATCH_AGAIN_MS).unref();
+    });
+  }
+
   /** Lets time pass until the client has all of its answer, but no more than that. A watch gets as long as it needs to open. */
   private carryThrough(requestId: number, withinUs: number): void {
     const startUs = this.kernel.nowUs;
@@ -200,8 +212,11 @@ export class WorldServer {
   }
 
   input(to: string, body: Body): void {
+    const { server } = this;
     this.kernel.input(to, body);
     this.advance(0);
+    // A new process gets nothing that was sent to the old one, which may not have had time to say goodbye.
+    if (this.server !== server) this.hangUp();
   }
 
   hash(): string {
@@ -230,11 +245,24 @@ export class WorldServer {
     const output = (this.kernel.stateOf(GATEWAY) as GatewayState | undefined)?.output;
     if (!output || output.length === 0) return;
     for (const message of output.splice(0)) {
-      const request = this.open.get(message.requestId)?.request;
-      if (request && mayRedefine(request) && this.isDefining)
-        this.held.push({ answer: message, untilUs: this.kernel.nowUs + DEFINITION_SETTLES_US });
+      if (message.type === 'api-closed') this.hangUp();
+      else if (this.mustWait(message)) this.held.push({ answer: message, untilUs: this.kernel.nowUs + DEFINITION_SETTLES_US });
       else this.tell(message);
     }
+  }
+
+  /** The API server's process has ended, and with it all that clients had open. */
+  private hangUp(): void {
+    for (const [requestId, { request, listener }] of this.open) {
+      const isWatching = request.verb === 'watch' && !this.opening.has(requestId);
+      this.stop(requestId);
+      listener(isWatching ? { type: 'watch-end', requestId } : connectionRefused(requestId));
+    }
+  }
+
+  private mustWait({ requestId }: GatewayOutput): boolean {
+    const request = this.open.get(requestId)?.request;
+    return request !== undefined && mayRedefine(request) && this.isDefining;
   }
 
   private releaseHeld(): void {

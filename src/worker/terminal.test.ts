@@ -129,6 +129,14 @@ describe('a client in a terminal', () => {
     expect(heard).toMatchObject([{ type: 'answer', response: { status: 403 } }]);
   });
 
+  it('sees its watch end with the API server', () => {
+    ask('w', http('GET', `${PATH}?watch=true`));
+    play();
+    give({ type: 'input', input: { type: 'componentStop', component: 'kube-apiserver' } });
+    play();
+    expect(heard.at(-1)).toMatchObject({ connection: 'w', type: 'end' });
+  });
+
   it('does not cut the known future off: in the past it is refused', () => {
     ask('a', http('POST', PATH, settings('three')));
     const { position, endPosition } = play();

@@ -8,7 +8,7 @@ import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import { translate } from '../sim/apiserver/http/request.ts';
 import type { HttpRequest, Presentation, Translated, YamlReader } from '../sim/apiserver/http/request.ts';
 import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { ApiRequest, ApiResponse, StreamChunk, WatchEnd, WatchEvent } from '../sim/apiserver/messages.ts';
+import type { ApiClosed, ApiRequest, ApiResponse, StreamChunk, WatchEnd, WatchEvent } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { failure } from '../sim/apiserver/status.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
@@ -49,6 +49,7 @@ const UNAVAILABLE = (why: string): HttpResponse => {
   return { status: 503, headers: { 'content-type': 'application/json' }, body: `${writeJson(status)}\n` };
 };
 export const IN_THE_PAST = UNAVAILABLE('the page looks at an earlier moment: go to its newest one, or branch off there, and try again');
+const STOPPED = UNAVAILABLE('the API server has stopped');
 const GONE_BACK = UNAVAILABLE('the page has gone back to a moment before this request');
 
 /** The requests that wait for an answer, and the streams that are open, by the number of the message that gave them to the world. */
@@ -83,7 +84,11 @@ export class Terminal {
 
   /** What has come for clients since the last time. `isAhead`: they have heard more than the playhead has reached. */
   collect(session: Session, isAhead: boolean): readonly TerminalAnswer[] {
-    if (!isAhead && session.position < this.scanned) this.hangUp(session.position);
+    if (!isAhead && session.position < this.scanned) {
+      // The world has gone back: what was asked has not been asked any more.
+      this.scanned = session.position;
+      this.hangUp(GONE_BACK);
+    }
     this.listen(session);
     const answers = this.pending;
     this.pending = [];
@@ -109,12 +114,11 @@ export class Terminal {
     this.scanned = Math.max(this.scanned, position);
   }
 
-  /** The world has gone back: what was asked has not been asked any more. */
-  private hangUp(position: number): void {
-    this.scanned = position;
+  /** Ends the streams, and gives `response` to those who still wait for one. */
+  private hangUp(response: HttpResponse): void {
     for (const { connection, first, request } of this.open.values()) {
       this.pending.push(
-        first && request.verb !== 'watch' ? { connection, type: 'answer', response: GONE_BACK } : { connection, type: 'end', exitCode: 1 },
+        first && request.verb !== 'watch' ? { connection, type: 'answer', response } : { connection, type: 'end', exitCode: 1 },
       );
     }
     this.open.clear();
@@ -123,7 +127,8 @@ export class Terminal {
   private hear(kernel: Kernel, position: number): void {
     const entry = kernel.trace.get(kernel.trace.idAt(position));
     if (!entry || entry.from === entry.to || kernel.actorId(entry.to) !== TERMINAL) return;
-    const message = entry.body as FromServer;
+    const message = entry.body as FromServer | ApiClosed;
+    if (message.type === 'api-closed') return this.hangUp(STOPPED);
     const connection = this.open.get(message.requestId);
     if (!connection) return;
     // Its definition may have taken effect while the request was on its way.

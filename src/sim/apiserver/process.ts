@@ -47,10 +47,13 @@ const REFUSED = {
   code: 0,
 };
 
+export function connectionRefused(requestId: number): ApiResponse {
+  return { type: 'api-response', requestId, code: 0, body: REFUSED, warnings: [] };
+}
+
 /** Nobody listens: who asks hears that from the machine. */
 export function refuseConnection(message: ToApiServer | { readonly type: string }, ctx: Context): void {
   if (message.type !== 'api-request') return;
   const { requestId } = message as Extract<ToApiServer, { readonly type: 'api-request' }>;
-  const response: ApiResponse = { type: 'api-response', requestId, code: 0, body: REFUSED, warnings: [] };
-  ctx.send(ctx.from, response);
+  ctx.send(ctx.from, connectionRefused(requestId));
 }
