@@ -25,7 +25,7 @@ export interface Sink {
   end(exitCode?: number): void;
 }
 
-/** A watch or a log that goes on: its number for WorldServer.stop, and how long the client wants it. */
+/** A watch or a log that goes on: its number for WorldServer.stop, and its time limit if the world has no clock to keep it. */
 export interface OpenStream {
   readonly requestId: number;
   readonly timeoutSeconds: number | undefined;
@@ -61,7 +61,8 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
     }
   });
   if (!isStream(request) || !isOpen) return undefined;
-  return { requestId, timeoutSeconds: request.options.timeoutSeconds };
+  const { timeoutSeconds } = request.options;
+  return { requestId, timeoutSeconds: world.clock || timeoutSeconds === 0 ? undefined : timeoutSeconds };
 }
 
 /** Gives a part of a stream to whoever waits for it. */

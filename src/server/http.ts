@@ -61,7 +61,7 @@ export function answerWith(begin: Begin, request: IncomingMessage, response: Ser
     },
     end: () => lines.end(),
   });
-  if (open && !response.writableEnded) endInTime(open, response);
+  if (open && !response.writableEnded) endInTime(open, response, lines);
 }
 
 const LINES_AFTER_MS = 2;
@@ -118,11 +118,11 @@ function asText(headers: Headers, body: Buffer): { readonly headers: Headers; re
 }
 
 /** With a clock that stands still the server's own timeout never comes: the wall clock ends the stream as well. */
-function endInTime(open: OpenExchange, response: ServerResponse): void {
+function endInTime(open: OpenExchange, response: ServerResponse, lines: Lines): void {
   const timer =
     open.timeoutSeconds === undefined
       ? undefined
-      : setTimeout(() => response.end(), Math.min(Math.max(0, open.timeoutSeconds * 1000), LONGEST_TIMER_MS));
+      : setTimeout(() => lines.end(), Math.min(Math.max(0, open.timeoutSeconds * 1000), LONGEST_TIMER_MS));
   response.on('close', () => {
     clearTimeout(timer);
     open.stop();

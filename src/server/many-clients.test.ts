@@ -47,7 +47,7 @@ function ask(method: string, url: string, body?: object) {
       end: () => heard.push('end'),
     },
   );
-  return { heard, leave: () => stream && world.stop(stream.requestId) };
+  return { heard, stream, leave: () => stream && world.stop(stream.requestId) };
 }
 
 describe('a watch that waits for etcd', () => {
@@ -144,5 +144,19 @@ describe('the end of the API server', () => {
     give({ type: 'component-start', component: API_SERVER });
     pass(3000);
     expect(watched()).toBe(before);
+  });
+});
+
+describe('timeoutSeconds', () => {
+  it('is left to the API server while its clock runs', () => {
+    const { heard, stream } = ask('GET', `${CONFIG_MAPS}?watch=true&timeoutSeconds=1`);
+    expect(stream?.timeoutSeconds).toBeUndefined();
+    pass(1100);
+    expect(heard).toEqual(['open', 'end']);
+  });
+
+  it('sets no limit when it is 0', () => {
+    clock.stop();
+    expect(ask('GET', `${CONFIG_MAPS}?watch=true&timeoutSeconds=0`).stream?.timeoutSeconds).toBeUndefined();
   });
 });

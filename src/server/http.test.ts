@@ -1,0 +1,41 @@
+// The HTTP layer alone, in front of exchanges that the tests play.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { connect } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { answerWith } from './http.ts';
+import type { Begin } from './http.ts';
+import { upgrade } from './upgrade.ts';
+
+const OPEN = { stop: () => undefined, send: () => undefined, timeoutSeconds: undefined };
+
+async function ask(begin: Begin, headers = 'Connection: close', path = '/'): Promise<Socket> {
+  const server = createServer((request, response) => answerWith(begin, request, response, path, Buffer.alloc(0)));
+  server.on('upgrade', (request, socket, head) => upgrade(begin, request, path, socket, head));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
+  onTestFinished(() => {
+    socket.destroy();
+    server.close();
+  });
+  socket.write(`GET ${path} HTTP/1.1\r\nHost: localhost\r\n${headers}\r\n\r\n`);
+  return socket;
+}
+
+describe('a watch whose time is up', () => {
+  it('ends after the events that it was given', async () => {
+    const socket = await ask((_, sink) => {
+      vi.useFakeTimers({ toFake: ['setTimeout'] });
+      queueMicrotask(() => {
+        vi.advanceTimersByTime(999);
+        sink.line('last event\n', 'application/json');
+        vi.runAllTimers();
+        vi.useRealTimers();
+      });
+      return { ...OPEN, timeoutSeconds: 1 };
+    });
+    expect(await text(socket)).toContain('last event');
+  });
+});
