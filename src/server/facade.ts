@@ -43,13 +43,7 @@ export function serve(world: WorldServer, { port, host, tls }: FacadeOptions): P
       () => response.destroy(),
     );
   });
-  server.on('upgrade', (request, socket, head) => {
-    try {
-      upgrade(begin, request, request.url ?? '/', socket, head);
-    } catch {
-      socket.destroy();
-    }
-  });
+  server.on('upgrade', (request, socket, head) => upgrade(begin, request, request.url ?? '/', socket, head));
   server.keepAliveTimeout = 60_000;
   return new Promise((resolve, reject) => {
     server.once('error', reject);

@@ -39,3 +39,29 @@ describe('a watch whose time is up', () => {
     expect(await text(socket)).toContain('last event');
   });
 });
+
+describe('a WebSocket', () => {
+  const UPGRADE = `Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${'A'.repeat(22)}==`;
+
+  it('is closed after a malformed frame, and the process lives on', async () => {
+    const socket = await ask((_, sink) => {
+      sink.chunk?.({ type: 'stream-chunk', requestId: 1, text: '', to: 'out', connection: 0, closes: false, done: false, exitCode: 0 });
+      return OPEN;
+    }, UPGRADE);
+    socket.write(Buffer.from([0xff, 0xff]));
+    expect(await text(socket)).toContain('101 Switching Protocols');
+  });
+
+  it('is hung up on when its path cannot be read', async () => {
+    expect(await text(await ask(() => OPEN, UPGRADE, '//'))).toBe('');
+  });
+
+  it('is refused for a watch, and not left waiting', async () => {
+    const socket = await ask((_, sink) => {
+      sink.line('', 'application/json');
+      sink.line('{}\n', 'application/json');
+      return OPEN;
+    }, UPGRADE);
+    expect(await text(socket)).toContain('400 Bad Request');
+  });
+});

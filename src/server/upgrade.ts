@@ -26,6 +26,7 @@ const WEBSOCKET_ONLY = statusResponse(
   'BadRequest',
   `only WebSocket connections are served here, with the subprotocol ${CHANNELS[0]} or ${TUNNEL}`,
 );
+const NO_WATCHES = statusResponse(400, 'BadRequest', 'watches are served over plain HTTP only');
 const FORBIDDEN = statusResponse(403, 'Forbidden', 'requests from other sites and to other hosts are refused');
 
 const sockets = new WebSocketServer({
@@ -40,15 +41,22 @@ tunnels.on('headers', (headers) => void headers.push(`Sec-WebSocket-Protocol: ${
 export function upgrade(begin: Begin, request: IncomingMessage, url: string, socket: Duplex, head: Buffer): void {
   socket.on('error', () => socket.destroy());
   if (isForeign(request)) return refuse(socket, FORBIDDEN);
+  try {
+    const connection = new Connection(request, socket, head, forwardedPorts(url));
+    connection.begun(begin(httpRequestOf(request, url, Buffer.alloc(0)), connection));
+  } catch {
+    socket.destroy();
+  }
+}
+
+function forwardedPorts(url: string): readonly number[] | undefined {
   const { pathname, searchParams } = new URL(url, 'http://localhost');
-  const ports = pathname.endsWith('/portforward')
+  return pathname.endsWith('/portforward')
     ? searchParams
         .getAll('ports')
         .flatMap((each) => each.split(','))
         .map(Number)
     : undefined;
-  const connection = new Connection(request, socket, head, ports);
-  connection.begun(begin(httpRequestOf(request, url, Buffer.alloc(0)), connection));
 }
 
 /** One end of an open WebSocket. */
@@ -102,7 +110,7 @@ class Connection {
   }
 
   line(): void {
-    // Only streams come here, and their parts come as chunks.
+    refuse(this.socket, NO_WATCHES);
   }
 
   chunk(chunk: StreamChunk): void {
@@ -121,6 +129,8 @@ class Connection {
     const isTunnel = headers['sec-websocket-protocol']?.split(/, */).includes(TUNNEL) ?? false;
     if (isTunnel) delete headers['sec-websocket-protocol'];
     const take = (socket: WebSocket): void => {
+      // An error that nobody listens for would end the process.
+      socket.on('error', () => socket.terminate());
       this.channels = isTunnel
         ? new PortForward(socket, exchange)
         : this.ports
@@ -177,6 +187,7 @@ function exitStatus(exitCode: number): object {
 }
 
 function refuse(socket: Duplex, { status, body }: HttpResponse): void {
+  if (socket.writableEnded) return;
   socket.end(
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\ncontent-type: application/json\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,
   );
