@@ -1,11 +1,12 @@
 // One request and its answer, whatever carries them.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
-import { present, presentEvent } from '../sim/apiserver/http/present.ts';
+import { present, presentEvent, presentStatus } from '../sim/apiserver/http/present.ts';
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import { translate } from '../sim/apiserver/http/request.ts';
 import type { HttpRequest, Presentation } from '../sim/apiserver/http/request.ts';
 import type { StreamChunk } from '../sim/apiserver/messages.ts';
+import { internalError } from '../sim/apiserver/status.ts';
 import type { GatewayOutput } from './gateway.ts';
 import { goYaml } from '../base/go-yaml.ts';
 import { isStream } from '../sim/apiserver/http/query-options.ts';
@@ -37,7 +38,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
   const { presentation, request } = translated;
   let kind = kindFor(world, presentation);
   let [isOpen, isFirst] = [true, true];
-  const requestId = world.send(request, (output: GatewayOutput) => {
+  const write = (output: GatewayOutput): void => {
     // Its definition may have taken effect while the request was on its way.
     kind ??= kindFor(world, presentation);
     switch (output.type) {
@@ -58,6 +59,16 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
       case 'stream-chunk':
         isOpen = !output.done;
         giveChunk(sink, output);
+    }
+  };
+  const requestId = world.send(request, (output) => {
+    try {
+      write(output);
+    } catch (error) {
+      // With a clock, whoever began the exchange has long returned: nobody else could tell the client.
+      isOpen = false;
+      world.stop(output.requestId);
+      sink.answer(presentStatus(internalError(String(error)), presentation, goYaml));
     }
   });
   if (!isStream(request) || !isOpen) return undefined;

@@ -65,3 +65,14 @@ describe('a WebSocket', () => {
     expect(await text(socket)).toContain('400 Bad Request');
   });
 });
+
+describe('a warning', () => {
+  it('is sent in UTF-8', async () => {
+    const warning = '299 - "unknown field 名字"';
+    const socket = await ask((_, sink) => {
+      sink.answer({ status: 200, headers: { warning: [warning] }, body: '{}' });
+      return undefined;
+    });
+    expect(await text(socket)).toContain(warning);
+  });
+});

@@ -137,21 +137,26 @@ function startStream(response: ServerResponse, contentType: string): void {
 /** Characters. From here on answers are packed for clients that take it (APIResponseCompression). */
 const LONG_ANSWER = 128 * 1024;
 
+/** Node writes one byte for each character of a header, and throws at those that need more. Warnings may quote any text. */
+const inUtf8 = (text: string): string => Buffer.from(text).toString('latin1');
+
 function send(response: ServerResponse, answer: HttpResponse): void {
   if (response.headersSent) {
     response.end();
     return;
   }
   const headers = Object.fromEntries(
-    Object.entries(answer.headers).map(([name, value]) => [name, typeof value === 'string' ? value : [...value]]),
+    Object.entries(answer.headers).map(([name, value]) => [name, typeof value === 'string' ? value : value.map(inUtf8)]),
   );
   if (answer.body.length > LONG_ANSWER && /\bgzip\b/.test(String(response.req.headers['accept-encoding']))) {
     response.writeHead(answer.status, { ...headers, 'content-encoding': 'gzip', vary: 'Accept-Encoding' });
     gzip(answer.body, { level: 1 }, (_error, packed) => response.end(packed));
     return;
   }
-  response.writeHead(answer.status, { ...headers, 'content-length': Buffer.byteLength(answer.body) });
-  response.end(answer.body);
+  // With a string for a body, Node would encode the headers along with it a second time.
+  const body = Buffer.from(answer.body);
+  response.writeHead(answer.status, { ...headers, 'content-length': body.length });
+  response.end(body);
 }
 
 /** A Status made here, for what never came to an API server. */

@@ -6,6 +6,7 @@ import { CLUSTER } from '../sim/cluster.ts';
 import type { ClusterInput } from '../sim/cluster.ts';
 import { bridgeBackends } from './backends.ts';
 import { exchange } from './exchange.ts';
+import type { Sink } from './exchange.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
 
@@ -158,5 +159,17 @@ describe('timeoutSeconds', () => {
   it('sets no limit when it is 0', () => {
     clock.stop();
     expect(ask('GET', `${CONFIG_MAPS}?watch=true&timeoutSeconds=0`).stream?.timeoutSeconds).toBeUndefined();
+  });
+});
+
+describe('an answer that cannot be written', () => {
+  it('becomes a 500', () => {
+    const answer = vi.fn<Sink['answer']>().mockImplementationOnce(() => {
+      throw new Error('bad header');
+    });
+    const http = { method: 'GET', url: CONFIG_MAPS, headers: {}, body: '', credentials: { user: 'nobody', groups: [] } };
+    exchange(world, http, { answer, line: () => undefined, end: () => undefined });
+    pass(100);
+    expect(answer.mock.lastCall).toMatchObject([{ status: 500 }]);
   });
 });
