@@ -49,6 +49,12 @@ describe('a command in a container, without a clock', () => {
     expect(world.kernel.nowUs - beforeUs).toBeLessThan(6_000_000);
   });
 
+  it('is waited for once its input has ended', () => {
+    const { requestId, said } = run(['sh', '-c', 'cat; sleep 5; echo done'], true);
+    world.feed(requestId, { connection: 0, port: 0, text: '', end: true });
+    expect(said()).toBe('done\nexit 0');
+  });
+
   it('answers what it is sent', () => {
     const { requestId, said } = run(['cat'], true);
     const send = (text: string, end: boolean): void => world.feed(requestId, { connection: 0, port: 0, text, end });

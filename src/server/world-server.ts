@@ -183,12 +183,14 @@ export class WorldServer {
 
   /** More of what a client sends on a stream that it has open. */
   feed(requestId: number, sent: Sent): void {
-    if (!this.open.has(requestId)) return;
+    const request = this.open.get(requestId)?.request;
+    if (!request) return;
     const message: GatewaySent = { type: 'gateway-sent', requestId, sent };
     this.clock?.catchUp();
     this.kernel.input(GATEWAY, message);
     if (this.clock) this.clock.expect();
-    else this.carryThrough(requestId, STREAM_TURN_US);
+    // After the end of a command's input nothing more will come that could move time on.
+    else this.carryThrough(requestId, sent.end && request.subresource === 'exec' ? ANSWER_WITHIN_US : STREAM_TURN_US);
   }
 
   stop(requestId: number): void {
