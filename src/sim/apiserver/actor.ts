@@ -12,7 +12,7 @@ import { DEFAULT_CONFIG, withFlags } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import { COMPACT_TICK, COMPACT_US, onCompactStep, onCompactTick } from './compactor.ts';
 import { followAvailability } from './definitions/availability.ts';
-import { followDefinitions, onDefinitionWritten } from './definitions/controller.ts';
+import { followDefinitions, onDefinitionWritten, resumeDefinitions } from './definitions/controller.ts';
 import { DEFINITIONS } from './definitions/lookup.ts';
 import { refreshDefinitions } from './definitions/registry.ts';
 import { newEtcdClient } from './etcd-client.ts';
@@ -216,6 +216,7 @@ function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): v
       if (cache?.resource.name === DEFINITIONS) refreshDefinitions(server, ctx);
       if (cache && isFlowControl(cache)) configureFlowControl(server, ctx);
       if (cache && becomesReady(server)) onReady(server, ctx);
+      if (server.phase === 'ready') resumeDefinitions(server, ctx);
       return;
     }
     case 'compact':

@@ -4,6 +4,7 @@ import { allKinds } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { CONFIG_MAPS, CRDS } from '../api/resources.ts';
 import { createRequest, deleteRequest, listRequest, patchRequest } from '../client/requests.ts';
+import { definitionsOf } from './definitions/lookup.ts';
 import { API_SERVER } from './messages.ts';
 import { TestWorld } from './testing.ts';
 
@@ -97,5 +98,30 @@ describe('a cache that was just filled', () => {
     const eventsAfter = (from: number) => world.events(world.watch(CONFIG_MAPS, 'default', { resourceVersion: String(from) }));
     expect(eventsAfter(revision - 1)).toMatchObject([{ event: 'ERROR', object: { code: 410 } }]);
     expect(eventsAfter(revision)).toEqual([]);
+  });
+});
+
+describe('a restart of the API server', () => {
+  it('does not keep a new definition from being established', () => {
+    const world = new TestWorld(allKinds);
+    world.send(createRequest(CRDS, DEFINITION, ''));
+    while (definitionsOf(world.server).length === 0) world.kernel.step();
+    world.kernel.halt(API_SERVER);
+    world.run(1);
+    world.kernel.spawn(API_SERVER, undefined, 0);
+    world.run(1);
+    expect(world.ask(LIST).code).toBe(200);
+  });
+
+  it('does not leave a deleted definition terminating', () => {
+    const world = newWorld();
+    burst(world, (round) => world.send(newWidget(`w${round}`)));
+    world.must(deleteRequest(CRDS, '', NAME));
+    world.run(0.1);
+    world.kernel.halt(API_SERVER);
+    world.run(1);
+    world.kernel.spawn(API_SERVER, undefined, 0);
+    world.run(5);
+    expect(definitionsOf(world.server)).toEqual([]);
   });
 });

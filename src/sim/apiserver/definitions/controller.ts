@@ -31,6 +31,12 @@ export function followDefinitions(server: Server, { resource }: WatchCache, { ev
   }
 }
 
+/** Takes up what an earlier process left half done, or what had to wait for a cache: no event would lead to it. */
+export function resumeDefinitions(server: Server, ctx: Context): void {
+  for (const definition of definitionsOf(server))
+    if (definition.metadata.deletionTimestamp || !isEstablished(definition)) reconcile(server, definition, ctx);
+}
+
 /** Does what a definition needs next; what it writes leads here again. */
 function reconcile(server: Server, definition: CustomResourceDefinition, ctx: Context): void {
   if (definition.metadata.deletionTimestamp) return finish(server, definition, ctx);
