@@ -68,7 +68,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
       // With a clock, whoever began the exchange has long returned: nobody else could tell the client.
       isOpen = false;
       world.stop(output.requestId);
-      sink.answer(presentStatus(internalError(String(error)), presentation, goYaml));
+      sink.answer(presentStatus(internalError(`cannot write the answer: ${String(error)}`), presentation, goYaml));
     }
   });
   if (!isStream(request) || !isOpen) return undefined;

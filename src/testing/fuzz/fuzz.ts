@@ -144,7 +144,7 @@ class Run {
     const value = JSON.parse(body) as unknown;
     if (!isObject(value) || value['kind'] !== 'Status' || value['code'] !== status || typeof value['message'] !== 'string')
       return `${status} without a Status: ${body.slice(0, 300)}`;
-    const isOurs = /Cannot read prop|is not a function|is not iterable|call stack|BigInt/.test(value['message']);
+    const isOurs = /Cannot read prop|is not a function|is not iterable|call stack|BigInt|cannot write the answer/.test(value['message']);
     return isOurs ? `${status}: ${value['message'].slice(0, 500)}` : undefined;
   }
 
