@@ -1,3 +1,4 @@
+import type { JsonObject } from '../api/generated/types.ts';
 import type { Kind } from '../api/kind.ts';
 import type { EtcdResponse, FromEtcd } from '../etcd/messages.ts';
 import type { NetDialResponse } from '../node/network/messages.ts';
@@ -259,7 +260,7 @@ function onOwnResult(server: Server, { parent, response }: Server['results'][num
       return;
     case 'definition':
       server.pending.delete(parent);
-      return onDefinitionWritten(server, waiting.name, response.code, ctx);
+      return onDefinitionWritten(server, waiting.name, response.body as JsonObject, ctx);
     default:
       return resumeParent(server, parent, response, ctx);
   }
@@ -272,8 +273,8 @@ function onTimeouts(server: Server, ctx: Context): void {
   for (const [id, { pending }] of overdue) {
     server.pending.delete(id);
     if (pending.step === 'fill') fill(server, pending.prefix, ctx);
-    else if (pending.step !== 'bootstrap' && pending.step !== 'compact' && pending.step !== 'definition' && pending.step !== 'upkeep')
-      expire(server, pending, ctx);
+    else if (pending.step === 'definition') onDefinitionWritten(server, pending.name, { code: 504 }, ctx);
+    else if (pending.step !== 'bootstrap' && pending.step !== 'compact' && pending.step !== 'upkeep') expire(server, pending, ctx);
   }
   if (overdue.some(([, { sinceUs }]) => sinceUs > server.etcd.heardUs)) server.etcd.wasSilent = true;
   const [oldest] = server.pending.values();

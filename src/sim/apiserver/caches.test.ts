@@ -81,6 +81,39 @@ describe('a definition that changes while its objects are written', () => {
 });
 
 describe('a definition that is deleted', () => {
+  it('takes a few messages for each object', () => {
+    const world = newWorld();
+    burst(world, (round) => world.send(newWidget(`w${round}`)));
+    const before = world.kernel.delivered;
+    world.send(deleteRequest(CRDS, '', NAME));
+    world.run(5);
+    expect(definitionsOf(world.server)).toEqual([]);
+    expect(world.kernel.delivered - before).toBeLessThan(10 * ROUNDS);
+  });
+
+  it('goes although etcd did not answer for a while', () => {
+    const world = newWorld();
+    burst(world, (round) => world.send(newWidget(`w${round}`)));
+    world.must(deleteRequest(CRDS, '', NAME));
+    world.kernel.setLinkFault(API_SERVER, 'etcd', { cut: true });
+    world.run(1);
+    world.kernel.setLinkFault(API_SERVER, 'etcd', undefined);
+    world.run(100);
+    expect(definitionsOf(world.server)).toEqual([]);
+  });
+
+  it('leaves no write unanswered', () => {
+    const world = newWorld();
+    burst(world, (round) => world.send(newWidget(`w${round}`)));
+    const patch = (round: number, metadata: object) => world.send(patchRequest(WIDGETS, 'default', `w${round}`, 'merge', { metadata }));
+    burst(world, (round) => patch(round, { finalizers: ['example.org/keep'] }));
+    world.must(deleteRequest(CRDS, '', NAME));
+    world.run(5);
+    world.send(patchRequest(CRDS, '', NAME, 'merge', { metadata: { finalizers: null } }));
+    const tags = burst(world, (round) => patch(round, { labels: { a: 'b' } }));
+    expect(new Set(tags.map((tag) => world.answer(tag)?.code))).toEqual(new Set([200, 404]));
+  });
+
   it('turns the requests under way into 404', () => {
     const world = newWorld();
     world.send(deleteRequest(CRDS, '', NAME));

@@ -6,9 +6,11 @@ import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { EtcdWatchEvent } from '../../etcd/messages.ts';
 import type { Context } from '../../kernel/actor.ts';
+import { isUnavailable } from '../etcd-client.ts';
 import { askOneself } from '../own-requests.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
+import type { Status } from '../status.ts';
 import type { WatchCache } from '../watch-cache.ts';
 import { registerVersions } from './api-services.ts';
 import { CLEANUP, established, sameStatus, withCondition, withNames } from './conditions.ts';
@@ -16,9 +18,10 @@ import { DEFINITIONS, definitionsOf } from './lookup.ts';
 import { refreshDefinitions } from './registry.ts';
 
 /** Follows what etcd reported to a cache: definitions that changed, and the last objects of those that are to go. */
-export function followDefinitions(server: Server, { resource }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
+export function followDefinitions(server: Server, { resource, size }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
   if (resource.custom) {
-    if (events.some(({ type }) => type === 'DELETE')) onInstanceGone(server, resource.kind, ctx);
+    // Not after every deletion: each would start deleting all the rest once more.
+    if (size === 0 || events.some(({ previous }) => !previous)) onInstancesChanged(server, resource.kind, ctx);
     return;
   }
   if (resource.name !== DEFINITIONS || events.length === 0) return;
@@ -103,15 +106,15 @@ function write(server: Server, definition: CustomResourceDefinition, subresource
   );
 }
 
-/** Somebody was faster, or etcd did not answer in time: looks again at what there is now. */
-export function onDefinitionWritten(server: Server, name: string, code: number, ctx: Context): void {
-  if (code !== 409 && code !== 504) return;
+/** Somebody was faster, or etcd did not answer in time or broke off: looks again at what there is now. */
+export function onDefinitionWritten(server: Server, name: string, { code, message }: Pick<Status, 'code' | 'message'>, ctx: Context): void {
+  if (code !== 409 && code !== 504 && !isUnavailable(message)) return;
   const definition = definitionsOf(server).find(({ metadata }) => metadata.name === name);
   if (definition) reconcile(server, definition, ctx);
 }
 
-/** An object of a definition that is ending has gone. */
-function onInstanceGone(server: Server, { group, plural }: { readonly group: string; readonly plural: string }, ctx: Context): void {
+/** The last object has gone or a new one has come, which matters to a definition that is ending. */
+function onInstancesChanged(server: Server, { group, plural }: { readonly group: string; readonly plural: string }, ctx: Context): void {
   const definition = definitionsOf(server).find(({ spec }) => spec.group === group && spec.names.plural === plural);
   if (definition?.metadata.deletionTimestamp && isEstablished(definition)) reconcile(server, definition, ctx);
 }

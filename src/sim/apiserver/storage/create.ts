@@ -128,7 +128,7 @@ export function onCreated(server: Server, pending: CreatePending, response: Etcd
 
 /** The object that the watch cache has since a write, so that there is only one; undefined if it is not there yet or no longer. */
 export function committed(server: Server, call: Call, key: string, revision: number): ApiObject | undefined {
-  const cached = cacheOf(server, resourceOf(call)).getByKey(key);
+  const cached = server.caches.get(resourceOf(call).prefix)?.getByKey(key);
   return cached?.metadata.resourceVersion === String(revision) ? cached : undefined;
 }
 
