@@ -135,7 +135,6 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'start':
       return start(server, ctx);
     case 'watch-stop':
-      server.flowControl.cancel(({ client, request }) => client === ctx.from && request.requestId === message.requestId, ctx);
       if (server.streams.size > 0) closeStreams(server, ctx.from, message.requestId, ctx);
       return abandonWatch(server, ctx.from, message.requestId, ctx);
     case 'stream-sent':

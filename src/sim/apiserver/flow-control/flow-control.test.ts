@@ -218,6 +218,17 @@ describe('requests without a seat', () => {
   });
 });
 
+it('a watch that is abandoned before it opens gives its seat back', () => {
+  const world = new World();
+  const level = world.server.flowControl.levels.get('exempt');
+  world.kernel.setLinkFault(API_SERVER, 'etcd', { extraUs: 1_000_000 });
+  const stop = { type: 'raw', request: { type: 'watch-stop', requestId: world.watch(PODS, 'default') } };
+  expect(level?.executing).toBe(1);
+  world.kernel.input('client/watcher', stop);
+  world.run(5);
+  expect(level?.executing).toBe(0);
+});
+
 it('a default FlowSchema that was deleted is back within a minute', () => {
   const world = new World();
   world.must(deleteRequest(SCHEMAS, '', 'global-default'));

@@ -151,5 +151,10 @@ export function abandonWatch(server: Server, client: ActorId, requestId: number,
   const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
     call.client === client && call.request.requestId === requestId && call.request.verb === 'watch';
   server.early = server.early.filter((call) => !isMeant(call));
-  for (const [id, { pending }] of server.pending) if ('call' in pending && isMeant(pending.call)) server.pending.delete(id);
+  server.flowControl.cancel(isMeant, ctx);
+  for (const [id, { pending }] of server.pending) {
+    if (!('call' in pending) || !isMeant(pending.call)) continue;
+    server.pending.delete(id);
+    server.flowControl.release(pending.call, ctx);
+  }
 }
