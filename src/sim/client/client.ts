@@ -327,7 +327,7 @@ export class ApiClient<T> {
 
   private onTick(ctx: Context): readonly ClientEvent<T>[] {
     this.ticking = false;
-    const events = this.expire(ctx.nowUs - REQUEST_TIMEOUT_US);
+    const events = this.expire(ctx);
     if (this.pingedUs >= 0) this.reconnect(ctx);
     else if (this.watches.size > 0 && ctx.nowUs - this.lastHeardUs >= SILENCE_US) {
       this.pingedUs = ctx.nowUs;
@@ -337,20 +337,10 @@ export class ApiClient<T> {
     return events;
   }
 
-  /** Gives up requests sent before `sentBeforeUs`. */
-  private expire(sentBeforeUs: number): readonly ClientEvent<T>[] {
-    const events: ClientEvent<T>[] = [];
-    for (const [requestId, pending] of this.pending) {
-      if (pending.sentUs > sentBeforeUs || pending.asked.informer !== '') continue;
-      this.pending.delete(requestId);
-      events.push({
-        kind: 'response',
-        tag: pending.asked.tag as T,
-        request: pending.request,
-        response: noResponse(requestId, 'Timeout', TIMED_OUT),
-      });
-    }
-    return events;
+  /** Gives up requests that have gone unanswered for too long; an informer whose LIST was lost tries again. */
+  private expire(ctx: Context): readonly ClientEvent<T>[] {
+    const overdue = [...this.pending].filter(([, { sentUs }]) => sentUs <= ctx.nowUs - REQUEST_TIMEOUT_US);
+    return overdue.flatMap(([requestId]) => this.onResponse(ctx, noResponse(requestId, 'Timeout', TIMED_OUT)));
   }
 
   /** The server has gone: nothing that was asked will be answered, and the watches are taken up as soon as it listens again. */
