@@ -54,7 +54,7 @@ function readComponents(text: string): readonly Component[] {
 function readSettings(settings: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     settings.map((setting) => {
-      const match = /^([a-z-]+\.[a-z-]+)=(.*)$/.exec(setting);
+      const match = /^([a-z-]+\.[a-z\d-]+)=(.*)$/.exec(setting);
       if (!match) throw new UsageError(`--set ${setting}: expected COMPONENT.OPTION=VALUE`);
       return [match[1] ?? '', match[2] ?? ''];
     }),
