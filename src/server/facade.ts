@@ -59,10 +59,10 @@ function listener(tls: TlsOptions | undefined, answer: RequestListener): Server 
 }
 
 function handle(world: WorldServer, begin: Begin, request: IncomingMessage, response: ServerResponse, body: Buffer): void {
-  const { method = 'GET', url = '/' } = request;
+  const { url = '/' } = request;
   if (isForeign(request)) return refuse(response, 403, 'Forbidden', 'requests from other sites and to other hosts are refused');
   try {
-    if (url.startsWith('/sim/v1/')) return serveSim(world, method, url, body.toString('utf8'), response);
+    if (url.startsWith('/sim/v1/')) return serveSim(world, request, body.toString('utf8'), response);
     answerWith(begin, request, response, url, body);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

@@ -1,4 +1,4 @@
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { expect, it } from 'vitest';
 import { runToEnd } from '../kubectl/run-to-end.ts';
 import { serveSim } from './sim-routes.ts';
@@ -19,7 +19,7 @@ function ask<T>(world: WorldServer, method: string, path: string, body = ''): T 
       text = said;
     },
   } as unknown as ServerResponse;
-  serveSim(world, method, `/sim/v1/${path}`, body, response);
+  serveSim(world, { method, url: `/sim/v1/${path}` } as IncomingMessage, body, response);
   return JSON.parse(text) as T;
 }
 

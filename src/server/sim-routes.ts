@@ -1,7 +1,11 @@
 // What a served world offers besides Kubernetes: its clock, its inputs, its trace.
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { TLSSocket } from 'node:tls';
 import { isObject } from '../base/is-object.ts';
+import { API_SERVER } from '../sim/apiserver/messages.ts';
+import type { Server } from '../sim/apiserver/server.ts';
 import type { Body } from '../sim/kernel/actor.ts';
+import { credentialsOf } from './credentials.ts';
 import type { WorldServer } from './world-server.ts';
 
 const QUIET_STEP_US = 1_000_000;
@@ -14,8 +18,19 @@ interface Answer {
 const ok = (body: unknown): Answer => ({ code: 200, body });
 const bad = (message: string): Answer => ({ code: 400, body: { message } });
 
-export function serveSim(world: WorldServer, method: string, url: string, body: string, response: ServerResponse): void {
-  const { code, body: answer } = route(world, method, new URL(url, 'http://localhost'), body);
+const FORBIDDEN: Answer = { code: 403, body: { message: 'over TLS, /sim/v1 needs a certificate or token of the group system:masters' } };
+
+/** The trace holds every Secret and inputs bypass authorization, so where identities count, this is for administrators only. */
+function isAllowed({ kernel }: WorldServer, request: IncomingMessage): boolean {
+  if (!(request.socket instanceof TLSSocket)) return true;
+  const credentials = credentialsOf(request);
+  const user = credentials.token === undefined ? credentials : (kernel.stateOf(API_SERVER) as Server).config.tokens[credentials.token];
+  return user?.groups?.includes('system:masters') ?? false;
+}
+
+export function serveSim(world: WorldServer, request: IncomingMessage, body: string, response: ServerResponse): void {
+  const { method = 'GET', url = '/' } = request;
+  const { code, body: answer } = isAllowed(world, request) ? route(world, method, new URL(url, 'http://localhost'), body) : FORBIDDEN;
   response.writeHead(code, { 'content-type': 'application/json' });
   response.end(`${JSON.stringify(answer)}\n`);
 }

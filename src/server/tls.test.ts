@@ -28,7 +28,7 @@ beforeAll(async () => {
     components: ['apiserver'],
     options: {},
     nodes: [],
-    tokens: { hush: { user: 'bob', groups: ['readers'] } },
+    tokens: { hush: { user: 'bob', groups: ['readers'] }, root: { user: 'root', groups: ['system:masters'] } },
   });
   server = await serve(world, { port: 0, host: '127.0.0.1', tls });
   signRequests(world, authority);
@@ -203,4 +203,12 @@ describe('a kubeconfig', () => {
     expect(readFileSync(file, 'utf8')).toContain('production');
     rmSync(folder, { recursive: true });
   });
+});
+
+it('lets only administrators read the trace', async () => {
+  const member = (group: string): Promise<Pair> => authority.issueClient({ name: 'anna', groups: [group] });
+  for (const sent of [{}, { token: 'hush' }, { token: 'constructor' }, { pair: await member('dev') }])
+    expect((await ask('/sim/v1/trace?limit=1', sent)).status).toBe(403);
+  for (const sent of [{ token: 'root' }, { pair: await member('system:masters') }])
+    expect((await ask('/sim/v1/trace?limit=1', sent)).status).toBe(200);
 });
