@@ -2,13 +2,25 @@
 // queuing comes down to taking turns.
 import { sha256 } from '../../../base/sha256.ts';
 import type { QueuingConfiguration } from '../../api/generated/types.ts';
+import { Lru } from '../../client/lru.ts';
+
+/** A flow that queues usually does so thousands of times, and hashing it costs more than all the rest of queuing. */
+const hands = new Lru<readonly number[]>(4096);
 
 /**
  * Shuffle sharding: the queues that a flow may use, the same ones as on a real server. Two flows hardly ever share all of
  * theirs, so a flood leaves the other flows a short queue.
  */
 export function handOf(flowSchema: string, distinguisher: string, { queues = 1, handSize = 1 }: QueuingConfiguration): readonly number[] {
-  let hash = new DataView(sha256(`${flowSchema}\0${distinguisher}`).buffer).getBigUint64(0, true);
+  const flow = `${flowSchema}\0${distinguisher}`;
+  const key = `${queues} ${handSize} ${flow}`;
+  let hand = hands.get(key);
+  if (!hand) hands.set(key, (hand = deal(flow, queues, handSize)));
+  return hand;
+}
+
+function deal(flow: string, queues: number, handSize: number): readonly number[] {
+  let hash = new DataView(sha256(flow).buffer).getBigUint64(0, true);
   const hand: number[] = [];
   for (let left = BigInt(queues); hand.length < handSize; hash /= left--) {
     // The position among the queues that have not been dealt yet.
