@@ -64,9 +64,9 @@ const EXTRA = 'impersonate-extra-';
 
 /** Whom the Impersonate-… headers ask for; `headers` has names and values in turn, as some come several times. */
 export function impersonation(headers: readonly string[]): Credentials['impersonate'] {
+  if (!headers.some((name, i) => i % 2 === 0 && /^impersonate-/i.test(name))) return undefined;
   const pairs = headers.flatMap((name, i) => (i % 2 === 0 ? [[name.toLowerCase(), headers[i + 1] ?? ''] as const] : []));
   const all = (wanted: string): readonly string[] => pairs.flatMap(([name, value]) => (name === wanted ? [value] : []));
-  if (!pairs.some(([name]) => name.startsWith('impersonate-'))) return undefined;
   const extras = new Set(pairs.map(([name]) => name).filter((name) => name.startsWith(EXTRA)));
   const extra = Object.fromEntries([...extras].map((name) => [decodePart(name.slice(EXTRA.length)), all(name)]));
   return { user: all('impersonate-user')[0] ?? '', uid: all('impersonate-uid')[0] ?? '', groups: all('impersonate-group'), extra };

@@ -43,9 +43,8 @@ export function readBody(request: IncomingMessage): Promise<Buffer> {
 
 /** The request as the API's translation reads it; `url` is without what a proxy put before it. */
 export function httpRequestOf(request: IncomingMessage, url: string, body: Buffer): HttpRequest {
-  const headers = Object.fromEntries(
-    Object.entries(request.headers).map(([name, value]) => [name, Array.isArray(value) ? value.join(',') : value]),
-  );
+  // Node joins repeated headers itself, but for Set-Cookie, which nothing here reads.
+  const headers = request.headers as Headers;
   return { method: request.method ?? 'GET', url, ...asText(headers, body), credentials: credentialsOf(request) };
 }
 
@@ -145,17 +144,19 @@ function send(response: ServerResponse, answer: HttpResponse): void {
     response.end();
     return;
   }
-  const headers = Object.fromEntries(
-    Object.entries(answer.headers).map(([name, value]) => [name, typeof value === 'string' ? value : value.map(inUtf8)]),
-  );
+  // Names and values in turn: the form that Node takes without copying.
+  const headers: string[] = [];
+  for (const [name, value] of Object.entries(answer.headers))
+    if (typeof value === 'string') headers.push(name, value);
+    else for (const each of value) headers.push(name, inUtf8(each));
   if (answer.body.length > LONG_ANSWER && /\bgzip\b/.test(String(response.req.headers['accept-encoding']))) {
-    response.writeHead(answer.status, { ...headers, 'content-encoding': 'gzip', vary: 'Accept-Encoding' });
+    response.writeHead(answer.status, [...headers, 'content-encoding', 'gzip', 'vary', 'Accept-Encoding']);
     gzip(answer.body, { level: 1 }, (_error, packed) => response.end(packed));
     return;
   }
-  // With a string for a body, Node would encode the headers along with it a second time.
-  const body = Buffer.from(answer.body);
-  response.writeHead(answer.status, { ...headers, 'content-length': body.length });
+  // A string is written in one go with the headers, which is faster, but would encode warnings a second time.
+  const body = answer.headers['warning'] ? Buffer.from(answer.body) : answer.body;
+  response.writeHead(answer.status, [...headers, 'content-length', String(Buffer.byteLength(body))]);
   response.end(body);
 }
 

@@ -10,8 +10,8 @@ const SERVICE_ACCOUNT = 'system:serviceaccount:';
 /** Whether one of the schema's rules names both the user and the request. */
 export function matches({ rules = NONE }: FlowSchemaSpec, user: User, request: ApiRequest): boolean {
   for (const { subjects, resourceRules = NONE, nonResourceRules = NONE } of rules) {
-    const isCovered = request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request);
-    if (isCovered) for (const subject of subjects) if (isSubject(subject, user)) return true;
+    if (!subjects.some((subject) => isSubject(subject, user))) continue;
+    if (request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request)) return true;
   }
   return false;
 }
@@ -25,7 +25,7 @@ export function distinguisherOf({ distinguisherMethod }: FlowSchemaSpec, user: U
 function isSubject({ user, group, serviceAccount }: FlowcontrolSubject, { name, groups }: User): boolean {
   if (group) return group.name === '*' || groups.includes(group.name);
   if (user) return user.name === '*' || user.name === name;
-  if (!serviceAccount) return false;
+  if (!serviceAccount || !name.startsWith(SERVICE_ACCOUNT)) return false;
   const prefix = `${SERVICE_ACCOUNT}${serviceAccount.namespace}:`;
   return serviceAccount.name === '*' ? name.startsWith(prefix) : name === prefix + serviceAccount.name;
 }

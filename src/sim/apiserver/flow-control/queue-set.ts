@@ -67,8 +67,10 @@ export class QueueSet<T> {
 
   /** Takes out and returns all that are picked. */
   remove(isPicked: (item: T) => boolean): readonly T[] {
-    const picked = this.items().filter(isPicked);
+    const picked: T[] = [];
     for (const [index, queue] of this.queues) {
+      if (!queue.some(isPicked)) continue;
+      picked.push(...queue.filter(isPicked));
       const rest = queue.filter((item) => !isPicked(item));
       if (rest.length === 0) this.queues.delete(index);
       else this.queues.set(index, rest);
