@@ -413,6 +413,7 @@ class KernelContext implements Context {
   random: Prng = Prng.stream(0, '');
   private index = 0;
   private explained = false;
+  private hasRestarted = false;
   private readonly kernel: Kernel;
 
   constructor(kernel: Kernel) {
@@ -439,6 +440,7 @@ class KernelContext implements Context {
     this.cause = id;
     this.random = random;
     this.explained = false;
+    this.hasRestarted = false;
   }
 
   send(to: ActorId, body: Body, processingUs = 0): MessageId {
@@ -450,7 +452,10 @@ class KernelContext implements Context {
   }
 
   after(delayUs: number, body: Body): TimerId {
-    return this.kernel.after(this.index, delayUs, body, this.cause, this.messageId);
+    const timer = this.kernel.after(this.index, delayUs, body, this.cause, this.messageId);
+    // It was set by the life that has just ended, and would mean nothing to the new one.
+    if (this.hasRestarted) this.kernel.cancel(timer);
+    return timer;
   }
 
   cancel(timer: TimerId): void {
@@ -463,6 +468,7 @@ class KernelContext implements Context {
   }
 
   spawn(id: ActorId, args?: unknown): void {
+    if (id === this.self) this.hasRestarted = true;
     this.kernel.spawn(id, args, this.cause, this.messageId);
   }
 
