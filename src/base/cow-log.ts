@@ -38,7 +38,7 @@ export class CowLog<T> {
   }
 
   get(position: number): T {
-    assert(position >= this.first && position < this.next, `log has no entry ${position}`);
+    if (position < this.first || position >= this.next) throw new RangeError(`log has no entry ${position}`);
     const chunk = this.chunks[Math.floor(position / CHUNK) - this.firstChunk] as Chunk<T>;
     return chunk.items[position % CHUNK] as T;
   }

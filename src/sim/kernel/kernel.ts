@@ -242,7 +242,7 @@ export class Kernel {
   }
 
   after(self: number, delayUs: number, body: Body, cause: MessageId, messageId: MessageId): TimerId {
-    assert(delayUs >= 0, `negative delay ${delayUs}`);
+    assert(delayUs >= 0, 'a timer with a negative delay');
     return this.enqueue(self, self, this.nowUs, this.nowUs + Math.round(delayUs), cause, messageId, body);
   }
 
