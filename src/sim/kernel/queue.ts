@@ -23,9 +23,35 @@ class SlotHeap {
 
   push(timeUs: number, slot: number, ids: Int32Array): void {
     if (this.count === this.slots.length) this.grow();
+    this.rise(this.count++, timeUs, slot, ids);
+  }
+
+  /**
+   * Drops the first one. The hole sinks to the bottom and the last one rises from there, which is seldom far (Floyd's way):
+   * the descent then needs no branch that the processor would have to guess.
+   */
+  drop(ids: Int32Array): void {
+    const { slots, times } = this;
+    const count = --this.count;
+    let hole = 0;
+    for (let left = 1; left < count; left = 2 * hole + 1) {
+      const leftUs = times[left] as number;
+      const rightUs = times[left + 1] as number;
+      let child = left + +(rightUs < leftUs);
+      if (rightUs === leftUs && (ids[slots[left + 1] as number] as number) < (ids[slots[left] as number] as number)) child++;
+      // The last one still lies where it was, and is about to leave that place.
+      if (child === count) child = left;
+      times[hole] = times[child] as number;
+      slots[hole] = slots[child] as number;
+      hole = child;
+    }
+    this.rise(hole, times[count] as number, slots[count] as number, ids);
+  }
+
+  /** Puts a slot into the hole at `index` or above it. */
+  private rise(index: number, timeUs: number, slot: number, ids: Int32Array): void {
     const { slots, times } = this;
     const id = ids[slot] as number;
-    let index = this.count++;
     while (index > 0) {
       const parent = (index - 1) >> 1;
       const above = times[parent] as number;
@@ -33,33 +59,6 @@ class SlotHeap {
       times[index] = above;
       slots[index] = slots[parent] as number;
       index = parent;
-    }
-    times[index] = timeUs;
-    slots[index] = slot;
-  }
-
-  /** Drops the first one: the last one goes down from the top to its place. */
-  drop(ids: Int32Array): void {
-    const { slots, times } = this;
-    const count = --this.count;
-    const timeUs = times[count] as number;
-    const slot = slots[count] as number;
-    const id = ids[slot] as number;
-    let index = 0;
-    for (let child = 1; child < count; child = 2 * index + 1) {
-      let below = times[child] as number;
-      const right = child + 1;
-      if (right < count) {
-        const other = times[right] as number;
-        if (other < below || (other === below && (ids[slots[right] as number] as number) < (ids[slots[child] as number] as number))) {
-          child = right;
-          below = other;
-        }
-      }
-      if (timeUs < below || (timeUs === below && id < (ids[slots[child] as number] as number))) break;
-      times[index] = below;
-      slots[index] = slots[child] as number;
-      index = child;
     }
     times[index] = timeUs;
     slots[index] = slot;
@@ -186,15 +185,16 @@ export class EventQueue {
       (slot) => this.bodies[slot] !== CANCELLED,
     );
     slots.sort((x, y) => (this.times[x] as number) - (this.times[y] as number) || (this.ids[x] as number) - (this.ids[y] as number));
-    const routes = new Int32Array(slots.length * ROUTE_WORDS);
-    slots.forEach((slot, i) => routes.set(this.routes.subarray(slot * ROUTE_WORDS, (slot + 1) * ROUTE_WORDS), i * ROUTE_WORDS));
-    return {
-      times: Float64Array.from(slots, (slot) => this.times[slot] as number),
-      ids: Int32Array.from(slots, (slot) => this.ids[slot] as number),
-      causes: Int32Array.from(slots, (slot) => this.causes[slot] as number),
-      routes,
-      bodies: slots.map((slot) => this.bodies[slot]),
-    };
+    const { length } = slots;
+    const [times, ids, causes] = [new Float64Array(length), new Int32Array(length), new Int32Array(length)];
+    const routes = new Int32Array(length * ROUTE_WORDS);
+    slots.forEach((slot, i) => {
+      times[i] = this.times[slot] as number;
+      ids[i] = this.ids[slot] as number;
+      causes[i] = this.causes[slot] as number;
+      for (let word = 0; word < ROUTE_WORDS; word++) routes[i * ROUTE_WORDS + word] = this.routes[slot * ROUTE_WORDS + word] as number;
+    });
+    return { times, ids, causes, routes, bodies: slots.map((slot) => this.bodies[slot]) };
   }
 
   static restore(pending: PendingSnapshot): EventQueue {
