@@ -1,11 +1,11 @@
 // API Priority and Fairness: which requests execute, wait or are rejected (models util/flowcontrol).
 import { assert } from '../../../base/assert.ts';
 import { compare } from '../../../base/order.ts';
-import type { FlowSchemaSpec, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
+import type { FlowSchemaSpec, PolicyRulesWithSubjects, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
 import { MANDATORY_FLOW_SCHEMAS, MANDATORY_PRIORITY_LEVELS } from '../../api/kinds/flow-control-defaults.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { Call } from '../call.ts';
-import { distinguisherOf, matches } from './matching.ts';
+import type { Call, User } from '../call.ts';
+import { covers, distinguisherOf, rulesAbout } from './matching.ts';
 import { PriorityLevel } from './priority-level.ts';
 import type { Classification, Queued, Rejection } from './priority-level.ts';
 import { handOf } from './queue-set.ts';
@@ -74,7 +74,7 @@ export class FlowControl {
 
   /** The first schema that matches; catch-all also takes users who are in neither of its groups. */
   classify({ user, request }: Call): Classification {
-    for (const each of this.classifications) if (matches(each.spec, user, request)) return each;
+    for (const { rule, classification } of candidatesFor(user, this.classifications)) if (covers(rule, request)) return classification;
     const fallback = this.classifications.find(({ flowSchema }) => flowSchema === 'catch-all');
     assert(fallback !== undefined, 'flow control is not configured');
     return fallback;
@@ -170,6 +170,21 @@ export class FlowControl {
       dispatch(level, ctx);
     });
   }
+}
+
+interface Candidate {
+  readonly rule: PolicyRulesWithSubjects;
+  readonly classification: Classification;
+}
+const candidates = new WeakMap<User, { readonly among: readonly Classification[]; readonly found: readonly Candidate[] }>();
+
+/** The rules that name a user, in the order in which they are tried. A component sends all its requests as the same User. */
+function candidatesFor(user: User, among: readonly Classification[]): readonly Candidate[] {
+  const known = candidates.get(user);
+  if (known?.among === among) return known.found;
+  const found = among.flatMap((classification) => rulesAbout(classification.spec, user).map((rule) => ({ rule, classification })));
+  candidates.set(user, { among, found });
+  return found;
 }
 
 function byName<Spec>(...lists: readonly (readonly Configured<Spec>[])[]): ReadonlyMap<string, Configured<Spec>> {

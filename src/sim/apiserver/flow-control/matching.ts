@@ -1,5 +1,11 @@
 // Which requests a FlowSchema is about (models the rule matching of util/flowcontrol).
-import type { FlowSchemaSpec, FlowcontrolSubject, NonResourcePolicyRule, ResourcePolicyRule } from '../../api/generated/types.ts';
+import type {
+  FlowSchemaSpec,
+  FlowcontrolSubject,
+  NonResourcePolicyRule,
+  PolicyRulesWithSubjects,
+  ResourcePolicyRule,
+} from '../../api/generated/types.ts';
 import { namespaceOf } from '../call.ts';
 import type { User } from '../call.ts';
 import type { ApiRequest } from '../messages.ts';
@@ -7,13 +13,14 @@ import type { ApiRequest } from '../messages.ts';
 const NONE: readonly never[] = [];
 const SERVICE_ACCOUNT = 'system:serviceaccount:';
 
-/** Whether one of the schema's rules names both the user and the request. */
-export function matches({ rules = NONE }: FlowSchemaSpec, user: User, request: ApiRequest): boolean {
-  for (const { subjects, resourceRules = NONE, nonResourceRules = NONE } of rules) {
-    if (!subjects.some((subject) => isSubject(subject, user))) continue;
-    if (request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request)) return true;
-  }
-  return false;
+/** The schema's rules that name the user. */
+export function rulesAbout({ rules = NONE }: FlowSchemaSpec, user: User): readonly PolicyRulesWithSubjects[] {
+  return rules.filter(({ subjects }) => subjects.some((subject) => isSubject(subject, user)));
+}
+
+/** Whether a rule names the request, whoever sends it. */
+export function covers({ resourceRules = NONE, nonResourceRules = NONE }: PolicyRulesWithSubjects, request: ApiRequest): boolean {
+  return request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request);
 }
 
 /** What tells the flows of one schema apart; '' where all its requests are one flow. */
@@ -46,6 +53,6 @@ function coversResource(rules: readonly ResourcePolicyRule[], request: ApiReques
 
 /** Unlike in RBAC, a URL covers everything below it even without a star. */
 function coversPath(rules: readonly NonResourcePolicyRule[], { verb, name: path }: ApiRequest): boolean {
-  const covers = (url: string): boolean => url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
-  return rules.some(({ verbs, nonResourceURLs }) => names(verbs, verb) && nonResourceURLs.some(covers));
+  const isBelow = (url: string): boolean => url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
+  return rules.some(({ verbs, nonResourceURLs }) => names(verbs, verb) && nonResourceURLs.some(isBelow));
 }
