@@ -288,7 +288,7 @@ const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])
 /** The name of an event about `name`; a UUID when that would not be a valid name. */
 export function eventName(name: string, nanos: bigint, random: Prng): string {
   const candidate = `${name}.${nanos.toString(16)}`;
-  if (candidate.length <= 253 && SUBDOMAIN.test(candidate)) return candidate;
+  if (candidate.length <= 253 && SUBDOMAIN.test(name)) return candidate;
   const hex = Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('');
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20)}`;
 }
