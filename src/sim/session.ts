@@ -12,7 +12,7 @@ export interface LoggedInput {
 }
 
 /** A replay of this many events stays under the time that a person notices. */
-const CHECKPOINT_EVERY = 4_000;
+const CHECKPOINT_EVERY = 2_000;
 const CHECKPOINTS_MAX = 240;
 /** What a checkpoint costs grows with the actors: of clusters of hundreds of nodes there are fewer. */
 const ACTORS_PER_CHECKPOINT = 1_000;
