@@ -48,13 +48,15 @@ export interface SchedulerFlags {
   readonly leaderElect: boolean;
 }
 
-export function identityOf(flags: SchedulerFlags): Identity {
-  return {
-    userAgent: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/scheduler',
-    qps: flags.qps,
-    burst: flags.burst,
-    credentials: { user: 'system:kube-scheduler', groups: ['system:authenticated'] },
-  };
+const CREDENTIALS = { user: 'system:kube-scheduler', groups: ['system:authenticated'] };
+const USER_AGENTS = {
+  scheduler: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/scheduler',
+  events: 'kube-scheduler/v1.36.2 (linux/amd64) kubernetes/unknown/events',
+};
+
+/** Events have a client of their own, so that they never wait behind bindings; the rate limit applies to each by itself. */
+export function identityOf(flags: SchedulerFlags, client: keyof typeof USER_AGENTS = 'scheduler'): Identity {
+  return { userAgent: USER_AGENTS[client], qps: flags.qps, burst: flags.burst, credentials: CREDENTIALS };
 }
 
 export class SchedulerState {
