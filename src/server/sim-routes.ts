@@ -1,24 +1,37 @@
 // What a served world offers besides Kubernetes: its clock, its inputs, its trace.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
-import { isObject } from '../base/is-object.ts';
+import { Errors } from '../sim/api/validation/field.ts';
 import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
+import { failure } from '../sim/apiserver/status.ts';
+import { CLUSTER } from '../sim/cluster.ts';
 import type { Body } from '../sim/kernel/actor.ts';
 import { credentialsOf } from './credentials.ts';
+import { readInput } from './sim-inputs.ts';
+import { number, object, oneOf, optional } from './sim-shapes.ts';
 import type { WorldServer } from './world-server.ts';
 
 const QUIET_STEP_US = 1_000_000;
 const QUIET_STEPS_MAX = 3_600;
+/** A week. The server answers nobody else meanwhile, and a much longer advance would use up its event budget halfway. */
+const ADVANCE_SECONDS_MAX = 604_800;
 
 interface Answer {
   readonly code: number;
   readonly body: unknown;
 }
 const ok = (body: unknown): Answer => ({ code: 200, body });
-const bad = (message: string): Answer => ({ code: 400, body: { message } });
+const refused = (code: number, reason: string, message: string): Answer => ({ code, body: failure(code, reason, message) });
 
-const FORBIDDEN: Answer = { code: 403, body: { message: 'over TLS, /sim/v1 needs a certificate or token of the group system:masters' } };
+function bad({ list }: Errors): Answer {
+  const causes = list.map(({ type, path, message }) => ({ reason: type, message, field: path }));
+  const message = causes.map((cause) => `${cause.field}: ${cause.message}`).join('; ');
+  return { code: 400, body: failure(400, 'BadRequest', message, { causes }) };
+}
+
+const FORBIDDEN = refused(403, 'Forbidden', 'over TLS, /sim/v1 needs a certificate or token of the group system:masters');
+const NOT_FOUND = refused(404, 'NotFound', 'there are: POST advance, POST inputs, GET hash, GET trace, GET scheduling/{namespace}/{pod}');
 
 /** The trace holds every Secret and inputs bypass authorization, so where identities count, this is for administrators only. */
 function isAllowed({ kernel }: WorldServer, request: IncomingMessage): boolean {
@@ -39,39 +52,43 @@ function route(world: WorldServer, method: string, url: URL, body: string): Answ
   const [what = '', namespace = '', pod = ''] = url.pathname.slice('/sim/v1/'.length).split('/');
   switch (`${method} ${what}`) {
     case 'POST advance':
-      return advance(world, body);
+      return withJson(body, (wish) => advance(world, wish));
     case 'POST inputs':
-      return input(world, body);
+      return withJson(body, (wish) => input(world, wish));
     case 'GET hash':
       return ok({ hash: world.hash(), nowUs: world.kernel.nowUs, delivered: world.kernel.delivered });
     case 'GET trace':
-      return ok(trace(world, Number(url.searchParams.get('from') ?? 1), Number(url.searchParams.get('limit') ?? 1000)));
+      return trace(world, url.searchParams);
     case 'GET scheduling':
+      if (namespace === '' || pod === '') return refused(400, 'BadRequest', 'the path must be /sim/v1/scheduling/{namespace}/{pod}');
       return ok(attempts(world, `${namespace}/${pod}`));
     default:
-      return {
-        code: 404,
-        body: { message: 'there are: POST advance, POST inputs, GET hash, GET trace, GET scheduling/{namespace}/{pod}' },
-      };
+      return NOT_FOUND;
   }
 }
 
-function parsed(body: string): { readonly [key: string]: unknown } | undefined {
+function withJson(body: string, answer: (wish: unknown) => Answer): Answer {
+  let wish: unknown;
   try {
-    const value = JSON.parse(body || '{}') as unknown;
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
+    wish = JSON.parse(body);
+  } catch (error) {
+    return refused(400, 'BadRequest', `the request body is not JSON: ${(error as Error).message}`);
   }
+  return answer(wish);
 }
+
+const ADVANCE = object({ seconds: optional(number(0, ADVANCE_SECONDS_MAX)), until: optional(oneOf(['quiet'])) });
 
 /** `{"seconds": 60}`, or `{"until": "quiet"}`: until nothing but leases was written for ten seconds. */
-function advance(world: WorldServer, body: string): Answer {
-  const wish = parsed(body);
-  const seconds = wish?.['seconds'];
-  if (typeof seconds === 'number' && seconds >= 0) world.advance(Math.round(seconds * 1_000_000));
-  else if (wish?.['until'] === 'quiet') untilQuiet(world);
-  else return bad('advance takes {"seconds": NUMBER} or {"until": "quiet"}');
+function advance(world: WorldServer, wish: unknown): Answer {
+  const errors = new Errors();
+  ADVANCE(wish, undefined, errors);
+  if (errors.length > 0) return bad(errors);
+  const { seconds, until } = wish as { readonly seconds?: number; readonly until?: 'quiet' };
+  if ((seconds === undefined) === (until === undefined))
+    return refused(400, 'BadRequest', 'advance takes either {"seconds": NUMBER} or {"until": "quiet"}');
+  if (seconds === undefined) untilQuiet(world);
+  else world.advance(Math.round(seconds * 1_000_000));
   return ok({ nowUs: world.kernel.nowUs, delivered: world.kernel.delivered });
 }
 
@@ -101,22 +118,31 @@ function wroteSince(world: WorldServer, id: number): boolean {
 }
 
 /** `{"to": "cluster", "body": {"type": "node-stop", "node": "node-1"}}`. */
-function input(world: WorldServer, body: string): Answer {
-  const wish = parsed(body);
-  const message = wish?.['body'] as Body | undefined;
-  if (typeof wish?.['to'] !== 'string' || typeof message?.type !== 'string')
-    return bad('an input must have the form {"to": ACTOR, "body": {"type": …}}');
-  world.input(wish['to'], message);
+function input(world: WorldServer, wish: unknown): Answer {
+  const errors = new Errors();
+  const fault = readInput(world.kernel, wish, errors);
+  if (!fault) return bad(errors);
+  world.input(CLUSTER, fault);
   return ok({ nowUs: world.kernel.nowUs });
 }
 
-function trace(world: WorldServer, from: number, limit: number): unknown {
+function count(query: URLSearchParams, name: string, absent: number, errors: Errors): number {
+  const text = query.get(name);
+  if (text === null) return absent;
+  if (!/^\d+$/.test(text)) errors.invalid(name, text, 'must be a non-negative integer');
+  return Number(text);
+}
+
+function trace(world: WorldServer, query: URLSearchParams): Answer {
+  const errors = new Errors();
+  const [from, limit] = [count(query, 'from', 1, errors), count(query, 'limit', 1000, errors)];
+  if (errors.length > 0) return bad(errors);
   const entries = [];
   for (let id = Math.max(1, from); id <= world.kernel.lastId && entries.length < Math.min(limit, 10_000); id++) {
     const entry = world.kernel.trace.get(id);
     if (entry) entries.push({ ...entry, from: world.kernel.actorId(entry.from), to: world.kernel.actorId(entry.to) });
   }
-  return { lastId: world.kernel.lastId, entries };
+  return ok({ lastId: world.kernel.lastId, entries });
 }
 
 function attempts(world: WorldServer, pod: string): unknown {

@@ -1,0 +1,92 @@
+// What may be put into a served world from outside. Actors trust their messages, and the kernel cannot take back a delivery that
+// failed halfway, so an input is checked completely before the world sees it.
+import type { Pod } from '../sim/api/generated/types.ts';
+import { quantityError, value as unitsOf } from '../sim/api/quantity.ts';
+import { taintEffects } from '../sim/api/validation/affinity.ts';
+import { Path } from '../sim/api/validation/field.ts';
+import type { Errors } from '../sim/api/validation/field.ts';
+import { dns1123Subdomain, labelValue, qualifiedName } from '../sim/api/validation/names.ts';
+import { validateTaints } from '../sim/api/validation/node.ts';
+import { CLUSTER, partsOfPlane } from '../sim/cluster.ts';
+import type { ClusterInput, ClusterState } from '../sim/cluster.ts';
+import { etcdIn } from '../sim/etcd/members.ts';
+import type { Kernel } from '../sim/kernel/kernel.ts';
+import { boolean, byType, integer, listOf, mapOf, number, object, oneOf, optional, text } from './sim-shapes.ts';
+import type { Check, Fields } from './sim-shapes.ts';
+
+type Fault = Exclude<ClusterInput, { readonly type: 'boot' }>;
+
+/** A link keeps its messages in order, so what is sent after it is restored still waits behind those that were delayed. */
+const FACTOR_MAX = 1_000_000;
+const EXTRA_US_MAX = 3_600_000_000;
+/** Time must pass on every link, or actors that answer each other could keep the clock from moving. */
+const FACTOR_MIN = 0.01;
+const PODS_MAX = 2 ** 31 - 1;
+const BODY = new Path('body');
+
+const capacity = text((quantity) => {
+  const problem = quantityError(quantity);
+  if (problem !== undefined) return [problem];
+  return unitsOf(quantity) > 0 && Number.isSafeInteger(unitsOf(quantity)) ? [] : ['must be greater than 0 and less than 8Pi'];
+});
+
+function newMachine({ machines }: ClusterState): Check {
+  return object({
+    // The name is also the value of the label kubernetes.io/hostname.
+    name: text((name) =>
+      machines.has(name) ? ['a node of this name exists'] : [...dns1123Subdomain(name), ...labelValue(name)].slice(0, 1),
+    ),
+    cpu: capacity,
+    memory: capacity,
+    pods: integer(0, PODS_MAX),
+    zone: text(labelValue),
+    labels: optional(mapOf(text(qualifiedName), text(labelValue))),
+    taints: optional(listOf(object({ key: text(), value: optional(text()), effect: oneOf(taintEffects) }))),
+  });
+}
+
+function faultsOf(kernel: Kernel): Readonly<Record<Fault['type'], Fields>> {
+  const cluster = kernel.stateOf(CLUSTER) as ClusterState;
+  const node = text((name) => (cluster.machines.has(name) ? [] : ['no such node']));
+  const component = oneOf(partsOfPlane(cluster.boot));
+  // A kind, such as `kubelet`, stands for all of its actors.
+  const ends = new Set([...kernel.actorIds(), ...kernel.config.actors.map(({ kind }) => kind)]);
+  const end = text((id) => (ends.has(id) ? [] : ['no such actor']));
+  return {
+    'node-add': { node: newMachine(cluster) },
+    'node-stop': { node },
+    'node-start': { node },
+    'node-remove': { node },
+    'kubelet-stop': { node },
+    'kubelet-start': { node },
+    'container-kill': { node, namespace: text(), pod: text(), container: text() },
+    'component-stop': { component },
+    'component-start': { component },
+    link: {
+      a: end,
+      b: end,
+      cut: optional(boolean),
+      factor: optional(number(FACTOR_MIN, FACTOR_MAX)),
+      extraUs: optional(integer(0, EXTRA_US_MAX)),
+    },
+    'link-restore': { a: end, b: end },
+  };
+}
+
+function checkContainer(kernel: Kernel, kill: Extract<Fault, { readonly type: 'container-kill' }>, errors: Errors): void {
+  const { spec } = (etcdIn(kernel)?.store.get(`/registry/pods/${kill.namespace}/${kill.pod}`)?.value ?? {}) as Partial<Pod>;
+  if (spec?.nodeName !== kill.node)
+    return errors.invalid(BODY.child('pod'), kill.pod, `no such pod in namespace ${kill.namespace} on ${kill.node}`);
+  const names = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].map(({ name }) => name);
+  oneOf(names)(kill.container, BODY.child('container'), errors);
+}
+
+/** The fault that `{"to": "cluster", "body": …}` asks for; undefined if `errors` says why there is none. */
+export function readInput(kernel: Kernel, wish: unknown, errors: Errors): Fault | undefined {
+  object({ to: oneOf([CLUSTER]), body: byType(faultsOf(kernel)) })(wish, undefined, errors);
+  if (errors.length > 0) return undefined;
+  const { body } = wish as { readonly body: Fault };
+  if (body.type === 'container-kill') checkContainer(kernel, body, errors);
+  if (body.type === 'node-add') validateTaints(body.node.taints ?? [], BODY.child('node').child('taints'), errors);
+  return errors.length > 0 ? undefined : body;
+}
