@@ -1,16 +1,18 @@
 // Durations as Go writes them: `1h30m`, `1.5s` (models time.ParseDuration).
 import { goQuote } from './go-format.ts';
 
-const unitsUs: Readonly<Record<string, number | undefined>> = {
-  ns: 0.001,
-  us: 1,
-  µs: 1,
-  μs: 1,
-  ms: 1000,
-  s: 1_000_000,
-  m: 60_000_000,
-  h: 3_600_000_000,
-};
+const unitsUs: ReadonlyMap<string, number> = new Map([
+  ['ns', 0.001],
+  ['us', 1],
+  ['µs', 1],
+  ['μs', 1],
+  ['ms', 1000],
+  ['s', 1_000_000],
+  ['m', 60_000_000],
+  ['h', 3_600_000_000],
+]);
+/** Go counts nanoseconds in an int64. */
+const LONGEST_US = 2 ** 63 / 1000;
 
 export type GoDuration = { readonly ok: true; readonly us: number } | { readonly ok: false; readonly message: string };
 
@@ -28,9 +30,10 @@ export function parseGoDuration(text: string): GoDuration {
     rest = rest.slice(number.length);
     const [unit = ''] = /^[^.\d]*/.exec(rest) ?? [];
     if (unit === '') return invalid('missing unit in duration');
-    const scale = unitsUs[unit];
+    const scale = unitsUs.get(unit);
     if (scale === undefined) return invalid('unknown unit', `${goQuote(unit)} in duration `);
     us += Number(number) * scale;
+    if (us > LONGEST_US) return invalid();
     rest = rest.slice(unit.length);
   }
   return { ok: true, us: negative ? -us : us };

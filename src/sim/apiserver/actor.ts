@@ -12,6 +12,8 @@ import { BOOKMARK_TICK, BOOKMARK_US, becomesReady, fill, fillAll, hear, onBookma
 import { DEFAULT_CONFIG, withFlags } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import { COMPACT_TICK, COMPACT_US, onCompactStep, onCompactTick } from './compactor.ts';
+import { onDeadline, startDeadline, waitsForDeadline } from './deadline.ts';
+import type { RequestDeadline } from './deadline.ts';
 import { followAvailability } from './definitions/availability.ts';
 import { followDefinitions, onDefinitionWritten, resumeDefinitions } from './definitions/controller.ts';
 import { DEFINITIONS } from './definitions/lookup.ts';
@@ -46,6 +48,7 @@ type Timer =
   | { readonly type: 'request-timeouts' }
   | WatchTimeout
   | RequestRetry
+  | RequestDeadline
   | RequestDequeued
   | typeof QUEUES_TICK
   | KubeletTimeout
@@ -170,6 +173,9 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
       return onRetry(server, message, ctx);
     case 'request-timeouts':
       return onTimeouts(server, ctx);
+    case 'queue-deadline':
+    case 'request-deadline':
+      return onDeadline(server, message, ctx);
     case 'own-object-missing':
       createOwn(server, message.object, { step: 'upkeep' }, ctx);
       return;
@@ -190,6 +196,7 @@ function onRequest(server: Server, request: ApiRequest, client: ActorId, ctx: Co
     if (request.requestId <= (server.clients.get(client) ?? 0)) forgetClient(server, client, ctx);
     server.clients.set(client, request.requestId);
   }
+  if (request.options.timeout !== undefined && !startDeadline(server, request, client, ctx)) return;
   if (server.phase === 'ready') handle(server, request, client, ctx);
   else server.early.push({ request, client });
 }
@@ -271,7 +278,8 @@ function onTimeouts(server: Server, ctx: Context): void {
   const overdue = [...server.pending].filter(([, { sinceUs }]) => sinceUs <= ctx.nowUs - REQUEST_TIMEOUT_US);
   for (const [id, { pending }] of overdue) {
     server.pending.delete(id);
-    if (pending.step === 'fill') fill(server, pending.prefix, ctx);
+    if (waitsForDeadline(pending, ctx.nowUs)) server.pending.set(id, { pending, sinceUs: ctx.nowUs });
+    else if (pending.step === 'fill') fill(server, pending.prefix, ctx);
     else if (pending.step === 'definition') onDefinitionWritten(server, pending.name, { code: 504 }, ctx);
     else if (pending.step !== 'bootstrap' && pending.step !== 'compact' && pending.step !== 'upkeep') expire(server, pending, ctx);
   }

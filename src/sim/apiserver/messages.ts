@@ -37,6 +37,8 @@ export interface RequestOptions {
   readonly limit?: number;
   readonly continue?: string;
   readonly timeoutSeconds?: number;
+  /** How long the client waits for the whole answer, as it wrote it: `32s`. */
+  readonly timeout?: string;
   readonly allowWatchBookmarks?: boolean;
   readonly sendInitialEvents?: boolean;
   readonly dryRun?: boolean;

@@ -146,6 +146,7 @@ const PARAMETERS = [
   'limit',
   'resourceVersion',
   'resourceVersionMatch',
+  'timeout',
   'timeoutSeconds',
 ] as const satisfies readonly (keyof RequestOptions)[];
 

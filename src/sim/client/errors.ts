@@ -22,6 +22,8 @@ function unexplained(code: number, text: string): readonly [string, string] {
       return ['TooManyRequests', 'the server has received too many requests and has asked us to try again later'];
     case 503:
       return ['ServiceUnavailable', 'the server is currently unable to handle the request'];
+    case 504:
+      return ['Timeout', 'the server was unable to return a response in the time allotted, but may still be processing the request'];
     default:
       return code >= 500
         ? ['InternalError', `an error on the server (${JSON.stringify(text)}) has prevented the request from succeeding`]

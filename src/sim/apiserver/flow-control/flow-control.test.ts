@@ -164,6 +164,17 @@ describe('requests without a seat', () => {
     expect(world.text('/metrics')).toContain('rejected_requests_total{flow_schema="jail",priority_level="jail",reason="time-out"} 6\n');
   });
 
+  it('are rejected after a quarter of their own timeout', () => {
+    const world = new World();
+    const level = world.limit(0, { limitResponse: queue(2) });
+    world.flood(1);
+    world.send({ ...READ, options: { timeout: '8s' } }, as('anna'));
+    world.run(1.9);
+    expect(level.total('time-out')).toBe(0);
+    world.run(0.2);
+    expect([level.total('time-out'), level.waiting.size]).toEqual([1, 1]);
+  });
+
   it('take turns, so that a flood does not starve another user', () => {
     const world = new World();
     const level = world.limit(1, { limitResponse: queue(50) });

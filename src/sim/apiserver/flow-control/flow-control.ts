@@ -113,6 +113,11 @@ export class FlowControl {
     if (this.isTicking) this.giveUp(({ call }) => isGone(call), ctx);
   }
 
+  /** Rejects waiting calls whose own timeouts allow them less than the usual wait. */
+  timeOut(isLate: (call: Call) => boolean, ctx: Context): void {
+    if (this.isTicking) for (const message of this.giveUp(({ call }) => isLate(call), ctx)) dequeue(message, ctx);
+  }
+
   /** Ticks only while requests wait: for seats that can be borrowed, and for the end of their patience. */
   onTick(ctx: Context): void {
     this.isTicking = false;

@@ -66,7 +66,7 @@ export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
   };
   const request = (parts: Parts): Omit<ApiRequest, 'requestId'> => ({
     ...address(info),
-    ...parts,
+    ...withTimeout(parts, query),
     type: 'api-request',
     credentials: http.credentials,
     userAgent: http.headers['user-agent'] ?? '',
@@ -126,6 +126,12 @@ interface Parts {
   readonly options: RequestOptions;
   readonly patchType: PatchType | undefined;
   readonly body: unknown;
+}
+
+/** Any request may name one, even one that is refused for something else. An empty one is none. */
+function withTimeout(parts: Parts, query: Query): Parts {
+  const timeout = query.get('timeout')?.[0];
+  return timeout ? { ...parts, options: { ...parts.options, timeout } } : parts;
 }
 
 function resourceRequest(http: HttpRequest, info: RequestInfo, query: Query, readYaml: YamlReader): Parts {

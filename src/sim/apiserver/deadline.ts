@@ -1,0 +1,88 @@
+// The `timeout` parameter of a request (models the filters WithRequestDeadline and WithTimeoutForNonLongRunningRequests, which
+// come before authentication). Requests without it never get here.
+import { parseGoDuration } from '../api/go-duration.ts';
+import type { ActorId, Context } from '../kernel/actor.ts';
+import { again, newCall, record } from './call.ts';
+import type { Call } from './call.ts';
+import type { ApiRequest } from './messages.ts';
+import type { Pending } from './pending.ts';
+import { finish, refuse } from './server.ts';
+import type { Server } from './server.ts';
+import { badRequest, timeout } from './status.ts';
+import { isPodStream } from './storage/pod-streams.ts';
+
+/** Sent to oneself when a request has waited long enough for a seat, and when its time is up. */
+export interface RequestDeadline {
+  readonly type: 'queue-deadline' | 'request-deadline';
+  readonly client: ActorId;
+  readonly requestId: number;
+}
+
+/** The default --request-timeout. */
+const LONGEST_US = 60_000_000;
+/** Nothing is answered faster, not even from memory. */
+const SHORTEST_US = 200;
+
+const TIMED_OUT = timeout('request did not complete within the allotted timeout', 0);
+/** The filter writes past the serializers: without kind, apiVersion or a content type, which Go then guesses to be text. */
+const TIMED_OUT_BODY = { plainText: `${JSON.stringify({ ...TIMED_OUT, kind: undefined, apiVersion: undefined })}\n` };
+/** What inner filters have set is lost with the answer that they were writing. */
+const TIMED_OUT_HEADERS = { 'cache-control': 'no-cache, private' };
+
+function isLongRunning({ verb, subresource }: ApiRequest): boolean {
+  return verb === 'watch' || subresource === 'proxy' || isPodStream(subresource);
+}
+
+/** Starts the clock for a request that names a timeout. False if it has been answered already. */
+export function startDeadline(server: Server, request: ApiRequest, client: ActorId, ctx: Context): boolean {
+  if (isLongRunning(request)) return true;
+  const asked = parseGoDuration(request.options.timeout ?? '');
+  if (!asked.ok) {
+    const status = badRequest(`invalid timeout specified in the request URL - ${asked.message}`);
+    refuse(server, newCall(request, client, ctx.nowUs), status, SHORTEST_US, ctx);
+    return false;
+  }
+  const allottedUs = asked.us > 0 ? Math.min(asked.us, LONGEST_US) : LONGEST_US;
+  if (allottedUs < SHORTEST_US) {
+    timeOut(server, newCall(request, client, ctx.nowUs), ctx);
+    return false;
+  }
+  const { requestId } = request;
+  // Priority and fairness lets a request queue for a quarter of its time.
+  const queue: RequestDeadline = { type: 'queue-deadline', client, requestId };
+  const end: RequestDeadline = { type: 'request-deadline', client, requestId };
+  if (allottedUs < LONGEST_US) ctx.after(allottedUs / 4, queue);
+  ctx.after(allottedUs, end);
+  return true;
+}
+
+/** Answers the request if it still waits. What etcd has been asked already may yet be carried out. */
+export function onDeadline(server: Server, { type, client, requestId }: RequestDeadline, ctx: Context): void {
+  const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
+    call.client === client && call.request.requestId === requestId && call.request.options.timeout !== undefined;
+  server.flowControl.timeOut(isMeant, ctx);
+  if (type === 'queue-deadline') return;
+  const early = server.early.find(isMeant);
+  if (early) {
+    server.early = server.early.filter((each) => each !== early);
+    return timeOut(server, newCall(early.request, client, ctx.nowUs), ctx);
+  }
+  for (const [id, { pending }] of server.pending) {
+    if (!('call' in pending) || !isMeant(pending.call)) continue;
+    server.pending.delete(id);
+    return timeOut(server, again(pending.call), ctx);
+  }
+}
+
+/** The handlers' own limit of 34 s is for writes: a read that has a deadline waits for that. */
+export function waitsForDeadline(pending: Pending, nowUs: number): boolean {
+  if (!('call' in pending)) return false;
+  const { client, request, receivedUs } = pending.call;
+  if (client === '' || request.options.timeout === undefined || isLongRunning(request)) return false;
+  return (request.verb === 'get' || request.verb === 'list') && nowUs <= receivedUs + LONGEST_US;
+}
+
+function timeOut(server: Server, call: Call, ctx: Context): void {
+  record(call, { stage: call.stage, outcome: 'refused', code: 'Timeout', params: { message: TIMED_OUT.message ?? '', code: 504 } });
+  finish(server, call, 504, TIMED_OUT_BODY, 0, ctx, TIMED_OUT_HEADERS);
+}
