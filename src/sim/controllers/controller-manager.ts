@@ -32,7 +32,7 @@ import type { Controller, Enqueue, Scope } from './controller.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';
 import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';
-import { parseOptions } from './options.ts';
+import { parseOptions, unsupportedFlag } from './options.ts';
 import type { Options } from './options.ts';
 
 export const CONTROLLER_MANAGER = 'kube-controller-manager';
@@ -59,6 +59,8 @@ export interface ManagerProgram {
   readonly controllers: readonly Controller[];
   /** Its own name to the API server. */
   readonly credentials: Credentials;
+  /** The programs share one table of flags: whether one of them means something to this program. */
+  takes(flag: string): boolean;
 }
 
 const HOSTNAME = 'control-plane';
@@ -176,8 +178,8 @@ function settingsOf(program: ManagerProgram, controller: Controller, options: Op
   const serviceAccount = controller.serviceAccount ?? controller.name;
   const { workersOption, periodOption, rateFactors = SAME_RATE } = controller;
   const identity =
-    serviceAccount === ''
-      ? identityOf(program, options, controller.name)
+    serviceAccount === '' || !options.numbers['use-service-account-credentials']
+      ? identityOf(program, options, serviceAccount || controller.name)
       : identityOf(program, options, `system:serviceaccount:kube-system:${serviceAccount}`, serviceAccount);
   return {
     identity: { ...identity, qps: identity.qps * rateFactors.qps, burst: identity.burst * rateFactors.burst },
@@ -187,15 +189,18 @@ function settingsOf(program: ManagerProgram, controller: Controller, options: Op
 }
 
 /** --controllers: `*` for all, `name` for one, `-name` for all but one. */
-function isEnabled(name: string, list: string): boolean {
-  const names = list.split(',').map((item) => item.trim());
+function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Options): boolean {
+  if (enabledOption !== undefined && !numbers[enabledOption]) return false;
+  const names = (texts['controllers'] ?? '*').split(',').map((item) => item.trim());
   if (names.includes(`-${name}`)) return false;
   return names.includes(name) || names.includes('*');
 }
 
 function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
   const options = parseOptions(args.flags ?? {});
-  const enabled = program.controllers.filter((controller) => isEnabled(controller.name, options.texts['controllers'] ?? '*'));
+  for (const flag of Object.keys(args.flags ?? {}))
+    if (!program.takes(flag)) throw unsupportedFlag(flag, `${program.kind} runs no controller that uses it`);
+  const enabled = program.controllers.filter((controller) => isEnabled(controller, options));
   const client = new ApiClient<Tag>(identityOf(program, options, 'shared-informers'));
   return new ControllerManagerState(
     program,
@@ -467,6 +472,7 @@ export function controllerManagerOf(controllers: readonly Controller[]): Actor<C
     kind: CONTROLLER_MANAGER,
     controllers,
     credentials: { user: 'system:kube-controller-manager', groups: ['system:authenticated'] },
+    takes: (flag) => flag !== 'concurrent-service-syncs',
   });
 }
 

@@ -92,6 +92,8 @@ export interface Controller<S = unknown, P = unknown> {
   /** How many keys are worked on at once; `workersOption` names the flag that can change it: `concurrent-deployment-syncs`. */
   readonly workers: number;
   readonly workersOption?: string;
+  /** A boolean flag without which it does not run, whatever --controllers says. */
+  readonly enabledOption?: string;
   /** How much more its client may ask than --kube-api-qps and --kube-api-burst say. */
   readonly rateFactors?: { readonly qps: number; readonly burst: number };
   /** Enqueue '' at the start and this often as well (loops that look at everything); `periodOption` names the flag for it. */

@@ -16,9 +16,7 @@ const text = (value: string): Flag => ({ type: 'text', value });
 
 const FLAGS: Readonly<Record<string, Flag>> = {
   'allocate-node-cidrs': boolean(false),
-  'attach-detach-reconcile-sync-period': duration('1m0s'),
   'cluster-cidr': text(''),
-  'cluster-name': text('kubernetes'),
   'concurrent-cron-job-syncs': number(5),
   'concurrent-daemonset-syncs': number(2),
   'concurrent-deployment-syncs': number(5),
@@ -38,7 +36,6 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'concurrent-ttl-after-finished-syncs': number(5),
   'concurrent-validating-admission-policy-status-syncs': number(5),
   controllers: text('*'),
-  'disable-attach-detach-reconcile-sync': boolean(false),
   'disable-force-detach-on-timeout': boolean(false),
   'enable-dynamic-provisioning': boolean(true),
   'enable-garbage-collector': boolean(true),
@@ -58,28 +55,43 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'leader-elect-resource-name': text('kube-controller-manager'),
   'leader-elect-resource-namespace': text('kube-system'),
   'leader-elect-retry-period': duration('2s'),
-  'legacy-service-account-token-clean-up-period': duration('8760h0m0s'),
   'max-endpoints-per-slice': number(100),
-  'min-resync-period': duration('12h0m0s'),
   'mirroring-concurrent-service-endpoint-syncs': number(5),
   'mirroring-endpointslice-updates-batch-period': duration('0s'),
   'mirroring-max-endpoints-per-subset': number(1000),
-  'namespace-sync-period': duration('5m0s'),
-  'node-cidr-mask-size': number(24),
-  'node-cidr-mask-size-ipv4': number(24),
+  // 0: not set.
+  'node-cidr-mask-size': number(0),
+  'node-cidr-mask-size-ipv4': number(0),
   'node-eviction-rate': number(0.1),
   'node-monitor-grace-period': duration('50s'),
   'node-monitor-period': duration('5s'),
   'node-startup-grace-period': duration('1m0s'),
   'pvclaimbinder-sync-period': duration('15s'),
   'resource-quota-sync-period': duration('5m0s'),
-  'route-reconciliation-period': duration('10s'),
   'secondary-node-eviction-rate': number(0.01),
   'service-cluster-ip-range': text(''),
   'terminated-pod-gc-threshold': number(12_500),
   'unhealthy-zone-threshold': number(0.55),
+  // As kubeadm sets it; the program's own default is false.
   'use-service-account-credentials': boolean(true),
 };
+
+const NO_ATTACHMENT_CHECK = 'attached volumes are not verified periodically';
+const NO_RESYNC = 'informers do not resync';
+/** Real flags that tune something which is not simulated, and why. To accept them would promise an effect. */
+const UNSUPPORTED: ReadonlyMap<string, string> = new Map([
+  ['attach-detach-reconcile-sync-period', NO_ATTACHMENT_CHECK],
+  ['cluster-name', 'nothing is named after the cluster'],
+  ['disable-attach-detach-reconcile-sync', NO_ATTACHMENT_CHECK],
+  ['legacy-service-account-token-clean-up-period', 'legacy tokens are not cleaned up'],
+  ['min-resync-period', NO_RESYNC],
+  ['namespace-sync-period', NO_RESYNC],
+  ['route-reconciliation-period', 'there is no route controller'],
+]);
+
+export function unsupportedFlag(name: string, why: string): OptionError {
+  return new OptionError(`flag --${name} is not supported: ${why}`);
+}
 
 export interface Options {
   readonly numbers: Readonly<Record<string, number>>;
@@ -88,18 +100,32 @@ export interface Options {
 
 /**
  * Defaults overlaid by flags, given without dashes in front: `{'node-monitor-grace-period': '6s'}`.
- * Throws OptionError for an unknown flag or a malformed value.
+ * Throws OptionError for an unknown or unsupported flag, a malformed value, or flags that exclude each other.
  */
 export function parseOptions(flags: Readonly<Record<string, string>>): Options {
   const numbers: Record<string, number> = {};
   const texts: Record<string, string> = {};
   for (const [name, flag] of Object.entries(FLAGS)) set(name, flag.type, flag.value, numbers, texts);
   for (const [name, value] of Object.entries(flags)) {
-    const flag = FLAGS[name];
+    const why = UNSUPPORTED.get(name);
+    if (why !== undefined) throw unsupportedFlag(name, why);
+    const flag = Object.hasOwn(FLAGS, name) ? FLAGS[name] : undefined;
     if (!flag) throw new OptionError(`unknown flag: --${name}`);
     set(name, flag.type, value, numbers, texts);
   }
-  return { numbers, texts };
+  const options = { numbers, texts };
+  if (numbers['allocate-node-cidrs'] && numbers['node-cidr-mask-size']) checkMaskSize(options);
+  return options;
+}
+
+/** The flag without an IP family is for clusters that have only one. */
+function checkMaskSize({ numbers, texts }: Options): void {
+  if (texts['cluster-cidr']?.includes(',')) throw new OptionError('usage of --node-cidr-mask-size is not allowed with dual-stack clusters');
+  if (numbers['node-cidr-mask-size-ipv4'])
+    throw new OptionError(
+      'usage of --node-cidr-mask-size-ipv4 and --node-cidr-mask-size-ipv6 is not allowed if --node-cidr-mask-size is set. ' +
+        'For dual-stack clusters please unset it and use IPFamily specific flags',
+    );
 }
 
 function set(name: string, type: FlagType, value: string, numbers: Record<string, number>, texts: Record<string, string>): void {

@@ -27,6 +27,7 @@ export const validatingAdmissionPolicyStatusController: Controller<undefined, 'a
   serviceAccount: `${NAME}-controller`,
   watches: ['validatingadmissionpolicies', DEFINITIONS],
   workers: 5,
+  workersOption: 'concurrent-validating-admission-policy-status-syncs',
   onChange({ type, informer, object }, _state, _scope, enqueue) {
     if (informer === 'validatingadmissionpolicies' && type !== 'deleted') enqueue(object.metadata.name ?? '');
   },

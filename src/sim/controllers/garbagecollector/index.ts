@@ -51,6 +51,7 @@ export const garbageCollector: Controller<Graph, Progress> = {
   followsCustomResources: true,
   workers: 20,
   workersOption: 'concurrent-gc-syncs',
+  enabledOption: 'enable-garbage-collector',
   rateFactors: { qps: 2, burst: 1 },
   init: newGraph,
   clone: cloneGraph,

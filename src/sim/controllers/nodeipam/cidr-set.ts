@@ -33,6 +33,14 @@ export function blockIndex(range: Range, cidr: string): number | undefined {
   return index >= 0 && index < range.count ? index : undefined;
 }
 
+/** The first and last index of the blocks that overlap `cidr`, which may lie outside the range; undefined unless it is IPv4. */
+function overlap(range: Range, cidr: string): readonly [number, number] | undefined {
+  const addresses = parseRange(cidr, 32);
+  if (!addresses) return undefined;
+  const indexOf = (address: number): number => Math.floor((address - range.base) / 2 ** (32 - range.blockBits));
+  return [indexOf(addresses.base), indexOf(addresses.base + addresses.count - 1)];
+}
+
 /** Who has which block. Blocks are handed out in a circle, so that one that was given back is not reused at once. */
 export interface CidrSet {
   readonly used: CowMap<string>;
@@ -43,12 +51,13 @@ export function newCidrSet(): CidrSet {
   return { used: new CowMap(), next: 0 };
 }
 
-/** The next free block for `owner`; undefined if there is none. */
-export function allocate(set: CidrSet, range: Range, owner: string): number | undefined {
+/** The next free block for `owner` that overlaps none of the `reserved` CIDRs; undefined if there is none. */
+export function allocate(set: CidrSet, range: Range, owner: string, reserved: readonly string[]): number | undefined {
   if (set.used.size >= range.count) return undefined;
+  const spans = reserved.map((cidr) => overlap(range, cidr)).filter((span) => span !== undefined);
   for (let i = 0; i < range.count; i++) {
     const index = (set.next + i) % range.count;
-    if (set.used.has(String(index))) continue;
+    if (spans.some(([first, last]) => index >= first && index <= last) || set.used.has(String(index))) continue;
     set.used.set(String(index), owner);
     set.next = (index + 1) % range.count;
     return index;

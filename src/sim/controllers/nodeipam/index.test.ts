@@ -10,7 +10,7 @@ const node = (name: string, podCIDR?: string): Node => ({
   metadata: { name },
   spec: podCIDR === undefined ? {} : { podCIDR },
 });
-const options = { 'allocate-node-cidrs': 1, 'node-cidr-mask-size-ipv4': 24, 'cluster-cidr': '10.244.0.0/16' };
+const options = { 'allocate-node-cidrs': 1, 'node-cidr-mask-size': 0, 'node-cidr-mask-size-ipv4': 0, 'cluster-cidr': '10.244.0.0/16' };
 
 describe('node IPAM', () => {
   it('hands out blocks in order and keeps those that nodes already have', () => {
@@ -36,6 +36,20 @@ describe('node IPAM', () => {
     k.put('nodes', node('b'));
     k.run();
     expect(k.events.map((event) => event.message)).toEqual(['Node b status is now: CIDRNotAvailable']);
+  });
+
+  it.each([
+    [{ 'node-cidr-mask-size': 26 }, ['10.244.0.0/26', '10.244.0.64/26']],
+    [{ 'node-cidr-mask-size-ipv4': 25 }, ['10.244.0.0/25', '10.244.0.128/25']],
+    [{ 'service-cluster-ip-range': '10.244.0.0/22' }, ['10.244.4.0/24', '10.244.5.0/24']],
+    [{ 'service-cluster-ip-range': 'fd00::/108,10.244.1.16/28' }, ['10.244.0.0/24', '10.244.2.0/24']],
+    [{ 'service-cluster-ip-range': '10.96.0.0/16' }, ['10.244.0.0/24', '10.244.1.0/24']],
+    [{ 'service-cluster-ip-range': '10.0.0.0/8' }, [undefined, undefined]],
+  ])('follows %j', (flags, blocks) => {
+    const k = new TestKit(nodeIpamController, { ...options, ...flags });
+    for (const name of ['a', 'b']) k.put('nodes', node(name));
+    k.run();
+    expect(['a', 'b'].map((name) => k.get<Node>('nodes', name)?.spec?.podCIDR)).toEqual(blocks);
   });
 
   it('does nothing unless --allocate-node-cidrs', () => {

@@ -9,6 +9,7 @@ import { allocate, blockCidr, blockIndex, newCidrSet, parseRange } from './cidr-
 import type { CidrSet, Range } from './cidr-set.ts';
 
 const ATTEMPTS = 3;
+const DEFAULT_MASK_SIZE = 24;
 export interface Progress {
   readonly cidr: string;
   readonly attempt: number;
@@ -37,7 +38,7 @@ export const nodeIpamController: Controller<CidrSet, Progress> = {
     const range = rangeOf(scope);
     const node = scope.informer('nodes').get(name) as Node | undefined;
     if (!range || !node || node.metadata.deletionTimestamp !== undefined || (node.spec?.podCIDR ?? '') !== '') return END;
-    const index = allocate(set, range, name);
+    const index = allocate(set, range, name, scope.text('service-cluster-ip-range').split(','));
     if (index === undefined)
       return {
         events: [{ about: node, type: 'Normal', reason: 'CIDRNotAvailable', message: `Node ${name} status is now: CIDRNotAvailable` }],
@@ -66,7 +67,7 @@ export const nodeIpamController: Controller<CidrSet, Progress> = {
 /** The range for nodes; undefined when --allocate-node-cidrs is off. */
 function rangeOf(scope: Scope): Range | undefined {
   if (scope.option('allocate-node-cidrs') === 0) return undefined;
-  const size = scope.option('node-cidr-mask-size-ipv4');
+  const size = scope.option('node-cidr-mask-size') || scope.option('node-cidr-mask-size-ipv4') || DEFAULT_MASK_SIZE;
   for (const cidr of scope.text('cluster-cidr').split(',')) {
     const range = parseRange(cidr, size);
     if (range) return range;
