@@ -144,6 +144,7 @@ export class Session {
       this.deliverInputs(index);
       assert(this.kernel.step() !== 0, 'the replay of a session ended early');
     }
+    this.deliverInputs(index);
     if (input.atUs > this.kernel.nowUs) this.kernel.runUntil(input.atUs, 0);
   }
 

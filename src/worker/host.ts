@@ -168,7 +168,7 @@ export class WorldHost {
     if ('problem' in translated) return { what: translated.problem, detail: translated.detail ?? '' };
     const { position, kernel } = this.session;
     this.session.fork();
-    this.dropInputsAfter(position);
+    this.dropForkedInputs();
     this.session.input(translated.to, translated.body);
     this.inputs = [...this.inputs, { position, atUs: kernel.nowUs, input }];
     this.inputMessages.push(kernel.lastId);
@@ -238,8 +238,8 @@ export class WorldHost {
   }
 
   private fork(): Update {
-    this.dropInputsAfter(this.session.position);
     this.session.fork();
+    this.dropForkedInputs();
     return this.cut();
   }
 
@@ -250,8 +250,9 @@ export class WorldHost {
     return { ...this.update(arrived(this.session)), truncateAfter: this.session.position };
   }
 
-  private dropInputsAfter(position: number): void {
-    this.inputs = this.inputs.filter((input) => input.position <= position);
+  /** Not by position: an input at the playhead's own may still have been to come. The session's first input is the boot. */
+  private dropForkedInputs(): void {
+    this.inputs = this.inputs.slice(0, this.session.log.length - 1);
     this.inputMessages.length = this.inputs.length;
   }
 
