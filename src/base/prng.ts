@@ -1,3 +1,5 @@
+const WARM_UP = 12;
+
 /**
  * A seeded integer generator (sfc32: 128 bits of state, passes PractRand). One stream per actor, so that a new
  * component draws from its own stream and changes nothing for the others.
@@ -18,7 +20,7 @@ export class Prng {
   /** The stream called `name` of the world with this seed. */
   static stream(seed: number, name: string): Prng {
     const prng = new Prng(seed | 0, fnv1a(name), 0x9e3779b9, 1);
-    for (let i = 0; i < 12; i++) prng.uint32();
+    for (let i = 0; i < WARM_UP; i++) prng.uint32();
     return prng;
   }
 
@@ -39,6 +41,11 @@ export class Prng {
 
   clone(): Prng {
     return new Prng(this.a, this.b, this.c, this.d);
+  }
+
+  /** Stands for the stream and how far it has been drawn from; 0 before the first draw. */
+  digest(): number {
+    return this.d === 1 + WARM_UP ? 0 : this.a ^ this.c;
   }
 
   /** The four state words, for hashing a world. */

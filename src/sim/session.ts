@@ -110,10 +110,23 @@ export class Session {
     this.runUntil(timeUs);
   }
 
-  /** Runs on to a position and a clock beyond the known end, as a replay of a saved session does between its inputs. */
+  /** Runs on to a position and a clock that this session has been at. */
   advanceTo(position: number, atUs: number): void {
     while (this.position < position && this.advance(Infinity, position));
     if (atUs > this.kernel.nowUs) this.kernel.runUntil(atUs, 0);
+  }
+
+  /** Goes to a moment of a saved session, before or beyond the known end, but never past its time. False if this world has no such moment. */
+  reach(position: number, atUs: number): boolean {
+    // From just before it, since a seek also gives the inputs that came later at the same position.
+    if (position < this.position || atUs < this.kernel.nowUs) this.seek(Math.min(position, this.position) - 1);
+    while (this.position < position && this.advance(atUs, position));
+    if (this.position !== position || this.kernel.nowUs > atUs) return false;
+    this.deliverInputs(this.inputs.findLastIndex((input) => input.atUs <= atUs) + 1);
+    if (atUs === this.kernel.nowUs) return true;
+    if (this.kernel.nextTimeUs() <= atUs) return false;
+    this.kernel.runUntil(atUs, 0);
+    return true;
   }
 
   /** Forgets the last input and all that followed; the playhead stays where it is, or goes to just before it. */

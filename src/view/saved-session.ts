@@ -4,10 +4,10 @@ import type { SavedSession } from '../worker/protocol.ts';
 /** Checks what came from outside before the world is built from it. */
 export function checkSession(value: unknown): SavedSession | 'broken' | 'version' {
   if (typeof value !== 'object' || value === null) return 'broken';
-  const { version, config, inputs, position, nowUs } = value as Partial<Record<keyof SavedSession, unknown>>;
+  const { version, config, inputs, position, nowUs, savedAt } = value as Partial<Record<keyof SavedSession, unknown>>;
   if (typeof version === 'number' && version > 1) return 'version';
   const fits = version === 1 && isConfig(config) && Array.isArray(inputs) && inputs.every(isInput) && isCount(position) && isCount(nowUs);
-  return fits ? (value as SavedSession) : 'broken';
+  return fits && (savedAt === undefined || isMoment(savedAt)) ? (value as SavedSession) : 'broken';
 }
 
 const isCount = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0;
@@ -29,12 +29,10 @@ function isConfig(value: unknown): boolean {
   );
 }
 
+function isMoment(value: unknown): boolean {
+  return isObject(value) && isCount(value['position']) && isCount(value['atUs']);
+}
+
 function isInput(value: unknown): boolean {
-  return (
-    isObject(value) &&
-    isCount(value['position']) &&
-    isCount(value['atUs']) &&
-    isObject(value['input']) &&
-    typeof value['input']['type'] === 'string'
-  );
+  return isObject(value) && isMoment(value) && isObject(value['input']) && typeof value['input']['type'] === 'string';
 }

@@ -4,7 +4,7 @@ import { isRead, isStream } from '../sim/apiserver/http/query-options.ts';
 import { CLUSTER, isPowered } from '../sim/cluster.ts';
 import type { Boot, ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
-import type { Actor } from '../sim/kernel/actor.ts';
+import type { Actor, ActorId, Body } from '../sim/kernel/actor.ts';
 import { Session } from '../sim/session.ts';
 import { createWorld } from '../sim/world.ts';
 import { kubectlActor, outputOf } from '../kubectl/actor.ts';
@@ -12,11 +12,12 @@ import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { answer } from './answers.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
-import { translate } from './inputs.ts';
+import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
 import { collectMarks } from './marks.ts';
 import { narrate } from './narrate.ts';
 import { Picture } from './picture.ts';
+import { Replay, fingerprintOf } from './replay.ts';
 import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
 import { IN_THE_PAST, Terminal, askCopy, refused, translateHttp } from './terminal.ts';
@@ -24,6 +25,7 @@ import { PROTOCOL_VERSION, isQuiet } from './protocol.ts';
 import type {
   Command,
   CommandOutput,
+  Divergence,
   HttpRequest,
   PictureChange,
   Reply,
@@ -31,6 +33,7 @@ import type {
   Sent,
   SavedSession,
   SessionInput,
+  SessionMoment,
   Update,
   UserInput,
   WorldConfig,
@@ -119,6 +122,7 @@ export class WorldHost {
       inputs: this.inputs,
       position: this.session.position,
       nowUs: this.session.kernel.nowUs,
+      savedAt: this.moment(),
       ...(this.isAhead && { ahead: true }),
     };
   }
@@ -138,19 +142,28 @@ export class WorldHost {
     return session;
   }
 
-  /** For a new world: gives saved inputs at the positions where they were given, then goes to the saved playhead. */
-  restore(saved: SavedSession): void {
-    for (const { position, atUs, input } of saved.inputs) {
-      this.goTo(position, atUs);
-      this.giveNow(input);
-    }
-    this.goTo(saved.position, saved.nowUs);
-    this.isAhead = saved.ahead === true;
+  private moment(): SessionMoment {
+    const { position, kernel } = this.session;
+    return { position, atUs: kernel.nowUs, fingerprint: fingerprintOf(kernel) };
   }
 
-  private goTo(position: number, atUs: number): void {
-    if (position < this.session.position) this.session.seek(position);
-    else this.session.advanceTo(position, atUs);
+  /** For a new world: gives saved inputs at the moments when they were given, then goes to the saved playhead. */
+  restore(saved: SavedSession): Divergence | undefined {
+    const replay = new Replay(this.session);
+    let skipped = 0;
+    for (const given of saved.inputs) {
+      replay.goTo(given);
+      const isRefused = this.giveNow(given.input) !== undefined;
+      // It stays in the session: what somebody wrote is not lost, and later inputs name earlier ones by their index.
+      if (isRefused) this.record(NO_INPUT, { input: given.input, skipped: true });
+      if (isRefused) skipped++;
+      replay.diverged ||= isRefused !== (given.skipped === true);
+    }
+    const { savedAt, position, nowUs } = saved;
+    if (savedAt) replay.goTo(savedAt);
+    if (savedAt?.position !== position || savedAt.atUs !== nowUs) replay.goTo({ position, atUs: nowUs });
+    this.isAhead = saved.ahead === true;
+    return replay.diverged ? { skipped } : undefined;
   }
 
   private give(input: UserInput): Reply {
@@ -166,13 +179,16 @@ export class WorldHost {
   private giveNow(input: UserInput): { readonly what: string; readonly detail: string } | undefined {
     const translated = translate(input, this.session, this.inputMessages);
     if ('problem' in translated) return { what: translated.problem, detail: translated.detail ?? '' };
-    const { position, kernel } = this.session;
+    this.record(translated, { input });
+    return undefined;
+  }
+
+  private record({ to, body }: { readonly to: ActorId; readonly body: Body }, what: Pick<SessionInput, 'input' | 'skipped'>): void {
     this.session.fork();
     this.dropForkedInputs();
-    this.session.input(translated.to, translated.body);
-    this.inputs = [...this.inputs, { position, atUs: kernel.nowUs, input }];
-    this.inputMessages.push(kernel.lastId);
-    return undefined;
+    this.inputs = [...this.inputs, { ...this.moment(), ...what }];
+    this.session.input(to, body);
+    this.inputMessages.push(this.session.kernel.lastId);
   }
 
   /** A client outside of the page asks: what no request changes is asked of a copy, the rest is an input at the newest moment. */

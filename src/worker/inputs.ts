@@ -6,6 +6,7 @@ import type { ActorId, Body, MessageId } from '../sim/kernel/actor.ts';
 import type { Session } from '../sim/session.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
+import type { TerminalStop } from '../kubectl/terminal.ts';
 import { terminalRequest } from './terminal.ts';
 import type { Configure } from '../sim/scheduler/actor.ts';
 import { NAME as SCHEDULER } from '../sim/scheduler/state.ts';
@@ -60,8 +61,15 @@ export function translate(input: UserInput, session: Session, given: readonly Me
       return give(TERMINAL, { type: 'terminal-sent', requestId: input.messageId, sent: input.sent });
     case 'requestEnd':
       return give(TERMINAL, { type: 'terminal-stop', requestId: input.messageId });
+    default:
+      // A saved session may have a kind of input that this version does not know.
+      return { problem: 'other', detail: (input satisfies never as UserInput).type };
   }
 }
+
+const END_OF_NO_REQUEST: TerminalStop = { type: 'terminal-stop', requestId: 0 };
+/** Holds the place of an input that a replay has to skip: it does nothing and is not shown. */
+export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
 
 /** A problem if there is no such machine. */
 function nodeKnown(session: Session, node: string): Translated | undefined {

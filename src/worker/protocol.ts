@@ -17,6 +17,7 @@ import type {
   WhatIfAnswer,
   WhatIfEdits,
 } from './protocol-scheduling.ts';
+import type { Divergence, SavedSession, SessionInput } from './protocol-session.ts';
 
 export type { HttpRequest } from '../sim/apiserver/http/request.ts';
 export type { Sent } from '../sim/node/stream-messages.ts';
@@ -25,6 +26,7 @@ export type { CommandLine, FieldProblem, FileText, ObjectDiff, Progress, RunOutp
 
 export type * from './protocol-causes.ts';
 export type * from './protocol-scheduling.ts';
+export type * from './protocol-session.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -83,25 +85,6 @@ export function isQuiet(input: UserInput): boolean {
     default:
       return false;
   }
-}
-
-/** An input and the moment it was given: after `position` deliveries, at `atUs`. */
-export interface SessionInput {
-  readonly position: number;
-  readonly atUs: number;
-  readonly input: UserInput;
-}
-
-/** All that has to be saved or shared: replaying it gives the same world. */
-export interface SavedSession {
-  readonly version: 1;
-  readonly config: WorldConfig;
-  readonly inputs: readonly SessionInput[];
-  /** Where the playhead was, and what its clock said. */
-  readonly position: number;
-  readonly nowUs: number;
-  /** What clients outside have been told lies after the playhead and is still to be shown. */
-  readonly ahead?: true;
 }
 
 // ---------------------------------------------------------------- what the page sees
@@ -293,6 +276,8 @@ export interface Update extends PictureChange {
   readonly quiet: boolean;
   /** Only where clients outside of the page have asked something. */
   readonly answers?: readonly TerminalAnswer[];
+  /** Only where a saved session has just been opened and went another way. */
+  readonly divergence?: Divergence;
 }
 
 // ---------------------------------------------------------------- commands

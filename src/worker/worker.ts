@@ -3,7 +3,7 @@ import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
 import { holdWhileAlive } from './life.ts';
 import { buffersOf } from './marks.ts';
-import type { Command, CommandEnvelope, FromPage, LifeSign, Reply, ReplyEnvelope, SavedSession, WorldConfig } from './protocol.ts';
+import type { Command, CommandEnvelope, FromPage, LifeSign, Reply, ReplyEnvelope, SavedSession, Update, WorldConfig } from './protocol.ts';
 
 let host: WorldHost | undefined;
 /** A world that has come up and was not opened yet, and its WorldConfig in JSON. */
@@ -18,18 +18,17 @@ function prepare(config: WorldConfig): void {
   }
 }
 
-function open(config: WorldConfig, session: SavedSession | undefined): WorldHost {
-  const opened = prepared?.config === JSON.stringify(config) ? prepared.host : new WorldHost(config);
+function open(config: WorldConfig, session: SavedSession | undefined): Update {
+  const ready = prepared?.config === JSON.stringify(config) ? prepared.host : undefined;
   prepared = undefined;
-  if (session) opened.restore(session);
-  return opened;
+  const opened = ready ?? new WorldHost(config);
+  const divergence = session && opened.restore(session);
+  host = opened;
+  return { ...host.jumped(), ...(divergence && { divergence }) };
 }
 
 function reply(command: Command): Reply {
-  if (command.type === 'open') {
-    host = open(command.config, command.session);
-    return host.jumped();
-  }
+  if (command.type === 'open') return open(command.config, command.session);
   return host ? host.handle(command) : { type: 'failure', what: 'notOpen', detail: command.type };
 }
 
@@ -40,7 +39,8 @@ function handle({ id, command }: CommandEnvelope): void {
   } catch (error) {
     answer = {
       type: 'failure',
-      what: 'crashed',
+      // A replay has a world of its own: the worker is as sound as before.
+      what: command.type === 'open' && command.session ? 'notReplayed' : 'crashed',
       detail: error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error),
     };
   }

@@ -150,6 +150,13 @@ export class Kernel {
     return slot?.running ? slot.state : undefined;
   }
 
+  /** Stands for all that was drawn so far, whatever the order of the actors and however many have drawn nothing. */
+  randomDigest(): number {
+    let digest = 0;
+    for (const { random, jitter } of this.slots) digest = (digest + random.digest() + jitter.digest()) | 0;
+    return digest;
+  }
+
   linkFaults(): ReadonlyMap<string, LinkFault> {
     return this.faults;
   }
