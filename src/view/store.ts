@@ -3,6 +3,7 @@ import { Abandoned, WorldClient, WorldFailure } from '../worker/client.ts';
 import type { WorkerLike } from '../worker/client.ts';
 import { isQuiet } from '../worker/protocol.ts';
 import type {
+  Divergence,
   Granularity,
   HttpRequest,
   Narration,
@@ -13,7 +14,7 @@ import type {
   UserInput,
   WorldConfig,
 } from '../worker/protocol.ts';
-import { isAlike, DEFAULT_CONFIG } from './config.ts';
+import { configFromAddress, isAlike, DEFAULT_CONFIG } from './config.ts';
 import { MarkStore } from './mark-store.ts';
 import { EMPTY_MODEL, applyUpdate } from './model.ts';
 import type { Model } from './model.ts';
@@ -33,6 +34,11 @@ export interface Flight {
   readonly startedMs: number;
   readonly durationMs: number;
 }
+
+/** Why the page does not show a saved session as it was. `failed`: the replay threw, and another session is open in its place. */
+export type ReplayProblem =
+  | ({ readonly kind: 'diverged' } & Divergence)
+  | { readonly kind: 'failed'; readonly session: SavedSession; readonly isLink: boolean };
 
 export interface WorldState {
   /** opening: the world boots or a session is replayed; dead: the worker died and nothing is lost; see `restart`. */
@@ -58,6 +64,7 @@ export interface WorldState {
   /** A command is under way that takes long enough to say so (opening, until quiet, seeking far). */
   readonly busy: boolean;
   readonly restored: boolean;
+  readonly replayProblem: ReplayProblem | undefined;
   /** The worker has answered nothing for seconds although it was asked: it computes, or is stuck. */
   readonly slow: boolean;
   /** Virtual time that the last move let pass. */
@@ -86,6 +93,7 @@ export const useWorld = create<WorldState>(() => ({
   granularity: 'message',
   busy: true,
   restored: false,
+  replayProblem: undefined,
   slow: false,
   skippedUs: 0,
 }));
@@ -94,6 +102,8 @@ const sessions = browserSessionStore();
 let config: WorldConfig = DEFAULT_CONFIG;
 let client: WorldClient | undefined;
 let lastSaved: SavedSession | undefined;
+/** The tab's own session could not be replayed: it stays in the database until somebody works on the one that stands in for it. */
+let unreplayed: SavedSession | undefined;
 
 function worker(): WorldClient {
   client ??= new WorldClient({
@@ -205,6 +215,8 @@ function hold(): void {
 async function persist(worked = false): Promise<void> {
   if (useWorld.getState().status !== 'ready') return;
   lastSaved = await worker().save();
+  if (worked) unreplayed = undefined;
+  if (unreplayed) return;
   // Unless the playhead has moved on meanwhile.
   if ((await sessions.save(lastSaved, worked)) && useWorld.getState().model.position === lastSaved.position) forgetPlayhead();
 }
@@ -219,6 +231,24 @@ function keepSoon(): void {
   }, KEEP_MS);
 }
 
+/** Opens a world of `config`. A session whose replay throws is not a failure of the worker, but a `replayProblem`. */
+async function replay(session: SavedSession | undefined, isLink = false): Promise<boolean> {
+  const ok = await run(async () => {
+    const update = await worker().open(config, session);
+    useWorld.setState({ replayProblem: update.divergence && { kind: 'diverged', ...update.divergence } });
+    return update;
+  });
+  if (ok || !session || useWorld.getState().failure?.code !== 'notReplayed') return ok;
+  useWorld.setState({ failure: undefined });
+  // Its configuration may be what was wrong.
+  config = configFromAddress() ?? DEFAULT_CONFIG;
+  if (!isLink) unreplayed = session;
+  await (isLink ? world.open() : replay(undefined));
+  // If the visitor's own session has failed as well, that is what they need to hear.
+  if (!isLink || !unreplayed) useWorld.setState({ replayProblem: { kind: 'failed', session, isLink } });
+  return false;
+}
+
 /** Everything that the page can do to the world. */
 export const world = {
   /** Opens a given session (a link), else the kept one, else a new world of the wanted shape. */
@@ -230,10 +260,9 @@ export const world = {
     // A link that asks for another cluster than the kept one gets what it asks for.
     const session = given || !wanted || (kept && isAlike(kept.config, wanted)) ? kept : undefined;
     config = session?.config ?? wanted ?? config;
-    const ok = await run(() => worker().open(config, session));
-    if (!ok && session) await run(() => worker().open(config, undefined));
-    useWorld.setState({ restored: ok && session !== undefined && session.inputs.length > 0 });
-    if (ok) lastSaved = session;
+    if (!(await replay(session, given !== undefined))) return;
+    useWorld.setState({ restored: session !== undefined && session.inputs.length > 0 });
+    lastSaved = session;
   },
   /** What the world was made of. */
   get config(): WorldConfig {
@@ -244,12 +273,12 @@ export const world = {
     player.pause();
     config = { ...next, ...(DEFAULT_CONFIG.addons && { addons: DEFAULT_CONFIG.addons }) };
     useWorld.getState().marks.clear();
-    if (await run(() => worker().open(config, undefined))) await persist(true);
+    if (await replay(undefined)) await persist(true);
     useWorld.setState({ restored: false });
   },
   /** Keeps the session for `comeBack`; the next ones do not touch it. */
   async setAside(): Promise<void> {
-    if (useWorld.getState().status === 'ready') await sessions.setAside(await worker().save());
+    if (useWorld.getState().status === 'ready') await sessions.setAside(unreplayed ?? (await worker().save()));
   },
   /** The session that was set aside, else a new one. */
   async comeBack(): Promise<void> {
@@ -257,7 +286,8 @@ export const world = {
     const session = await sessions.takeBack();
     config = session?.config ?? DEFAULT_CONFIG;
     useWorld.getState().marks.clear();
-    if (await run(() => worker().open(config, session))) await persist(true);
+    if (await replay(session)) await persist(true);
+    else if (session) await sessions.save(session, true);
   },
   /** After the worker died, or to stop what takes too long: a new one, with the session as it was last kept. */
   async restart(): Promise<void> {
@@ -266,7 +296,7 @@ export const world = {
     useWorld.getState().marks.clear();
     useWorld.setState({ status: 'opening', failure: undefined, flight: undefined });
     const session = lastSaved ?? (await sessions.load());
-    await run(() => worker().open(config, session));
+    await replay(session);
   },
   async input(input: UserInput, thenPlay = true): Promise<boolean> {
     if (!isQuiet(input)) telling.restart();
@@ -353,6 +383,6 @@ export const world = {
   keep: () => persist(),
   /** The page is closing and may not live until the database has written. */
   leave(): void {
-    if (useWorld.getState().status === 'ready') notePlayhead(useWorld.getState().model);
+    if (useWorld.getState().status === 'ready' && !unreplayed) notePlayhead(useWorld.getState().model);
   },
 };

@@ -31,6 +31,16 @@ export default {
     clientSeen: 'kubectl in the terminal has received a response: play or step to see what it did.',
     other: 'The control plane could not complete the action: {{detail}}',
   },
+  replay: {
+    diverged:
+      'The simulator has changed since this session was saved, so the replay may differ. Check it, then share a new link if needed.',
+    skipped:
+      'The simulator has changed since this session was saved, so the replay may differ. Steps skipped because they no longer apply: {{skipped}}. Check the result, then share a new link if needed.',
+    failed: 'This version cannot replay your saved session. Copy its link to keep it: your next change to this new cluster replaces it.',
+    linkFailed: 'This version cannot replay the session in this link. Your own session is open instead. Ask the sender for a new link.',
+    copy: 'Copy its link',
+    copyFailed: 'The browser did not allow copying. Allow this page to use the clipboard, then try again.',
+  },
   link: {
     broken: 'The session in this link cannot be read: it was truncated or altered. Your own session is open instead.',
     version:

@@ -16,6 +16,7 @@ import { notify } from '../shared/notices.ts';
 import { editorPort } from './commands.ts';
 import { clusterFacts, faultTargets, lastInput, statusOf } from './facts.ts';
 import { failureText, takeFailure } from './failures.ts';
+import { tellReplayProblems } from './replay-problems.ts';
 
 const LINK_PREFIX = '#s=';
 const SERVER = 'kube-apiserver';
@@ -60,11 +61,16 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 /** Links are rare, and packing one needs a library: it comes when it is needed. */
 const links = () => import('../../view/share.ts');
 
-async function share(): Promise<string> {
+async function linkTo(session: SavedSession): Promise<URL> {
   const { encodeSession } = await links();
   const address = new URL(globalThis.location.href);
+  address.hash = `s=${encodeSession(session)}`;
+  return address;
+}
+
+async function share(): Promise<string> {
+  const address = await linkTo(await world.save());
   nameStep(address);
-  address.hash = `s=${encodeSession(await world.save())}`;
   return address.href;
 }
 
@@ -149,6 +155,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   const opened = world.open(given, configFromAddress());
   await shown;
   tellFailures();
+  tellReplayProblems(linkTo);
   forgetAnswers();
   if (typeof linked === 'string') notify(i18next.t(`link.${linked}`, { ns: 'errors' }), { kind: 'problem' });
   await opened;
@@ -157,7 +164,8 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
     showLastFile(given);
     await world.keep();
   }
-  if (askedLesson() !== undefined) await (await lessons()).openAskedLesson(given !== undefined);
+  if (askedLesson() !== undefined)
+    await (await lessons()).openAskedLesson(given !== undefined && useWorld.getState().replayProblem?.kind !== 'failed');
   const hot = import.meta.hot;
   if (hot) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
   globalThis.addEventListener('pagehide', () => world.leave());

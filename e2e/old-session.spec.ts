@@ -1,0 +1,73 @@
+import type { Page } from '@playwright/test';
+import { decodeSession, encodeSession } from '../src/view/share.ts';
+import type { SavedSession } from '../src/worker/protocol.ts';
+import { expect, expectAccessible, test } from './support.ts';
+import { applyAndRun, openWorld, pause, pods } from './world.ts';
+
+/** Opens a link in the same tab; a fragment alone would load nothing. */
+async function follow(page: Page, session: SavedSession): Promise<void> {
+  await page.goto('about:blank');
+  await openWorld(page, `#s=${encodeSession(session)}`);
+}
+
+function sessionIn(address: string): SavedSession {
+  const session = decodeSession(new URL(address).hash.slice('#s='.length));
+  if (typeof session === 'string') throw new Error(`the link is no session: ${session}`);
+  return session;
+}
+
+/** Makes it the session that a new tab goes on with. */
+function store(page: Page, session: SavedSession): Promise<void> {
+  return page.evaluate(
+    (kept) =>
+      new Promise<void>((resolve) => {
+        const opening = indexedDB.open('wheelhouse');
+        opening.onsuccess = () => {
+          const writing = opening.result.transaction('sessions', 'readwrite');
+          writing.objectStore('sessions').put(kept, 'current');
+          writing.oncomplete = () => resolve();
+        };
+      }),
+    session,
+  );
+}
+
+test('a session of another simulator says that it may differ, and one that cannot be replayed costs nothing', async ({ page, context }) => {
+  await openWorld(page);
+  await applyAndRun(page, 3);
+  await pause(page);
+  await page.getByTestId('share').click();
+  const saved = sessionIn(await page.getByTestId('share-address').inputValue());
+  const notice = page.getByTestId('notice');
+
+  await follow(page, saved);
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  await expect(notice).toHaveCount(0);
+
+  // That simulator came up with fewer messages.
+  await follow(page, { ...saved, inputs: saved.inputs.map((given) => ({ ...given, position: given.position - 7 })) });
+  await expect(notice).toContainText('The simulator has changed since this session was saved');
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  await expectAccessible(page, '[data-testid="notice"]');
+
+  const impossible = { ...saved, config: { ...saved.config, options: { 'etcd.members': '7' } } };
+  await follow(page, impossible);
+  await expect(notice).toContainText('cannot replay the session in this link');
+  await expect(pods(page, 'Running')).toHaveCount(3);
+
+  await store(page, impossible);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const tab = await context.newPage();
+  await openWorld(tab);
+  // By now the new cluster would have been saved over it.
+  await tab.waitForTimeout(1500);
+  await tab.reload();
+  await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved session');
+  await tab.getByRole('button', { name: 'Copy its link' }).click();
+  await expect(tab.getByTestId('notice')).toContainText('Copied');
+  expect(sessionIn(await tab.evaluate(() => navigator.clipboard.readText()))).toMatchObject({
+    config: impossible.config,
+    inputs: saved.inputs,
+  });
+  await applyAndRun(tab, 3);
+});
