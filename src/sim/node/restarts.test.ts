@@ -155,3 +155,32 @@ describe('a machine that was off', () => {
     expect(world.ready('web')).toBe(true);
   });
 });
+
+describe('a node that loses power between the creation and the start of a container', () => {
+  function interrupted(restartPolicy: 'Never' | 'OnFailure'): NodeWorld {
+    const world = new NodeWorld();
+    world.addPod('once', { restartPolicy, containers: [{ name: 'c', image: 'busybox:1.36', command: ['sleep', '1'] }] });
+    while (world.kernel.nextBody().type !== 'cri-create-container-response') world.kernel.step();
+    world.switchNode('node-1', false);
+    world.run(10);
+    world.switchNode('node-1', true);
+    world.run(600);
+    return world;
+  }
+
+  // containerd recovers the container as created, computePodActions gives a Never pod that has any container no second sandbox,
+  // and getPhase counts a created container as waiting. https://github.com/kubernetes/kubernetes/issues/118321
+  it('leaves a pod with restartPolicy Never Pending until it is deleted, as the real kubelet does', () => {
+    const world = interrupted('Never');
+    expect(world.pod('once')?.status?.phase).toBe('Pending');
+    expect(world.pod('once')?.status?.containerStatuses?.[0]?.state).toEqual({ waiting: {} });
+    expect(starts(world, 'once')).toEqual([]);
+    world.deletePod('once');
+    world.run(60);
+    expect(world.status('once')).toBe('gone');
+  });
+
+  it('runs a pod with restartPolicy OnFailure in a new sandbox', () => {
+    expect(interrupted('OnFailure').pod('once')?.status?.phase).toBe('Succeeded');
+  });
+});

@@ -1,6 +1,6 @@
 /**
- * One workload of each kind, for the namespace `shop`. No pod has restartPolicy Never: computePodActions gives such a pod no second
- * sandbox, so it stays Pending if its node loses power between the creation and the start of its container.
+ * One workload of each kind, for the namespace `shop`. No pod has restartPolicy Never: as in real Kubernetes, such a pod stays Pending
+ * if its node loses power between the creation and the start of its container (pinned in src/sim/node/restarts.test.ts).
  */
 export const WORKLOADS = `
 {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
