@@ -6,6 +6,7 @@ import { recordOf } from '../../node/network/names.ts';
 import type { NameSource } from '../../node/network/names.ts';
 import { DNS_PORT } from '../../node/network/resolver.ts';
 import { elsewhere } from '../../node/network/routes.ts';
+import { siteNamed } from '../../node/network/sites.ts';
 import { nameOf } from './corefile.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
 
@@ -126,9 +127,12 @@ const kubernetes: Plugin = (directive, name, zones, names) => {
   return failed(names.isSynced ? 'NXDOMAIN' : 'SERVFAIL', name);
 };
 
-/** Nobody is outside to be asked; whoever was would know no name of the cluster. */
-const forward: Plugin = ({ args: [from = '.'] }, name) =>
-  isIn(name, nameOf(from)) ? failed('NXDOMAIN', name, elsewhere(name)) : undefined;
+/** Whoever is asked outside knows the sites that stand in for the internet, and no name of the cluster. */
+const forward: Plugin = ({ args: [from = '.'] }, name) => {
+  if (!isIn(name, nameOf(from))) return undefined;
+  const site = siteNamed(name);
+  return site ? { rcode: 'NOERROR', name, addresses: [site.address], missing: '' } : failed('NXDOMAIN', name, elsewhere(name));
+};
 
 const CHAIN: readonly (readonly [string, Plugin])[] = [
   ['hosts', hosts],

@@ -40,6 +40,13 @@ spec: {restartPolicy: Never, ${spec} containers: [{name: box, image: "busybox:1.
 }
 
 describe('CoreDNS', () => {
+  it('forwards the names of the stub sites, which a cluster without it resolves too', () => {
+    const script = 'nslookup example.com | grep 104; wget -qO- example.com | grep -c h1; wget -qO- example.org 2>&1';
+    const without = printed(new TestCluster(1, 3), script);
+    expect(without).toMatch(/^Address: 104\.20\.23\.154\n1\nwget: bad address 'example\.org'/);
+    expect(printed(installed(), script)).toBe(without);
+  });
+
   it('is asked through its Service, with one question after the other', () => {
     const cluster = installed('        log\n');
     expect(cluster.kubectl(['cluster-info']).stdout).toContain(
