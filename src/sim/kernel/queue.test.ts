@@ -20,14 +20,16 @@ it('gives events out in the order of a sorted list, across cancellations and sna
         expect(queue.pop(Infinity) ? { timeUs: queue.timeUs, id: queue.id, to: queue.to } : undefined).toEqual(first);
         nowUs = first?.timeUs ?? nowUs;
       };
+      const cancel = (): void => {
+        const timer = waiting.findLast(({ to }) => to === 0);
+        expect(queue.cancel(timer?.id ?? steps.length + 1)).toBe(timer !== undefined);
+        waiting = waiting.filter((event) => event !== timer);
+      };
       steps.forEach((each, index) => {
         if (each === 'pop') pop();
         else if (each === 'restore') queue = EventQueue.restore(queue.snapshot());
-        else if (each === 'cancel') {
-          const timer = waiting.findLast(({ to }) => to === 0);
-          expect(queue.cancel(timer?.id ?? index + 1)).toBe(timer !== undefined);
-          waiting = waiting.filter((event) => event !== timer);
-        } else {
+        else if (each === 'cancel') cancel();
+        else {
           const event = { timeUs: nowUs + each.delayUs, id: index + 1, to: each.isTimer ? 0 : 1 };
           queue.push(event.timeUs, event.id, 0, 0, event.to, 0, {}, each.isTimer);
           waiting.push(event);
