@@ -6,6 +6,8 @@ import { DEFAULT_CONFIG, ownServiceAddress, withFlags } from '../sim/apiserver/c
 import { API_SERVER } from '../sim/apiserver/messages.ts';
 import { flagsFor } from '../sim/cluster.ts';
 import type { Component, MachineSpec } from '../sim/cluster.ts';
+import { CONTROLLER_MANAGER } from '../sim/controllers/controller-manager.ts';
+import { flagWarnings } from '../sim/controllers/options.ts';
 import { OptionError } from '../sim/option-error.ts';
 import { bridgeBackends } from './backends.ts';
 import { serve } from './facade.ts';
@@ -194,6 +196,7 @@ async function main(): Promise<void> {
   }
   // A fault of one component is told; the clients of the others keep their server.
   if (values.clock === 'real') new WallClock(world, (error) => console.error(error)).catchUp();
+  for (const warning of flagWarnings(flagsFor(CONTROLLER_MANAGER, options))) console.error(`Warning: ${warning}`);
   for (const [kind, count] of Object.entries(world.unknown)) console.error(`not served: ${count} × ${kind}`);
   console.log(`Kubernetes API on ${url}  (kubectl ${kubeconfigFile === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfigFile}`})`);
 }

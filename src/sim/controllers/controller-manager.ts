@@ -29,10 +29,11 @@ import type {
   Tag,
 } from './controller-run.ts';
 import type { Controller, Enqueue, Scope } from './controller.ts';
+import { OptionError } from '../option-error.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';
 import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';
-import { parseOptions, unsupportedFlag } from './options.ts';
+import { parseOptions } from './options.ts';
 import type { Options } from './options.ts';
 
 export const CONTROLLER_MANAGER = 'kube-controller-manager';
@@ -199,7 +200,7 @@ function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Opti
 function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
   const options = parseOptions(args.flags ?? {});
   for (const flag of Object.keys(args.flags ?? {}))
-    if (!program.takes(flag)) throw unsupportedFlag(flag, `${program.kind} runs no controller that uses it`);
+    if (!program.takes(flag)) throw new OptionError(`flag --${flag} is not supported: ${program.kind} runs no controller that uses it`);
   const enabled = program.controllers.filter((controller) => isEnabled(controller, options));
   const client = new ApiClient<Tag>(identityOf(program, options, 'shared-informers'));
   return new ControllerManagerState(

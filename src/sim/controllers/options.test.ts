@@ -3,6 +3,7 @@ import { cloudActors } from '../addons/cloud-controller-manager/index.ts';
 import { OptionError } from '../option-error.ts';
 import { CONTROLLER_MANAGER, controllerManager } from './controller-manager.ts';
 import type { ControllerManagerState } from './controller-manager.ts';
+import { flagWarnings } from './options.ts';
 
 type Flags = Readonly<Record<string, string>>;
 const runsWith = (flags: Flags): ControllerManagerState['runs'] => controllerManager.init(CONTROLLER_MANAGER, { flags }).runs;
@@ -36,15 +37,18 @@ describe('flags of the controller manager', () => {
   it.each([
     ['attach-detach-reconcile-sync-period', '1m'],
     ['cluster-name', 'mine'],
-    ['concurrent-service-syncs', '2'],
     ['disable-attach-detach-reconcile-sync', 'true'],
     ['legacy-service-account-token-clean-up-period', '24h'],
     ['min-resync-period', '1h'],
     ['namespace-sync-period', '1m'],
     ['route-reconciliation-period', '5s'],
-  ])('do not include %s, which would have no effect', (flag, value) => {
-    expect(() => runsWith({ [flag]: value })).toThrow(OptionError);
-    expect(() => runsWith({ [flag]: value })).toThrow(`flag --${flag} is not supported: `);
+  ])('include %s with a warning, as it has no effect', (flag, value) => {
+    expect(() => runsWith({ [flag]: value })).not.toThrow();
+    expect(flagWarnings({ [flag]: value, 'kube-api-qps': '5' })).toEqual([expect.stringContaining(`flag --${flag} has no effect: `)]);
+  });
+
+  it('do not include those of the cloud controller manager', () => {
+    expect(() => runsWith({ 'concurrent-service-syncs': '2' })).toThrow(OptionError);
   });
 
   it('are refused by the cloud controller manager unless it uses them', () => {

@@ -76,21 +76,20 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'use-service-account-credentials': boolean(true),
 };
 
-const NO_ATTACHMENT_CHECK = 'attached volumes are not verified periodically';
-const NO_RESYNC = 'informers do not resync';
-/** Real flags that tune something which is not simulated, and why. To accept them would promise an effect. */
-const UNSUPPORTED: ReadonlyMap<string, string> = new Map([
-  ['attach-detach-reconcile-sync-period', NO_ATTACHMENT_CHECK],
+/** Real flags that tune something which is not simulated, so that the command line of a real cluster can be used. */
+const INEFFECTIVE: ReadonlyMap<string, string> = new Map([
+  ['attach-detach-reconcile-sync-period', 'attached volumes are not verified periodically'],
   ['cluster-name', 'nothing is named after the cluster'],
-  ['disable-attach-detach-reconcile-sync', NO_ATTACHMENT_CHECK],
+  ['disable-attach-detach-reconcile-sync', 'attached volumes are not verified periodically'],
   ['legacy-service-account-token-clean-up-period', 'legacy tokens are not cleaned up'],
-  ['min-resync-period', NO_RESYNC],
-  ['namespace-sync-period', NO_RESYNC],
+  ['min-resync-period', 'informers do not resync'],
+  ['namespace-sync-period', 'informers do not resync'],
   ['route-reconciliation-period', 'there is no route controller'],
 ]);
 
-export function unsupportedFlag(name: string, why: string): OptionError {
-  return new OptionError(`flag --${name} is not supported: ${why}`);
+/** One line for each of the flags that is accepted but changes nothing. */
+export function flagWarnings(flags: Readonly<Record<string, string>>): readonly string[] {
+  return [...INEFFECTIVE].filter(([name]) => name in flags).map(([name, why]) => `flag --${name} has no effect: ${why}`);
 }
 
 export interface Options {
@@ -100,15 +99,14 @@ export interface Options {
 
 /**
  * Defaults overlaid by flags, given without dashes in front: `{'node-monitor-grace-period': '6s'}`.
- * Throws OptionError for an unknown or unsupported flag, a malformed value, or flags that exclude each other.
+ * Throws OptionError for an unknown flag, a malformed value, or flags that exclude each other.
  */
 export function parseOptions(flags: Readonly<Record<string, string>>): Options {
   const numbers: Record<string, number> = {};
   const texts: Record<string, string> = {};
   for (const [name, flag] of Object.entries(FLAGS)) set(name, flag.type, flag.value, numbers, texts);
   for (const [name, value] of Object.entries(flags)) {
-    const why = UNSUPPORTED.get(name);
-    if (why !== undefined) throw unsupportedFlag(name, why);
+    if (INEFFECTIVE.has(name)) continue;
     const flag = Object.hasOwn(FLAGS, name) ? FLAGS[name] : undefined;
     if (!flag) throw new OptionError(`unknown flag: --${name}`);
     set(name, flag.type, value, numbers, texts);
