@@ -47,6 +47,17 @@ for (const [name, width, height, query, letters] of [
   });
 }
 
+for (const count of [30, 300]) {
+  test(`on a small laptop all of ${count} nodes are in view, and no letter is too small`, async ({ page }) => {
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await openPage(page, `?nodes=${count}`);
+    const stage = page.getByTestId('stage');
+    await expect(stage).toContainText(`zone-c · ${count / 3}`, { timeout: 120_000 });
+    await expect(count === 30 ? page.getByTestId('node-node-30') : stage.getByRole('img', { name: /300/ })).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
+  });
+}
+
 test('beside a decision the whole stage is seen, and the editor comes back afterwards', async ({ page }) => {
   await openWorld(page);
   await applyAndRun(page, 3);

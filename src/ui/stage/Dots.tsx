@@ -4,14 +4,16 @@ import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { instanceOf } from '../../base/actor-id.ts';
 import { useWorld } from '../../view/store.ts';
-import type { Scene, Tile } from '../../view/stage/scene.ts';
+import type { Box } from '../../view/stage/curve.ts';
+import type { Tile } from '../../view/stage/grid.ts';
+import type { Scene } from '../../view/stage/scene.ts';
 import { usePreferences } from '../shared/preferences.ts';
 import { useFocus } from './focus.ts';
 import { inspectNode } from './inspect.ts';
 import { stateOf } from './NodeTile.tsx';
 import styles from './Dots.module.css';
 
-/** Many nodes: one canvas, a square a node, filled as far as its pods fill it; found again by pointing and by the list. */
+/** Many nodes: one canvas, a square a node, with its pods in it; found again by pointing and by the list. */
 export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Element {
   const { scene, lookInside } = data as { readonly scene: Scene; readonly lookInside: (tile: Tile) => void };
   const { t } = useTranslation('stage');
@@ -86,19 +88,20 @@ function useDots(canvas: RefObject<HTMLCanvasElement | null>, scene: Scene, widt
       off: color('--phase-unknown'),
     };
     const now = new Set(focus.active ? [...focus.actors].map(instanceOf) : []);
-    for (const { node, box } of scene.tiles)
-      drawDot(
-        context,
-        box,
-        stateOf(nodes.get(node)),
-        podsByNode.get(node) ?? [],
-        nodes.get(node)?.maxPods ?? 110,
-        colors,
-        1 / scene.nearness,
-      );
+    const line = 1 / scene.nearness;
+    // One way for all nodes, or they could not be compared.
+    const isCounted = scene.tiles.every(({ node, box }) => (podsByNode.get(node)?.length ?? 0) <= podsPerRow(box) ** 2);
+    for (const { node, box } of scene.tiles) {
+      const pods = podsByNode.get(node) ?? [];
+      context.fillStyle = colors.surface;
+      context.fillRect(box.x, box.y, box.width, box.height);
+      if (isCounted) drawPods(context, box, pods, colors);
+      else drawLevel(context, box, pods, nodes.get(node)?.maxPods ?? 110, colors);
+      drawFrame(context, box, stateOf(nodes.get(node)), colors, line);
+    }
     context.strokeStyle = color('--now');
     context.setLineDash([]);
-    context.lineWidth = 2 / scene.nearness;
+    context.lineWidth = 2 * line;
     for (const { node, box } of scene.tiles) if (now.has(node)) context.strokeRect(box.x, box.y, box.width, box.height);
   }, [canvas, scene, nodes, podsByNode, theme, focus, width, height, origin.x, origin.y]);
 }
@@ -112,30 +115,46 @@ interface Colors {
   readonly off: string;
 }
 
-function drawDot(
-  context: CanvasRenderingContext2D,
-  box: Tile['box'],
-  state: ReturnType<typeof stateOf>,
-  pods: readonly { readonly phase: string }[],
-  maxPods: number,
-  colors: Colors,
-  line: number,
-): void {
-  context.fillStyle = colors.surface;
-  context.fillRect(box.x, box.y, box.width, box.height);
-  const inset = box.height > 10 ? 2 : 1;
+type Pods = readonly { readonly phase: string }[];
+
+const POD_SIDE = 4;
+const POD_PITCH = POD_SIDE + 1;
+const insetOf = (box: Box): number => (box.height > 10 ? 2 : 1);
+const podsPerRow = (box: Box): number => Math.floor((box.width - 2 * insetOf(box) + 1) / POD_PITCH);
+const toneOf = ({ phase }: Pods[number]): 'fill' | 'pending' | 'failed' =>
+  phase === 'Failed' ? 'failed' : ['Running', 'NotReady', 'Succeeded'].includes(phase) ? 'fill' : 'pending';
+
+/** A small square for each pod: solid if it runs, hollow if it is on its way, a bar if it has failed. */
+function drawPods(context: CanvasRenderingContext2D, box: Box, pods: Pods, colors: Colors): void {
+  const perRow = podsPerRow(box);
+  const edge = (box.width - perRow * POD_PITCH + 1) / 2;
+  pods.forEach((pod, i) => {
+    const [x, y] = [box.x + edge + (i % perRow) * POD_PITCH, box.y + edge + Math.floor(i / perRow) * POD_PITCH];
+    const tone = toneOf(pod);
+    context.fillStyle = colors[tone];
+    if (tone === 'failed') return context.fillRect(x, y + 1, POD_SIDE, POD_SIDE - 2);
+    context.fillRect(x, y, POD_SIDE, POD_SIDE);
+    context.fillStyle = colors.surface;
+    if (tone === 'pending') context.fillRect(x + 1, y + 1, POD_SIDE - 2, POD_SIDE - 2);
+  });
+}
+
+/** Fills the square as far as its pods fill the node. */
+function drawLevel(context: CanvasRenderingContext2D, box: Box, pods: Pods, maxPods: number, colors: Colors): void {
+  const inset = insetOf(box);
   const inner = box.height - inset * 2;
   let bottom = box.y + box.height - inset;
-  const portion = (phases: readonly string[], color: string): void => {
-    const share = pods.filter((pod) => phases.includes(pod.phase)).length / Math.max(1, maxPods);
-    const tall = share > 0 ? Math.max(2, share * inner) : 0;
-    context.fillStyle = color;
-    context.fillRect(box.x + inset, bottom - tall, box.width - inset * 2, tall);
+  for (const tone of ['fill', 'pending', 'failed'] as const) {
+    const share = pods.filter((pod) => toneOf(pod) === tone).length / Math.max(1, maxPods);
+    const tall = share > 0 ? Math.max(Math.min(2, inner / 3), share * inner) : 0;
+    context.fillStyle = colors[tone];
+    context.fillRect(box.x + inset, bottom - tall, inner, tall);
     bottom -= tall;
-  };
-  portion(['Running', 'NotReady', 'Succeeded'], colors.fill);
-  portion(['Pending', 'Creating', 'Terminating', 'Unknown'], colors.pending);
-  portion(['Failed'], colors.failed);
+  }
+}
+
+function drawFrame(context: CanvasRenderingContext2D, box: Box, state: ReturnType<typeof stateOf>, colors: Colors, line: number): void {
+  const inset = insetOf(box);
   context.lineWidth = line;
   context.setLineDash(state === 'ready' ? [] : [3 * line, 2 * line]);
   context.strokeStyle = state === 'ready' ? colors.line : state === 'off' ? colors.off : colors.failed;

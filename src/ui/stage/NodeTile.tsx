@@ -4,7 +4,8 @@ import type { NodeSummary, PodSummary } from '../../worker/protocol.ts';
 import { useWorld } from '../../view/store.ts';
 import { PART_KINDS, TIGHT_BELOW } from '../../view/stage/scene.ts';
 import { densityFor, insideFits } from '../../view/stage/density.ts';
-import type { TileLevel } from '../../view/stage/scene.ts';
+import { nameOnTile } from '../../view/stage/grid.ts';
+import type { TileLevel } from '../../view/stage/grid.ts';
 import { later } from '../shared/later.tsx';
 import { PhaseGlyph } from '../shared/PhaseGlyph.tsx';
 import { useFocus, useInspected, useStanding } from './focus.ts';
@@ -18,7 +19,7 @@ const NO_PODS: readonly PodSummary[] = [];
 const GIB = 1024 ** 3;
 /** What the header and the parts take from a tile, and the edges. */
 const ABOVE_PODS: Readonly<Record<TileLevel, number>> = { parts: 62, cells: 22, dots: 0 };
-const SIDES = 20;
+const SIDES: Readonly<Record<TileLevel, number>> = { parts: 20, cells: 8, dots: 0 };
 /** Narrower than this the header has no room for long bars. */
 const NARROW_BELOW = 300;
 /** Wide enough for one pod with its name. */
@@ -44,7 +45,7 @@ export function NodeTile({ data, width = 0, height = 0 }: NodeProps): React.JSX.
   const standing = !focus.active ? undefined : [...focus.actors].some((actor) => actor.endsWith(`/${node}`)) ? 'now' : 'back';
   const state = stateOf(summary);
   const room = { width: width * nearness, height: height * nearness };
-  const inner = { width: room.width - SIDES, height: room.height - ABOVE_PODS[level] };
+  const inner = { width: room.width - SIDES[level], height: room.height - ABOVE_PODS[level] };
   const near = level === 'parts' && nearness > 1 && insideFits(pods.length, inner.width, inner.height);
   return (
     <section
@@ -66,7 +67,7 @@ export function NodeTile({ data, width = 0, height = 0 }: NodeProps): React.JSX.
         onClick={() => inspectNode(node)}
         onDoubleClick={lookInside}
       >
-        <span className={styles['name']}>{node}</span>
+        <span className={styles['name']}>{nameOnTile(node, room.width)}</span>
         {state !== 'ready' && level === 'parts' && <span className={styles['state']}>{t(`node.state.${state}`)}</span>}
         {level === 'parts' && summary && <Bars summary={summary} pods={pods} />}
       </button>

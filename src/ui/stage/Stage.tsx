@@ -4,8 +4,9 @@ import type { RefObject } from 'react';
 import '@xyflow/react/dist/base.css';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nearnessAt, sceneFor, variantFor, viewFor, viewInto } from '../../view/stage/scene.ts';
-import type { Scene, SceneNode, Tile } from '../../view/stage/scene.ts';
+import type { SceneNode, Tile } from '../../view/stage/grid.ts';
+import { heightInView, nearnessAt, sceneFor, variantFor, viewFor, viewInto } from '../../view/stage/scene.ts';
+import type { Scene } from '../../view/stage/scene.ts';
 import { useWorld } from '../../view/store.ts';
 import { ApiServerCard } from './ApiServerCard.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
@@ -125,10 +126,14 @@ function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted {
   const uiScale = useUiScale();
   const nodes = useSceneNodes();
   const variant = width > 0 ? variantFor(width, height, uiScale) : 'wide';
-  const whole = useMemo(() => sceneFor(nodes, variant), [nodes, variant]);
+  const mostHeight = heightInView(variant, width, height, uiScale);
+  const whole = useMemo(() => sceneFor(nodes, variant, 1, mostHeight), [nodes, variant, mostHeight]);
   const view = useMemo(() => viewFor(whole, width, height, uiScale), [whole, width, height, uiScale]);
   const nearness = useStore((state) => nearnessAt(state.transform[2], view.zoom));
-  const scene = useMemo(() => (nearness === 1 ? whole : sceneFor(nodes, variant, nearness)), [whole, nodes, variant, nearness]);
+  const scene = useMemo(
+    () => (nearness === 1 ? whole : sceneFor(nodes, variant, nearness, mostHeight)),
+    [whole, nodes, variant, nearness, mostHeight],
+  );
   const { getViewport, setViewport } = useReactFlow();
   // The node that one has come near to: it stays in view when the inspector takes a part of the place.
   const inside = useRef<string>(undefined);

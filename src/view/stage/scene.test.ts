@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { pointAt } from './curve.ts';
 import type { Box } from './curve.ts';
-import { nearnessAt, sceneFor, variantFor, viewFor, viewInto } from './scene.ts';
+import { nameOnTile } from './grid.ts';
+import { heightInView, nearnessAt, sceneFor, variantFor, viewFor, viewInto } from './scene.ts';
 import { curveBetween } from './ways.ts';
 
 const nodes = (count: number): { readonly name: string; readonly zone: string }[] =>
@@ -9,11 +10,10 @@ const nodes = (count: number): { readonly name: string; readonly zone: string }[
 const overlap = (a: Box, b: Box): boolean => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 describe('the scene', () => {
-  for (const count of [1, 3, 6, 12, 30, 60, 300, 1000]) {
-    it.each(['wide', 'compact', 'spread'] as const)(`keeps its width and overlaps nothing with ${count} nodes, %s`, (variant) => {
+  for (const count of [1, 3, 6, 12, 13, 30, 60, 300, 1000, 2000]) {
+    it.each(['wide', 'compact', 'spread'] as const)(`keeps its size and overlaps nothing with ${count} nodes, %s`, (variant) => {
       const scene = sceneFor(nodes(count), variant);
-      expect(scene.extent.width).toBe(sceneFor(nodes(3), variant).extent.width);
-      expect(scene.extent.height).toBeLessThan(750);
+      expect(scene.extent).toEqual(sceneFor(nodes(3), variant).extent);
       const boxes = [...Object.values(scene.components), ...scene.tiles.map((tile) => tile.box)];
       const clashes = boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)));
       expect(clashes).toEqual([]);
@@ -31,6 +31,33 @@ describe('the scene', () => {
     const { x, zoom } = viewFor(scene, width, height, 1.4);
     expect(x + scene.extent.width * zoom).toBeLessThanOrEqual(width);
     expect(zoom).toBeGreaterThanOrEqual(1);
+  });
+
+  it.each([
+    ['a small laptop', 716, 471, 1],
+    ['a laptop', 1008, 604, 1],
+    ['a laptop beside the inspector', 628, 604, 1],
+    ['a projector', 1344, 700, 1.4],
+  ])('shows all nodes on %s from as near as it shows three', (_, width, height, uiScale) => {
+    const variant = variantFor(width, height, uiScale);
+    const sceneOf = (count: number) => sceneFor(nodes(count), variant, 1, heightInView(variant, width, height, uiScale));
+    expect(sceneOf(30).level).toBe('cells');
+    for (const count of [13, 30, 36, 37, 100, 300, 2000]) {
+      const scene = sceneOf(count);
+      const { y, zoom } = viewFor(scene, width, height, uiScale);
+      expect(zoom).toBeCloseTo(viewFor(sceneOf(3), width, height, uiScale).zoom);
+      expect(y + Math.max(...scene.tiles.map(({ box }) => box.y + box.height)) * zoom).toBeLessThanOrEqual(height);
+    }
+  });
+
+  it('leaves the zones out where their names alone would fill the place', () => {
+    const scene = sceneFor(nodes(40).map(({ name }) => ({ name, zone: name })));
+    expect(scene.zones).toEqual([]);
+    expect(scene.extent).toEqual(sceneFor(nodes(3)).extent);
+  });
+
+  it('shortens only numbered nodes, and only on narrow tiles', () => {
+    expect([nameOnTile('node-28', 80), nameOnTile('node-28', 48), nameOnTile('gpu-1', 48)]).toEqual(['node-28', '28', 'gpu-1']);
   });
 
   it('counts nodes as people do', () => {
@@ -81,7 +108,7 @@ describe('the scene', () => {
     [300, 'dots', 'cells', 'parts'],
     [1000, 'dots', 'dots', 'parts'],
   ] as const)('shows more of each of %i nodes from nearer', (count, far, near, inside) => {
-    expect([1, 6.5, 20].map((nearness) => sceneFor(nodes(count), 'wide', nearness).shown)).toEqual([far, near, inside]);
+    expect([1, 6.5, 28].map((nearness) => sceneFor(nodes(count), 'wide', nearness).shown)).toEqual([far, near, inside]);
     const whole = sceneFor(nodes(count));
     const { zoom } = viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1);
     expect(sceneFor(nodes(count), 'wide', nearnessAt(zoom, 1)).shown).toBe('parts');

@@ -2,19 +2,8 @@
 // API server in the same spot every day, and only the grid of nodes grows. Units are px at zoom 1; the wide design with
 // three nodes fits a 1440 px screen, the compact one a 1024 px screen or the place beside the inspector, without shrinking the 12 px labels.
 import type { Box, Point } from './curve.ts';
-
-/** parts: kubelet, runtime, plugins and pods; cells: a name and pod cells; dots: one small square a node. */
-export type TileLevel = 'parts' | 'cells' | 'dots';
-export interface Tile {
-  readonly node: string;
-  readonly zone: string;
-  readonly box: Box;
-}
-export interface ZoneLabel {
-  readonly zone: string;
-  readonly nodes: number;
-  readonly box: Box;
-}
+import { gridFor } from './grid.ts';
+import type { FewNodes, SceneNode, Shape, Tile, TileLevel, ZoneLabel } from './grid.ts';
 
 export interface Scene {
   readonly variant: Variant;
@@ -54,7 +43,7 @@ interface Design {
   readonly components: Readonly<Record<ComponentId, Box>>;
   readonly nodesAt: Point;
   readonly nodesWidth: number;
-  readonly gap: number;
+  readonly fewNodes: readonly FewNodes[];
   /** With three nodes; what a screen must have room for. */
   readonly width: number;
   readonly height: number;
@@ -75,7 +64,11 @@ const WIDE: Design = {
   },
   nodesAt: { x: 470, y: 188 },
   nodesWidth: 420,
-  gap: 12,
+  fewNodes: [
+    { upTo: 3, level: 'parts', columns: 1, height: 104, gap: 12 },
+    { upTo: 6, level: 'parts', columns: 2, height: 104, gap: 12 },
+    { upTo: 12, level: 'cells', columns: 4, height: 78, gap: 8 },
+  ],
   width: 890,
   height: 524,
 };
@@ -90,7 +83,10 @@ const COMPACT: Design = {
   },
   nodesAt: { x: 352, y: 180 },
   nodesWidth: 252,
-  gap: 6,
+  fewNodes: [
+    { upTo: 3, level: 'parts', columns: 1, height: 88, gap: 6 },
+    { upTo: 12, level: 'cells', columns: 3, height: 60, gap: 8 },
+  ],
   width: 604,
   height: 456,
 };
@@ -135,10 +131,22 @@ export function nearnessAt(zoom: number, whole: number): number {
 const PARTS_FROM = { width: 180, height: 100 } as const;
 const CELLS_FROM = { width: 78, height: 40 } as const;
 
-function levelAt({ width, height }: Shape['box'], level: TileLevel, nearness: number): TileLevel {
+function levelAt({ width, height, level }: Shape, nearness: number): TileLevel {
   const fits = (room: typeof PARTS_FROM | typeof CELLS_FROM): boolean => width * nearness >= room.width && height * nearness >= room.height;
   if (level === 'parts' || fits(PARTS_FROM)) return 'parts';
   return fits(CELLS_FROM) ? 'cells' : level;
+}
+
+/** The zoom that has something of this size in view, in a place of so many px. */
+function zoomFor(size: Pick<Box, 'width' | 'height'>, width: number, height: number, uiScale: number): number {
+  const wanted = Math.min((width - 2 * EDGE) / size.width, (height - 2 * EDGE_ABOVE) / size.height);
+  return Math.min(ZOOM_MAX * uiScale, Math.max(zoomMin(uiScale), wanted));
+}
+
+/** How high a scene may grow, in px of the scene, without being seen from farther away than with three nodes. */
+export function heightInView(variant: Variant, width: number, height: number, uiScale: number): number {
+  const design = DESIGNS[variant];
+  return Math.max(design.height, Math.floor((height - 2 * EDGE_ABOVE) / zoomFor(design, width, height, uiScale)));
 }
 
 /** Where to look from to see the whole scene: in the middle where it fits, else from its upper left corner. */
@@ -149,13 +157,11 @@ export function viewFor(
   uiScale: number,
 ): { readonly x: number; readonly y: number; readonly zoom: number } {
   const room = { width: width - 2 * EDGE, height: height - 2 * EDGE_ABOVE };
-  const wanted = Math.min(room.width / extent.width, room.height / extent.height);
-  const zoom = Math.min(ZOOM_MAX * uiScale, Math.max(zoomMin(uiScale), wanted));
+  const zoom = zoomFor(extent, width, height, uiScale);
   const offset = (edge: number, space: number, size: number): number => edge + Math.max(0, (space - size * zoom) / 2);
   return { x: offset(EDGE, room.width, extent.width), y: offset(EDGE_ABOVE, room.height, extent.height), zoom };
 }
 
-const ZONE_LABEL_HEIGHT = 20;
 /** From so near a pod has room for what is inside it. */
 const INSIDE_FROM = 1.4;
 
@@ -176,63 +182,19 @@ const PART_GAP = 12;
 const PART_HEIGHT = 24;
 const TILE_HEADER_HEIGHT = 30;
 
-interface Shape {
-  readonly level: TileLevel;
-  readonly columns: number;
-  readonly box: { readonly width: number; readonly height: number };
-  readonly gap: number;
-  readonly zoned: boolean;
-}
-
-/** How tiles look for so many nodes: they shrink so that the grid keeps its place and every label its 12 px. */
-function shapeFor(nodes: number, variant: Variant): Shape {
-  const { nodesWidth, gap } = DESIGNS[variant];
-  const wide = variant === 'wide';
-  const columnsOf = (columns: number, space: number): number => Math.floor((nodesWidth - (columns - 1) * space) / columns);
-  if (nodes <= 3) return { level: 'parts', columns: 1, box: { width: nodesWidth, height: wide ? 104 : 88 }, gap, zoned: false };
-  if (nodes <= 6 && wide) return { level: 'parts', columns: 2, box: { width: columnsOf(2, gap), height: 104 }, gap, zoned: false };
-  if (nodes <= 12)
-    return {
-      level: 'cells',
-      columns: wide ? 4 : 3,
-      box: { width: columnsOf(wide ? 4 : 3, 8), height: wide ? 78 : 60 },
-      gap: 8,
-      zoned: false,
-    };
-  if (nodes <= 36)
-    return {
-      level: 'cells',
-      columns: wide ? 6 : 4,
-      box: { width: columnsOf(wide ? 6 : 4, 6), height: wide ? 50 : 44 },
-      gap: 6,
-      zoned: true,
-    };
-  const side = nodes <= 120 ? 24 : nodes <= 400 ? 14 : 9;
-  const space = side > 10 ? 3 : 2;
-  return {
-    level: 'dots',
-    columns: Math.floor((nodesWidth + space) / (side + space)),
-    box: { width: side, height: side },
-    gap: space,
-    zoned: true,
-  };
-}
-
-export interface SceneNode {
-  readonly name: string;
-  readonly zone: string;
-}
-
-/** The scene for these nodes, in a stable order: by zone where zones are drawn, then by name as people count. */
-export function sceneFor(nodes: readonly SceneNode[], variant: Variant = 'wide', nearness = 1): Scene {
-  const shape = shapeFor(nodes.length, variant);
-  const { components, nodesAt, width, height } = DESIGNS[variant];
-  const sorted = [...nodes].sort((a, b) => (shape.zoned ? compareText(a.zone, b.zone) : 0) || compareText(a.name, b.name));
-  const { tiles, zones, bottom } = placeTiles(sorted, shape, nodesAt);
+/** The scene for these nodes. `mostHeight` is what it may grow to for their sake, in px of the scene. */
+export function sceneFor(
+  nodes: readonly SceneNode[],
+  variant: Variant = 'wide',
+  nearness = 1,
+  mostHeight = DESIGNS[variant].height,
+): Scene {
+  const { components, nodesAt, nodesWidth, fewNodes, width, height } = DESIGNS[variant];
+  const { shape, tiles, zones, bottom } = gridFor(nodes, { ...nodesAt, width: nodesWidth, height: mostHeight - nodesAt.y }, fewNodes);
   const anchors = new Map<string, Box>(COMPONENT_IDS.map((id) => [id, components[id]]));
   for (const id of PASSING) anchors.set(id, besideCards(DESIGNS[variant], id));
   for (const [id, box] of membersOf(components.etcd)) anchors.set(id, box);
-  const shown = levelAt(shape.box, shape.level, nearness);
+  const shown = levelAt(shape, nearness);
   for (const tile of tiles) for (const [kind, box] of partsOf(tile.box, shown, nearness)) anchors.set(`${kind}/${tile.node}`, box);
   return {
     variant,
@@ -303,45 +265,6 @@ export function besideCards(design: Design, id: Passing): Box {
 /** The middle of the gap between the client and the API server. */
 export function underClient({ components: { kubectl, 'kube-apiserver': server } }: Design): number {
   return (kubectl.y + kubectl.height + server.y) / 2;
-}
-
-const collator = new Intl.Collator('en', { numeric: true });
-/** node-2 before node-10. */
-function compareText(a: string, b: string): number {
-  return collator.compare(a, b);
-}
-
-function placeTiles(
-  nodes: readonly SceneNode[],
-  shape: Shape,
-  at: Point,
-): { readonly tiles: readonly Tile[]; readonly zones: readonly ZoneLabel[]; readonly bottom: number } {
-  const tiles: Tile[] = [];
-  const zones: ZoneLabel[] = [];
-  let top = at.y;
-  for (const [zone, group] of shape.zoned ? groupByZone(nodes) : new Map([['', nodes]])) {
-    if (shape.zoned) {
-      zones.push({ zone, nodes: group.length, box: { x: at.x, y: top, width: 200, height: ZONE_LABEL_HEIGHT } });
-      top += ZONE_LABEL_HEIGHT;
-    }
-    group.forEach((node, i) => {
-      const x = at.x + (i % shape.columns) * (shape.box.width + shape.gap);
-      const y = top + Math.floor(i / shape.columns) * (shape.box.height + shape.gap);
-      tiles.push({ node: node.name, zone: node.zone, box: { x, y, ...shape.box } });
-    });
-    top += Math.ceil(group.length / shape.columns) * (shape.box.height + shape.gap) + (shape.zoned ? shape.gap : 0);
-  }
-  return { tiles, zones, bottom: top - shape.gap };
-}
-
-function groupByZone(nodes: readonly SceneNode[]): ReadonlyMap<string, readonly SceneNode[]> {
-  const groups = new Map<string, SceneNode[]>();
-  for (const node of nodes) {
-    const group = groups.get(node.zone);
-    if (group) group.push(node);
-    else groups.set(node.zone, [node]);
-  }
-  return groups;
 }
 
 export type PartKind = 'kubelet' | 'container-runtime' | 'cni' | 'csi-node';
