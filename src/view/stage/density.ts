@@ -1,6 +1,6 @@
 // How the pods of a node fit into its tile: with their names while they are few, then as ever smaller signs.
 
-export type DensityName = 'named' | 'some' | 'many' | 'crowd';
+export type DensityName = 'named' | 'some' | 'many' | 'crowd' | 'specks';
 export interface Density {
   readonly name: DensityName;
   /** The side of a sign in px. */
@@ -17,13 +17,15 @@ interface Step {
   readonly width: number;
   readonly height: number;
 }
+const CROWD: Step = { name: 'crowd', glyph: 6, width: 8, height: 8 };
 const STEPS: readonly Step[] = [
   { name: 'named', glyph: 16, width: 172, height: 24 },
   { name: 'some', glyph: 16, width: 24, height: 24 },
   { name: 'many', glyph: 11, width: 13, height: 13 },
-  { name: 'crowd', glyph: 6, width: 8, height: 8 },
+  CROWD,
+  { name: 'specks', glyph: 4, width: 6, height: 6 },
 ];
-/** What `+12` takes, in signs of the smallest kind. */
+/** Where not even specks fit, a crowd is drawn with the rest as a number: what `+12` takes, in its signs. */
 const REST = 4;
 
 /** The roomiest way to draw `count` pods in `width` × `height` px. Where tiles have no room for names, start at `from`. */
@@ -31,7 +33,7 @@ export function densityFor(count: number, width: number, height: number, from: D
   const steps = STEPS.slice(STEPS.findIndex((step) => step.name === from));
   const room = (step: Step): number => Math.max(0, Math.floor(width / step.width)) * Math.max(0, Math.floor(height / step.height));
   const fitting = steps.find((step) => room(step) >= count);
-  const last = fitting ?? (STEPS.at(-1) as Step);
+  const last = fitting ?? CROWD;
   return {
     name: last.name,
     glyph: last.glyph,
