@@ -1,28 +1,36 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PodSummary } from '../../worker/protocol.ts';
 import { useWorld, world } from '../../view/store.ts';
 import { PhaseGlyph } from '../shared/PhaseGlyph.tsx';
+import { useSize } from '../shared/useSize.ts';
 import { inspectPod } from './inspect.ts';
 import styles from './PendingPods.module.css';
 
-const SHOWN_MAX = 8;
+/** What a pod takes in the tray, and what `+120` does, in px. */
+const [POD_PX, MORE_PX] = [23, 36];
 const NO_PODS: readonly PodSummary[] = [];
 
 /** Pods that have no node yet, in front of the one that finds nodes; hovering says what stood in the way. */
 export function PendingPods(): React.JSX.Element | null {
-  const { t } = useTranslation('stage');
   const pods = useWorld((state) => state.model.podsByNode.get('')) ?? NO_PODS;
+  return pods.length === 0 ? null : <Tray pods={pods} />;
+}
+
+function Tray({ pods }: { readonly pods: readonly PodSummary[] }): React.JSX.Element {
+  const { t } = useTranslation('stage');
   const stuck = useWorld((state) => state.model.facts.scheduler.unschedulable);
-  if (pods.length === 0) return null;
+  const tray = useRef<HTMLUListElement>(null);
+  const { width } = useSize(tray);
+  const shown = pods.length * POD_PX <= width ? pods.length : Math.max(1, Math.floor((width - MORE_PX) / POD_PX));
   return (
-    <ul className={styles['tray']} aria-label={t('scheduler.tray', { count: pods.length })} data-testid="pending-pods">
-      {pods.slice(0, SHOWN_MAX).map((pod) => (
+    <ul ref={tray} className={styles['tray']} aria-label={t('scheduler.tray', { count: pods.length })} data-testid="pending-pods">
+      {pods.slice(0, shown).map((pod) => (
         <li key={pod.key}>
           <PendingPod pod={pod} stuck={stuck.includes(pod.key)} />
         </li>
       ))}
-      {pods.length > SHOWN_MAX && <li className={styles['more']}>+{pods.length - SHOWN_MAX}</li>}
+      {pods.length > shown && <li className={styles['more']}>+{pods.length - shown}</li>}
     </ul>
   );
 }
