@@ -58,6 +58,36 @@ for (const count of [30, 300]) {
   });
 }
 
+test('in a low window the timeline begins folded so that every node is seen, and stays open once opened', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openWorld(page);
+  await expect(page.getByTestId('node-node-3')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
+  await page.getByRole('button', { name: 'Expand the timeline' }).click();
+  await openWorld(page);
+  await expect(page.getByRole('button', { name: 'Collapse the timeline' })).toBeVisible();
+});
+
+const TWENTY_PODS = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 20
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: nginx}]}}
+`;
+
+test('the scheduler counts the waiting pods that its card has no room for', async ({ page }) => {
+  await openPage(page, '?nodes=0');
+  await writeFile(page, TWENTY_PODS);
+  await setSpeed(page, 'beats 256');
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.getByTestId('apply').click();
+  const tray = page.getByTestId('pending-pods');
+  await expect(tray).toHaveAccessibleName(/20/);
+  await expect(tray.getByText(`+${20 - (await tray.getByRole('button').count())}`)).toBeInViewport({ ratio: 1 });
+});
+
 test('beside a decision the whole stage is seen, and the editor comes back afterwards', async ({ page }) => {
   await openWorld(page);
   await applyAndRun(page, 3);

@@ -22,11 +22,20 @@ interface LayoutStore {
   readonly searchOpen: boolean;
 }
 
+/** In a lower window the timeline's lanes would push the last node off the stage. */
+const LANES_FROM_PX = 700;
+
+/** As somebody left it; until they choose, as the window has room. */
+function isTimelineKeptFolded(): boolean {
+  const chosen = readStored('folded.timeline');
+  return chosen === undefined ? globalThis.innerHeight < LANES_FROM_PX : chosen === 'yes';
+}
+
 export const useLayout = create<LayoutStore>()(() => ({
   editorFolded: readStored('folded.editor') === 'yes',
   terminalOpen: readStored('open.terminal') === 'yes',
   editorWidth: undefined,
-  timelineFolded: readStored('folded.timeline') === 'yes',
+  timelineFolded: isTimelineKeptFolded(),
   inspectorOpen: false,
   inspectorSettled: false,
   inspectorNeeded: false,
@@ -61,7 +70,7 @@ export function widenEditor(wide: boolean): void {
 
 /** Folded, the timeline keeps only its first strip, where the transport is. */
 export function foldTimeline(folded: boolean): void {
-  writeStored('folded.timeline', folded ? 'yes' : undefined);
+  writeStored('folded.timeline', folded ? 'yes' : 'no');
   useLayout.setState({ timelineFolded: folded });
 }
 
@@ -121,8 +130,7 @@ export function makeRoomForAudience(presenter: boolean): void {
 const LESSON_REM = 52;
 /** The stage of a lesson keeps its room on a small screen: the timeline folds meanwhile. */
 export function makeRoomForLesson(lesson: boolean): void {
-  const isKeptFolded = readStored('folded.timeline') === 'yes';
-  useLayout.setState({ timelineFolded: isKeptFolded || (lesson && globalThis.innerHeight < LESSON_REM * remPx()) });
+  useLayout.setState({ timelineFolded: isTimelineKeptFolded() || (lesson && globalThis.innerHeight < LESSON_REM * remPx()) });
 }
 
 const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);

@@ -103,13 +103,11 @@ function apart({ components, nodesAt, ...rest }: Design, by: number): Design {
     width: rest.width + by,
   };
 }
-/** The wide design is left where it would have to shrink further than this. */
-const WIDE_FROM = 0.92;
 
-/** Which design a place of so many px asks for. A class sees larger letters in a compact one, however large the place is. */
+/** Which design a place of so many px asks for: the wide one unless it would have to shrink. A class sees larger letters in a compact one. */
 export function variantFor(width: number, height: number, uiScale: number): Variant {
   const zoomOf = (design: Design): number => Math.min((width - 2 * EDGE) / design.width, (height - 2 * EDGE_ABOVE) / design.height);
-  if (uiScale === 1 && zoomOf(WIDE) >= WIDE_FROM) return 'wide';
+  if (uiScale === 1 && zoomOf(WIDE) >= 1) return 'wide';
   return zoomOf(DESIGNS.spread) >= zoomOf(COMPACT) ? 'spread' : 'compact';
 }
 
