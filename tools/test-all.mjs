@@ -6,7 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 
-const STEP_LIMIT_MS = 30 * 60_000;
+/** For what hangs: the browser tests take half an hour on two slow cores. */
+const STEP_LIMIT_MS = 60 * 60_000;
 /** The project's own tools first. */
 const PATH = [resolve('node_modules/.bin'), process.env['PATH']].join(delimiter);
 const REPORTS = { unit: '.cache/reports/unit.json', e2e: '.cache/reports/e2e.json' };
