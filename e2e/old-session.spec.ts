@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { decodeSession, encodeSession } from '../src/view/share.ts';
-import type { SavedSession } from '../src/worker/protocol.ts';
+import { decodeSession, encodeSession } from '../src/state/share.ts';
+import type { SavedSession } from '../src/protocol/index.ts';
 import { expect, expectAccessible, test } from './support.ts';
 import { applyAndRun, openWorld, pause, pods } from './world.ts';
 

@@ -1,4 +1,4 @@
-import { startWorker } from './view/world-worker.ts';
+import { startWorker } from './state/world-worker.ts';
 
 // Worker, session and page load beside each other: none waits for another before it has to.
 startWorker();

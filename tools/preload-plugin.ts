@@ -5,7 +5,7 @@ import type { HtmlTagDescriptor, Plugin, Rollup } from 'vite';
 export const FIRST_VIEW = [
   'src/ui/start.tsx',
   'src/ui/session/connect.ts',
-  'src/ui/stage/Stage.tsx',
+  'src/ui/views/flow/Stage.tsx',
   'src/ui/timeline/Timeline.tsx',
   'src/ui/narrator/Narrator.tsx',
 ];

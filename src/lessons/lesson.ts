@@ -1,7 +1,7 @@
 // What a lesson is made of: plain data, both languages beside each other. A test solves every lesson in this way.
 import type { Language } from '../i18n/index.ts';
-import type { EtcdMembers } from '../view/config.ts';
-import type { FileText, UserInput } from '../worker/protocol.ts';
+import type { EtcdMembers } from '../state/config.ts';
+import type { FileText, UserInput } from '../protocol/index.ts';
 
 /** In every language. What stands between backticks is code; a command of kubectl, curl or ssh can be run from where it stands. */
 export type Text = Readonly<Record<Language, string>>;

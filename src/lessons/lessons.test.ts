@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../i18n/index.ts';
-import { configOf, withEtcdMembers } from '../view/config.ts';
+import { configOf, withEtcdMembers } from '../state/config.ts';
 import { WorldHost } from '../worker/host.ts';
-import type { Command, FileText, Reply } from '../worker/protocol.ts';
+import type { Command, FileText, Reply } from '../protocol/index.ts';
 import { LESSONS } from './content/index.ts';
 import { type Act, type Goal, type Lesson, type Text, askedBy, filesBefore, inputOf } from './lesson.ts';
 

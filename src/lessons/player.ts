@@ -1,9 +1,9 @@
 // Takes the visitor through a lesson: prepares its cluster, notices what has been done, and remembers where they are.
-import { configOf, withEtcdMembers } from '../view/config.ts';
-import { useScheduling } from '../view/scheduling/open.ts';
-import { useSelection } from '../view/selection.ts';
-import { readStored, writeStored } from '../view/storage.ts';
-import { useWorld, world } from '../view/store.ts';
+import { configOf, withEtcdMembers } from '../state/config.ts';
+import { useScheduling } from '../state/scheduling.ts';
+import { useSelection } from '../state/selection.ts';
+import { readStored, writeStored } from '../state/storage.ts';
+import { useWorld, world } from '../state/store.ts';
 import { LESSONS } from './content/index.ts';
 import { type Lesson, type Look, type Task, askedBy, inputOf } from './lesson.ts';
 import { FINISHED, LESSON, type Standing, askedLesson, useLesson } from './state.ts';

@@ -1,6 +1,6 @@
 // Where the visitor is in a lesson. Small, because the page's frame shows it from the beginning; player.ts moves it.
 import { create } from 'zustand';
-import { readStored } from '../view/storage.ts';
+import { readStored } from '../state/storage.ts';
 import type { Lesson } from './lesson.ts';
 
 export interface Standing {

@@ -7,7 +7,7 @@ import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import type { HttpRequest } from '../sim/apiserver/http/request.ts';
 import type { StreamChunk } from '../sim/apiserver/messages.ts';
 import type { Sent } from '../sim/node/stream-messages.ts';
-import type { TerminalAnswer } from '../worker/protocol.ts';
+import type { TerminalAnswer } from '../protocol/index.ts';
 import { upgrade } from './upgrade.ts';
 import { giveChunk } from './exchange.ts';
 import type { Sink } from './exchange.ts';

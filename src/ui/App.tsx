@@ -1,8 +1,8 @@
 import { EditorPanel } from './editor/EditorPanel.tsx';
 import { places } from './places.ts';
 import { TooltipProvider } from './shared/Tooltip.tsx';
-import { PageBoundary } from './shell/PageBoundary.tsx';
-import { Shell } from './shell/Shell.tsx';
+import { PageBoundary } from './frame/PageBoundary.tsx';
+import { Shell } from './frame/Shell.tsx';
 
 /** The page. */
 export function App(): React.JSX.Element {

@@ -1,12 +1,10 @@
 // Every panel in its place: one line each, loaded when the page first shows it.
 import { later } from './shared/later.tsx';
-import type { Places } from './shell/places.ts';
+import type { Places } from './frame/places.ts';
 
 export const places: Places = {
   terminal: later(async () => (await import('./terminal/TerminalPanel.tsx')).TerminalPanel),
-  stage: later(async () => (await import('./stage/Stage.tsx')).Stage),
   narrator: later(async () => (await import('./narrator/Narrator.tsx')).Narrator),
   inspector: later(async () => (await import('./inspector/Inspector.tsx')).Inspector),
-  scheduling: later(async () => (await import('./scheduling/SchedulingView.tsx')).SchedulingView),
   timeline: later(async () => (await import('./timeline/Timeline.tsx')).Timeline),
 };

@@ -1,7 +1,7 @@
 // Where the session's client plugs in: it sets these once it is ready, and every panel sees them.
 import { create } from 'zustand';
 import type { EditorPort } from './editor/contract.ts';
-import type { ShellPort } from './shell/contract.ts';
+import type { ShellPort } from './frame/contract.ts';
 
 export interface Ports {
   readonly shell?: ShellPort;

@@ -1,5 +1,5 @@
-import { FLAG, MESSAGE_KINDS } from '../worker/protocol.ts';
-import type { Marks, MessageKind } from '../worker/protocol.ts';
+import { FLAG, MESSAGE_KINDS } from '../protocol/index.ts';
+import type { Marks, MessageKind } from '../protocol/index.ts';
 
 /** One message as the timeline and the stage draw it. `from` and `to` are actor ids. */
 export interface Mark {

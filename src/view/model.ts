@@ -8,7 +8,7 @@ import type {
   PodSummary,
   SessionInput,
   Update,
-} from '../worker/protocol.ts';
+} from '../protocol/index.ts';
 
 /** What the page knows of the world at the playhead. Maps are replaced, never changed. */
 export interface Model {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SessionInput, UserInput } from '../worker/protocol.ts';
+import type { SessionInput, UserInput } from '../protocol/index.ts';
 import { isAutoscaled, restHorizonUs } from './rest.ts';
 
 const at = (seconds: number, input: UserInput): SessionInput => ({ position: 0, atUs: seconds * 1e6, input });

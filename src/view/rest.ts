@@ -1,5 +1,5 @@
-import { isQuiet } from '../worker/protocol.ts';
-import type { SessionInput } from '../worker/protocol.ts';
+import { isQuiet } from '../protocol/index.ts';
+import type { SessionInput } from '../protocol/index.ts';
 
 /** While playing, this much silence means that the cluster has come to rest. */
 const QUIET_US = 12_000_000;

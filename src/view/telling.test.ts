@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Narration } from '../worker/protocol.ts';
+import type { Narration } from '../protocol/index.ts';
 import { Telling } from './telling.ts';
 
 const said = (code: string, params: Narration['params'] = {}): Narration => ({ messageId: 1, code, params });

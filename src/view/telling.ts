@@ -1,6 +1,6 @@
 // What is told while playing, and for how long. A sentence that is new stays until it can be read. What happens again, as for the
 // next pod, passes by without taking the eye and the sentence away from what is being told; only now and then it is told instead.
-import type { Narration } from '../worker/protocol.ts';
+import type { Narration } from '../protocol/index.ts';
 
 /** `beats`: how long the next one waits, in beats of the chosen speed. */
 export interface Weight {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { configOf } from '../view/config.ts';
+import { configOf } from '../state/config.ts';
 import { WorldHost } from './host.ts';
-import type { Query, Reply, Update } from './protocol.ts';
+import type { Query, Reply, Update } from '../protocol/index.ts';
 
 const asked = (actor: string): readonly Query[] => [
   { type: 'component', actor },

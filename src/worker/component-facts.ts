@@ -27,7 +27,7 @@ import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { queueFacts } from '../sim/scheduler/actor.ts';
 import type { SchedulerState } from '../sim/scheduler/actor.ts';
 import { memberFacts, memberRows } from './members.ts';
-import type { ComponentAnswer, ComponentFacts, NodeSummary } from './protocol.ts';
+import type { ComponentAnswer, ComponentFacts, NodeSummary } from '../protocol/index.ts';
 
 const RECENT_KEYS = 8;
 const KEYS_SHOWN = 200;

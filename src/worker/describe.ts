@@ -18,7 +18,7 @@ import type { CloudRequest, CloudResponse } from '../sim/controllers/controller-
 import type { RunCommand } from '../kubectl/messages.ts';
 import type { TerminalRequest } from '../kubectl/terminal.ts';
 import { describeMembers } from './members.ts';
-import type { MessageKind } from './protocol.ts';
+import type { MessageKind } from '../protocol/index.ts';
 import { requestBehind } from './request-behind.ts';
 
 /** How one message is told: which kind of line, what its capsule says, and whether it is everyday background. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
-import type { Command } from './protocol.ts';
+import type { Command } from '../protocol/index.ts';
 
 it('explains kinds once the documents are loaded, which only such a command does', async () => {
   const host = new WorldHost({ seed: 1, nodes: [], options: {} });

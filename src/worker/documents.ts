@@ -1,7 +1,7 @@
 // OpenAPI documents, which the API server tells to `kubectl explain`. With all their words they are large, so they are loaded for
 // the first command that may ask for them, and before it: a world must not notice when they came.
 import type { OpenApiSource } from '../sim/apiserver/config.ts';
-import type { Command, UserInput } from './protocol.ts';
+import type { Command, UserInput } from '../protocol/index.ts';
 
 let loaded: OpenApiSource | undefined;
 

@@ -10,7 +10,7 @@ import { createWorld } from '../sim/world.ts';
 import { kubectlActor, outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
-import { answer } from './answers.ts';
+import { answer } from './queries/index.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
 import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
@@ -21,7 +21,7 @@ import { Replay, fingerprintOf } from './replay.ts';
 import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
 import { IN_THE_PAST, Terminal, askCopy, refused, translateHttp } from './terminal.ts';
-import { PROTOCOL_VERSION, isQuiet } from './protocol.ts';
+import { PROTOCOL_VERSION, isQuiet } from '../protocol/index.ts';
 import type {
   Command,
   CommandOutput,
@@ -37,7 +37,7 @@ import type {
   Update,
   UserInput,
   WorldConfig,
-} from './protocol.ts';
+} from '../protocol/index.ts';
 
 /** A booting cluster that says nothing for this long has come up. */
 const BOOT_QUIET_US = 12_000_000;

@@ -10,9 +10,9 @@ import type { TerminalStop } from '../kubectl/terminal.ts';
 import { terminalRequest } from './terminal.ts';
 import type { Configure } from '../sim/scheduler/actor.ts';
 import { NAME as SCHEDULER } from '../sim/scheduler/state.ts';
-import type { EditProblem, UserInput } from './protocol.ts';
-import { configurationOf } from './scheduling.ts';
-import { isServed } from './try-out.ts';
+import type { EditProblem, UserInput } from '../protocol/index.ts';
+import { configurationOf } from './queries/scheduling.ts';
+import { isServed } from './queries/dry-run.ts';
 
 export type Translated = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 

@@ -5,8 +5,8 @@ import type { Session } from '../sim/session.ts';
 import { FATE_LOST } from '../sim/kernel/trace.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
 import { describe, inputLabel } from './describe.ts';
-import { FLAG, MESSAGE_KINDS } from './protocol.ts';
-import type { Marks } from './protocol.ts';
+import { FLAG, MESSAGE_KINDS } from '../protocol/index.ts';
+import type { Marks } from '../protocol/index.ts';
 import { isMilestone, isShownInput } from './stepper.ts';
 
 interface Row {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { configOf, withEtcdMembers } from '../view/config.ts';
+import { configOf, withEtcdMembers } from '../state/config.ts';
 import { WorldHost } from './host.ts';
-import type { Granularity, Update, UserInput } from './protocol.ts';
+import type { Granularity, Update, UserInput } from '../protocol/index.ts';
 
 /** A cluster with three members of etcd, gone through step by step. */
 class Viewer {

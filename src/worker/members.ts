@@ -11,7 +11,7 @@ import type { TraceEntry } from '../sim/kernel/trace.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import type { MessageInfo } from './describe.ts';
 import { requestBehind } from './request-behind.ts';
-import type { MemberFacts } from './protocol.ts';
+import type { MemberFacts } from '../protocol/index.ts';
 
 const isMemberMessage = (body: TraceEntry['body']): body is MemberMessage => body.type.startsWith('raft-');
 

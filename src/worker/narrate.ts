@@ -25,7 +25,7 @@ import { describe, foundFor, typedInto } from './describe.ts';
 import { decidedDuring, requestBehind } from './request-behind.ts';
 import { narrateMembers } from './members.ts';
 import { podNews, podWords } from './pod-summary.ts';
-import type { Narration } from './protocol.ts';
+import type { Narration } from '../protocol/index.ts';
 
 const ID_LENGTH = 12;
 

@@ -8,7 +8,7 @@ import type { EtcdState } from '../sim/etcd/state.ts';
 import type { KeyValue } from '../sim/etcd/messages.ts';
 import { type PictureKind, kindAt, resourcesBehind } from './picture-kinds.ts';
 import { summarisePod } from './pod-summary.ts';
-import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from './protocol.ts';
+import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from '../protocol/index.ts';
 
 /** Leases and events change without end and have no place on the stage. */
 const HIDDEN = ['/registry/leases/', '/registry/events/', '/registry/masterleases/', 'compact_rev_key'];

@@ -3,7 +3,7 @@ import type { Pod } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
 import { controllerOf } from '../sim/api/meta.ts';
 import { podInfoOf } from '../sim/scheduler/pod-info.ts';
-import type { PodPhase, PodSummary } from './protocol.ts';
+import type { PodPhase, PodSummary } from '../protocol/index.ts';
 
 const STATUS_COLUMN = 'Status';
 const READY_COLUMN = 'Ready';

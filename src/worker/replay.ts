@@ -3,7 +3,7 @@ import { fnv1a } from '../base/prng.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';
-import type { SessionMoment } from './protocol.ts';
+import type { SessionMoment } from '../protocol/index.ts';
 
 /** A clock that a damaged session has set years ahead must end the replay, not occupy the worker for hours. */
 const EVENTS_GROWTH_MAX = 10;

@@ -9,7 +9,7 @@ import type { EtcdWatchEvent } from '../sim/etcd/messages.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { describe, sameBeat } from './describe.ts';
 import { podNews } from './pod-summary.ts';
-import type { Granularity } from './protocol.ts';
+import type { Granularity } from '../protocol/index.ts';
 
 /** What moving the playhead forward delivered. */
 export interface Moved {

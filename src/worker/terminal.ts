@@ -16,7 +16,7 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
 import type { TerminalRequest } from '../kubectl/terminal.ts';
-import type { TerminalAnswer } from './protocol.ts';
+import type { TerminalAnswer } from '../protocol/index.ts';
 
 /** The bridge sends JSON only. */
 const readJson: YamlReader = (text) => {

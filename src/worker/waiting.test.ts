@@ -4,7 +4,7 @@ import type { ApiRequest } from '../sim/apiserver/messages.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
 import { TestCluster, deployment } from '../testing/clusters.ts';
 import { narrate } from './narrate.ts';
-import { requestStory, stagesOf } from './request-story.ts';
+import { requestStory, stagesOf } from './queries/request-path.ts';
 
 function creations({ session: { kernel } }: TestCluster, of: string): readonly TraceEntry[] {
   const entries = Array.from({ length: kernel.lastId }, (_, i) => kernel.trace.get(i + 1) as TraceEntry);

@@ -1,9 +1,19 @@
 // The worker's side of the protocol. The world lives only here.
 import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
-import { holdWhileAlive } from './life.ts';
+import { holdWhileAlive } from '../protocol/liveness.ts';
 import { buffersOf } from './marks.ts';
-import type { Command, CommandEnvelope, FromPage, LifeSign, Reply, ReplyEnvelope, SavedSession, Update, WorldConfig } from './protocol.ts';
+import type {
+  Command,
+  CommandEnvelope,
+  FromPage,
+  LifeSign,
+  Reply,
+  ReplyEnvelope,
+  SavedSession,
+  Update,
+  WorldConfig,
+} from '../protocol/index.ts';
 
 let host: WorldHost | undefined;
 /** A world that has come up and was not opened yet, and its WorldConfig in JSON. */

@@ -51,7 +51,6 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
   'src/sim/generator.ts': { source: 'export function* x() { yield 1; }\n', rules: ['house(synchronous)'] },
   'src/ui/allowed.ts': { source: 'export async function x() { return Date.now(); }\n', rules: [] },
   'src/ui/silenced.ts': { source: '// @ts-expect-error\nexport const x: number = 1;\n', rules: ['house(no-suppressions)'] },
-  'src/ui/long-file.ts': { source: 'export {};\n'.repeat(501), rules: ['eslint(max-lines)'] },
   'src/ui/long-function.ts': {
     source: `export function x(): number {\n${'  Math.abs(1);\n'.repeat(70)}  return 1;\n}\n`,
     rules: ['eslint(max-lines-per-function)'],

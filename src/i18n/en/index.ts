@@ -8,3 +8,4 @@ export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';
 export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
+export { default as views } from './views.ts';

@@ -15,3 +15,4 @@ export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
 export { default as inspector } from './inspector.ts';
 export { default as terminal } from './terminal.ts';
+export { default as views } from './views.ts';

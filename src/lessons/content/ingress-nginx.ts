@@ -1,4 +1,4 @@
-import type { FileText } from '../../worker/protocol.ts';
+import type { FileText } from '../../protocol/index.ts';
 
 /**
  * ingress-nginx as its own manifest for clouds installs it, but short enough to be read: without the webhook that checks Ingresses,

@@ -1,4 +1,4 @@
-import type { FileText } from '../../worker/protocol.ts';
+import type { FileText } from '../../protocol/index.ts';
 import { GATEWAY_API } from './gateway-api.ts';
 
 /**

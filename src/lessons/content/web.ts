@@ -1,4 +1,4 @@
-import type { FileText } from '../../worker/protocol.ts';
+import type { FileText } from '../../protocol/index.ts';
 
 /** Some equal web servers, which several lessons begin with. */
 export function webServers(replicas: number): FileText {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { foldEditor, showTerminal, useLayout } from '../shell/layout.ts';
+import { foldEditor, showTerminal, useLayout } from '../frame/layout.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Menu, MenuItem } from '../shared/Menu.tsx';
 import { notify } from '../shared/notices.ts';

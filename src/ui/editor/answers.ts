@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { usePorts } from '../ports.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
 import i18next from 'i18next';
-import type { Progress } from '../../worker/protocol.ts';
+import type { Progress } from '../../protocol/index.ts';
 import type { ApplyAnswer, DiffAnswer, FieldProblem } from './contract.ts';
 import { activeFile, type EditorFile, flushEdits, setText, useFiles } from './files.ts';
 import type { TextRange } from './textRange.ts';

@@ -1,8 +1,8 @@
 // What the editor needs from a session: sending a file as kubectl apply does, what would change, and which kinds there are.
-import type { FieldProblem, Progress } from '../../worker/protocol.ts';
+import type { FieldProblem, Progress } from '../../protocol/index.ts';
 import type { Live } from '../shared/live.ts';
 
-export type { FieldProblem } from '../../worker/protocol.ts';
+export type { FieldProblem } from '../../protocol/index.ts';
 
 export interface ApplyRequest {
   readonly fileName: string;

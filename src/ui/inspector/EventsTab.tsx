@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '../../view/store.ts';
-import { formatVirtualSecond } from '../shell/virtualTime.ts';
+import { useWorld } from '../../state/store.ts';
+import { formatVirtualSecond } from '../frame/virtualTime.ts';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { kindOf } from '../../base/actor-id.ts';
-import { useWorld } from '../../view/store.ts';
+import { useWorld } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
-import { useInject } from '../shell/useInject.ts';
+import { useInject } from '../frame/useInject.ts';
 import styles from './Inspector.module.css';
 
 const SERVER = 'kube-apiserver';

@@ -1,10 +1,10 @@
 import { diffLines } from 'diff';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ObjectVersion } from '../../worker/protocol.ts';
+import type { ObjectVersion } from '../../protocol/index.ts';
 import { Button } from '../shared/Button.tsx';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
-import { world } from '../../view/store.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
+import { world } from '../../state/store.ts';
 import { objectText } from '../../view/yaml-text.ts';
 import { MessageLink } from './links.tsx';
 import { useAnswer } from './useAnswer.ts';

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import type { CauseStep } from '../../worker/protocol.ts';
-import { world } from '../../view/store.ts';
+import type { CauseStep } from '../../protocol/index.ts';
+import { world } from '../../state/store.ts';
 import { yamlText } from '../../view/yaml-text.ts';
 import { useSentence } from '../narrator/sentence.ts';
 import { Button } from '../shared/Button.tsx';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { ExplanationView } from './ExplanationView.tsx';
 import { withoutRepeats } from './withoutRepeats.ts';
 import { MessageLink, Section } from './links.tsx';

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { listObjects } from '../../view/objects.ts';
-import type { ListedObject } from '../../view/objects.ts';
-import { useWorld } from '../../view/store.ts';
+import { listObjects } from '../../state/objects.ts';
+import type { ListedObject } from '../../state/objects.ts';
+import { useWorld } from '../../state/store.ts';
 import { ObjectLink, Section } from './links.tsx';
 import styles from './Inspector.module.css';
 

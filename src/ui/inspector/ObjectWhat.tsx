@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import type { ObjectAnswer, PodSummary } from '../../worker/protocol.ts';
-import { useWorld } from '../../view/store.ts';
+import type { ObjectAnswer, PodSummary } from '../../protocol/index.ts';
+import { useWorld } from '../../state/store.ts';
 import { PhaseGlyph } from '../shared/PhaseGlyph.tsx';
-import { formatVirtualSecond } from '../shell/virtualTime.ts';
+import { formatVirtualSecond } from '../frame/virtualTime.ts';
 import { KillContainer, NodeFaults } from './FaultActions.tsx';
 import { ObjectLink, Section } from './links.tsx';
 import { useAnswer } from './useAnswer.ts';

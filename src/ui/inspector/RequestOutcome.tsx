@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import type { EtcdStep, RequestStory, Told } from '../../worker/protocol.ts';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
+import type { EtcdStep, RequestStory, Told } from '../../protocol/index.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { MessageLink, Section } from './links.tsx';
 import styles from './Inspector.module.css';
 

@@ -3,9 +3,9 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '../../i18n/en/inspector.ts';
 import type { MutationStep, RequestExplanation, StageOutcome } from '../../sim/apiserver/messages.ts';
-import { world } from '../../view/store.ts';
+import { world } from '../../state/store.ts';
 import { objectText } from '../../view/yaml-text.ts';
-import type { RequestStory } from '../../worker/protocol.ts';
+import type { RequestStory } from '../../protocol/index.ts';
 import { Section } from './links.tsx';
 import styles from './Inspector.module.css';
 

@@ -1,4 +1,4 @@
-import { select } from '../../view/selection.ts';
+import { select } from '../../state/selection.ts';
 import styles from './Inspector.module.css';
 
 /** The name of another object, leading to it. */

@@ -1,6 +1,6 @@
-import { openScheduling } from '../../view/scheduling/open.ts';
-import type { SchedulingPlace } from '../../view/scheduling/open.ts';
-import { closeInspector } from '../shell/layout.ts';
+import { openScheduling } from '../../state/scheduling.ts';
+import type { SchedulingPlace } from '../../state/scheduling.ts';
+import { closeInspector } from '../frame/layout.ts';
 
 /** Opens a decision; the inspector would lie over it. */
 export function showDecision(place: Partial<SchedulingPlace>): void {

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import { useWorld, world } from '../../view/store.ts';
-import type { Answer, Query } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { Answer, Query } from '../../protocol/index.ts';
 
 type AnswerOf<T extends Answer['type']> = Extract<Answer, { readonly type: T }>;
 /** While playing, asking at every beat would slow the world: this often is enough to read. */

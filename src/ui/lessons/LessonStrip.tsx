@@ -7,7 +7,7 @@ import { useLesson } from '../../lessons/state.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
-import { makeRoomForLesson } from '../shell/layout.ts';
+import { makeRoomForLesson } from '../frame/layout.ts';
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson, showSolution, startLesson } from './start.ts';
 import { Words } from './Words.tsx';

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Text } from '../../lessons/lesson.ts';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
-import { showTerminal } from '../shell/layout.ts';
+import { showTerminal } from '../frame/layout.ts';
 import styles from './Lessons.module.css';
 
 async function runInTerminal(command: string): Promise<void> {

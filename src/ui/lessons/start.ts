@@ -4,12 +4,12 @@ import i18next from 'i18next';
 import { type Lesson, appliedFile, filesBefore, inputOf } from '../../lessons/lesson.ts';
 import { begin, leave, next, resume } from '../../lessons/player.ts';
 import { askedLesson, useLesson } from '../../lessons/state.ts';
-import { closeScheduling } from '../../view/scheduling/open.ts';
-import { world } from '../../view/store.ts';
-import type { FileText } from '../../worker/protocol.ts';
+import { closeScheduling } from '../../state/scheduling.ts';
+import { world } from '../../state/store.ts';
+import type { FileText } from '../../protocol/index.ts';
 import { activateFile, addFile, closeFile, fileNamed, flushEdits, freeName, renameFile, useFiles, writeFile } from '../editor/files.ts';
 import { notify } from '../shared/notices.ts';
-import { closeInspector, foldEditor } from '../shell/layout.ts';
+import { closeInspector, foldEditor } from '../frame/layout.ts';
 import { useLog } from '../terminal/log.ts';
 
 /** Puts a file in front. Another one of its name steps aside. */

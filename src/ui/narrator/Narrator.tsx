@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { hasFinishedLessons, useLesson } from '../../lessons/state.ts';
-import { useWorld, world } from '../../view/store.ts';
-import type { WorldState } from '../../view/store.ts';
-import type { Narration } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { WorldState } from '../../state/store.ts';
+import type { Narration } from '../../protocol/index.ts';
 import { Button } from '../shared/Button.tsx';
-import { inspectMessage } from '../stage/inspect.ts';
+import { inspectMessage } from '../views/flow/inspect.ts';
 import { useSentence } from './sentence.ts';
 import styles from './Narrator.module.css';
 

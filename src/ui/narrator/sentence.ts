@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
-import type { Narration } from '../../worker/protocol.ts';
+import type { Narration } from '../../protocol/index.ts';
 import en from '../../i18n/en/narrator.ts';
 
 type Code = keyof typeof en.says;

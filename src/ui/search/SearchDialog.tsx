@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findObjects, listObjects } from '../../view/objects.ts';
-import type { ListedObject } from '../../view/objects.ts';
-import { type Resource, resourcesNow } from '../../view/resources.ts';
-import { select } from '../../view/selection.ts';
-import { useWorld } from '../../view/store.ts';
+import { findObjects, listObjects } from '../../state/objects.ts';
+import type { ListedObject } from '../../state/objects.ts';
+import { type Resource, resourcesNow } from '../../state/resources.ts';
+import { select } from '../../state/selection.ts';
+import { useWorld } from '../../state/store.ts';
 import { Dialog } from '../shared/Dialog.tsx';
-import { openInspector, PANEL_IDS } from '../shell/layout.ts';
+import { openInspector, PANEL_IDS } from '../frame/layout.ts';
 import styles from './SearchDialog.module.css';
 
 const FOUND_MAX = 40;

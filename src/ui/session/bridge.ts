@@ -2,8 +2,8 @@
 // socket, and the world's answers go back the same way.
 import i18next from 'i18next';
 import type { ViteHotContext } from 'vite/types/hot.js';
-import { useWorld, world } from '../../view/store.ts';
-import type { HttpRequest, Sent } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { HttpRequest, Sent } from '../../protocol/index.ts';
 import { notify } from '../shared/notices.ts';
 
 interface Arrived {

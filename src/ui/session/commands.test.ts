@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, test } from 'vitest';
 import { startTranslations } from '../../i18n/index.ts';
-import { useWorld, world } from '../../view/store.ts';
+import { useWorld, world } from '../../state/store.ts';
 import {
   type Command,
   type CommandEnvelope,
@@ -10,7 +10,7 @@ import {
   type Reply,
   type SessionInput,
   type Update,
-} from '../../worker/protocol.ts';
+} from '../../protocol/index.ts';
 import { editorPort } from './commands.ts';
 
 startTranslations();

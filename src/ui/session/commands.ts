@@ -1,6 +1,6 @@
 // The editor's commands as kubectl commands of the world, and their answers when they have ended in virtual time.
-import { useWorld, world } from '../../view/store.ts';
-import type { CommandOutput, Progress, RunOutput, UserInput } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { CommandOutput, Progress, RunOutput, UserInput } from '../../protocol/index.ts';
 import type { ApplyAnswer, ApplyRequest, DiffAnswer, EditorPort } from '../editor/contract.ts';
 import { definitions } from './definitions.ts';
 import { takeFailure } from './failures.ts';

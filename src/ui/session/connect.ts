@@ -1,16 +1,16 @@
 // Opens the session and connects the frame of the page and the editor to it.
 import i18next from 'i18next';
-import { configFromAddress, etcdMembersOf, withEtcdMembers } from '../../view/config.ts';
-import type { EtcdMembers } from '../../view/config.ts';
+import { configFromAddress, etcdMembersOf, withEtcdMembers } from '../../state/config.ts';
+import type { EtcdMembers } from '../../state/config.ts';
 import { askedLesson, useLesson } from '../../lessons/state.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
-import { useWorld, world, type WorldState } from '../../view/store.ts';
-import type { SavedSession, UserInput } from '../../worker/protocol.ts';
+import { useWorld, world, type WorldState } from '../../state/store.ts';
+import type { SavedSession, UserInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
 import { activateFile, addFile, useFiles } from '../editor/files.ts';
 import { connectPorts } from '../ports.ts';
-import { nameStep } from '../shell/useSchedulingAddress.ts';
-import type { Fault, ShellPort } from '../shell/contract.ts';
+import { nameStep } from '../frame/useViewAddress.ts';
+import type { Fault, ShellPort } from '../frame/contract.ts';
 import { liveOf } from '../shared/live.ts';
 import { notify } from '../shared/notices.ts';
 import { editorPort } from './commands.ts';
@@ -59,7 +59,7 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 }
 
 /** Links are rare, and packing one needs a library: it comes when it is needed. */
-const links = () => import('../../view/share.ts');
+const links = () => import('../../state/share.ts');
 
 async function linkTo(session: SavedSession): Promise<URL> {
   const { encodeSession } = await links();

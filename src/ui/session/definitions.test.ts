@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { EMPTY_MODEL } from '../../view/model.ts';
-import { useWorld, world } from '../../view/store.ts';
-import type { ObjectSummary } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { ObjectSummary } from '../../protocol/index.ts';
 import { definitions } from './definitions.ts';
 
 const summary = (key: string): ObjectSummary => ({ key, kind: '', namespace: '', name: '', uid: '', owner: '', brief: '' });

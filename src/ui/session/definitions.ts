@@ -1,7 +1,7 @@
 // The CustomResourceDefinitions of the cluster. The page is told that one changed, and asks for the whole object.
 import { create } from 'zustand';
-import { useWorld, world } from '../../view/store.ts';
-import type { ObjectSummary } from '../../worker/protocol.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { ObjectSummary } from '../../protocol/index.ts';
 import { type Live, liveOf } from '../shared/live.ts';
 
 const KEY = 'customresourcedefinitions.apiextensions.k8s.io/';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { EMPTY_MODEL, type Model } from '../../view/model.ts';
-import type { NodeSummary, PodSummary, SessionInput, UserInput } from '../../worker/protocol.ts';
+import type { NodeSummary, PodSummary, SessionInput, UserInput } from '../../protocol/index.ts';
 import { clusterFacts, faultTargets, lastInput, memoized, statusOf } from './facts.ts';
 
 const node = (name: string, ready: NodeSummary['ready'], up = true): NodeSummary => ({

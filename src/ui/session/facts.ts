@@ -1,9 +1,9 @@
 // What the frame of the page shows, taken from the model of the world. Each is computed again only when its part changed.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Model } from '../../view/model.ts';
-import type { WorldState } from '../../view/store.ts';
-import { type PodPhase, type SessionInput, isQuiet } from '../../worker/protocol.ts';
-import type { ClusterFacts, FaultTargets, SessionStatus, UndoableInput } from '../shell/contract.ts';
+import type { WorldState } from '../../state/store.ts';
+import { type PodPhase, type SessionInput, isQuiet } from '../../protocol/index.ts';
+import type { ClusterFacts, FaultTargets, SessionStatus, UndoableInput } from '../frame/contract.ts';
 
 /** Remembers the last answer by the identity of what it was made from. */
 export function memoized<A extends readonly unknown[], T>(compute: (...parts: A) => T): (...parts: A) => T {

@@ -1,7 +1,7 @@
 // Failures of the world, worded for the visitor.
 import i18next from 'i18next';
 import en from '../../i18n/en/errors.ts';
-import { useWorld, world } from '../../view/store.ts';
+import { useWorld, world } from '../../state/store.ts';
 
 type Code = keyof (typeof en)['world'];
 const isCode = (code: string): code is Code => Object.hasOwn(en.world, code);

@@ -1,7 +1,7 @@
 // What a kubectl command of the session says, from when it was given until it has ended in virtual time.
 import i18next from 'i18next';
-import { useWorld } from '../../view/store.ts';
-import type { CommandOutput, UserInput } from '../../worker/protocol.ts';
+import { useWorld } from '../../state/store.ts';
+import type { CommandOutput, UserInput } from '../../protocol/index.ts';
 
 /**
  * Waits for the end of the input at `index` and tells `hear` whenever it has said more. Rejects when undoing or another

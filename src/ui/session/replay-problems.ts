@@ -1,8 +1,8 @@
 // Tells the visitor when a saved session is not shown as it was saved.
 import i18next from 'i18next';
-import { useWorld } from '../../view/store.ts';
-import type { ReplayProblem } from '../../view/store.ts';
-import type { SavedSession } from '../../worker/protocol.ts';
+import { useWorld } from '../../state/store.ts';
+import type { ReplayProblem } from '../../state/store.ts';
+import type { SavedSession } from '../../protocol/index.ts';
 import { dismissNotice, notify, notifyUntilRead } from '../shared/notices.ts';
 import type { Notice } from '../shared/notices.ts';
 

@@ -17,6 +17,7 @@ function tokensOf(theme: 'light' | 'dark'): Map<string, string> {
 }
 
 const PHASES = ['pending', 'creating', 'running', 'notready', 'succeeded', 'failed', 'terminating', 'unknown'];
+const IDENTITIES = [0, 1, 2, 3, 4, 5].map((index) => `identity-${index}`);
 const SURFACES = ['ground', 'surface', 'surface-raised', 'surface-sunk'];
 const pairs = (front: readonly string[], back: readonly string[]): [string, string][] =>
   front.flatMap((f) => back.map((b): [string, string] => [f, b]));
@@ -29,6 +30,7 @@ const TEXT: [string, string][] = [
   ...PHASES.flatMap((phase) => pairs([`phase-${phase}-text`], [...SURFACES, `phase-${phase}-soft`])),
   ...pairs(['code-key', 'code-value', 'code-comment', 'code-mark'], ['surface', 'code-line']),
   ...pairs(['code-key', 'code-value'], ['code-selection', 'code-added', 'code-removed']),
+  ...IDENTITIES.flatMap((id) => [...pairs([`${id}-text`], [...SURFACES, `${id}-soft`]), ...pairs(['text', 'text-soft'], [`${id}-soft`])]),
   ['on-ink', 'ink'],
   ['on-ink', 'ink-hover'],
   ['on-now', 'now'],
@@ -42,6 +44,7 @@ const TEXT: [string, string][] = [
 const GRAPHICS: [string, string][] = [
   ...pairs(['now', 'message-refused', 'line-strong', 'focus', 'ink'], SURFACES),
   ...PHASES.flatMap((phase) => pairs([`phase-${phase}`], [...SURFACES, `phase-${phase}-soft`])),
+  ...IDENTITIES.flatMap((id) => pairs([id], [...SURFACES, `${id}-soft`])),
   ['now', 'now-soft'],
 ];
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { PodPhase } from '../../worker/protocol.ts';
+import type { PodPhase } from '../../protocol/index.ts';
 import { glyphShape, PHASES, type Phase, phaseToken } from './phases.ts';
 
 const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8');

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld, type WorldState } from '../../view/store.ts';
+import { useWorld, type WorldState } from '../../state/store.ts';
 import { activeFile, useFiles } from '../editor/files.ts';
 import { quote } from './parse.ts';
 import { submit } from './session.ts';

@@ -1,6 +1,6 @@
 import { memo, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useWorld, world } from '../../view/store.ts';
+import { useWorld, world } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { cx } from '../shared/classNames.ts';
 import { type Entry, isReading } from './log.ts';

@@ -2,8 +2,8 @@
 // also those that a button gave or that a reload or a shared link brought back.
 import i18next from 'i18next';
 import { useLesson } from '../../lessons/state.ts';
-import { type WorldState, useWorld, world } from '../../view/store.ts';
-import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../worker/protocol.ts';
+import { type WorldState, useWorld, world } from '../../state/store.ts';
+import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../protocol/index.ts';
 import { takeFailure } from '../session/failures.ts';
 import { ended } from '../session/outputs.ts';
 import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';

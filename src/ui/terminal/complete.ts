@@ -1,5 +1,5 @@
 // What Tab offers: verbs, kinds, names that exist in the cluster, namespaces, files of the editor, flags.
-import type { Resource } from '../../view/resources.ts';
+import type { Resource } from '../../state/resources.ts';
 import { VERBS } from './verbs.ts';
 
 /** What there is now. */

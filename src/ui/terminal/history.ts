@@ -1,5 +1,5 @@
 // The lines that were typed, and the one that is being typed, kept in this browser.
-import { readStored, writeStored } from '../../view/storage.ts';
+import { readStored, writeStored } from '../../state/storage.ts';
 
 const HISTORY = 'terminal.history';
 const DRAFT = 'terminal.draft';

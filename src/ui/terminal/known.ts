@@ -1,6 +1,6 @@
 // What there is to complete with: names from the page's picture of the cluster, kinds and flags from kubectl itself.
-import { ask, resourcesNow } from '../../view/resources.ts';
-import { type WorldState, useWorld } from '../../view/store.ts';
+import { ask, resourcesNow } from '../../state/resources.ts';
+import { type WorldState, useWorld } from '../../state/store.ts';
 import { useFiles } from '../editor/files.ts';
 import type { Help, Known } from './complete.ts';
 

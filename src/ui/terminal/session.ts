@@ -1,7 +1,7 @@
 // The lines that are typed: run one after the other, ended by Control-C, read by the commands that want them.
 import i18next from 'i18next';
-import { world } from '../../view/store.ts';
-import { WorldFailure } from '../../worker/client.ts';
+import { world } from '../../state/store.ts';
+import { WorldFailure } from '../../state/worker-client.ts';
 import { activateFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../editor/files.ts';
 import { failureText } from '../session/failures.ts';
 import { reasonOf } from '../shared/notices.ts';

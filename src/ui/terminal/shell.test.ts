@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CommandLine } from '../../worker/protocol.ts';
+import type { CommandLine } from '../../protocol/index.ts';
 import { parse } from './parse.ts';
 import type { Said } from './said.ts';
 import { Shell, type Surroundings } from './shell.ts';

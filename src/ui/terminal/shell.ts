@@ -2,7 +2,7 @@
 import { readArgs } from '../../base/programs/args.ts';
 import { COMPARISONS } from '../../base/programs/comparisons.ts';
 import { filesOf, filters, isInPlace } from '../../base/programs/filters.ts';
-import type { CommandLine } from '../../worker/protocol.ts';
+import type { CommandLine } from '../../protocol/index.ts';
 import { braced, plainBuiltin, staysHere, wordsRead } from './builtins.ts';
 import { type Files, fileName, fileProgram, isAt, textOf, withTabs } from './files.ts';
 import { jq, readJq } from './jq.ts';

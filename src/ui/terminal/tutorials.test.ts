@@ -5,7 +5,7 @@ import type { KubectlState } from '../../kubectl/actor.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { TypeInto } from '../../kubectl/messages.ts';
 import { TestCluster } from '../../testing/clusters.ts';
-import type { CommandLine } from '../../worker/protocol.ts';
+import type { CommandLine } from '../../protocol/index.ts';
 import { parse } from './parse.ts';
 import type { Said } from './said.ts';
 import { Shell } from './shell.ts';

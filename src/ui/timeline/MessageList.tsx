@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { useWorld } from '../../view/store.ts';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
-import { inspectMessage } from '../stage/inspect.ts';
+import { useWorld } from '../../state/store.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
+import { inspectMessage } from '../views/flow/inspect.ts';
 import styles from './Timeline.module.css';
 
 const ROWS_MAX = 600;

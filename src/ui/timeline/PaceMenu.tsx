@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../view/player.ts';
-import { useWorld, world } from '../../view/store.ts';
+import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../state/player.ts';
+import { useWorld, world } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { Menu, MenuChoices, MenuHeading, MenuLine } from '../shared/Menu.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLayout } from '../shell/layout.ts';
+import { useLayout } from '../frame/layout.ts';
 import { Lanes } from './Lanes.tsx';
 import { MessageList } from './MessageList.tsx';
 import styles from './Timeline.module.css';

@@ -1,14 +1,14 @@
 import { useRef } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../view/player.ts';
-import { useWorld, world } from '../../view/store.ts';
-import type { Granularity } from '../../worker/protocol.ts';
+import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../state/player.ts';
+import { useWorld, world } from '../../state/store.ts';
+import type { Granularity } from '../../protocol/index.ts';
 import { usePreferences, useUiScale } from '../shared/preferences.ts';
 import { useSize } from '../shared/useSize.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
-import { foldTimeline, useLayout } from '../shell/layout.ts';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
+import { foldTimeline, useLayout } from '../frame/layout.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { PaceMenu } from './PaceMenu.tsx';
 import styles from './Timeline.module.css';
 

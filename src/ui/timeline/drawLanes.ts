@@ -1,7 +1,7 @@
 import type { Mark, MarkStore } from '../../view/mark-store.ts';
 import type { LaneMap } from '../../view/timeline/lanes.ts';
 import type { TimeAxis } from '../../view/timeline/time-axis.ts';
-import { formatVirtualTime } from '../shell/virtualTime.ts';
+import { formatVirtualTime } from '../frame/virtualTime.ts';
 
 export interface Frame {
   readonly marks: MarkStore;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { useWorld, world } from '../../view/store.ts';
+import { useWorld, world } from '../../state/store.ts';
 
 const NONE: readonly number[] = [];
 

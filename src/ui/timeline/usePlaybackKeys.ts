@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useWorld, world } from '../../view/store.ts';
+import { useWorld, world } from '../../state/store.ts';
 import { isTyping, listShortcuts } from '../shared/shortcuts.ts';
 
 listShortcuts([

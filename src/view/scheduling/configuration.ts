@@ -1,4 +1,4 @@
-import type { SessionInput } from '../../worker/protocol.ts';
+import type { SessionInput } from '../../protocol/index.ts';
 
 /** What kube-scheduler runs with when it is given nothing, written out. */
 export const DEFAULT_CONFIGURATION = `apiVersion: kubescheduler.config.k8s.io/v1

@@ -1,6 +1,6 @@
 import { byKey } from '../../base/order.ts';
 import type { MachineSpec } from '../../sim/cluster.ts';
-import type { FoundAttempt } from '../../worker/protocol.ts';
+import type { FoundAttempt } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 
 /** A name, a zone and a size for one more node: large enough for the pod, where the fewest nodes are. */

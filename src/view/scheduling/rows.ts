@@ -1,7 +1,7 @@
 // The nodes of an attempt as rows, and ways to keep a thousand of them readable.
 import { by } from '../../base/order.ts';
 import type { Attempt } from '../../sim/scheduler/framework/attempt.ts';
-import type { AttemptNode } from '../../worker/protocol.ts';
+import type { AttemptNode } from '../../protocol/index.ts';
 
 /** `filter` and `score` are its rows in the tables, -1 where it has none. */
 export interface NodeRow {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
 import type { Attempt, AttemptDetail, Collision, FilterRow, ScoreRow } from '../../sim/scheduler/framework/attempt.ts';
-import type { NodeSummary, SessionInput } from '../../worker/protocol.ts';
+import type { NodeSummary, SessionInput } from '../../protocol/index.ts';
 import { compare } from './compare.ts';
 import { DEFAULT_CONFIGURATION, runningConfiguration } from './configuration.ts';
 import { excerpt, excerpts, parsePath } from './excerpt.ts';

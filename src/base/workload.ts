@@ -1,0 +1,28 @@
+// Identifies the application that an object belongs to, so that all of its parts get one colour.
+
+interface Owned {
+  readonly metadata: {
+    readonly name?: string;
+    readonly namespace?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly ownerReferences?: readonly { readonly kind: string; readonly name: string; readonly controller?: boolean }[];
+  };
+}
+
+/** A CronJob names its Jobs after the scheduled time, in minutes since 1970. */
+const SCHEDULED_TIME = /-\d{8}$/;
+
+/** Returns `namespace/name` of the top-level workload: `default/web` for Deployment `web`, its ReplicaSets and their pods. */
+export function workloadOf({ metadata }: Owned): string {
+  const { namespace = '', name = '', labels, ownerReferences } = metadata;
+  const owner = ownerReferences?.find(({ controller }) => controller);
+  if (!owner || owner.kind === 'Node') return `${namespace}/${name}`;
+  const hash = `-${labels?.['pod-template-hash']}`;
+  if (owner.kind === 'ReplicaSet' && owner.name.endsWith(hash)) return `${namespace}/${owner.name.slice(0, -hash.length)}`;
+  return `${namespace}/${owner.kind === 'Job' ? owner.name.replace(SCHEDULED_TIME, '') : owner.name}`;
+}
+
+/** Whether a namespace belongs to the cluster itself. Views hide these until the user asks for them. */
+export function isSystemNamespace(namespace: string): boolean {
+  return namespace === 'kube-system' || namespace === 'kube-public' || namespace === 'kube-node-lease';
+}

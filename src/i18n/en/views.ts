@@ -1,0 +1,11 @@
+export default {
+  label: 'Views',
+  name: { flow: 'Flow', apps: 'Apps', scheduling: 'Scheduling' },
+  hint: {
+    flow: 'Which component does what',
+    apps: 'Your objects and how they are connected',
+    scheduling: 'How the scheduler chooses a node',
+  },
+  bestSeenHere: 'The current step is best seen here',
+  showSystem: 'System namespaces',
+} as const;

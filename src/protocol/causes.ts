@@ -1,0 +1,65 @@
+// Why a message was sent and what came of it, as the page can ask.
+import type { JsonObject } from '../sim/api/generated/types.ts';
+import type { Explanation } from '../sim/kernel/actor.ts';
+import type { ApiObject } from '../sim/api/meta.ts';
+import type { MessageKind } from './marks.ts';
+import type { Narration } from './update.ts';
+
+export interface CauseStep {
+  readonly messageId: number;
+  readonly position: number;
+  readonly from: string;
+  readonly to: string;
+  readonly atUs: number;
+  readonly kind: MessageKind | 'timer' | 'input';
+  readonly label: string;
+  readonly narration: Narration | undefined;
+}
+/** Why a message was sent, and the chain from it back to the input that began it. */
+export interface ExplainAnswer {
+  readonly type: 'explain';
+  readonly messageId: number;
+  readonly explanations: readonly Explanation[];
+  /** What the message says; undefined for timers and inputs. */
+  readonly narration: Narration | undefined;
+  /** The message that carries the explanations (this one or one of its causes). */
+  readonly explainedBy: number;
+  readonly causes: readonly CauseStep[];
+  readonly effects: readonly CauseStep[];
+  readonly body: JsonObject;
+  /** For a request and for its answer: what became of it in etcd, and who was told. */
+  readonly request: RequestStory | undefined;
+}
+
+/** One question or transaction that the API server put to etcd; `revision` and `succeeded` once it was answered. */
+export interface EtcdStep {
+  readonly messageId: number;
+  readonly atUs: number;
+  /** `mod(/registry/pods/default/web) = 0`, `put /registry/pods/default/web`. */
+  readonly compares: readonly string[];
+  readonly operations: readonly string[];
+  readonly revision: number | undefined;
+  readonly succeeded: boolean | undefined;
+}
+export interface Told {
+  readonly messageId: number;
+  readonly to: string;
+  readonly event: string;
+  readonly atUs: number;
+}
+
+/** A request from its arrival to the last watcher. Objects as they are in etcd, before and after; `sent` is what the client wrote. */
+export interface RequestStory {
+  readonly messageId: number;
+  readonly verb: string;
+  readonly resource: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly userAgent: string;
+  readonly sent: object | undefined;
+  readonly before: ApiObject | undefined;
+  readonly after: ApiObject | undefined;
+  readonly transactions: readonly EtcdStep[];
+  readonly told: readonly Told[];
+  readonly answer: { readonly messageId: number; readonly code: number; readonly atUs: number } | undefined;
+}

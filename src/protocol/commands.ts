@@ -1,0 +1,64 @@
+// Commands from the page, and the envelopes in which commands and replies travel.
+import type { HttpRequest } from '../sim/apiserver/http/request.ts';
+import type { Sent } from '../sim/node/stream-messages.ts';
+import type { UserInput, WorldConfig } from './inputs.ts';
+import type { Answer, Query } from './queries.ts';
+import type { SavedSession } from './session.ts';
+import type { Update } from './update.ts';
+
+export type Granularity = 'message' | 'request' | 'phase' | 'quiet';
+
+export type Command =
+  | { readonly type: 'open'; readonly config: WorldConfig; readonly session: SavedSession | undefined }
+  | { readonly type: 'input'; readonly input: UserInput }
+  /** A request of a client outside of the page, at the newest moment; its answer comes with an update. */
+  | { readonly type: 'request'; readonly connection: string; readonly http: HttpRequest }
+  /** More on a stream that such a request has opened. */
+  | { readonly type: 'send'; readonly connection: string; readonly sent: Sent }
+  | { readonly type: 'hangUp'; readonly connection: string }
+  /** Forgets the last input and everything after it. */
+  | { readonly type: 'undo' }
+  /** One step; `background` counts heartbeats too. Gives up after `horizonUs` without anything shown (`quiet`). */
+  | { readonly type: 'step'; readonly granularity: Granularity; readonly background: boolean; readonly horizonUs: number }
+  | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
+  /** Real-time playing: lets this much virtual time pass, but stops after `maxMessages` foreground messages. */
+  | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
+  | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }
+  /** Cuts off the known future here, so that another can begin. */
+  | { readonly type: 'fork' }
+  | { readonly type: 'save' }
+  | { readonly type: 'query'; readonly query: Query };
+
+export interface SavedAnswer {
+  readonly type: 'saved';
+  readonly session: SavedSession;
+}
+/** The world could not do it. `what` is a code for i18n. */
+export interface Failure {
+  readonly type: 'failure';
+  readonly what: string;
+  readonly detail: string;
+}
+
+export type Reply = Update | Answer | SavedAnswer | Failure;
+
+/** Sent before anybody listens: the world that will most likely be opened may come up already. It has no answer. */
+export interface Prepare {
+  readonly type: 'prepare';
+  readonly config: WorldConfig;
+}
+export interface CommandEnvelope {
+  readonly id: number;
+  readonly command: Command;
+}
+export interface ReplyEnvelope {
+  readonly id: number;
+  readonly reply: Reply;
+}
+export type FromPage = CommandEnvelope | Prepare;
+/** The worker's first word: it holds this lock for as long as it lives. */
+export interface LifeSign {
+  readonly type: 'alive';
+  readonly lock: string;
+}
+export type FromWorker = ReplyEnvelope | LifeSign;

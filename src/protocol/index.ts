@@ -1,0 +1,17 @@
+// The types that cross between the page and the worker. Everything is plain data, and one Update answers each command that moves the
+// playhead, so at most one batch of changes crosses per frame.
+export type { CommandLine, FieldProblem, FileText, ObjectDiff, Progress, RunOutput } from '../kubectl/messages.ts';
+export type { HttpResponse } from '../sim/apiserver/http/present.ts';
+export type { HttpRequest } from '../sim/apiserver/http/request.ts';
+export type { Sent } from '../sim/node/stream-messages.ts';
+
+export type * from './causes.ts';
+export type * from './commands.ts';
+export * from './inputs.ts';
+export * from './marks.ts';
+export type * from './picture.ts';
+export type * from './queries.ts';
+export type * from './scheduling.ts';
+export type * from './session.ts';
+export type * from './story.ts';
+export * from './update.ts';

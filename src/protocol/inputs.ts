@@ -1,0 +1,60 @@
+// The configuration of a cluster and the inputs that a user gives it.
+import type { CommandLine } from '../kubectl/messages.ts';
+import type { HttpRequest } from '../sim/apiserver/http/request.ts';
+import type { MachineSpec } from '../sim/cluster.ts';
+import type { Sent } from '../sim/node/stream-messages.ts';
+
+/** What a world is made of before the first input. */
+export interface WorldConfig {
+  readonly seed: number;
+  readonly nodes: readonly MachineSpec[];
+  /** Real flags by their real names: {'controller-manager.node-monitor-grace-period': '6s'}. */
+  readonly options: Readonly<Record<string, string>>;
+  /** What runs besides a bare cluster; sessions that were saved before there was a choice have nothing. */
+  readonly addons?: readonly ('metrics-server' | 'cloud-controller-manager')[];
+}
+
+/** What a person does to the world. The session keeps these, not what follows from them. */
+export type UserInput =
+  /** `looks`: it only reads, so that undo passes over it. */
+  | ({ readonly type: 'kubectl'; readonly looks?: boolean } & CommandLine)
+  /** Control-C for a command, by its index in Update.inputs. */
+  | { readonly type: 'kubectlStop'; readonly inputIndex: number }
+  /** Somebody types into a command that reads: a shell in a container. */
+  | { readonly type: 'kubectlType'; readonly inputIndex: number; readonly sent: Sent }
+  | { readonly type: 'nodeStop' | 'nodeStart' | 'nodeRemove' | 'kubeletStop' | 'kubeletStart'; readonly node: string }
+  | { readonly type: 'nodeAdd'; readonly node: MachineSpec }
+  | { readonly type: 'componentStop' | 'componentStart'; readonly component: string }
+  | { readonly type: 'containerKill'; readonly namespace: string; readonly pod: string; readonly container: string }
+  | {
+      readonly type: 'link';
+      readonly a: string;
+      readonly b: string;
+      readonly cut: boolean;
+      readonly factor: number;
+      readonly extraUs: number;
+    }
+  | { readonly type: 'linkRestore'; readonly a: string; readonly b: string }
+  /** A KubeSchedulerConfiguration that takes effect with the next attempt; an invalid one is refused and changes nothing. */
+  | { readonly type: 'schedulerConfigure'; readonly yaml: string }
+  /** A client outside of the page asks something of the API server; or has gone, by the number of the message that brought its request. */
+  | { readonly type: 'request'; readonly http: HttpRequest }
+  | { readonly type: 'requestSend'; readonly messageId: number; readonly sent: Sent }
+  | { readonly type: 'requestEnd'; readonly messageId: number };
+
+/** What only reads, and what follows on a request: nothing that undo would be asked for. */
+export function isQuiet(input: UserInput): boolean {
+  switch (input.type) {
+    case 'kubectl':
+      return input.looks === true;
+    case 'request':
+      return input.http.method === 'GET' || input.http.method === 'HEAD';
+    case 'kubectlStop':
+    case 'kubectlType':
+    case 'requestEnd':
+    case 'requestSend':
+      return true;
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,28 @@
+// Delivered messages in the column format that the timeline reads.
+
+/** How a message is drawn. Refused messages and lost ones carry a flag beside it. */
+export type MessageKind = 'write' | 'read' | 'watch' | 'node';
+
+/**
+ * Messages that were delivered, as columns, in delivery order. Only foreground ones unless background was asked for.
+ * `from` and `to` index Update.actors; `label` indexes `labels`.
+ */
+export interface Marks {
+  readonly count: number;
+  readonly id: Float64Array;
+  readonly cause: Float64Array;
+  /** Deliveries before and including this one: where to seek to see the world just after it. */
+  readonly position: Float64Array;
+  readonly sentUs: Float64Array;
+  readonly deliverUs: Float64Array;
+  readonly from: Uint16Array;
+  readonly to: Uint16Array;
+  /** Index into MESSAGE_KINDS. */
+  readonly kind: Uint8Array;
+  /** Bits of FLAG. */
+  readonly flags: Uint8Array;
+  readonly label: Uint16Array;
+  readonly labels: readonly string[];
+}
+export const MESSAGE_KINDS: readonly MessageKind[] = ['write', 'read', 'watch', 'node'];
+export const FLAG = { response: 1, refused: 2, lost: 4, background: 8, input: 16, milestone: 32 } as const;

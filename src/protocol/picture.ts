@@ -1,0 +1,113 @@
+// Summaries of the cluster's state at the playhead.
+
+/** The phase a pod is drawn in (kubectl's STATUS column reduced to eight). */
+export type PodPhase = 'Pending' | 'Creating' | 'Running' | 'NotReady' | 'Succeeded' | 'Failed' | 'Terminating' | 'Unknown';
+
+export interface PodSummary {
+  readonly key: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly node: string;
+  readonly phase: PodPhase;
+  /** What kubectl get pods says: Running, ContainerCreating, CrashLoopBackOff, Init:0/1, … */
+  readonly status: string;
+  readonly ready: number;
+  readonly containers: number;
+  readonly restarts: number;
+  readonly owner: string;
+  readonly ip: string;
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  /** It runs, but not yet with the resources that it asks for. */
+  readonly awaitsResize: boolean;
+}
+
+export interface NodeSummary {
+  readonly name: string;
+  /** Ready=True, False or Unknown. */
+  readonly ready: 'True' | 'False' | 'Unknown';
+  /** Powered; a stopped node may still be called Ready for a while, and that is worth seeing. */
+  readonly up: boolean;
+  /** Services that somebody has stopped there. */
+  readonly stopped: readonly ('kubelet' | 'container-runtime')[];
+  readonly unschedulable: boolean;
+  readonly taints: readonly string[];
+  readonly zone: string;
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  readonly maxPods: number;
+  readonly images: number;
+}
+
+/** Any other object, one line of it. */
+export interface ObjectSummary {
+  /** `deployments.apps/default/web`, as `resource.group/namespace/name`. */
+  readonly key: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly owner: string;
+  /** `3/3`, `Bound`, … what its table shows first. */
+  readonly brief: string;
+}
+
+/** One of several members of etcd. */
+export interface MemberFacts {
+  /** `etcd/etcd-0` */
+  readonly id: string;
+  readonly role: 'leader' | 'follower' | 'candidate' | 'stopped';
+  readonly term: number;
+  /** How many committed entries it has yet to carry out. */
+  readonly behind: number;
+  /** Whether the API server speaks to it. */
+  readonly serves: boolean;
+}
+
+/** What is known about the components at a glance. */
+export interface ComponentFacts {
+  /** The parts of the control plane that can be stopped. */
+  readonly parts: readonly { readonly id: string; readonly stopped: boolean }[];
+  readonly etcd: {
+    readonly revision: number;
+    readonly keys: number;
+    readonly recent: readonly { readonly key: string; readonly revision: number; readonly type: 'PUT' | 'DELETE' }[];
+    /** Empty if there is only one. */
+    readonly members: readonly MemberFacts[];
+  };
+  readonly scheduler: {
+    readonly active: readonly string[];
+    readonly backoff: readonly string[];
+    readonly unschedulable: readonly string[];
+    readonly gated: readonly string[];
+    readonly leading: boolean;
+  };
+  readonly controllers: readonly {
+    readonly name: string;
+    readonly waiting: number;
+    readonly working: readonly string[];
+    readonly failures: number;
+  }[];
+  readonly faults: readonly {
+    readonly a: string;
+    readonly b: string;
+    readonly cut: boolean;
+    readonly factor: number;
+    readonly extraUs: number;
+  }[];
+}
+
+/** What changed in the picture of the cluster since the last report. */
+export interface PictureChange {
+  /** True after opening, seeking and forking: replace the picture instead of changing it. */
+  readonly full: boolean;
+  readonly revision: number;
+  readonly pods: readonly PodSummary[];
+  readonly nodes: readonly NodeSummary[];
+  readonly objects: readonly ObjectSummary[];
+  /** Keys of pods (`namespace/name`), nodes (`name`) and objects that are gone. */
+  readonly removedPods: readonly string[];
+  readonly removedNodes: readonly string[];
+  readonly removedObjects: readonly string[];
+}

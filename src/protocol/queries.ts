@@ -1,0 +1,143 @@
+// Read-only questions about the cluster at the playhead, and their answers.
+import type { CommandLine, FileText, RunOutput } from '../kubectl/messages.ts';
+import type { ApiObject } from '../sim/api/meta.ts';
+import type { NodeInspection } from '../sim/node/inspect.ts';
+import type { ExplainAnswer } from './causes.ts';
+import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
+
+export type Query =
+  | { readonly type: 'object'; readonly key: string }
+  | { readonly type: 'objectHistory'; readonly key: string }
+  /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
+  | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
+  | { readonly type: 'component'; readonly actor: string }
+  /** Everything on one node: sandboxes, containers, volumes, addresses. */
+  | { readonly type: 'node'; readonly node: string }
+  /** What kube-proxy would write on a node for a Service (`namespace/name`), for the newest if none is named, for all of them if it is ''. */
+  | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode }
+  | { readonly type: 'find'; readonly text: string; readonly limit: number }
+  /** Runs a kubectl command in a copy of the world from this moment (diff, dry run): the session does not notice. */
+  | { readonly type: 'tryOut'; readonly args: readonly string[]; readonly files: readonly FileText[] }
+  /** The same of a command that only reads; one that would write, or follow what happens, is left off there. */
+  | ({ readonly type: 'look' } & CommandLine)
+  /** Scheduling attempts of a pod (`namespace/name`), or of all pods when empty, newest first. */
+  | { readonly type: 'attempts'; readonly pod: string; readonly limit: number }
+  /** The whole table of an attempt. */
+  | { readonly type: 'attempt'; readonly messageId: number }
+  /** A node as the scheduler knew it when it made that attempt. */
+  | { readonly type: 'nodeObject'; readonly messageId: number; readonly node: string }
+  /** That attempt again, from the same moment, with something changed: the session does not notice. */
+  | { readonly type: 'whatIf'; readonly messageId: number; readonly edits: WhatIfEdits }
+  /** Whether a KubeSchedulerConfiguration could be applied. */
+  | { readonly type: 'configuration'; readonly yaml: string };
+
+/** `messageId`: how the API server learned of the revision from etcd; `requestId`: the request that wrote it. 0 where the trace no longer has them. */
+export interface ObjectVersion {
+  readonly revision: number;
+  readonly atUs: number;
+  readonly object: ApiObject | undefined;
+  readonly messageId: number;
+  readonly requestId: number;
+}
+export interface RelatedEvent {
+  readonly type: string;
+  readonly reason: string;
+  readonly message: string;
+  readonly count: number;
+  readonly source: string;
+  readonly lastUs: number;
+}
+
+export interface ObjectAnswer {
+  readonly type: 'object';
+  readonly key: string;
+  readonly object: ApiObject | undefined;
+  /** What \`kubectl get\` shows of it beside its name and age: Ready, Up-to-date …, or the columns of its definition. */
+  readonly cells: readonly { readonly name: string; readonly value: string }[];
+  /** From the object up: Pod → ReplicaSet → Deployment. */
+  readonly owners: readonly { readonly key: string; readonly kind: string; readonly name: string }[];
+  readonly dependents: readonly { readonly key: string; readonly kind: string; readonly name: string }[];
+  readonly events: readonly RelatedEvent[];
+}
+export interface HistoryAnswer {
+  readonly type: 'objectHistory';
+  readonly key: string;
+  readonly versions: readonly ObjectVersion[];
+  readonly compacted: boolean;
+}
+
+/** What a component knows: sizes of caches, queues, own facts as titled lists. */
+export interface ComponentAnswer {
+  readonly type: 'component';
+  readonly actor: string;
+  readonly running: boolean;
+  readonly informers: readonly {
+    readonly name: string;
+    readonly phase: string;
+    readonly objects: number;
+    readonly resourceVersion: string;
+    readonly keys: readonly string[];
+  }[];
+  readonly queues: readonly { readonly name: string; readonly waiting: readonly string[]; readonly working: readonly string[] }[];
+  readonly facts: readonly {
+    readonly title: string;
+    readonly columns?: readonly ('level' | 'seats' | 'waiting' | 'rejected')[];
+    readonly rows: readonly (readonly string[])[];
+  }[];
+}
+export interface NodeAnswer {
+  readonly type: 'node';
+  readonly node: string;
+  readonly inspection: NodeInspection;
+}
+export type ProxyMode = 'iptables' | 'nftables' | 'ipvs';
+/** A chain of rules; a map or a set with its elements; or a virtual server with its endpoints. */
+export interface ProxyChain {
+  readonly table: string;
+  readonly name: string;
+  readonly rules: readonly string[];
+}
+export interface ProxyRulesAnswer {
+  readonly type: 'proxyRules';
+  /** All there are, the newest first. */
+  readonly services: readonly string[];
+  readonly service: string;
+  /** As the tools of Linux print it. */
+  readonly text: string;
+  /** What a connection to the Service meets, in this order. */
+  readonly chains: readonly ProxyChain[];
+}
+export interface FindAnswer {
+  readonly type: 'find';
+  readonly matches: readonly { readonly key: string; readonly kind: string; readonly name: string; readonly namespace: string }[];
+}
+export interface TryOutAnswer extends RunOutput {
+  readonly type: 'tryOut';
+  /** When the command ended in its copy of the world: what it says may be ahead of the visitor's. */
+  readonly endUs: number;
+}
+export interface LookAnswer {
+  readonly type: 'look';
+  /** undefined for a command that does more than ask and be answered. */
+  readonly output: RunOutput | undefined;
+  /** It waits for what happens, perhaps for ever. */
+  readonly follows: boolean;
+  /** It does, or may do, something to the cluster or to the kubeconfig. */
+  readonly changes: boolean;
+}
+
+export type Answer =
+  | ObjectAnswer
+  | HistoryAnswer
+  | ExplainAnswer
+  | ComponentAnswer
+  | NodeAnswer
+  | ProxyRulesAnswer
+  | FindAnswer
+  | TryOutAnswer
+  | LookAnswer
+  | AttemptsAnswer
+  | AttemptAnswer
+  | NodeObjectAnswer
+  | WhatIfAnswer
+  | ConfigurationAnswer;

@@ -1,0 +1,123 @@
+// What the page can ask about the scheduler's decisions, and what it can change in them to see what would have been.
+import type { Node, Pod } from '../sim/api/generated/types.ts';
+import type { Attempt } from '../sim/scheduler/framework/attempt.ts';
+import type { Backoff } from '../sim/scheduler/queue.ts';
+import type { Narration } from './update.ts';
+
+/** One attempt in a line. `later`: it lies after the playhead. */
+export interface AttemptSummary {
+  readonly messageId: number;
+  readonly atUs: number;
+  readonly later: boolean;
+  readonly pod: string;
+  /** Which attempt of the pod it is, from 1. */
+  readonly attempts: number;
+  /** The name of the event that brought the pod into the queue, as the scheduler's metrics call it. */
+  readonly wokenBy: string;
+  /** Whether it then waited for its backoff to end, or was taken before that because nothing else waited. */
+  readonly backoff: Backoff;
+  readonly causedBy: number;
+  readonly cause: Narration | undefined;
+  readonly outcome: Attempt['outcome'];
+  readonly node: string;
+  readonly nodes: number;
+  readonly feasible: number;
+  readonly message: string;
+  readonly nominated: string;
+  readonly victims: readonly string[];
+}
+/** Where a pod waits now; `endUs` is when its backoff ends. */
+export interface QueuePlace {
+  readonly place: 'active' | 'backoff' | 'unschedulable' | 'gated';
+  readonly attempts: number;
+  readonly plugins: readonly string[];
+  readonly gatedBy: string;
+  readonly endUs: number | undefined;
+}
+export interface AttemptsAnswer {
+  readonly type: 'attempts';
+  readonly pod: string;
+  readonly attempts: readonly AttemptSummary[];
+  readonly place: QueuePlace | undefined;
+}
+
+/** Of a resource: how much pods may request in all, and how much of it was free; thousandths of a cpu, or bytes. */
+export interface NodeRoom {
+  readonly free: number;
+  readonly all: number;
+}
+/** A node as it was just before the attempt. Taints as kubectl writes them; of the labels those that the pod speaks of, empty where it has none. */
+export interface AttemptNode {
+  readonly name: string;
+  readonly zone: string;
+  readonly pods: number;
+  readonly cpu: NodeRoom;
+  readonly memory: NodeRoom;
+  readonly taints: readonly string[];
+  readonly labels: Readonly<Record<string, string>>;
+  /** Pods there that count for the pod's spreading or affinity, by selector. */
+  readonly counted: Readonly<Record<string, number>>;
+}
+/** What a pod asks of its node besides resources, in kubectl's notation. */
+export interface PodAsk {
+  readonly kind: 'selects' | 'prefers' | 'tolerates' | 'spreads' | 'near' | 'away' | 'ratherNear' | 'ratherAway';
+  readonly texts: readonly string[];
+}
+/** An attempt with its whole table, and what it looked at. */
+export interface FoundAttempt {
+  readonly atUs: number;
+  readonly pod: Pod;
+  readonly attempt: Attempt;
+  readonly attempts: number;
+  readonly wokenBy: string;
+  readonly backoff: Backoff;
+  /** What the pod requests (thousandths of a cpu, bytes) and asks for. */
+  readonly requests: { readonly cpu: number; readonly memory: number };
+  readonly asks: readonly PodAsk[];
+  /** All nodes in the order in which they are looked at. */
+  readonly nodes: readonly AttemptNode[];
+  /** The profile that served the pod: its Filter plugins in order, and the weights of its scores. */
+  readonly profile: string;
+  readonly filters: readonly string[];
+  readonly weights: Readonly<Record<string, number>>;
+}
+export interface AttemptAnswer {
+  readonly type: 'attempt';
+  readonly messageId: number;
+  readonly found: FoundAttempt | undefined;
+}
+export interface NodeObjectAnswer {
+  readonly type: 'nodeObject';
+  readonly messageId: number;
+  readonly node: string;
+  readonly object: Node | undefined;
+}
+
+/** What would be different. Texts are whole objects in YAML; a status that they leave out stays as it was. */
+export interface WhatIfEdits {
+  readonly pod: string | undefined;
+  readonly nodes: readonly { readonly name: string; readonly text: string }[];
+  readonly configuration: string | undefined;
+  /** Weights of Score plugins; 0 leaves the score out. */
+  readonly weights: Readonly<Record<string, number>>;
+  /** Plugins that take no part at all. */
+  readonly disabled: readonly string[];
+}
+/** What is wrong with an edit: the field's path (empty: the text as a whole) and the line, 0 if unknown. */
+export interface EditProblem {
+  readonly where: 'pod' | 'node' | 'configuration';
+  readonly name: string;
+  readonly field: string;
+  readonly message: string;
+  readonly line: number;
+}
+export interface WhatIfAnswer {
+  readonly type: 'whatIf';
+  readonly messageId: number;
+  readonly attempt: Attempt | undefined;
+  readonly problems: readonly EditProblem[];
+}
+export interface ConfigurationAnswer {
+  readonly type: 'configuration';
+  readonly problems: readonly EditProblem[];
+}

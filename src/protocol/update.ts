@@ -1,0 +1,61 @@
+// The worker's report after the playhead has moved.
+import type { RunOutput } from '../kubectl/messages.ts';
+import type { HttpResponse } from '../sim/apiserver/http/present.ts';
+import type { StreamChunk } from '../sim/apiserver/messages.ts';
+import type { Marks } from './marks.ts';
+import type { ComponentFacts, PictureChange } from './picture.ts';
+import type { Divergence, SessionInput } from './session.ts';
+
+export const PROTOCOL_VERSION = 1;
+
+/** One sentence in codes: `t('narrator.' + code, params)`. */
+export interface Narration {
+  readonly messageId: number;
+  readonly code: string;
+  readonly params: Readonly<Record<string, string | number>>;
+}
+
+/** What a kubectl command said; exitCode is undefined while it runs. `inputIndex` is the index in Update.inputs. */
+export interface CommandOutput extends RunOutput {
+  readonly inputIndex: number;
+}
+
+/** For a client outside of the page, by its connection: an answer, or parts of a stream and at last its end. */
+export type TerminalAnswer =
+  | { readonly connection: string; readonly type: 'answer'; readonly response: HttpResponse }
+  | { readonly connection: string; readonly type: 'line'; readonly text: string; readonly contentType: string }
+  | { readonly connection: string; readonly type: 'chunk'; readonly chunk: StreamChunk }
+  | { readonly connection: string; readonly type: 'end'; readonly exitCode: number };
+
+/** The reply to every command that moves the playhead. */
+export interface Update extends PictureChange {
+  readonly type: 'update';
+  readonly version: typeof PROTOCOL_VERSION;
+  /** Deliveries so far at the playhead, and the furthest known. */
+  readonly position: number;
+  readonly endPosition: number;
+  readonly nowUs: number;
+  readonly endUs: number;
+  /** Microseconds since 1970 at virtual time 0. */
+  readonly epochUs: number;
+  /** Everything known after this position is void (a fork); undefined: nothing is. */
+  readonly truncateAfter: number | undefined;
+  readonly actors: readonly string[];
+  /** Messages not reported before. */
+  readonly marks: Marks;
+  /** Ids of the foreground messages that this command delivered (to be animated); empty if there were too many. */
+  readonly beat: readonly number[];
+  readonly beatCount: number;
+  readonly narration: Narration | undefined;
+  readonly facts: ComponentFacts;
+  /** All of them; undefined while they are those of the last report, because files may be long. */
+  readonly inputs: readonly SessionInput[] | undefined;
+  /** What commands have said, of those only that said more or ended since the last report; all of them where `full`. */
+  readonly outputs: readonly CommandOutput[];
+  /** Nothing foreground is under way. */
+  readonly quiet: boolean;
+  /** Only where clients outside of the page have asked something. */
+  readonly answers?: readonly TerminalAnswer[];
+  /** Only where a saved session has just been opened and went another way. */
+  readonly divergence?: Divergence;
+}

@@ -1,0 +1,53 @@
+// What a new world is made of, and what the page's address asks for. Nothing else is imported here: the page needs it first.
+import type { WorldConfig } from '../protocol/index.ts';
+
+const ZONES = ['a', 'b', 'c'];
+const NODES_MAX = 2000;
+
+/** How many members etcd has: with three it survives the loss of one. */
+export type EtcdMembers = 1 | 3;
+const ETCD_MEMBERS = 'etcd.members';
+
+export function etcdMembersOf({ options }: WorldConfig): EtcdMembers {
+  return options[ETCD_MEMBERS] === '3' ? 3 : 1;
+}
+
+export function withEtcdMembers(config: WorldConfig, members: EtcdMembers): WorldConfig {
+  const { [ETCD_MEMBERS]: _, ...options } = config.options;
+  return { ...config, options: members === 1 ? options : { ...options, [ETCD_MEMBERS]: String(members) } };
+}
+
+/** Equal machines, spread over three zones; none at all is a cluster too. */
+export function configOf(nodes: number, seed = 1): WorldConfig {
+  const count = Math.min(NODES_MAX, Math.max(0, Math.round(nodes)));
+  const named = (i: number): WorldConfig['nodes'][number] => ({
+    name: `node-${i + 1}`,
+    cpu: '4',
+    memory: '8Gi',
+    pods: 110,
+    zone: `zone-${ZONES[i % ZONES.length]}`,
+  });
+  return {
+    seed,
+    nodes: Array.from({ length: count }, (_, i) => named(i)),
+    options: {},
+    addons: ['metrics-server', 'cloud-controller-manager'],
+  };
+}
+
+export const DEFAULT_CONFIG = configOf(3);
+
+/** `?nodes=30` asks for a cluster of that size, `?etcd.members=3` for three members of etcd. */
+export function configFromAddress(): WorldConfig | undefined {
+  const search = new URLSearchParams(globalThis.location.search);
+  const asked = search.get('nodes')?.trim() ?? '';
+  const nodes = asked === '' ? Number.NaN : Number(asked);
+  const config = Number.isFinite(nodes) && nodes >= 0 ? configOf(nodes) : undefined;
+  const members = search.get(ETCD_MEMBERS);
+  return members === '1' || members === '3' ? withEtcdMembers(config ?? DEFAULT_CONFIG, members === '3' ? 3 : 1) : config;
+}
+
+/** Whether a kept session has a cluster as it is wanted. */
+export function isAlike(kept: WorldConfig, wanted: WorldConfig): boolean {
+  return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted);
+}

@@ -1,0 +1,20 @@
+// Gives each workload one of the identity colours in tokens.css, the same in every view, chart and caption.
+
+const COLOURS = 6;
+const assigned = new Map<string, number>();
+
+/**
+ * Returns the value for a `data-identity` attribute, which sets `--identity`, `--identity-text` and `--identity-soft`.
+ * Workloads get the colours in order of appearance and keep them, so the first six all differ.
+ * @param workload `namespace/name`, from `workloadOf`
+ */
+export function identityOf(workload: string): number {
+  const colour = assigned.get(workload) ?? assigned.size % COLOURS;
+  assigned.set(workload, colour);
+  return colour;
+}
+
+/** Starts again with the first colour, for another cluster. */
+export function resetIdentities(): void {
+  assigned.clear();
+}

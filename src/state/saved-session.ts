@@ -1,0 +1,38 @@
+import { isObject } from '../base/is-object.ts';
+import type { SavedSession } from '../protocol/index.ts';
+
+/** Checks what came from outside before the world is built from it. */
+export function checkSession(value: unknown): SavedSession | 'broken' | 'version' {
+  if (typeof value !== 'object' || value === null) return 'broken';
+  const { version, config, inputs, position, nowUs, savedAt } = value as Partial<Record<keyof SavedSession, unknown>>;
+  if (typeof version === 'number' && version > 1) return 'version';
+  const fits = version === 1 && isConfig(config) && Array.isArray(inputs) && inputs.every(isInput) && isCount(position) && isCount(nowUs);
+  return fits && (savedAt === undefined || isMoment(savedAt)) ? (value as SavedSession) : 'broken';
+}
+
+const isCount = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0;
+
+function isConfig(value: unknown): boolean {
+  if (
+    !isObject(value) ||
+    typeof value['seed'] !== 'number' ||
+    !isObject(value['options']) ||
+    !Array.isArray(value['nodes']) ||
+    !Array.isArray(value['addons'] ?? [])
+  )
+    return false;
+  return (
+    value['nodes'].length <= 5000 &&
+    value['nodes'].every(
+      (node) => isObject(node) && typeof node['name'] === 'string' && typeof node['cpu'] === 'string' && typeof node['memory'] === 'string',
+    )
+  );
+}
+
+function isMoment(value: unknown): boolean {
+  return isObject(value) && isCount(value['position']) && isCount(value['atUs']);
+}
+
+function isInput(value: unknown): boolean {
+  return isObject(value) && isMoment(value) && isObject(value['input']) && typeof value['input']['type'] === 'string';
+}

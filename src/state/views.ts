@@ -1,0 +1,27 @@
+// Which view is open, and the settings that all views share.
+import { create } from 'zustand';
+import type { ViewId } from '../protocol/index.ts';
+import { closeScheduling, useScheduling } from './scheduling.ts';
+
+interface ViewState {
+  /** The view that is shown while the Scheduling view is closed. */
+  readonly main: Exclude<ViewId, 'scheduling'>;
+  readonly showSystem: boolean;
+}
+
+export const useViews = create<ViewState>(() => ({ main: 'flow', showSystem: false }));
+
+export function useCurrentView(): ViewId {
+  const main = useViews((state) => state.main);
+  return useScheduling((state) => state.open) ? 'scheduling' : main;
+}
+
+export function showView(view: ViewId): void {
+  if (view === 'scheduling') return useScheduling.setState({ open: true });
+  useViews.setState({ main: view });
+  closeScheduling();
+}
+
+export function showSystemNamespaces(showSystem: boolean): void {
+  useViews.setState({ showSystem });
+}

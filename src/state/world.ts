@@ -1,0 +1,156 @@
+// The page's copy of the cluster at the playhead, and the connection to the worker that updates it.
+import { create } from 'zustand';
+import type { Divergence, Granularity, Narration, SavedSession, StoryStep, TerminalAnswer, Update } from '../protocol/index.ts';
+import { MarkStore } from '../view/mark-store.ts';
+import { EMPTY_MODEL, applyUpdate } from '../view/model.ts';
+import type { Model } from '../view/model.ts';
+import { paceOf } from './player.ts';
+import type { Pace } from './player.ts';
+import { readStored } from './storage.ts';
+import { Abandoned, WorldClient, WorldFailure } from './worker-client.ts';
+import type { WorkerLike } from './worker-client.ts';
+import { takeWorker } from './world-worker.ts';
+
+/** The messages that are being shown travelling, since when and for how long (wall clock). */
+export interface Flight {
+  readonly ids: readonly number[];
+  readonly count: number;
+  readonly startedMs: number;
+  readonly durationMs: number;
+}
+
+/** Why the page does not show a saved session as it was. `failed`: the replay threw, and another session is open in its place. */
+export type ReplayProblem =
+  | ({ readonly kind: 'diverged' } & Divergence)
+  | { readonly kind: 'failed'; readonly session: SavedSession; readonly isLink: boolean };
+
+/** A story step on screen. The model already holds the state at its end. */
+export interface ShownStep {
+  readonly step: StoryStep;
+  /** `performance.now()` when it began, and how long its waves travel in all. 0 ms: draw them at once, as after a jump. */
+  readonly startedMs: number;
+  readonly travelMs: number;
+  /** How long the step is on screen while playing. The countdown of a wait runs down in this time. */
+  readonly durationMs: number;
+}
+
+export interface WorldState {
+  /** opening: the world boots or a session is replayed; dead: the worker died and nothing is lost; see `restart`. */
+  readonly status: 'opening' | 'ready' | 'dead';
+  /** What failed last, as a code for i18n with the technical detail, until dismissed. */
+  readonly failure: { readonly code: string; readonly detail: string } | undefined;
+  readonly model: Model;
+  /** Mutable; follow `marksVersion`. */
+  readonly marks: MarkStore;
+  readonly marksVersion: number;
+  /** What is told: the stage has it in focus. */
+  readonly flight: Flight | undefined;
+  /** While playing: what passes by beside it, and the sentence that goes on being told. */
+  readonly passing: Flight | undefined;
+  readonly told: Narration | undefined;
+  /** Set at the Story level, where `flight` is not; undefined once playback rests. */
+  readonly story: ShownStep | undefined;
+  readonly playing: boolean;
+  /** Somebody has stopped or stepped the world: requests from outside wait until it is moved. */
+  readonly held: boolean;
+  /** Why playing stopped last. */
+  readonly stopped: 'asked' | 'quiet' | 'failed';
+  readonly pace: Pace;
+  readonly granularity: Granularity;
+  /** A command is under way that takes long enough to say so (opening, until quiet, seeking far). */
+  readonly busy: boolean;
+  readonly restored: boolean;
+  readonly replayProblem: ReplayProblem | undefined;
+  /** The worker has answered nothing for seconds although it was asked: it computes, or is stuck. */
+  readonly slow: boolean;
+  /** Virtual time that the last move let pass. */
+  readonly skippedUs: number;
+}
+
+export const STEP_SHOW_MS = 600;
+
+/** The chosen speed outlives a reload; who comes another day begins at the usual one. */
+export const PACE = 'pace';
+
+export const useWorld = create<WorldState>(() => ({
+  status: 'opening',
+  failure: undefined,
+  model: EMPTY_MODEL,
+  marks: new MarkStore(),
+  marksVersion: 0,
+  flight: undefined,
+  passing: undefined,
+  told: undefined,
+  story: undefined,
+  playing: false,
+  held: false,
+  stopped: 'asked',
+  pace: paceOf(readStored(PACE, 'tab') ?? ''),
+  granularity: 'message',
+  busy: true,
+  restored: false,
+  replayProblem: undefined,
+  slow: false,
+  skippedUs: 0,
+}));
+
+let client: WorldClient | undefined;
+
+export function worker(): WorldClient {
+  client ??= new WorldClient({
+    create: () => takeWorker() as unknown as WorkerLike,
+    onDeath: (detail) => {
+      hooks.onDeath();
+      useWorld.setState({ status: 'dead', busy: false, failure: { code: 'workerDied', detail } });
+    },
+    onSlow: (slow) => useWorld.setState({ slow }),
+  });
+  return client;
+}
+
+/** Callbacks into the modules that build on this one. */
+export const hooks: { onDeath(): void; onMoved(): void; onAnswers(answers: readonly TerminalAnswer[]): void } = {
+  onDeath: () => undefined,
+  onMoved: () => undefined,
+  onAnswers: () => undefined,
+};
+
+/** Takes an update over into the page's state; `showMs` is how long its messages are seen travelling, `passes`: beside what is told. */
+export function take(update: Update, showMs: number, passes = false): Update {
+  const { model, marks, flight, told } = useWorld.getState();
+  if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
+  marks.append(update.marks, update.actors);
+  // Behind a jump the messages of the moment have arrived already.
+  const [startedMs, durationMs] = update.full ? [0, STEP_SHOW_MS] : [performance.now(), showMs];
+  const began = update.beat.length > 0 && durationMs > 0 ? { ids: update.beat, count: update.beatCount, startedMs, durationMs } : undefined;
+  // What a client outside asks meanwhile does not cut short what is being shown.
+  const isKept = passes || (update.position === model.position && !update.full);
+  useWorld.setState({
+    model: applyUpdate(model, update),
+    marksVersion: marks.version,
+    flight: (passes ? undefined : began) ?? (isKept ? flight : undefined),
+    passing: passes ? began : undefined,
+    told: passes ? told : update.narration,
+    status: 'ready',
+    skippedUs: update.full ? 0 : update.nowUs - model.nowUs,
+  });
+  hooks.onMoved();
+  if (update.answers) hooks.onAnswers(update.answers);
+  return update;
+}
+
+/** Runs one command; failures become `failure` in the state and end playing, never an exception in the page. */
+export async function run(work: () => Promise<Update>, showMs = 0): Promise<boolean> {
+  useWorld.setState({ busy: true });
+  try {
+    take(await work(), showMs);
+    useWorld.setState({ busy: false });
+    return true;
+  } catch (error) {
+    // The visitor stopped the worker that was asked; its successor is opening.
+    if (error instanceof Abandoned) return false;
+    const code = error instanceof WorldFailure ? error.what : 'workerDied';
+    useWorld.setState({ busy: false, failure: { code, detail: error instanceof Error ? error.message : String(error) } });
+    return false;
+  }
+}

@@ -1,0 +1,49 @@
+// Keeps `?view=` in step with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
+import { useEffect } from 'react';
+import { openScheduling, useScheduling } from '../../state/scheduling.ts';
+import type { SchedulingTab } from '../../state/scheduling.ts';
+import { showView, useViews } from '../../state/views.ts';
+import { VIEW_IDS } from '../views/registry.ts';
+
+const VIEW = 'scheduling';
+const TABS: readonly SchedulingTab[] = ['steps', 'pending', 'whatIf', 'history', 'configuration'];
+
+/** Adds what the address does not follow at every step. */
+export function nameStep({ searchParams }: URL): void {
+  const { open, place, step } = useScheduling.getState();
+  if (!open) return;
+  searchParams.set('tab', place.tab);
+  searchParams.set('step', String(step + 1));
+}
+
+function write(): void {
+  const { open, place } = useScheduling.getState();
+  const address = new URL(globalThis.location.href);
+  const { searchParams } = address;
+  searchParams.delete('tab');
+  searchParams.delete('step');
+  if (open) {
+    searchParams.set('view', VIEW);
+    if (place.pod === '') searchParams.delete('pod');
+    else searchParams.set('pod', place.pod);
+  } else {
+    const { main } = useViews.getState();
+    if (main === 'flow') searchParams.delete('view');
+    else searchParams.set('view', main);
+    searchParams.delete('pod');
+  }
+  if (address.href !== globalThis.location.href) globalThis.history.replaceState(globalThis.history.state, '', address);
+}
+
+export function useViewAddress(): void {
+  useEffect(() => {
+    const { searchParams } = new URL(globalThis.location.href);
+    const stops = [useScheduling.subscribe(write), useViews.subscribe(write)];
+    const view = VIEW_IDS.find((id) => id === searchParams.get('view'));
+    if (view === VIEW) {
+      useScheduling.setState({ step: Number(searchParams.get('step') ?? 0) - 1 });
+      openScheduling({ pod: searchParams.get('pod') ?? '', tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? 'steps' });
+    } else if (view) showView(view);
+    return () => stops.forEach((stop) => stop());
+  }, []);
+}

@@ -1,0 +1,66 @@
+import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../state/store.ts';
+import { showSystemNamespaces, showView, useCurrentView, useViews } from '../../state/views.ts';
+import { VIEW_IDS } from './registry.ts';
+import styles from './ViewTabs.module.css';
+
+/** The `id` of the element that holds the open view. */
+export const VIEW_PANEL_ID = 'view-panel';
+
+const KEY_OFFSETS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** One tab for each view. A dot marks the view in which the current step is best seen. */
+export function ViewTabs(): React.JSX.Element {
+  const { t } = useTranslation('views');
+  const current = useCurrentView();
+  const best = useWorld((state) => state.story?.step.view);
+  const showSystem = useViews((state) => state.showSystem);
+  const onKeyDown = (event: React.KeyboardEvent): void => {
+    const offset = KEY_OFFSETS[event.key];
+    const next = offset && VIEW_IDS.at((VIEW_IDS.indexOf(current) + offset) % VIEW_IDS.length);
+    if (!next) return;
+    event.preventDefault();
+    showView(next);
+    document.getElementById(`view-tab-${next}`)?.focus();
+  };
+  return (
+    <div className={styles['bar']}>
+      <div role="tablist" aria-label={t('label')} className={styles['tabs']}>
+        {VIEW_IDS.map((id) => (
+          <button
+            key={id}
+            id={`view-tab-${id}`}
+            type="button"
+            role="tab"
+            className={styles['tab']}
+            aria-selected={id === current}
+            aria-controls={VIEW_PANEL_ID}
+            tabIndex={id === current ? 0 : -1}
+            title={t(`hint.${id}`)}
+            data-testid={`view-tab-${id}`}
+            onKeyDown={onKeyDown}
+            onClick={(event) => {
+              showView(id);
+              // After a mouse click the arrow keys go on stepping instead of switching tabs.
+              if (event.detail > 0) event.currentTarget.blur();
+            }}
+          >
+            {t(`name.${id}`)}
+            {id === best && id !== current && <span className={styles['mark']} role="img" aria-label={t('bestSeenHere')} />}
+          </button>
+        ))}
+      </div>
+      {current !== 'scheduling' && (
+        <label className={styles['system']}>
+          <input
+            type="checkbox"
+            checked={showSystem}
+            data-testid="show-system"
+            onChange={(event) => showSystemNamespaces(event.target.checked)}
+          />
+          {t('showSystem')}
+        </label>
+      )}
+    </div>
+  );
+}

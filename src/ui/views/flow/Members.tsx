@@ -1,0 +1,53 @@
+import { useTranslation } from 'react-i18next';
+import { instanceOf } from '../../../base/actor-id.ts';
+import type { MemberFacts } from '../../../protocol/index.ts';
+import { useInspected, useStanding } from './focus.ts';
+import { inspectComponent } from './inspect.ts';
+import styles from './Members.module.css';
+
+/** With every write the others are behind for a moment. */
+const BEHIND_FROM = 3;
+
+/** The members of etcd side by side: who leads, who is behind, who is stopped. */
+export function Members({ members }: { readonly members: readonly MemberFacts[] }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  return (
+    <ul className={styles['members']} aria-label={t('etcd.members')}>
+      {members.map((member) => (
+        <li key={member.id}>
+          <MemberChip member={member} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function MemberChip({ member: { id, role, behind, serves } }: { readonly member: MemberFacts }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const standing = useStanding(id);
+  const inspected = useInspected() === id;
+  const isBehind = role !== 'stopped' && behind >= BEHIND_FROM;
+  const hint = [
+    t(`etcd.roleHint.${role}`),
+    ...(isBehind ? [t('etcd.behindHint', { count: behind })] : []),
+    ...(serves && role !== 'stopped' ? [t('etcd.serves')] : []),
+  ];
+  return (
+    <button
+      type="button"
+      className={styles['member']}
+      data-role={role}
+      data-standing={standing}
+      data-testid={`member-${instanceOf(id)}`}
+      aria-current={inspected || undefined}
+      title={hint.join('\n')}
+      onClick={() => inspectComponent(id)}
+    >
+      <span className={styles['name']}>
+        {instanceOf(id)}
+        {isBehind && <span className={styles['behind']}>−{behind}</span>}
+      </span>
+      <span className={styles['role']}>{t(`etcd.role.${role}`)}</span>
+    </button>
+  );
+}

@@ -1,0 +1,105 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import en from '../../../i18n/en/scheduling.ts';
+import type { Collision } from '../../../sim/scheduler/framework/attempt.ts';
+import type { Backoff } from '../../../sim/scheduler/queue.ts';
+import { quantity } from '../../../view/scheduling/fixes.ts';
+import type { Fix } from '../../../view/scheduling/fixes.ts';
+import type { ScoreFormula } from '../../../view/scheduling/formulas.ts';
+
+const isKey = <T extends object>(table: T, key: PropertyKey): key is keyof T => Object.hasOwn(table, key);
+type Params = Collision['params'];
+
+/** Amounts as quantities, and what a sentence needs besides what was compared. */
+function spoken(params: Params): Record<string, string | number> {
+  const text = (name: string): string => String(params[name] ?? '');
+  const resource = text('resource');
+  const number = (name: string): number => Number(params[name] ?? 0);
+  const amounts = ['wanted', 'used', 'capacity']
+    .filter((name) => resource !== '' && typeof params[name] === 'number')
+    .map((name) => [name, quantity(resource, number(name))]);
+  const after = number('count') + number('self');
+  return {
+    after,
+    skew: after - number('least'),
+    free: quantity(resource, Math.max(0, number('capacity') - number('used'))),
+    taint: `${text('key')}${text('value') === '' ? '' : `=${text('value')}`}`,
+    wish: `${text('key')} ${text('operator')} ${text('values')}`.trimEnd(),
+    ...params,
+    ...(params['actual'] === '' && { actual: '""' }),
+    ...(Object.fromEntries(amounts) as Record<string, string>),
+  };
+}
+
+/** `kubernetes.io/hostname` → `hostname`: the part that tells labels apart. */
+export function lastPart(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1);
+}
+
+export interface Words {
+  /** Why a pod and a node collide, as a sentence; empty if the code has no words. */
+  collision(collision: Collision): string;
+  /** The same in a word or two, for a cell. */
+  short(collision: Collision | undefined): string;
+  /** The question that a plugin answers in Filter. */
+  checks(plugin: string): string;
+  /** The question that it answers in Score. */
+  rates(plugin: string): string;
+  /** What brought a pod into the queue, and how its backoff went. */
+  woken(event: string, backoff: Backoff): string;
+  fix(fix: Fix): string;
+  /** What has to be there before a plugin lets a pod look at nodes at all; '' where its own words say all. */
+  needs(plugin: string): string;
+  term(term: ScoreFormula['terms'][number]): string;
+}
+
+/** Codes of the scheduler in the visitor's language. */
+export function useWords(): Words {
+  const { t } = useTranslation('scheduling');
+  return useMemo(
+    () => ({
+      collision({ code, params }) {
+        const variant = (params['actual'] ?? params['domain']) === undefined ? `${code}Missing` : code;
+        const known = isKey(en.collision, variant) ? variant : code;
+        return isKey(en.collision, known) ? t(`collision.${known}`, spoken(params)) : '';
+      },
+      short(collision) {
+        const { code = '', params = {} } = collision ?? {};
+        // A label that is not there has no value to name.
+        const known =
+          code === 'nodeSelector' || code === 'nodeAffinity' ? (params['actual'] === undefined ? 'missingLabel' : 'label') : code;
+        return t(`short.${isKey(en.short, known) ? known : 'other'}`, {
+          resource: '',
+          ...spoken(params),
+          key: lastPart(String(params['key'] ?? params['topologyKey'] ?? '')),
+        });
+      },
+      checks: (plugin) => t(`checks.${isKey(en.checks, plugin) ? plugin : 'other'}`),
+      rates: (plugin) => t(isKey(en.rates, plugin) ? `rates.${plugin}` : `checks.${isKey(en.checks, plugin) ? plugin : 'other'}`),
+      woken(event, backoff) {
+        const [, kind = '', change = ''] = /^([A-Z]\w+?)(Add|Update|Delete)$/.exec(event) ?? [];
+        const code = isKey(en.woken, event) ? event : isKey(en.woken, change) ? change : 'other';
+        return t(`backoff.${backoff}`, { event: t(`woken.${code}`, { event, kind }) });
+      },
+      needs: (plugin) => (isKey(en.needs, plugin) ? t(`needs.${plugin}`) : ''),
+      fix: (fix) =>
+        t(`fix.${fix.kind}`, {
+          node: '',
+          key: '',
+          value: '',
+          resource: '',
+          ...fix,
+          ...('to' in fix && { to: quantity(fix.resource, fix.to) }),
+        }),
+      term({ text, code, params }) {
+        if (text !== '') return text;
+        return t(`term.${isKey(en.term, code) ? code : 'other'}`, {
+          code,
+          ...spoken(params),
+          ...(code === 'preference' && { index: Number(params['index'] ?? 0) + 1 }),
+        });
+      },
+    }),
+    [t],
+  );
+}

@@ -1,0 +1,84 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { WorldHost } from '../host.ts';
+import type { Command, LookAnswer, Update, UserInput } from '../../protocol/index.ts';
+
+const CONFIG = { seed: 1, nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }], options: {} };
+const POD = {
+  name: 'pod.yaml',
+  text: 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: "nginx:1.27"}]}\n',
+};
+
+let host: WorldHost;
+beforeEach(() => {
+  host = new WorldHost(CONFIG);
+});
+
+function give(command: Exclude<Command, { readonly type: 'open' }>): Update {
+  const reply = host.handle(command);
+  if (reply.type !== 'update') throw new Error(JSON.stringify(reply));
+  return reply;
+}
+const kubectl = (args: readonly string[], more: Partial<UserInput> = {}): Update =>
+  give({ type: 'input', input: { type: 'kubectl', args, files: [POD], ...more } as UserInput });
+const look = (...args: readonly string[]): LookAnswer =>
+  host.handle({ type: 'query', query: { type: 'look', args, files: [POD] } }) as LookAnswer;
+const play = (): Update => give({ type: 'advance', us: 5_000_000, maxMessages: 100_000 });
+
+it('says when a command that was tried out ended, which the world has yet to reach', () => {
+  const { nowUs } = play();
+  const reply = host.handle({ type: 'query', query: { type: 'tryOut', args: ['get', 'nodes'], files: [] } });
+  expect(reply).toMatchObject({ type: 'tryOut', exitCode: 0 });
+  expect(Reflect.get(reply, 'endUs')).toBeGreaterThan(nowUs);
+});
+
+describe('looking', () => {
+  it('answers what only reads, and does not move the world', () => {
+    const { position } = play();
+    expect(look('get', 'nodes').output?.stdout).toMatch(/^NAME +STATUS.*\nnode-1 +Ready /);
+    expect(look('get', 'pod', 'absent').output).toMatchObject({
+      exitCode: 1,
+      stderr: 'Error from server (NotFound): pods "absent" not found\n',
+    });
+    expect(play().position).toBeGreaterThanOrEqual(position);
+    expect(look('get', 'pods').output?.stderr).toContain('No resources found');
+  });
+
+  it('leaves off what would write, but not a dry run', () => {
+    expect(look('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
+    expect(look('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
+    // It asks nobody, and yet the next command must find what it changed.
+    expect(look('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
+    expect(look('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
+  });
+});
+
+it('finds nobody at the very beginning of a world, where nothing can be given either', () => {
+  give({ type: 'seek', to: { position: 0 } });
+  expect(look('get', 'pods').output?.stderr).toContain('was refused');
+  expect(host.handle({ type: 'input', input: { type: 'kubectl', args: ['get', 'pods'], files: [] } })).toMatchObject({
+    type: 'failure',
+    what: 'notOpen',
+  });
+  play();
+  expect(host.save().inputs).toEqual([]);
+});
+
+describe('outputs', () => {
+  it('are told when they change, and all of them after a jump', () => {
+    kubectl(['apply', '-f', 'pod.yaml']);
+    const said = play().outputs.find(({ exitCode }) => exitCode === 0);
+    expect(said).toMatchObject({ inputIndex: 0, stdout: 'pod/web created\n' });
+    expect(play().outputs).toEqual([]);
+    const { endPosition } = play();
+    expect(give({ type: 'seek', to: { position: endPosition } }).outputs).toEqual([said]);
+  });
+
+  it('of what only looks are nothing to undo', () => {
+    kubectl(['apply', '-f', 'pod.yaml']);
+    play();
+    kubectl(['get', 'pods'], { looks: true });
+    play();
+    expect(host.save().inputs).toHaveLength(2);
+    expect(give({ type: 'undo' }).inputs).toEqual([]);
+  });
+});

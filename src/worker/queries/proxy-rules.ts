@@ -1,0 +1,127 @@
+// The rules that kube-proxy would write on a node of this cluster, as the tools of Linux print them, and the way through them that a
+// connection to one Service takes.
+import type { EndpointSlice, Node, Service, ServiceCIDR } from '../../sim/api/generated/types.ts';
+import type { EtcdState } from '../../sim/etcd/state.ts';
+import type { KeyValue } from '../../sim/etcd/messages.ts';
+import { POD_RANGE } from '../../sim/node/args.ts';
+import { iptablesRules } from '../../sim/node/kube-proxy/iptables.ts';
+import { ipvsRules } from '../../sim/node/kube-proxy/ipvs.ts';
+import type { IpvsRules } from '../../sim/node/kube-proxy/ipvs.ts';
+import { nftablesRules } from '../../sim/node/kube-proxy/nftables.ts';
+import { proxyPorts } from '../../sim/node/kube-proxy/service-ports.ts';
+import type { ProxyNode, ProxyPort } from '../../sim/node/kube-proxy/service-ports.ts';
+import type { ProxyChain, ProxyMode, ProxyRulesAnswer, Query } from '../../protocol/index.ts';
+
+type Asked = Extract<Query, { readonly type: 'proxyRules' }>;
+
+export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, mode }: Asked): ProxyRulesAnswer {
+  const stored = (prefix: string): readonly KeyValue[] => etcd?.store.range(prefix, `${prefix.slice(0, -1)}0`, 0, 0).kvs ?? [];
+  const all = stored('/registry/services/specs/')
+    .toSorted((a, b) => b.createRevision - a.createRevision)
+    .map(({ value }) => value as Service);
+  const services = all.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  const chosen = service ?? services[0] ?? '';
+  const slices = stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
+  const ranges = stored('/registry/servicecidrs/').flatMap(({ value }) => (value as ServiceCIDR).spec?.cidrs ?? []);
+  const place = placeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges);
+  const text = textOf(
+    mode,
+    proxyPorts({ services: chosen === '' ? all : all.filter((_, i) => services[i] === chosen), slices }, place),
+    place,
+  );
+  return { type: 'proxyRules', services, service: chosen, text, chains: chosen === '' ? [] : chainsOf(text, mode) };
+}
+
+function placeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
+  const { metadata: { name = '', labels = {} } = {}, status } = node ?? {};
+  return {
+    family: 'IPv4',
+    node: name,
+    zone: labels['topology.kubernetes.io/zone'] ?? '',
+    address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
+    podCidr: POD_RANGE,
+    serviceCidr: ranges.join(','),
+  };
+}
+
+function textOf(mode: ProxyMode, ports: readonly ProxyPort[], place: ProxyNode): string {
+  switch (mode) {
+    case 'iptables': {
+      const { nat, filter } = iptablesRules(ports, place);
+      return nat + filter;
+    }
+    case 'nftables':
+      return String(nftablesRules(ports, place));
+    case 'ipvs':
+      return ipvsText(ipvsRules(ports, place));
+  }
+}
+
+const PROTOCOLS: Readonly<Record<string, string>> = { TCP: '-t', UDP: '-u', SCTP: '--sctp-service' };
+
+/** As `ipvsadm --save`, `ipset save` and iptables-save print them. */
+function ipvsText({ virtualServers, ipsets, nat, filter }: IpvsRules): string {
+  const servers = virtualServers.flatMap(({ address, scheduler, timeout, realServers }) => {
+    const [at = '', protocol = ''] = address.split('/');
+    const server = `${PROTOCOLS[protocol]} ${at}`;
+    return [
+      `-A ${server} -s ${scheduler}${timeout > 0 ? ` -p ${timeout}` : ''}`,
+      ...realServers.map((real) => `-a ${server} -r ${real.address} -m -w ${real.weight}`),
+    ];
+  });
+  const entries = Object.entries(ipsets).flatMap(([set, members]) => members.map((member) => `add ${set} ${member}`));
+  return [...servers, ...entries, nat + filter].join('\n');
+}
+
+/** Where connections come in, by table and name. */
+const ENTRIES: Readonly<Record<ProxyMode, readonly string[]>> = {
+  iptables: [
+    'nat KUBE-SERVICES',
+    'filter KUBE-SERVICES',
+    'filter KUBE-EXTERNAL-SERVICES',
+    'filter KUBE-PROXY-FIREWALL',
+    'filter KUBE-NODEPORTS',
+  ],
+  nftables: [' firewall-check', ' services', ' service-endpoints-check', ' nodeport-endpoints-check'],
+  ipvs: [],
+};
+const DECLARED = /^(?::|add (?:chain|set|map) ip kube-proxy )(\S+)/;
+const RULE = /^(?:-[Aa] (?:(?:-t|-u|--sctp-service) )?|add (?:rule|element) ip kube-proxy )(\S+) (.*)$/;
+const MEMBER = /^add (KUBE-.*)$/;
+const TARGET = /(?:-j|goto|jump|vmap) @?([\w/.-]+)/g;
+const MARKING = 'KUBE-MARK-MASQ';
+
+/** The chains that a connection meets, in the order in which the rules lead to them; those without a rule are left out. */
+function chainsOf(text: string, mode: ProxyMode): readonly ProxyChain[] {
+  const places = placesOf(text);
+  const found = new Map<string, ProxyChain>();
+  const follow = (place: string): void => {
+    const [table = '', name = ''] = place.split(' ');
+    const targets = (rule: string): readonly string[] => [...rule.matchAll(TARGET)].map(([, target]) => `${table} ${target}`);
+    const rules = places.get(place)?.filter((rule) => targets(rule).every((target) => places.get(target)?.length !== 0)) ?? [];
+    if (rules.length === 0 || found.has(place)) return;
+    found.set(place, { table, name, rules });
+    for (const target of rules.flatMap(targets)) follow(target);
+  };
+  // Of ipvs everything but the fixed rules that look into its sets.
+  for (const place of mode === 'ipvs' ? [...places.keys()].filter((each) => each.startsWith(' ')) : ENTRIES[mode]) follow(place);
+  // Many lead to it, and it says least about where a connection goes.
+  return [...found.values()].sort((a, b) => Number(a.name === MARKING) - Number(b.name === MARKING));
+}
+
+/** Rules by the table and name of their chain, elements by those of their map, endpoints by their virtual server; the members of all sets together. */
+function placesOf(text: string): ReadonlyMap<string, readonly string[]> {
+  const places = new Map<string, string[]>();
+  let table = '';
+  for (const line of text.split('\n')) {
+    table = /^\*(\w+)/.exec(line)?.[1] ?? table;
+    const [, declared] = DECLARED.exec(line) ?? [];
+    const [, name, rule] = RULE.exec(line) ?? [];
+    const [, member] = MEMBER.exec(line) ?? [];
+    const added = rule ?? member;
+    const place = `${table} ${declared ?? name ?? 'ipset'}`;
+    if (!places.has(place) && (declared ?? added) !== undefined) places.set(place, []);
+    if (declared === undefined && added !== undefined) places.get(place)?.push(added);
+  }
+  return places;
+}
