@@ -2,10 +2,10 @@ import { defineConfig } from '@playwright/test';
 import { findBrowser } from './tools/find-browser.mjs';
 
 /** A port of our own, so that a development server on Vite's usual ones is not taken for the build under test. */
-const PORT = 4719;
+const PORT = Number(process.env['E2E_PORT'] ?? 4719);
 const baseURL = `http://127.0.0.1:${PORT}/`;
 /** The bridge is a part of the development server. */
-const DEVELOPMENT_PORT = 4720;
+const DEVELOPMENT_PORT = PORT + 1;
 const developmentURL = `http://127.0.0.1:${DEVELOPMENT_PORT}/`;
 const VITE = 'node node_modules/vite/bin/vite.js';
 
