@@ -9,3 +9,4 @@ export { default as stage } from './stage.ts';
 export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
 export { default as views } from './views.ts';
+export { default as story } from './story.ts';

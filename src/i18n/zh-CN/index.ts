@@ -16,3 +16,4 @@ export { default as narrator } from './narrator.ts';
 export { default as inspector } from './inspector.ts';
 export { default as terminal } from './terminal.ts';
 export { default as views } from './views.ts';
+export { default as story } from './story.ts';
