@@ -16,6 +16,12 @@ export interface PodSummary {
   readonly containers: number;
   readonly restarts: number;
   readonly owner: string;
+  /** `namespace/name` of the top-level workload; see `workloadOf`. */
+  readonly workload: string;
+  /** The image tag of the first container, such as `1.27`. */
+  readonly version: string;
+  /** The name of the ReplicaSet or ControllerRevision that holds the pod's template; empty if there is none. */
+  readonly revisionName: string;
   readonly ip: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
@@ -49,8 +55,18 @@ export interface ObjectSummary {
   readonly name: string;
   readonly uid: string;
   readonly owner: string;
+  /** `namespace/name` of the top-level workload; see `workloadOf`. */
+  readonly workload: string;
   /** `3/3`, `Bound`, … what its table shows first. */
   readonly brief: string;
+  /** The first image of its pod template, if it has one. */
+  readonly image?: string;
+  /** The rollout revision of a ReplicaSet or ControllerRevision. */
+  readonly revision?: number;
+  /** Set for the kinds that keep a number of pods running. */
+  readonly replicas?: { readonly desired: number; readonly current: number; readonly ready: number };
+  /** The cluster created it for itself, like the `default` ServiceAccount or the built-in ClusterRoles. */
+  readonly builtIn?: boolean;
 }
 
 /** One of several members of etcd. */

@@ -1,3 +1,4 @@
+import { workloadOf } from '../base/workload.ts';
 import { findCondition } from '../sim/api/conditions.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { Node, Pod } from '../sim/api/generated/types.ts';
@@ -169,6 +170,7 @@ function summariseObject(kind: PictureKind, object: ApiObject, nowMs: number): O
     name: object.metadata.name ?? '',
     uid: object.metadata.uid ?? '',
     owner: owner ? `${owner.kind}/${owner.name}` : '',
+    workload: workloadOf(object),
     brief: briefOf(kind, object, nowMs),
   };
 }

@@ -1,3 +1,4 @@
+import { workloadOf } from '../base/workload.ts';
 import { isConditionTrue } from '../sim/api/conditions.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
@@ -53,11 +54,29 @@ export function summarisePod(pod: Pod, nowMs: number): PodSummary {
     containers: spec?.containers.length ?? 0,
     restarts: statuses.reduce((sum, each) => sum + each.restartCount, 0),
     owner: owner ? `${owner.kind}/${owner.name}` : '',
+    workload: workloadOf(pod),
+    version: versionOf(spec?.containers[0]?.image ?? ''),
+    revisionName: revisionNameOf(pod),
     ip: status?.podIP ?? '',
     cpuMilli: requests.milliCPU,
     memoryBytes: requests.memory,
     awaitsResize: status?.conditions?.some(({ type }) => type.startsWith('PodResize')) ?? false,
   };
+}
+
+/** Returns the tag of an image reference, or the start of its digest if it has only that. */
+function versionOf(image: string): string {
+  const [name = '', digest] = image.split('@');
+  return /:([^:/]+)$/.exec(name)?.[1] ?? digest?.split(':')[1]?.slice(0, 7) ?? 'latest';
+}
+
+function revisionNameOf(pod: Pod): string {
+  const owner = controllerOf(pod);
+  if (owner?.kind === 'ReplicaSet') return owner.name;
+  const hash = pod.metadata.labels?.['controller-revision-hash'];
+  if (!owner || !hash) return '';
+  // A StatefulSet's label holds the whole name, a DaemonSet's only the suffix.
+  return owner.kind === 'DaemonSet' ? `${owner.name}-${hash}` : hash;
 }
 
 /** The colour that a pod has: deletion first, then its phase, with Pending split at the node's door. */

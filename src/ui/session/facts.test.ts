@@ -32,6 +32,9 @@ const pod = (name: string, phase: PodSummary['phase']): PodSummary => ({
   cpuMilli: 0,
   memoryBytes: 0,
   awaitsResize: false,
+  workload: '',
+  version: '',
+  revisionName: '',
 });
 const model: Model = {
   ...EMPTY_MODEL,
