@@ -27,6 +27,8 @@ export interface PodSummary {
   readonly memoryBytes: number;
   /** It runs, but not yet with the resources that it asks for. */
   readonly awaitsResize: boolean;
+  /** A container runs a stand-in, because the catalogue does not know its image. */
+  readonly standIn: boolean;
 }
 
 export interface NodeSummary {

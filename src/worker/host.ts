@@ -18,6 +18,7 @@ import { collectMarks } from './marks.ts';
 import { narrate } from './narrate.ts';
 import { Picture } from './picture.ts';
 import { Replay, fingerprintOf } from './replay.ts';
+import { runsStandIn } from './stand-ins.ts';
 import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
 import { IN_THE_PAST, Terminal, askCopy, refused, translateHttp } from './terminal.ts';
@@ -297,7 +298,12 @@ export class WorldHost {
     const cluster = kernel.stateOf(CLUSTER) as ClusterState;
     const nowMs = (kernel.config.epochUs + kernel.nowUs) / 1000;
     const change = etcd
-      ? this.picture.change(etcd, nowMs, (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }))
+      ? this.picture.change(
+          etcd,
+          nowMs,
+          (node) => ({ up: isPowered(cluster, node), stopped: stoppedServices(kernel, node) }),
+          (pod) => runsStandIn(kernel, pod),
+        )
       : EMPTY_CHANGE;
     const marks = collectMarks(session, this.reportedPosition, Math.max(position, this.reportedPosition));
     this.reportedPosition = Math.max(position, this.reportedPosition);

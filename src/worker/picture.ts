@@ -18,6 +18,7 @@ const LAST = '/registry0';
 
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
+type RunsStandIn = (pod: Pod) => boolean;
 const isAlike = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
 /** Keeps account of what the page was told, so that it can be told the difference. */
@@ -43,10 +44,10 @@ export class Picture {
     return this.etcdKeys.keys();
   }
 
-  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf): PictureChange {
+  change(etcd: EtcdState, nowMs: number, machineOf: MachineOf, runsStandIn: RunsStandIn): PictureChange {
     const { store } = etcd;
     const full = this.reported === 0;
-    const out = new Collector(nowMs, machineOf, this.etcdKeys, store);
+    const out = new Collector(nowMs, machineOf, this.etcdKeys, store, runsStandIn);
     const changed = full ? store.range(FIRST, LAST, 0, 0).kvs : this.changedSince(etcd);
     for (const kv of changed) out.put(kv);
     if (!full) {
@@ -88,8 +89,10 @@ class Collector {
   private readonly machineOf: MachineOf;
   private readonly etcdKeys: Map<string, string>;
   private readonly store: EtcdState['store'];
+  private readonly runsStandIn: RunsStandIn;
 
-  constructor(nowMs: number, machineOf: MachineOf, etcdKeys: Map<string, string>, store: EtcdState['store']) {
+  constructor(nowMs: number, machineOf: MachineOf, etcdKeys: Map<string, string>, store: EtcdState['store'], runsStandIn: RunsStandIn) {
+    this.runsStandIn = runsStandIn;
     this.nowMs = nowMs;
     this.machineOf = machineOf;
     this.etcdKeys = etcdKeys;
@@ -102,7 +105,7 @@ class Collector {
     if (!kind) return;
     this.etcdKeys.set(summaryKey(kind, kv.value), kv.key);
     if (kind.plural === 'pods') {
-      const pod = summarisePod(kv.value as Pod, this.nowMs);
+      const pod = summarisePod(kv.value as Pod, this.nowMs, this.runsStandIn(kv.value as Pod));
       this.pods.set(pod.key, pod);
     } else if (kind.plural === 'nodes') this.putNode(kv.value);
     else this.objects.set(kv.key, summariseObject(kind, kv.value, this.nowMs));

@@ -36,7 +36,7 @@ export function podWords(
   };
 }
 
-export function summarisePod(pod: Pod, nowMs: number): PodSummary {
+export function summarisePod(pod: Pod, nowMs: number, standIn = false): PodSummary {
   const { metadata, spec, status } = pod;
   const { requests } = podInfoOf(pod);
   const statuses = status?.containerStatuses ?? [];
@@ -61,6 +61,7 @@ export function summarisePod(pod: Pod, nowMs: number): PodSummary {
     cpuMilli: requests.milliCPU,
     memoryBytes: requests.memory,
     awaitsResize: status?.conditions?.some(({ type }) => type.startsWith('PodResize')) ?? false,
+    standIn,
   };
 }
 

@@ -35,6 +35,7 @@ const pod = (name: string, phase: PodSummary['phase']): PodSummary => ({
   workload: '',
   version: '',
   revisionName: '',
+  standIn: false,
 });
 const model: Model = {
   ...EMPTY_MODEL,
