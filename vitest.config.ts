@@ -1,13 +1,54 @@
+import { readFileSync, readdirSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer } from 'vitest/node';
+import type { TestSpecification } from 'vitest/node';
+
+const TEST_FILES = ['src', 'tools', 'bench'].flatMap((folder) =>
+  readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.test\.tsx?$/.test(path))
+    .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
+);
+
+/** Signs that a test file changes its process: a DOM, mocks, fake timers, the page's stores or the current language. */
+const CHANGES_GLOBAL_STATE =
+  /@vitest-environment|\bvi\.(mock|doMock|stub|spyOn|useFakeTimers|resetModules)|fake-indexeddb|\.\.\/state\/|\.setState\(|changeLanguage|setLanguage/;
+
+const needsIsolation = (path: string): boolean =>
+  path.startsWith('src/state/') || CHANGES_GLOBAL_STATE.test(readFileSync(new URL(path, import.meta.url), 'utf8'));
+const ISOLATED_FILES = TEST_FILES.filter(needsIsolation);
+
+/** The simulator's layers, which Node loads itself (see tools/native-loader.mjs). `vi.mock` does not reach the imports between them. */
+const NATIVE_MODULES = /^(?!.*\/node_modules\/).*\/src\/(base|sim|kubectl|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
+
+/** These start first, so that no core is left to finish one of them alone. */
+const LONG_FILES = ['server/kubectl.test.ts', 'scenarios.test.ts', 'replay.test.ts', 'chaos.test.ts', 'fuzz.test.ts', 'quorum.test.ts'];
+
+class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId, project }: TestSpecification): number => {
+      // A worker is reused only while the next file is of the same project, so the isolated files come last.
+      if (project.config.isolate) return LONG_FILES.length + 1;
+      const index = LONG_FILES.findIndex((name) => moduleId.endsWith(name));
+      return index < 0 ? LONG_FILES.length : index;
+    };
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
+  }
+}
 
 export default defineConfig({
   test: {
-    include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts', 'bench/**/*.test.ts'],
     environment: 'node',
     // By default one core is left idle, which on a machine with two is half of it.
     maxWorkers: '100%',
+    execArgv: ['--enable-source-maps', '--import', new URL('tools/native-loader.mjs', import.meta.url).href],
+    server: { deps: { external: [NATIVE_MODULES] } },
+    sequence: { sequencer: LongFilesFirst },
     // A limit for what hangs, not for what is slow: the machine may be busy.
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    projects: [
+      { extends: true, test: { name: 'shared', isolate: false, include: TEST_FILES.filter((path) => !ISOLATED_FILES.includes(path)) } },
+      { extends: true, test: { name: 'isolated', include: ISOLATED_FILES } },
+    ],
   },
 });

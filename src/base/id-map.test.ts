@@ -16,7 +16,7 @@ test('an IdMap holds what a Map holds, whatever is set and deleted', () => {
       map.delete(id);
       model.delete(id);
     }
-    expect(map.get(id)).toBe(model.get(id));
+    if (map.get(id) !== model.get(id)) expect.fail(`id ${id} differs in round ${round}`);
   }
   expect(map.size).toBe(model.size);
   for (const [id, value] of model) expect(map.get(id)).toBe(value);

@@ -81,7 +81,7 @@ export class Kubectl {
 
 /** `npm run serve` on a free port of loopback; resolves with its address. */
 export function startServe(args: readonly string[]): Promise<{ readonly url: string; readonly process: ChildProcess }> {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'src/server/serve-cli.ts', '--port', '0', ...args], {
+  const child = spawn(process.execPath, ['--import', './tools/native-loader.mjs', 'src/server/serve-cli.ts', '--port', '0', ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   return new Promise((resolve, reject) => {
