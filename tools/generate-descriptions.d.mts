@@ -1,0 +1,2 @@
+/** Writes the descriptions for `kubectl explain`, unless they are current. */
+export function generateDescriptions(): void;
