@@ -19,7 +19,7 @@ const NAMES: readonly ActorId[] = Array.from({ length: ACTORS }, (_, index) => `
 const nameOf = (index: number): ActorId => NAMES[index] as ActorId;
 
 /** Passes everything on to another at random, every fourth time to itself later. */
-const relay: Actor<{ received: number }, Token> = {
+const relay: Actor<{ received: number }, Token, Body> = {
   kind: 'relay',
   init: () => ({ received: 0 }),
   receive(state, token, ctx) {

@@ -1,17 +1,16 @@
 // kubectl as an actor of the world: it takes command lines as inputs and talks to the API server like the real one.
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { ApiRequest, StreamChunk, StreamSent, WatchEnd, WatchStop } from '../sim/apiserver/messages.ts';
+import type { ApiRequest, WatchEnd, WatchStop } from '../sim/wire/api.ts';
 import { ApiClient } from '../sim/client/client.ts';
 import type { ClientMessage, Identity } from '../sim/client/client.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
 import { ADMINISTRATOR, DEFAULT_CONFIG } from './config.ts';
 import type { KubeConfig, User } from './config.ts';
 import type { Configure, RunCommand, RunOutput, StopCommand, TypeInto } from './messages.ts';
-import type { Dial, Dialled, NetDial, NetDialResponse } from '../sim/node/network/messages.ts';
+import type { Dial, Dialled, NetDial, NetDialResponse } from '../sim/wire/network.ts';
 import { LOOPBACK } from '../sim/node/network/reach.ts';
-import type { Login, LoginEnd, LoginInput, Sent } from '../sim/node/stream-messages.ts';
+import type { Login, LoginEnd, LoginInput, Sent, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Ask, Brought, Connection, Happening } from './program.ts';
 import { Run } from './run.ts';
 import type { End } from './run.ts';

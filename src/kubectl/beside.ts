@@ -3,7 +3,7 @@
 import { isStream } from '../sim/apiserver/http/query-options.ts';
 import { writeHttp } from '../sim/node/network/http-text.ts';
 import { answered, identityOf, notTls, refused, specOf, translated } from '../sim/node/network/api-calls.ts';
-import type { Dial, Dialled } from '../sim/node/network/messages.ts';
+import type { Dial, Dialled } from '../sim/wire/network.ts';
 import { runCommand } from '../sim/node/shell/shell.ts';
 import type { Heard } from '../sim/node/shell/past.ts';
 import { KubectlError } from './errors.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ApiRequest } from '../sim/apiserver/messages.ts';
+import type { ApiRequest } from '../sim/wire/api.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { TestCluster } from '../testing/clusters.ts';
 

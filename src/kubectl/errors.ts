@@ -1,5 +1,5 @@
 // Errors as kubectl has them, and how it words them at the end (models cmd/util's CheckErr).
-import type { ApiResponse } from '../sim/apiserver/messages.ts';
+import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import { statusOf } from '../sim/client/errors.ts';
 import type { FieldProblem } from './messages.ts';

@@ -1,5 +1,5 @@
 import type { ApiObject } from '../sim/api/meta.ts';
-import type { Sent } from '../sim/node/stream-messages.ts';
+import type { Sent } from '../sim/wire/streams.ts';
 import type { KubeConfig } from './config.ts';
 
 export const KUBECTL = 'kubectl';

@@ -1,10 +1,10 @@
 // How a command of kubectl is written: as it runs, from top to bottom, yielding where it waits for something. What it does
 // follows from its command line, its files and the answers so far, so a stopped one can always be worked out anew.
-import type { ApiResponse, StreamChunk, WatchEvent } from '../sim/apiserver/messages.ts';
+import type { ApiResponse, WatchEvent } from '../sim/wire/api.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import type { HttpAsked } from '../sim/node/network/http-text.ts';
-import type { Dial, Dialled } from '../sim/node/network/messages.ts';
-import type { Login, Sent } from '../sim/node/stream-messages.ts';
+import type { Dial, Dialled } from '../sim/wire/network.ts';
+import type { Login, Sent, StreamChunk } from '../sim/wire/streams.ts';
 import type { User } from './config.ts';
 
 /** What a command waits for. Streams (watches, logs, shells) are numbered by the command itself. */

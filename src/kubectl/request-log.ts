@@ -1,7 +1,7 @@
 // What -v=6 and more show of requests, in client-go's words (models its transport/round_trippers.go, and logBody of its rest).
 import { klogLine } from '../base/klog.ts';
 import { goJson, goQuote } from '../sim/api/go-format.ts';
-import type { ApiResponse, Credentials } from '../sim/apiserver/messages.ts';
+import type { ApiResponse, Credentials } from '../sim/wire/api.ts';
 import { METHODS, addressOf, patchTypes } from '../sim/apiserver/routes.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { httpDate, reasonOf } from '../sim/node/network/http-text.ts';

@@ -4,7 +4,7 @@ import { goQuote } from '../sim/api/go-format.ts';
 import { gvrOf } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { apiVersionOf } from '../sim/api/meta.ts';
-import type { ApiResponse, RequestOptions } from '../sim/apiserver/messages.ts';
+import type { ApiResponse, RequestOptions } from '../sim/wire/api.ts';
 import { getRequest, listRequest } from '../sim/client/requests.ts';
 import { KubectlError, isRefused, refusal } from './errors.ts';
 import { bool, flag } from './flags.ts';

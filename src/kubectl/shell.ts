@@ -1,5 +1,5 @@
 // What a command has in its hands: its line, its files, the kubeconfig, and where it prints.
-import type { ApiResponse } from '../sim/apiserver/messages.ts';
+import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { checkConnection, contextOf } from './config.ts';

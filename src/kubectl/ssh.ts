@@ -1,6 +1,6 @@
 // ssh on somebody's own machine: a session on a node, or one command there (models OpenSSH's client). Its keys are root's.
 import { SYN_TIMEOUT_US } from '../sim/node/network/reach.ts';
-import { DENIED, UNKNOWN_NAME } from '../sim/node/stream-messages.ts';
+import { DENIED, UNKNOWN_NAME } from '../sim/wire/streams.ts';
 import { KubectlError } from './errors.ts';
 import type { Work } from './program.ts';
 import type { Shell } from './shell.ts';

@@ -1,6 +1,7 @@
 // Streams to a process in a container: what it prints comes out at once, what is typed goes in.
 import type { Container, Pod } from '../sim/api/generated/types.ts';
-import type { RequestOptions, StreamChunk } from '../sim/apiserver/messages.ts';
+import type { RequestOptions } from '../sim/wire/api.ts';
+import type { StreamChunk } from '../sim/wire/streams.ts';
 import { getRequest } from '../sim/client/requests.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { KubectlError, isRefused, refusal } from './errors.ts';

@@ -1,8 +1,8 @@
 // A kubectl outside of the page, in somebody's terminal: its requests come over the bridge of the development server and are
 // requests of a client like any other. What comes back is read from the trace, so the actor remembers nothing.
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { ApiRequest, StreamSent, WatchStop } from '../sim/apiserver/messages.ts';
-import type { Sent } from '../sim/node/stream-messages.ts';
+import { API_SERVER } from '../sim/wire/actors.ts';
+import type { ApiRequest, WatchStop } from '../sim/wire/api.ts';
+import type { Sent, StreamSent } from '../sim/wire/streams.ts';
 import type { Body, Context } from '../sim/kernel/actor.ts';
 
 /** A client beside the page's own kubectl. */

@@ -1,7 +1,7 @@
 // Waiting for something to become of an object (models client-go's watchtools.UntilWithSync).
 import { gvrOf } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
-import type { WatchEvent, WatchEventType } from '../sim/apiserver/messages.ts';
+import type { WatchEvent, WatchEventType } from '../sim/wire/api.ts';
 import { watchRequest } from '../sim/client/requests.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { requestTimeoutUs } from './config.ts';

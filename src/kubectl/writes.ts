@@ -1,7 +1,7 @@
 // What all commands that write have in common.
 import { formatMicroTime } from '../base/time.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
-import type { RequestOptions } from '../sim/apiserver/messages.ts';
+import type { RequestOptions } from '../sim/wire/api.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';

@@ -3,7 +3,7 @@
 export type { CommandLine, FieldProblem, FileText, ObjectDiff, Progress, RunOutput } from '../kubectl/messages.ts';
 export type { HttpResponse } from '../sim/apiserver/http/present.ts';
 export type { HttpRequest } from '../sim/apiserver/http/request.ts';
-export type { Sent } from '../sim/node/stream-messages.ts';
+export type { Sent } from '../sim/wire/streams.ts';
 
 export type * from './causes.ts';
 export type * from './commands.ts';

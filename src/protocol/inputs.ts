@@ -2,7 +2,7 @@
 import type { CommandLine } from '../kubectl/messages.ts';
 import type { HttpRequest } from '../sim/apiserver/http/request.ts';
 import type { MachineSpec } from '../sim/cluster.ts';
-import type { Sent } from '../sim/node/stream-messages.ts';
+import type { Sent } from '../sim/wire/streams.ts';
 
 /** What a world is made of before the first input. */
 export interface WorldConfig {

@@ -2,10 +2,8 @@
 // kube-aggregator would. Other machines are not reached.
 import { request as httpsRequest } from 'node:https';
 import type { APIService, JsonObject, Service } from '../sim/api/generated/types.ts';
-import { METRICS_SERVER } from '../sim/apiserver/aggregation.ts';
-import type { AggregatedRequest, AggregatedResponse } from '../sim/apiserver/aggregation.ts';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { Credentials } from '../sim/apiserver/messages.ts';
+import { API_SERVER, METRICS_SERVER } from '../sim/wire/actors.ts';
+import type { AggregatedRequest, AggregatedResponse, Credentials } from '../sim/wire/api.ts';
 import { addressOf } from '../sim/apiserver/routes.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Actor, StartMessage } from '../sim/kernel/actor.ts';

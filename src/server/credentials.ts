@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
-import type { Credentials } from '../sim/apiserver/messages.ts';
+import type { Credentials } from '../sim/wire/api.ts';
 import { decodePart } from '../sim/apiserver/routes.ts';
 
 type Identity = Omit<Credentials, 'impersonate'>;

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../kubectl/run-to-end.ts';
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { Credentials } from '../sim/apiserver/messages.ts';
+import type { Credentials } from '../sim/wire/api.ts';
 import type { Server } from '../sim/apiserver/server.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterInput } from '../sim/cluster.ts';
 import { exchange } from './exchange.ts';
 import { WorldServer } from './world-server.ts';

@@ -5,7 +5,7 @@ import { present, presentEvent, presentStatus } from '../sim/apiserver/http/pres
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import { translate } from '../sim/apiserver/http/request.ts';
 import type { HttpRequest, Presentation } from '../sim/apiserver/http/request.ts';
-import type { StreamChunk } from '../sim/apiserver/messages.ts';
+import type { StreamChunk } from '../sim/wire/streams.ts';
 import { internalError } from '../sim/apiserver/status.ts';
 import type { GatewayOutput } from './gateway.ts';
 import { goYaml } from '../base/go-yaml.ts';

@@ -1,16 +1,6 @@
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type {
-  ApiClosed,
-  ApiRequest,
-  ApiResponse,
-  FromApiServer,
-  StreamChunk,
-  StreamSent,
-  WatchEnd,
-  WatchEvent,
-  WatchStop,
-} from '../sim/apiserver/messages.ts';
-import type { Sent } from '../sim/node/stream-messages.ts';
+import { API_SERVER } from '../sim/wire/actors.ts';
+import type { ApiClosed, ApiRequest, ApiResponse, FromApiServer, WatchEnd, WatchEvent, WatchStop } from '../sim/wire/api.ts';
+import type { Sent, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
 
 /** An HTTP client's request, as it comes from outside. */

@@ -4,7 +4,7 @@ import { gzip } from 'node:zlib';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import type { HttpRequest } from '../sim/apiserver/http/request.ts';
-import type { Sent } from '../sim/node/stream-messages.ts';
+import type { Sent } from '../sim/wire/streams.ts';
 import { credentialsOf } from './credentials.ts';
 import type { Sink } from './exchange.ts';
 import { OPENAPI_V2_ANSWER, OPENAPI_V2_PROTOBUF, openApiV2Protobuf } from './openapi-protobuf.ts';

@@ -1,8 +1,7 @@
 // Clients that overlap, leave or outlive the API server. The tests move the clock themselves.
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterInput } from '../sim/cluster.ts';
 import { bridgeBackends } from './backends.ts';
 import { exchange } from './exchange.ts';

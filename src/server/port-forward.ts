@@ -2,7 +2,7 @@
 // portforward.k8s.io). Each connection of the client has a stream for its bytes and one that says why there are none.
 import type { WebSocket } from 'ws';
 import { bytesOfText, textOfBytes } from '../base/byte-text.ts';
-import type { StreamChunk } from '../sim/apiserver/messages.ts';
+import type { StreamChunk } from '../sim/wire/streams.ts';
 import type { OpenExchange } from './http.ts';
 import { SpdyServer } from './spdy.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
 import { DEFAULT_CONFIG, ownServiceAddress, withFlags } from '../sim/apiserver/config.ts';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
+import { API_SERVER } from '../sim/wire/actors.ts';
 import { flagsFor } from '../sim/cluster.ts';
 import type { Component, MachineSpec } from '../sim/cluster.ts';
 import { CONTROLLER_MANAGER } from '../sim/controllers/controller-manager.ts';

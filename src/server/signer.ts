@@ -1,7 +1,7 @@
 // Signs the certificates that clients ask for with CertificateSigningRequests, once somebody has approved them (models
 // kube-controller-manager's csrsigning for kubernetes.io/kube-apiserver-client). The key of the authority is outside of the world.
 import type { CertificateSigningRequest } from '../sim/api/generated/types.ts';
-import type { Credentials } from '../sim/apiserver/messages.ts';
+import type { Credentials } from '../sim/wire/api.ts';
 import type { Authority } from './pki.ts';
 import type { WorldServer } from './world-server.ts';
 

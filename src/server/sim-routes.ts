@@ -2,10 +2,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import { Errors } from '../sim/api/validation/field.ts';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { failure } from '../sim/apiserver/status.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { Body } from '../sim/kernel/actor.ts';
 import { credentialsOf } from './credentials.ts';
 import { readInput } from './sim-inputs.ts';

@@ -7,7 +7,7 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { bytesOfText, textOfBytes } from '../base/byte-text.ts';
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
-import type { StreamChunk } from '../sim/apiserver/messages.ts';
+import type { StreamChunk } from '../sim/wire/streams.ts';
 import { isForeign } from './guard.ts';
 import { httpRequestOf, statusResponse } from './http.ts';
 import type { Begin, OpenExchange } from './http.ts';

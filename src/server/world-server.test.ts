@@ -1,6 +1,6 @@
 // A served world without a clock: time passes for whoever asks, and for nobody else.
 import { describe, expect, it } from 'vitest';
-import type { ApiRequest } from '../sim/apiserver/messages.ts';
+import type { ApiRequest } from '../sim/wire/api.ts';
 import type { GatewayOutput } from './gateway.ts';
 import { WorldServer } from './world-server.ts';
 

@@ -1,27 +1,31 @@
 import { kindOf } from '../base/actor-id.ts';
-import { CLOUD_CONTROLLER_MANAGER, LOAD_BALANCER } from './addons/cloud-controller-manager/messages.ts';
+import {
+  API_SERVER,
+  CLOUD_CONTROLLER_MANAGER,
+  CLUSTER,
+  ETCD,
+  LOAD_BALANCER,
+  METRICS_SERVER,
+  cniId,
+  csiNodeId,
+  kubeletId,
+  runtimeId,
+} from './wire/actors.ts';
 import { ApiClient } from './client/client.ts';
 import type { ClientMessage, Identity } from './client/client.ts';
 import { deleteRequest } from './client/requests.ts';
 import type { ApiObject } from './api/meta.ts';
 import { NODES } from './api/resources.ts';
-import { METRICS_SERVER } from './apiserver/aggregation.ts';
-import { API_SERVER } from './apiserver/messages.ts';
-import type { ApiClientGone, ApiExit } from './apiserver/process.ts';
-import type { EtcdCrash } from './etcd/actor.ts';
-import type { EtcdWake } from './etcd/member.ts';
+import type { EtcdWake } from './wire/etcd.ts';
+import type { Message } from './wire/message.ts';
 import { membersOf } from './etcd/members.ts';
-import { ETCD } from './etcd/messages.ts';
 import { afterInstall, install } from './installer.ts';
 import type { Install } from './installer.ts';
-import type { Actor, ActorId, Body, Context, LinkFault, StartMessage } from './kernel/actor.ts';
+import type { Actor, ActorId, Body, Context, LinkFault } from './kernel/actor.ts';
 import { internalIpOf } from './node/args.ts';
-import { cniId, csiNodeId, kubeletId, runtimeId } from './node/messages.ts';
-import type { NetDial } from './node/network/messages.ts';
-import { NO_ROUTE, UNKNOWN_NAME, brokenOff } from './node/stream-messages.ts';
-import type { LoginMessage } from './node/stream-messages.ts';
-
-export const CLUSTER = 'cluster';
+import type { NetDial } from './wire/network.ts';
+import { NO_ROUTE, UNKNOWN_NAME, brokenOff } from './wire/streams.ts';
+import type { LoginMessage } from './wire/streams.ts';
 
 /** A machine that becomes a node. Quantities as in a Node's status. */
 export interface MachineSpec {
@@ -238,14 +242,13 @@ function switchComponent(
   const { options = {} } = state.boot ?? {};
   const stops = type === 'component-stop';
   if (kindOf(component) === ETCD) {
-    const body: EtcdCrash | StartMessage = stops ? { type: 'etcd-crash' } : { type: 'start' };
-    send(ctx, component, body);
+    send(ctx, component, { type: stops ? 'etcd-crash' : 'start' });
     return wakeMembers(membersOf(options), ctx);
   }
-  if (component === API_SERVER && stops) return send<ApiExit>(ctx, component, { type: 'api-exit' });
+  if (component === API_SERVER && stops) return send(ctx, component, { type: 'api-exit' });
   if (component !== API_SERVER && stops === !ctx.exists(component)) return;
   ctx.halt(component);
-  if (stops) send<ApiClientGone>(ctx, API_SERVER, { type: 'api-client-gone', client: component });
+  if (stops) send(ctx, API_SERVER, { type: 'api-client-gone', client: component });
   else ctx.spawn(component, { flags: flagsFor(component, options), options });
 }
 
@@ -299,7 +302,7 @@ function carryLogin({ machines }: ClusterState, message: LoginMessage, ctx: Cont
   if (type !== 'login-end') ctx.send(client, brokenOff(requestId, machine ? NO_ROUTE : UNKNOWN_NAME), machine ? ADDRESS_US : 0);
 }
 
-function send<B extends Body>(ctx: Context, to: ActorId, body: B): void {
+function send(ctx: Context, to: ActorId, body: Message): void {
   if (ctx.exists(to)) ctx.send(to, body);
 }
 

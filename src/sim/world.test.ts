@@ -3,9 +3,8 @@ import { Prng } from '../base/prng.ts';
 import { TestCluster, deployment } from '../testing/clusters.ts';
 import { findCondition } from './api/conditions.ts';
 import type { ClusterRole, Deployment, Node, Pod } from './api/generated/types.ts';
-import type { ApiRequest } from './apiserver/messages.ts';
-import { CLUSTER } from './cluster.ts';
-import { ETCD } from './etcd/messages.ts';
+import type { ApiRequest } from './wire/api.ts';
+import { CLUSTER, ETCD } from './wire/actors.ts';
 import { hashWorld } from './kernel/hash.ts';
 
 const hashOf = (cluster: TestCluster): string => hashWorld(cluster.session.kernel.checkpoint());

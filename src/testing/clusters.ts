@@ -4,7 +4,7 @@ import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { RunCommand, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Boot, ClusterInput, Component } from '../sim/cluster.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 import { etcdIn } from '../sim/etcd/members.ts';

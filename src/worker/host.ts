@@ -1,7 +1,8 @@
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { apiServerActor } from '../sim/apiserver/actor.ts';
 import { isRead, isStream } from '../sim/apiserver/http/query-options.ts';
-import { CLUSTER, isPowered } from '../sim/cluster.ts';
+import { isPowered } from '../sim/cluster.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Boot, ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Actor, ActorId, Body } from '../sim/kernel/actor.ts';
@@ -15,7 +16,7 @@ import { componentFacts, stoppedServices } from './component-facts.ts';
 import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
 import { collectMarks } from './marks.ts';
-import { narrate } from './narrate.ts';
+import { narrate } from './presenters/index.ts';
 import { Picture } from './picture.ts';
 import { Replay, fingerprintOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';

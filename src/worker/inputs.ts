@@ -1,5 +1,6 @@
 import type { Pod } from '../sim/api/generated/types.ts';
-import { CLUSTER, partsOfPlane } from '../sim/cluster.ts';
+import { partsOfPlane } from '../sim/cluster.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { ActorId, Body, MessageId } from '../sim/kernel/actor.ts';

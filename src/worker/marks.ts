@@ -1,10 +1,11 @@
 import { KUBECTL } from '../kubectl/messages.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';
 import { FATE_LOST } from '../sim/kernel/trace.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
-import { describe, inputLabel } from './describe.ts';
+import { inputLabel } from './presenters/input-label.ts';
+import { describe, isForeground } from './presenters/index.ts';
 import { FLAG, MESSAGE_KINDS } from '../protocol/index.ts';
 import type { Marks } from '../protocol/index.ts';
 import { isMilestone, isShownInput } from './stepper.ts';
@@ -38,27 +39,27 @@ function rowOf(session: Session, entry: TraceEntry, position: number, labels: Ma
       ? { entry, from: entry.from, position, kind: 0, flags: FLAG.input, label: labelIndex(labels, inputLabel(entry.body)) }
       : undefined;
   }
-  const told = describe(session.kernel, entry);
-  if (told.background) return undefined;
+  if (!isForeground(session.kernel, entry)) return undefined;
+  const info = describe(session.kernel, entry);
   const flags =
-    (told.response ? FLAG.response : 0) |
-    (told.refused ? FLAG.refused : 0) |
+    (info.response ? FLAG.response : 0) |
+    (info.refused ? FLAG.refused : 0) |
     (entry.fate === FATE_LOST ? FLAG.lost : 0) |
     (isMilestone(session, entry) ? FLAG.milestone : 0);
   return {
     entry,
     from: senderOf(session.kernel, entry),
     position,
-    kind: MESSAGE_KINDS.indexOf(told.kind),
+    kind: MESSAGE_KINDS.indexOf(info.kind),
     flags,
-    label: labelIndex(labels, told.label),
+    label: labelIndex(labels, info.label),
   };
 }
 
-/** What comes over the cables from outside is from who has asked, not from the cables. */
+/** Draws traffic that the cluster actor relays from outside as coming from the client. */
 function senderOf(kernel: Kernel, { from, body }: TraceEntry): number {
-  const isCarried = body.type === 'net-dial' || body.type === 'login' || body.type === 'login-input';
-  return isCarried && kernel.actorId(from) === CLUSTER ? kernel.actorIds().indexOf(KUBECTL) : from;
+  const isRelayed = body.type === 'net-dial' || body.type === 'login' || body.type === 'login-input';
+  return isRelayed && kernel.actorId(from) === CLUSTER ? kernel.actorIds().indexOf(KUBECTL) : from;
 }
 
 function labelIndex(labels: Map<string, number>, label: string): number {

@@ -3,8 +3,7 @@ import { expect, it } from 'vitest';
 import { COREDNS_MANIFEST } from '../base/manifests/coredns.ts';
 import narrator from '../i18n/en/narrator.ts';
 import { TestCluster } from '../testing/clusters.ts';
-import { describe as tell } from './describe.ts';
-import { narrate } from './narrate.ts';
+import { describe as tell, narrate } from './presenters/index.ts';
 
 /** What is shown while a command runs in the pod `box`, from the network plugins on. */
 function shown(cluster: TestCluster, ...command: readonly string[]): readonly string[] {

@@ -4,7 +4,7 @@ import { tableOfKind } from '../sim/api/custom/columns.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { byKind } from '../sim/api/kinds/index.ts';
 import { apiVersionOf } from '../sim/api/meta.ts';
-import type { KeyValue } from '../sim/etcd/messages.ts';
+import type { KeyValue } from '../sim/wire/etcd.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 
 type Store = Pick<EtcdState['store'], 'get'>;

@@ -6,7 +6,7 @@ import type { Kind } from '../sim/api/kind.ts';
 import { controllerOf } from '../sim/api/meta.ts';
 import { milliValue, value } from '../sim/api/quantity.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
-import type { KeyValue } from '../sim/etcd/messages.ts';
+import type { KeyValue } from '../sim/wire/etcd.ts';
 import { type PictureKind, kindAt, resourcesBehind } from './picture-kinds.ts';
 import { summarisePod } from './pod-summary.ts';
 import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from '../protocol/index.ts';

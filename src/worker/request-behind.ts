@@ -1,17 +1,24 @@
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
+import type { MessageOf, MessageType } from '../sim/wire/message.ts';
 
-/** The message that a response answers: the nearest cause of that type. */
-export function requestBehind(kernel: Kernel, entry: TraceEntry, type: string): TraceEntry | undefined {
-  let cause = kernel.trace.get(entry.cause);
-  for (let hops = 0; cause && hops < 8; hops++) {
-    if (cause.body.type === type) return cause;
-    cause = kernel.trace.get(cause.cause);
+const MAX_HOPS = 8;
+
+interface MessageEntry<T extends MessageType> extends TraceEntry {
+  readonly body: MessageOf<T>;
+}
+
+/** Finds the nearest cause of the given type, such as the request that a response answers. */
+export function requestBehind<T extends MessageType>({ trace }: Kernel, entry: TraceEntry, type: T): MessageEntry<T> | undefined {
+  for (let id = entry.cause, hops = 0; hops < MAX_HOPS; id = trace.causeOf(id), hops++) {
+    const body = trace.bodyOf(id);
+    if (!body) return undefined;
+    if (body.type === type) return trace.get(id) as MessageEntry<T>;
   }
   return undefined;
 }
 
-/** What the sender was handling when it decided to send this; a request may have been held back in its client since. */
+/** Finds the message that the sender was handling when it decided to send this one, looking past client-side rate limiting. */
 export function decidedDuring({ trace }: Kernel, entry: TraceEntry | undefined): TraceEntry | undefined {
   const handled = entry && trace.get(entry.during);
   return handled?.body.type === 'request-due' ? trace.get(handled.during) : handled;

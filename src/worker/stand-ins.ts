@@ -1,5 +1,5 @@
 import type { Pod } from '../sim/api/generated/types.ts';
-import { CLUSTER } from '../sim/cluster.ts';
+import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../sim/node/images/registry.ts';

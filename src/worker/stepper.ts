@@ -5,9 +5,10 @@ import type { MessageId } from '../sim/kernel/actor.ts';
 import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import type { Session } from '../sim/session.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
-import type { EtcdWatchEvent } from '../sim/etcd/messages.ts';
+import type { EtcdWatchEvent } from '../sim/wire/etcd.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { describe, sameBeat } from './describe.ts';
+import { describe } from './presenters/index.ts';
+import { sameBeat } from './same-beat.ts';
 import { podNews } from './pod-summary.ts';
 import type { Granularity } from '../protocol/index.ts';
 

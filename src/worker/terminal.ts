@@ -7,8 +7,9 @@ import { present, presentEvent, presentStatus } from '../sim/apiserver/http/pres
 import type { HttpResponse } from '../sim/apiserver/http/present.ts';
 import { translate } from '../sim/apiserver/http/request.ts';
 import type { HttpRequest, Presentation, Translated, YamlReader } from '../sim/apiserver/http/request.ts';
-import { API_SERVER } from '../sim/apiserver/messages.ts';
-import type { ApiClosed, ApiRequest, ApiResponse, StreamChunk, WatchEnd, WatchEvent } from '../sim/apiserver/messages.ts';
+import { API_SERVER } from '../sim/wire/actors.ts';
+import type { ApiClosed, ApiRequest, ApiResponse, WatchEnd, WatchEvent } from '../sim/wire/api.ts';
+import type { StreamChunk } from '../sim/wire/streams.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { failure } from '../sim/apiserver/status.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';

@@ -1,13 +1,13 @@
 // The way into a container that a command has just made (models handleAttachPod of kubectl's pkg/cmd/run and pkg/cmd/debug).
 import type { ContainerState, Pod } from '../../sim/api/generated/types.ts';
-import type { WatchEventType } from '../../sim/apiserver/messages.ts';
+import type { WatchEventType } from '../../sim/wire/api.ts';
 import { KubectlError, isRefused } from '../errors.ts';
 import { mappingFor } from '../mapping.ts';
 import { containersOf } from '../pods.ts';
 import type { Work } from '../program.ts';
 import type { Target } from '../resources.ts';
 import { send } from '../shell.ts';
-import { WHOLE_LOG } from '../../sim/node/stream-messages.ts';
+import { WHOLE_LOG } from '../../sim/wire/streams.ts';
 import type { Shell } from '../shell.ts';
 import { podRequest } from '../talking.ts';
 import { follow } from '../watching.ts';

@@ -5,7 +5,7 @@ import type { Event, JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
 import { EVENTS } from '../../sim/api/resources.ts';
 import { formatFieldSelector } from '../../sim/api/selectors.ts';
-import type { RequestOptions } from '../../sim/apiserver/messages.ts';
+import type { RequestOptions } from '../../sim/wire/api.ts';
 import { listRequest, watchRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { intervalOf } from '../describe/events.ts';

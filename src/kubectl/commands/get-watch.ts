@@ -2,7 +2,7 @@
 import { goJson } from '../../sim/api/go-format.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import type { WatchEventType } from '../../sim/apiserver/messages.ts';
+import type { WatchEventType } from '../../sim/wire/api.ts';
 import { watchRequest } from '../../sim/client/requests.ts';
 import { KubectlError, isRefused, refusal } from '../errors.ts';
 import type { Mapping } from '../mapping.ts';

@@ -2,7 +2,7 @@
 // machine that kubectl runs on: curl beside it finds them, and no browser.
 import type { Pod, Service } from '../../sim/api/generated/types.ts';
 import { isStream } from '../../sim/apiserver/http/query-options.ts';
-import type { StreamChunk } from '../../sim/apiserver/messages.ts';
+import type { StreamChunk } from '../../sim/wire/streams.ts';
 import { requestText, writeHttp } from '../../sim/node/network/http-text.ts';
 import { answered, refused, specOf, translated } from '../../sim/node/network/api-calls.ts';
 import type { Command } from '../command.ts';

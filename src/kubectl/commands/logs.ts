@@ -1,7 +1,7 @@
 // kubectl logs (models kubectl's pkg/cmd/logs).
 import { parseTime } from '../../base/time.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
-import type { LogOptions } from '../../sim/node/stream-messages.ts';
+import type { LogOptions } from '../../sim/wire/streams.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';

@@ -5,7 +5,7 @@ import { parseGoJson } from '../../sim/api/go-json.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch, jsonEqual } from '../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../sim/api/schema.ts';
-import type { PatchType } from '../../sim/apiserver/messages.ts';
+import type { PatchType } from '../../sim/wire/api.ts';
 import { patchRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal } from '../errors.ts';

@@ -2,7 +2,7 @@
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../sim/api/go-format.ts';
 import { JsonPathError, follow as followPath } from '../../sim/api/json-path.ts';
-import type { WatchEventType } from '../../sim/apiserver/messages.ts';
+import type { WatchEventType } from '../../sim/wire/api.ts';
 import type { Command } from '../command.ts';
 import { pathOf, relaxedPath } from '../custom-columns.ts';
 import { KubectlError } from '../errors.ts';

@@ -182,7 +182,7 @@ describe('the world', () => {
   });
 
   it('lets nobody else near etcd', () => {
-    const intruder: Actor<object, Body> = {
+    const intruder: Actor<object, Body, Body> = {
       kind: 'intruder',
       init: () => ({}),
       receive: (_, message, ctx) => {

@@ -1,16 +1,14 @@
 // Groups that the API server does not serve itself (models kube-aggregator): who asks is found out and allowed here, the
 // answer is the backend's.
-import type { JsonObject } from '../api/generated/types.ts';
 import { apiVersionOf } from '../api/meta.ts';
-import type { ActorId, Body, Context } from '../kernel/actor.ts';
+import type { ActorId, Context } from '../kernel/actor.ts';
+import { METRICS_SERVER } from '../wire/actors.ts';
+import type { AggregatedRequest, AggregatedResponse } from '../wire/api.ts';
 import type { Call } from './call.ts';
 import type { Catalog, ResourceEntry } from './catalog.ts';
 import { record, resumed } from './call.ts';
-import type { ApiRequest } from './messages.ts';
 import { expectAnswer, explainWaiting, finish } from './server.ts';
 import type { Server } from './server.ts';
-
-export const METRICS_SERVER = 'metrics-server';
 
 const entry = (name: string, kind: string, namespaced: boolean): ResourceEntry => ({
   name,
@@ -35,20 +33,6 @@ const BACKENDS: readonly Backend[] = [
     resources: [entry('nodes', 'NodeMetrics', false), entry('pods', 'PodMetrics', true)],
   },
 ];
-
-/** A request passed on to a backend. */
-export interface AggregatedRequest extends Body {
-  readonly type: 'aggregated-request';
-  readonly id: number;
-  readonly request: ApiRequest;
-}
-/** What the backend says. */
-export interface AggregatedResponse extends Body {
-  readonly type: 'aggregated-response';
-  readonly id: number;
-  readonly code: number;
-  readonly body: JsonObject;
-}
 
 const PROXY_US = 200;
 

@@ -3,7 +3,7 @@ import { DEFAULT_FLOW_SCHEMAS, DEFAULT_PRIORITY_LEVELS } from '../api/kinds/flow
 import { formatTime } from '../../base/time.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { apiVersionOf } from '../api/meta.ts';
-import type { EtcdWatchEvent } from '../etcd/messages.ts';
+import type { EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import { hostAndPort, ownServiceAddress } from './config.ts';
 import type { ServerConfig } from './config.ts';

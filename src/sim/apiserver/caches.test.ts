@@ -5,7 +5,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { CONFIG_MAPS, CRDS } from '../api/resources.ts';
 import { createRequest, deleteRequest, listRequest, patchRequest } from '../client/requests.ts';
 import { definitionsOf } from './definitions/lookup.ts';
-import { API_SERVER } from './messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
 import { TestWorld } from './testing.ts';
 
 interface List {

@@ -1,6 +1,6 @@
 // How the caches are filled from etcd and kept up to date, and how they recover.
 import { prefixEnd } from '../etcd/key-space.ts';
-import type { EtcdCancelWatch, EtcdResponse, EtcdWatch, EtcdWatchEvent } from '../etcd/messages.ts';
+import type { EtcdCancelWatch, EtcdResponse, EtcdWatch, EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import type { FillPending } from './pending.ts';
 import { askRange, delivery, sendEvent } from './server.ts';

@@ -1,6 +1,7 @@
 import type { ActorId } from '../kernel/actor.ts';
 import type { Classification } from './flow-control/priority-level.ts';
-import type { ApiRequest, Stage, StageOutcome } from './messages.ts';
+import type { ApiRequest } from '../wire/api.ts';
+import type { Stage, StageOutcome } from './explanations.ts';
 import type { Resource } from './scheme.ts';
 import type { GroupResource } from './status.ts';
 

@@ -1,6 +1,6 @@
 // etcd keeps every version until somebody says otherwise: every five minutes the API server lets it forget what is
 // older than five minutes (models storage/etcd3/compact.go).
-import type { EtcdCompact, EtcdResponse } from '../etcd/messages.ts';
+import type { EtcdCompact, EtcdResponse } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import { askEtcd } from './etcd-client.ts';
 import type { CompactPending } from './pending.ts';

@@ -7,7 +7,7 @@ import type { ActorId, Context } from '../kernel/actor.ts';
 import { record, subjectOf } from './call.ts';
 import type { Call } from './call.ts';
 import type { Printer } from './http/table.ts';
-import type { ApiRequest } from './messages.ts';
+import type { ApiRequest } from '../wire/api.ts';
 import { finish } from './server.ts';
 import type { Server } from './server.ts';
 import { Refusal, methodNotAllowed, notFound } from './status.ts';

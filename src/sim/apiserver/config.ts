@@ -2,7 +2,7 @@
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import { OptionError } from '../option-error.ts';
 import type { Catalog } from './catalog.ts';
-import type { Credentials } from './messages.ts';
+import type { Credentials } from '../wire/api.ts';
 import type { ServiceRange } from './services/range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from './services/range.ts';
 import { VERSION, customVersion } from './version.ts';

@@ -4,7 +4,7 @@ import { parseGoDuration } from '../api/go-duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { again, newCall, record } from './call.ts';
 import type { Call } from './call.ts';
-import type { ApiRequest } from './messages.ts';
+import type { ApiRequest } from '../wire/api.ts';
 import type { Pending } from './pending.ts';
 import { finish, refuse } from './server.ts';
 import type { Server } from './server.ts';

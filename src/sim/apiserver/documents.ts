@@ -3,7 +3,7 @@ import type { CustomResourceDefinition, JsonObject } from '../api/generated/type
 import type { Catalog } from './catalog.ts';
 import { externalAddress } from './config.ts';
 import type { ServerConfig } from './config.ts';
-import type { RequestOptions } from './messages.ts';
+import type { RequestOptions } from '../wire/api.ts';
 import { aggregated, apiGroup, apiGroupList, apiResourceList, apiVersions, healthChecks, rootPaths } from './discovery.ts';
 import { VERSION } from './version.ts';
 

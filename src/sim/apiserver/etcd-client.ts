@@ -4,7 +4,7 @@
 import { isWrite } from '../etcd/serve.ts';
 import { ERR_LEADER_CHANGED, ERR_TIMEOUT } from '../etcd/member.ts';
 import { membersOf } from '../etcd/members.ts';
-import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../etcd/messages.ts';
+import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { Server } from './server.ts';
 

@@ -1,6 +1,6 @@
 // How the API server turns from one member of etcd to another.
 import { ERR_TIMEOUT } from '../etcd/member.ts';
-import type { EtcdConnection, EtcdResponse } from '../etcd/messages.ts';
+import type { EtcdConnection, EtcdResponse } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { fill, openWatches, stopWatches } from './caches.ts';
 import { CONNECTION_LOST, SILENCE_US, askEtcd, changes, isUnavailable, watchSilence } from './etcd-client.ts';

@@ -11,7 +11,7 @@ import { Errors } from '../api/validation/field.ts';
 import { EncodedBody } from './body.ts';
 import type { Call } from './call.ts';
 import { resourceOf } from './call.ts';
-import type { RequestOptions } from './messages.ts';
+import type { RequestOptions } from '../wire/api.ts';
 import { selectableFieldsOf } from './scheme.ts';
 import { Refusal, badRequest, invalid, unclassified } from './status.ts';
 import type { Scope } from './watch-cache.ts';

@@ -1,7 +1,7 @@
 // Requests that the server makes of itself, as the loopback client of the real one does; they pass no network.
 import type { Context } from '../kernel/actor.ts';
 import { newCall } from './call.ts';
-import type { ApiRequest, Credentials } from './messages.ts';
+import type { ApiRequest, Credentials } from '../wire/api.ts';
 import type { DefinitionPending, UpkeepPending } from './pending.ts';
 import type { Resource } from './scheme.ts';
 import { expectAnswer, guard } from './server.ts';

@@ -2,12 +2,12 @@
 // it goes on when etcd has answered.
 import type { JsonObject } from '../api/generated/types.ts';
 import { apiVersionOf } from '../api/meta.ts';
-import type { EtcdResponse } from '../etcd/messages.ts';
+import type { EtcdResponse } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { backendOf, passOn, withBackends } from './aggregation.ts';
 import { again, newCall, resumed } from './call.ts';
 import type { Call } from './call.ts';
-import type { ApiRequest, ApiResponse } from './messages.ts';
+import type { ApiRequest, ApiResponse } from '../wire/api.ts';
 import type { CallPending, CreatePending, UpdatePending } from './pending.ts';
 import { componentStatuses, isComponentStatus } from './component-statuses.ts';
 import { definitionsOf } from './definitions/lookup.ts';

@@ -1,20 +1,10 @@
 // The process of the API server: it can be ended, and starts anew with what etcd holds. Meanwhile its machine refuses connections.
-import type { ActorId, Context } from '../kernel/actor.ts';
-import type { EtcdCancelWatch } from '../etcd/messages.ts';
-import type { ApiClosed, ApiResponse, ToApiServer } from './messages.ts';
+import type { Context } from '../kernel/actor.ts';
+import type { EtcdCancelWatch } from '../wire/etcd.ts';
+import type { ApiClosed, ApiResponse, ToApiServer } from '../wire/api.ts';
 import { newCaches } from './server.ts';
 import type { Server } from './server.ts';
 import { closeStreams } from './storage/pod-streams.ts';
-
-/** The process gets SIGKILL. Only the ground under the cluster may say so. */
-export interface ApiExit {
-  readonly type: 'api-exit';
-}
-/** A client's process has ended: the machine has closed its connection. */
-export interface ApiClientGone {
-  readonly type: 'api-client-gone';
-  readonly client: ActorId;
-}
 
 const CLOSED: ApiClosed = { type: 'api-closed' };
 

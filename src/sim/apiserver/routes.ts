@@ -1,6 +1,6 @@
 // Paths and what they ask for (models apiserver/pkg/endpoints/request RequestInfoFactory), both ways.
 import type { GroupVersionResource } from '../api/meta.ts';
-import type { PatchType, RequestOptions, RequestVerb } from './messages.ts';
+import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 
 /** What a method and a path ask for. */
 export interface RequestInfo {

@@ -2,7 +2,7 @@
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { Compare, EtcdRange, EtcdTxn, Operation } from '../etcd/messages.ts';
+import type { Compare, EtcdRange, EtcdTxn, Operation } from '../wire/etcd.ts';
 import { again } from './call.ts';
 import type { Call } from './call.ts';
 import type { ServerConfig } from './config.ts';
@@ -10,7 +10,8 @@ import { askEtcd, cloneEtcdClient } from './etcd-client.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { KnownDefinition } from './definitions/registry.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
-import type { ApiRequest, ApiResponse, RequestExplanation, StageOutcome, WatchEvent } from './messages.ts';
+import type { ApiRequest, ApiResponse, WatchEvent } from '../wire/api.ts';
+import type { RequestExplanation, StageOutcome } from './explanations.ts';
 import type { Pending } from './pending.ts';
 import type { PodStream } from './storage/pod-streams.ts';
 import type { Resource, Scheme } from './scheme.ts';

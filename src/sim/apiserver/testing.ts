@@ -12,8 +12,9 @@ import { etcdActor } from '../etcd/actor.ts';
 import type { EtcdArguments } from '../etcd/actor.ts';
 import { apiServerActor } from './actor.ts';
 import type { ServerConfig } from './config.ts';
-import { API_SERVER } from './messages.ts';
-import type { ApiRequest, ApiResponse, RequestExplanation, WatchEvent } from './messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
+import type { ApiRequest, ApiResponse, WatchEvent } from '../wire/api.ts';
+import type { RequestExplanation } from './explanations.ts';
 import type { Server } from './server.ts';
 
 export const ADMIN: Identity = { userAgent: 'test', credentials: { user: 'admin', groups: ['system:masters'] }, qps: 0, burst: 0 };

@@ -4,7 +4,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { NODES, PODS, SECRETS, SERVICE_ACCOUNTS } from '../api/resources.ts';
 import type { Identity } from '../client/client.ts';
 import { createRequest, deleteRequest, getRequest, listRequest } from '../client/requests.ts';
-import type { ApiResponse } from './messages.ts';
+import type { ApiResponse } from '../wire/api.ts';
 import { TestWorld } from './testing.ts';
 
 const AUTHENTICATION = { group: 'authentication.k8s.io', version: 'v1' };

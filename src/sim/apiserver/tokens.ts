@@ -6,7 +6,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { decodeUtf8, encodeUtf8 } from '../api/utf8.ts';
 import { encodeBytes, fromUrlSafe, toUrlSafe } from '../../base/base64.ts';
 import type { User } from './call.ts';
-import type { Credentials } from './messages.ts';
+import type { Credentials } from '../wire/api.ts';
 import { cacheNamed } from './server.ts';
 import type { Server } from './server.ts';
 

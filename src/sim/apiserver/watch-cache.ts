@@ -4,7 +4,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { matchesFieldSelector, matchesSelector } from '../api/selectors.ts';
 import type { FieldSelector, Selector } from '../api/selectors.ts';
 import { KeySpace, prefixEnd } from '../etcd/key-space.ts';
-import type { EtcdEvent } from '../etcd/messages.ts';
+import type { EtcdEvent } from '../wire/etcd.ts';
 import { stampRevision } from '../etcd/store.ts';
 import type { ActorId } from '../kernel/actor.ts';
 import { keyIn } from './scheme.ts';

@@ -4,7 +4,7 @@ import type { ConfigMap, Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { CONFIG_MAPS, PODS } from '../api/resources.ts';
 import { createRequest, deleteRequest, listRequest, patchRequest } from '../client/requests.ts';
-import type { WatchEvent } from './messages.ts';
+import type { WatchEvent } from '../wire/api.ts';
 import { TestWorld } from './testing.ts';
 
 const configMap = (name: string, labels?: Record<string, string>): ConfigMap => ({

@@ -1,6 +1,6 @@
 import { extend } from '../../base/extend.ts';
-import { API_SERVER } from '../apiserver/messages.ts';
-import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../apiserver/messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
+import type { ApiRequest, ApiResponse, Credentials, FromApiServer, RequestOptions, WatchEvent, WatchStop } from '../wire/api.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
 import { statusOf } from './errors.ts';

@@ -1,4 +1,4 @@
-import type { ApiResponse } from '../apiserver/messages.ts';
+import type { ApiResponse } from '../wire/api.ts';
 import { failure } from '../apiserver/status.ts';
 
 /** The body of a refusal as a client sees it: a Status, even if the server answered in plain text. */

@@ -1,7 +1,7 @@
 import { CowMap, CowMultiMap } from '../../base/cow-map.ts';
 import { keyOf } from '../api/meta.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
-import type { RequestOptions } from '../apiserver/messages.ts';
+import type { RequestOptions } from '../wire/api.ts';
 
 /** A named way to find objects: under which name, or names, an object is filed. */
 export type Indexer = (object: ApiObject) => string | readonly string[];

@@ -1,5 +1,5 @@
 import type { GroupVersionResource, ApiObject } from '../api/meta.ts';
-import type { PatchType, RequestOptions, RequestVerb } from '../apiserver/messages.ts';
+import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 
 /** What a component asks of the API server; the client adds who asks and a number. */
 export interface RequestSpec {

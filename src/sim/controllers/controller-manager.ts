@@ -4,8 +4,8 @@ import { assert, unreachable } from '../../base/assert.ts';
 import { randomUuid } from '../../base/hex.ts';
 import { byResource } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { API_SERVER } from '../apiserver/messages.ts';
-import type { Credentials } from '../apiserver/messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
+import type { Credentials } from '../wire/api.ts';
 import { ApiClient } from '../client/client.ts';
 import type { ClientEvent, ClientMessage, Identity } from '../client/client.ts';
 import { EventRecorder } from '../client/events.ts';
@@ -18,16 +18,8 @@ import type { RequestSpec } from '../client/requests.ts';
 import type { QueueTimer } from '../client/work-queue.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { ControllerRun } from './controller-run.ts';
-import type {
-  CloudResponse,
-  EventRetryTimer,
-  PauseTimer,
-  PeriodTimer,
-  RunSettings,
-  Surroundings,
-  SyncMessage,
-  Tag,
-} from './controller-run.ts';
+import type { EventRetryTimer, PauseTimer, PeriodTimer, RunSettings, Surroundings, SyncMessage, Tag } from './controller-run.ts';
+import type { CloudResponse } from '../wire/cloud.ts';
 import type { Controller, Enqueue, Scope } from './controller.ts';
 import { OptionError } from '../option-error.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';

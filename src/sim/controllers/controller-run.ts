@@ -1,11 +1,12 @@
 // One controller at work inside kube-controller-manager: its queue, its workers, and the rounds of its syncs.
 import { assert } from '../../base/assert.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { ApiResponse } from '../apiserver/messages.ts';
+import type { ApiResponse } from '../wire/api.ts';
+import type { CloudRequest } from '../wire/cloud.ts';
 import type { ApiClient, Identity } from '../client/client.ts';
 import { EventRecorder } from '../client/events.ts';
 import { WorkQueue } from '../client/work-queue.ts';
-import type { Body, Context, MessageId } from '../kernel/actor.ts';
+import type { Context, MessageId } from '../kernel/actor.ts';
 import type { CloudCall, Controller, Round, Scope, Write, WriteResult } from './controller.ts';
 
 /** What comes back with an answer, so that it finds its way. */
@@ -13,17 +14,6 @@ export type Tag =
   | { readonly kind: 'write'; readonly controller: string; readonly key: string; readonly index: number }
   | { readonly kind: 'event'; readonly controller: string }
   | { readonly kind: 'lease'; readonly attempt: number };
-
-/** To the API of a cloud, and back. */
-export interface CloudRequest {
-  readonly type: 'cloud-request';
-  readonly tag: Tag & { readonly kind: 'write' };
-  readonly call: Body;
-}
-export interface CloudResponse extends Pick<ApiResponse, 'code' | 'body'> {
-  readonly type: 'cloud-response';
-  readonly tag: CloudRequest['tag'];
-}
 
 /** A worker works on a key: sent to oneself by the one that took it, so that the work has its place and time in the trace. */
 export interface SyncMessage {

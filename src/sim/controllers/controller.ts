@@ -6,7 +6,8 @@ import type { EventDraft } from '../client/events.ts';
 import type { Change, Informer } from '../client/informer.ts';
 import type { RetryDelays } from '../client/work-queue.ts';
 import type { RequestSpec } from '../client/requests.ts';
-import type { ActorId, Body, Explanation } from '../kernel/actor.ts';
+import type { ActorId, Explanation } from '../kernel/actor.ts';
+import type { LoadBalancerCall } from '../wire/cloud.ts';
 
 export type { EventDraft };
 
@@ -31,7 +32,7 @@ export interface Write {
 /** Something asked of a cloud's API instead of the API server's; its answer has a code and a body as well. */
 export interface CloudCall {
   readonly to: ActorId;
-  readonly call: Body;
+  readonly call: LoadBalancerCall;
   readonly purpose: string;
 }
 

@@ -3,7 +3,7 @@ import type { Actor, Body } from '../kernel/actor.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { etcdActor } from './actor.ts';
 import type { EtcdState } from './state.ts';
-import type { EtcdResponse, EtcdWatchEvent, FromEtcd, ToEtcd } from './messages.ts';
+import type { EtcdResponse, EtcdWatchEvent, FromEtcd, ToEtcd } from '../wire/etcd.ts';
 import { historyOf, snapshotOf } from './snapshot.ts';
 
 interface Say extends Body {

@@ -1,14 +1,11 @@
 import { kindOf } from '../../base/actor-id.ts';
-import { API_SERVER } from '../apiserver/messages.ts';
-import { CLUSTER } from '../cluster.ts';
+import { API_SERVER, CLUSTER, ETCD } from '../wire/actors.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { cloneMember } from './member-state.ts';
-import type { MemberMessage } from './member-state.ts';
 import { newMember, onMemberMessage, startMember, stopMember } from './member.ts';
-import type { EtcdSynced, EtcdTick, EtcdWake } from './member.ts';
+import type { EtcdSynced, EtcdTick } from './member.ts';
 import { membersOf } from './members.ts';
-import { ETCD } from './messages.ts';
-import type { EtcdConnection, ToEtcd } from './messages.ts';
+import type { EtcdConnection, EtcdCrash, EtcdWake, MemberMessage, ToEtcd } from '../wire/etcd.ts';
 import { answerRange, answerTxn, checkLeases, execute, isWrite, notify, openWatch } from './serve.ts';
 import { syncUs } from './state.ts';
 import type { EtcdState, Waiting } from './state.ts';
@@ -18,10 +15,6 @@ import { WatchTable } from './watches.ts';
 
 interface EtcdLeaseCheck {
   readonly type: 'etcd-lease-check';
-}
-/** A fault given from outside: the process ends (its data stays on disk) until it is started again. */
-export interface EtcdCrash {
-  readonly type: 'etcd-crash';
 }
 
 export type EtcdMessage =

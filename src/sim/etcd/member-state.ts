@@ -1,18 +1,8 @@
 import type { ActorId, MessageId, TimerId } from '../kernel/actor.ts';
-import type { EtcdRange, EtcdTxn, EtcdWatch } from './messages.ts';
-import type { RaftMessage } from './raft/messages.ts';
+import type { Command, EtcdRange, EtcdTxn, EtcdWatch } from '../wire/etcd.ts';
 import { cloneRaft } from './raft/state.ts';
 import type { Raft } from './raft/state.ts';
-import type { Proposal } from './state.ts';
 import type { StoreSnapshot } from './store.ts';
-
-/** What an entry of the log carries: a write, and where somebody waits for it. */
-export interface Command {
-  readonly member: ActorId;
-  readonly id: number;
-  readonly request: Proposal;
-}
-export type MemberMessage = RaftMessage<Command, StoreSnapshot>;
 
 /** A client that waits for its write to come back through the log. */
 export interface Asked {

@@ -1,29 +1,22 @@
 // One etcd member among several (models etcdserver): writes go through the Raft log and are carried out by every member when
 // they are committed; reads wait until this member has come as far as the leader; whoever waits too long is told so.
-import { API_SERVER } from '../apiserver/messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
 import type { ActorId, Context, Explanation } from '../kernel/actor.ts';
 import { OptionError } from '../option-error.ts';
-import type { Member, MemberMessage, Read } from './member-state.ts';
-import type { EtcdConnection, EtcdRange, EtcdTxn, EtcdWatch, ToEtcd } from './messages.ts';
+import type { Member, Read } from './member-state.ts';
+import type { EtcdConnection, EtcdRange, EtcdTxn, EtcdWake, EtcdWatch, MemberMessage, Proposal, ToEtcd } from '../wire/etcd.ts';
 import { wake } from './raft/heartbeats.ts';
 import { dueUs, nextCommitted, propose, ready, restart, saved, step, tick } from './raft/raft.ts';
 import { readIndex } from './raft/reads.ts';
 import { ELECTION_US, newRaft } from './raft/state.ts';
 import { answerRange, answerTxn, checkLeases, execute, isWrite, openWatch, respond } from './serve.ts';
 import { syncUs } from './state.ts';
-import type { EtcdState, Proposal } from './state.ts';
+import type { EtcdState } from './state.ts';
 import { EtcdStore } from './store.ts';
 
 /** Time to do what was put off: elections, heartbeats, timeouts. */
 export interface EtcdTick {
   readonly type: 'etcd-tick';
-}
-/**
- * A member was stopped or started, or a link between two was changed: time for heartbeats. Nothing on a real network says so;
- * docs/decisions/0017-raft.md has the reason.
- */
-export interface EtcdWake {
-  readonly type: 'etcd-wake';
 }
 export interface EtcdSynced {
   readonly type: 'etcd-synced';

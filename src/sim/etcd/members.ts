@@ -1,7 +1,7 @@
 // Who the members are: one called `etcd`, or three, `etcd/etcd-0` to `etcd/etcd-2`.
 import type { ActorId } from '../kernel/actor.ts';
 import { OptionError } from '../option-error.ts';
-import { ETCD } from './messages.ts';
+import { ETCD } from '../wire/actors.ts';
 import type { EtcdState } from './state.ts';
 
 const ALONE: readonly ActorId[] = [ETCD];

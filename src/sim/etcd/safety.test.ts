@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../../base/prng.ts';
 import type { ActorId } from '../kernel/actor.ts';
-import type { Entry } from './raft/messages.ts';
-import type { Command } from './member-state.ts';
+import type { Entry } from '../wire/raft.ts';
+import type { Command } from '../wire/etcd.ts';
 import { TestMembers } from './testing.ts';
 
 /** What has been seen so far, and must stay so. */

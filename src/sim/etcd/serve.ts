@@ -12,8 +12,9 @@ import type {
   EtcdWatch,
   EtcdWatchEvent,
   OperationResult,
-} from './messages.ts';
-import type { EtcdState, Proposal } from './state.ts';
+  Proposal,
+} from '../wire/etcd.ts';
+import type { EtcdState } from './state.ts';
 import { ERR_LEASE_NOT_FOUND } from './store.ts';
 
 const READ_US = 60;

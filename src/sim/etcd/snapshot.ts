@@ -1,5 +1,5 @@
 import type { EtcdState } from './state.ts';
-import type { EtcdEvent } from './messages.ts';
+import type { EtcdEvent } from '../wire/etcd.ts';
 
 /** What the page shows of etcd. */
 export interface EtcdSnapshot {

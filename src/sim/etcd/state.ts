@@ -1,12 +1,9 @@
 import type { Prng } from '../../base/prng.ts';
 import type { ActorId, MessageId } from '../kernel/actor.ts';
 import type { Member } from './member-state.ts';
-import type { EtcdCompact, EtcdLeaseGrant, EtcdLeaseKeepAlive, EtcdLeaseRevoke, EtcdTxn } from './messages.ts';
+import type { EtcdLeaseRevoke, EtcdTxn } from '../wire/etcd.ts';
 import type { EtcdStore } from './store.ts';
 import type { WatchTable } from './watches.ts';
-
-/** What changes the store. */
-export type Proposal = EtcdTxn | EtcdLeaseGrant | EtcdLeaseKeepAlive | EtcdLeaseRevoke | EtcdCompact;
 
 export interface Waiting {
   readonly proposal: EtcdTxn | EtcdLeaseRevoke;

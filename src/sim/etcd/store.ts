@@ -5,7 +5,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { KeySpace } from './key-space.ts';
 import { LeaseTable } from './leases.ts';
 import type { Lease, LeaseSnapshot } from './leases.ts';
-import type { Compare, EtcdEvent, EtcdTxn, KeyValue, Operation, OperationResult } from './messages.ts';
+import type { Compare, EtcdEvent, EtcdTxn, KeyValue, Operation, OperationResult } from '../wire/etcd.ts';
 
 export const ERR_COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 export const ERR_FUTURE_REVISION = 'etcdserver: mvcc: required revision is a future revision';

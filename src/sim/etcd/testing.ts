@@ -1,12 +1,13 @@
 // Three members of etcd on their ground, with a client that writes down what it is told: for tests.
-import { CLUSTER, clusterActor } from '../cluster.ts';
+import { clusterActor } from '../cluster.ts';
+import { CLUSTER } from '../wire/actors.ts';
 import type { Boot, ClusterInput } from '../cluster.ts';
 import type { Actor, ActorId, Body } from '../kernel/actor.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { etcdActor } from './actor.ts';
 import type { Member } from './member-state.ts';
 import { membersIn } from './members.ts';
-import type { EtcdResponse, EtcdWatchEvent, FromEtcd, ToEtcd } from './messages.ts';
+import type { EtcdResponse, EtcdWatchEvent, FromEtcd, ToEtcd } from '../wire/etcd.ts';
 import type { EtcdState } from './state.ts';
 
 interface Say extends Body {

@@ -1,5 +1,5 @@
 import type { ActorId } from '../kernel/actor.ts';
-import type { EtcdEvent } from './messages.ts';
+import type { EtcdEvent } from '../wire/etcd.ts';
 
 export interface Watch {
   readonly client: ActorId;

@@ -24,8 +24,12 @@ export interface LinkFault {
   readonly extraUs?: number;
 }
 
-/** All that an actor may touch besides its own state. */
-export interface Context {
+/** Lets `wire/message.ts` name the messages that actors may send, without the kernel importing it. */
+export interface Register {}
+type RegisteredMessage = Register extends { readonly message: infer M extends Body } ? M : Body;
+
+/** All that an actor may touch besides its own state. Only a test double with a protocol of its own overrides `Sent`. */
+export interface Context<Sent extends Body = RegisteredMessage> {
   readonly self: ActorId;
   /** Virtual microseconds since the world began. */
   readonly nowUs: number;
@@ -43,9 +47,9 @@ export interface Context {
   /** True while a replay asks for explanations too large to make always (whole attempt tables). Must not change state. */
   readonly detail: boolean;
   /** Sends over the link's latency, after `processingUs` of the sender's own work. Order per link is kept (TCP). */
-  send(to: ActorId, body: Body, processingUs?: number): MessageId;
+  send(to: ActorId, body: Sent, processingUs?: number): MessageId;
   /** The same over a connection of its own: however long `processingUs` is, later messages do not wait behind it. */
-  sendApart(to: ActorId, body: Body, processingUs: number): MessageId;
+  sendApart(to: ActorId, body: Sent, processingUs: number): MessageId;
   /** A message to oneself after `delayUs`; it is not seen travelling. Lost if the actor is halted. */
   after(delayUs: number, body: Body): TimerId;
   cancel(timer: TimerId): void;
@@ -63,10 +67,10 @@ export interface Context {
  * A component. `receive` is synchronous and runs to completion; state is plain data (CowMap for what is large), so that
  * `clone` can copy containers and share everything immutable. The kind is the part of the id before the slash.
  */
-export interface Actor<S = unknown, M extends Body = Body> {
+export interface Actor<S = unknown, M extends Body = Body, Sent extends Body = RegisteredMessage> {
   readonly kind: string;
   init(id: ActorId, args: unknown): S;
-  receive(state: S, message: M, ctx: Context): void;
+  receive(state: S, message: M, ctx: Context<Sent>): void;
   clone(state: S): S;
 }
 

@@ -20,10 +20,10 @@ interface PlayerState {
 }
 
 /** Passes tokens to random others, keeps a clock and counts what it saw: enough state to notice any difference. */
-const player: Actor<PlayerState, Token | Tick | { readonly type: 'start' }> = {
+const player: Actor<PlayerState, Token | Tick | { readonly type: 'start' }, Body> = {
   kind: 'player',
   init: () => ({ received: 0, sum: 0, seen: new Map() }),
-  receive(state, message, ctx: Context) {
+  receive(state, message, ctx: Context<Body>) {
     state.received++;
     switch (message.type) {
       case 'start':
@@ -40,7 +40,7 @@ const player: Actor<PlayerState, Token | Tick | { readonly type: 'start' }> = {
   clone: (state) => ({ ...state, seen: new Map(state.seen) }),
 };
 
-function pass(state: PlayerState, message: Token, ctx: Context): void {
+function pass(state: PlayerState, message: Token, ctx: Context<Body>): void {
   state.sum += ctx.random.below(1000);
   state.seen.set(ctx.from, (state.seen.get(ctx.from) ?? 0) + 1);
   if (message.hops === 0) return;
@@ -49,7 +49,7 @@ function pass(state: PlayerState, message: Token, ctx: Context): void {
   ctx.explain({ about: 'pass' });
 }
 
-const table: Actor<{ players: number }, Body> = {
+const table: Actor<{ players: number }, Body, Body> = {
   kind: 'table',
   init: () => ({ players: 0 }),
   receive(state, message, ctx) {

@@ -166,6 +166,16 @@ export class Trace {
     };
   }
 
+  /** Like `get(id)?.body`, without allocating an entry. */
+  bodyOf(id: MessageId): Body | undefined {
+    return id < 1 || id > this.end ? undefined : this.chunks[(id - 1) >>> CHUNK_BITS]?.bodies[(id - 1) & CHUNK_MASK];
+  }
+
+  /** The cause of a message that `bodyOf` finds, without allocating an entry. */
+  causeOf(id: MessageId): MessageId {
+    return this.chunks[(id - 1) >>> CHUNK_BITS]?.cause[(id - 1) & CHUNK_MASK] ?? 0;
+  }
+
   /** Visits every message that was explained; in no particular order. */
   eachExplained(visit: (id: MessageId, explanations: readonly Explanation[]) => void): void {
     for (const [number, chunk] of this.chunks.entries()) {

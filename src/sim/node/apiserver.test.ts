@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { allKinds } from '../api/kinds/index.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import { CONFIG_MAPS, CSI_NODES, LEASES, NODES, PODS, SERVICE_ACCOUNTS } from '../api/resources.ts';
-import type { ApiRequest, ApiResponse } from '../apiserver/messages.ts';
+import type { ApiRequest, ApiResponse } from '../wire/api.ts';
 import { TestWorld } from '../apiserver/testing.ts';
 import { createRequest, deleteRequest, getRequest, updateRequest } from '../client/requests.ts';
 import { nodeActors, nodeParts } from './index.ts';

@@ -7,8 +7,8 @@ import { formatAddress, parseAddress, rangeOf } from './network/addresses.ts';
 import type { Range } from './network/addresses.ts';
 import { clusterDnsOf } from './args.ts';
 import type { NodeArgs } from './args.ts';
-import { runtimeId } from './messages.ts';
-import type { CniAddRequest, CniAddResponse, CniDelRequest, CniRequest, CniResponse, CniResult } from './messages.ts';
+import { runtimeId } from '../wire/actors.ts';
+import type { CniAddRequest, CniAddResponse, CniDelRequest, CniRequest, CniResponse, CniResult } from '../wire/cni.ts';
 import { NetworkAgent } from './network/agent.ts';
 import type { NetworkMessage } from './network/agent.ts';
 

@@ -4,21 +4,17 @@ import { instanceOf } from '../../base/actor-id.ts';
 import { unreachable } from '../../base/assert.ts';
 import { LazyMap } from '../../base/lazy-map.ts';
 import type { Actor, Context, StartMessage } from '../kernel/actor.ts';
-import { STORAGE_BACKEND } from '../addons/csi-controller/messages.ts';
-import { kubeletId, runtimeId } from './messages.ts';
+import { STORAGE_BACKEND, kubeletId, runtimeId } from '../wire/actors.ts';
 import type {
-  CsiDriverInfo,
-  CsiRequest,
-  CsiResponse,
   MountVolume,
-  NodeGetInfoResponse,
   ReadStorage,
   StorageContent,
   StorageWritten,
   UnmountVolume,
   VolumeWritten,
   WriteStorage,
-} from './messages.ts';
+} from '../wire/volumes.ts';
+import type { CsiDriverInfo, CsiRequest, CsiResponse, NodeGetInfoResponse } from '../wire/csi-node.ts';
 
 /** mkfs on first use, fsck and mount afterwards. */
 const STAGE_US = 400_000;

@@ -2,7 +2,7 @@
 import type { HostAlias, PodDNSConfig, PodSpec } from '../api/generated/types.ts';
 import { USUAL_CAPABILITIES } from './capabilities.ts';
 import { cgroupLimits } from './linux.ts';
-import type { ContainerConfig } from './messages.ts';
+import type { ContainerConfig } from '../wire/cri.ts';
 import { fileFromStart } from './shell/files.ts';
 import type { FileEvent } from './shell/files.ts';
 

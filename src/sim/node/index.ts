@@ -3,7 +3,7 @@ import type { Actor, ActorId } from '../kernel/actor.ts';
 import { cni } from './cni.ts';
 import { csiNode } from './csi-node.ts';
 import { kubelet } from './kubelet/kubelet.ts';
-import { cniId, csiNodeId, kubeletId, runtimeId } from './messages.ts';
+import { cniId, csiNodeId, kubeletId, runtimeId } from '../wire/actors.ts';
 import { containerRuntime } from './runtime/runtime.ts';
 
 /** The kinds of actors that a node consists of. */

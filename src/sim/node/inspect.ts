@@ -8,8 +8,9 @@ import type { QosClass } from './kubelet/qos.ts';
 import type { KubeletState, PodWorker, VolumePhase, WorkerPhase } from './kubelet/state.ts';
 import { cgroupLimits, podCgroup } from './linux.ts';
 import type { CgroupLimits } from './linux.ts';
-import { cniId, csiNodeId, kubeletId, runtimeId } from './messages.ts';
-import type { CniResult, ContainerState, SandboxNamespaces } from './messages.ts';
+import { cniId, csiNodeId, kubeletId, runtimeId } from '../wire/actors.ts';
+import type { ContainerState, SandboxNamespaces } from '../wire/cri.ts';
+import type { CniResult } from '../wire/cni.ts';
 import { memoryAt } from './process/memory.ts';
 import type { RuntimeState } from './runtime/state.ts';
 

@@ -1,6 +1,6 @@
 // The Linux underneath: namespaces, process ids, cgroups. Names and numbers look like those that a reader finds in
 // /proc and /sys/fs/cgroup of a real node.
-import type { ContainerConfig, PodSandboxConfig, SandboxNamespaces } from './messages.ts';
+import type { ContainerConfig, PodSandboxConfig, SandboxNamespaces } from '../wire/cri.ts';
 
 /** Inode numbers of namespaces begin above the kernel's own (the initial ones are 4026531835 and so on). */
 const FIRST_NAMESPACE = 4026532200;

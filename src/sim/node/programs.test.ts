@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Container } from '../api/generated/types.ts';
 import type { Body } from '../kernel/actor.ts';
-import type { ContainerEvent } from './messages.ts';
-import type { KubeletStream } from './stream-messages.ts';
+import type { ContainerEvent } from '../wire/cri.ts';
+import type { KubeletStream } from '../wire/streams.ts';
 import { NodeWorld } from './testing.ts';
 
 function worldWith(container: Partial<Container>, seconds = 10): NodeWorld {

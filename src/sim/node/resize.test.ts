@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { allKinds } from '../api/kinds/index.ts';
 import type { Container, Event, Pod, PodCondition } from '../api/generated/types.ts';
 import { EVENTS, PODS, SERVICE_ACCOUNTS } from '../api/resources.ts';
-import type { ApiResponse } from '../apiserver/messages.ts';
+import type { ApiResponse } from '../wire/api.ts';
 import { TestWorld } from '../apiserver/testing.ts';
 import { createRequest, deleteRequest, getRequest, listRequest, patchRequest } from '../client/requests.ts';
 import { nodeActors, nodeParts } from './index.ts';
-import { runtimeId } from './messages.ts';
+import { runtimeId } from '../wire/actors.ts';
 import type { RuntimeState } from './runtime/state.ts';
 import { cpuUsedNs } from './runtime/stats.ts';
 

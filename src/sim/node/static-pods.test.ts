@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Pod } from '../api/generated/types.ts';
 import { TestCluster } from '../../testing/clusters.ts';
-import type { RuntimeContainer } from './messages.ts';
+import type { RuntimeContainer } from '../wire/cri.ts';
 import type { RuntimeState } from './runtime/state.ts';
 
 const FOLDER = '/host/etc/kubernetes/manifests';

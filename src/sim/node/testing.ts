@@ -7,14 +7,13 @@ import { apiVersionOf } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { applyStrategicMergePatch } from '../api/patch/patch.ts';
 import { schemaName, schemaOf } from '../api/schema.ts';
-import { API_SERVER } from '../apiserver/messages.ts';
-import type { ApiPing, ApiRequest, ApiResponse, ToApiServer, WatchEvent, WatchEventType } from '../apiserver/messages.ts';
+import { API_SERVER, kubeletId, runtimeId } from '../wire/actors.ts';
+import type { ApiPing, ApiRequest, ApiResponse, ToApiServer, WatchEvent, WatchEventType } from '../wire/api.ts';
 import type { Actor, ActorId, Body, Context, StartMessage } from '../kernel/actor.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { nodeActors, nodeParts } from './index.ts';
-import { kubeletId, runtimeId } from './messages.ts';
-import { WHOLE_LOG } from './stream-messages.ts';
-import type { ContainerExecRequest, ContainerLogsRequest, KubeletStream } from './stream-messages.ts';
+import { WHOLE_LOG } from '../wire/streams.ts';
+import type { ContainerExecRequest, ContainerLogsRequest, KubeletStream } from '../wire/streams.ts';
 
 interface Watch {
   readonly client: ActorId;

@@ -3,7 +3,7 @@ import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { CSI_DRIVER } from './csi-node.ts';
 import type { KubeletState } from './kubelet/state.ts';
-import { kubeletId } from './messages.ts';
+import { kubeletId } from '../wire/actors.ts';
 import { NodeWorld } from './testing.ts';
 
 type Spec = NonNullable<Pod['spec']>;

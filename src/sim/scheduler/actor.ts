@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { API_SERVER } from '../apiserver/messages.ts';
+import { API_SERVER } from '../wire/actors.ts';
 import type { ClientEvent, ClientMessage } from '../client/client.ts';
 import { SERIES_FINISH_US } from '../client/event-series.ts';
 import type { EventAttempt } from '../client/event-series.ts';

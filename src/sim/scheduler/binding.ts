@@ -4,7 +4,7 @@ import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import { keyFor, keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUMES, PERSISTENT_VOLUME_CLAIMS, PODS, RESOURCE_CLAIMS } from '../api/resources.ts';
 import { BIND_COMPLETED, SELECTED_NODE } from '../api/volumes.ts';
-import type { ApiResponse } from '../apiserver/messages.ts';
+import type { ApiResponse } from '../wire/api.ts';
 import { createRequest, getRequest, patchRequest, updateRequest } from '../client/requests.ts';
 import type { Context } from '../kernel/actor.ts';
 import { continued, isClaimWrite, rebased, writeProblem } from './devices/claim-writes.ts';

@@ -4,7 +4,7 @@ import { Prng } from '../../base/prng.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { RunCommand } from '../../kubectl/messages.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
-import { API_SERVER } from '../../sim/apiserver/messages.ts';
+import { API_SERVER } from '../../sim/wire/actors.ts';
 import { partsOfPlane } from '../../sim/cluster.ts';
 import type { Boot, ClusterInput } from '../../sim/cluster.ts';
 import { TestCluster } from '../clusters.ts';

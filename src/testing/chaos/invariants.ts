@@ -11,7 +11,7 @@ import type {
   VolumeAttachment,
 } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { API_SERVER } from '../../sim/apiserver/messages.ts';
+import { API_SERVER } from '../../sim/wire/actors.ts';
 import type { Server } from '../../sim/apiserver/server.ts';
 import type { ApiClient } from '../../sim/client/client.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';

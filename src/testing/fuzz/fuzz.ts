@@ -9,7 +9,7 @@ import { byKind } from '../../sim/api/kinds/index.ts';
 import type { HttpResponse } from '../../sim/apiserver/http/present.ts';
 import type { HttpRequest } from '../../sim/apiserver/http/request.ts';
 import { schemaOf } from '../../sim/api/schema.ts';
-import { API_SERVER } from '../../sim/apiserver/messages.ts';
+import { API_SERVER } from '../../sim/wire/actors.ts';
 import { REQUEST_TIMEOUT_US } from '../../sim/apiserver/server.ts';
 import type { Server } from '../../sim/apiserver/server.ts';
 import type { EtcdState } from '../../sim/etcd/state.ts';

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import en from '../../i18n/en/inspector.ts';
 import type { Explanation } from '../../sim/kernel/actor.ts';
 import type { PlanExplanation } from '../../sim/controllers/controller.ts';
-import type { RequestExplanation } from '../../sim/apiserver/messages.ts';
+import type { RequestExplanation } from '../../sim/apiserver/explanations.ts';
 import type { ElectionExplanation } from '../../sim/etcd/member.ts';
 import type { PodActionsExplanation } from '../../sim/node/kubelet/pod-actions.ts';
 import type { RouteExplanation } from '../../sim/node/network/agent.ts';

@@ -2,7 +2,7 @@ import { diffLines } from 'diff';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '../../i18n/en/inspector.ts';
-import type { MutationStep, RequestExplanation, StageOutcome } from '../../sim/apiserver/messages.ts';
+import type { MutationStep, RequestExplanation, StageOutcome } from '../../sim/apiserver/explanations.ts';
 import { world } from '../../state/store.ts';
 import { objectText } from '../../view/yaml-text.ts';
 import type { RequestStory } from '../../protocol/index.ts';

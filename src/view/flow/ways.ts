@@ -1,6 +1,6 @@
 // The ways that messages take on the stage.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
-import type { ProgramKind } from '../../sim/node/programs.ts';
+import type { ProgramKind } from '../../sim/wire/programs.ts';
 import { arc, around, between, outBelow, reversed, upTo } from './curve.ts';
 import type { Box, Curve } from './curve.ts';
 import { DESIGNS, LOAD_BALANCER, MEMBERS, PASSING, besideCards, underClient } from './scene.ts';

@@ -2,7 +2,7 @@
 // connection to one Service takes.
 import type { EndpointSlice, Node, Service, ServiceCIDR } from '../../sim/api/generated/types.ts';
 import type { EtcdState } from '../../sim/etcd/state.ts';
-import type { KeyValue } from '../../sim/etcd/messages.ts';
+import type { KeyValue } from '../../sim/wire/etcd.ts';
 import { POD_RANGE } from '../../sim/node/args.ts';
 import { iptablesRules } from '../../sim/node/kube-proxy/iptables.ts';
 import { ipvsRules } from '../../sim/node/kube-proxy/ipvs.ts';

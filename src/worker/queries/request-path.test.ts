@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { RequestExplanation } from '../../sim/apiserver/messages.ts';
+import type { RequestExplanation } from '../../sim/apiserver/explanations.ts';
 import { WorldHost } from '../host.ts';
 import { FLAG } from '../../protocol/index.ts';
 import type { ExplainAnswer, Marks, Update } from '../../protocol/index.ts';

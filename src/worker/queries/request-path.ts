@@ -1,8 +1,9 @@
 // One request from its arrival to the last watcher that was told of it, read from the trace: the transactions in etcd that
 // followed from it, the watch events that these brought about, and the answer.
 import { objectIn } from '../../sim/apiserver/body.ts';
-import type { ApiRequest, ApiResponse, RequestExplanation, StageOutcome, WatchEvent } from '../../sim/apiserver/messages.ts';
-import type { EtcdRange, EtcdResponse, EtcdTxn, EtcdWatchEvent, Operation } from '../../sim/etcd/messages.ts';
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts';
+import type { RequestExplanation, StageOutcome } from '../../sim/apiserver/explanations.ts';
+import type { EtcdRange, EtcdResponse, EtcdTxn, EtcdWatchEvent, Operation } from '../../sim/wire/etcd.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { requestBehind } from '../request-behind.ts';

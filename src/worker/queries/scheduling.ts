@@ -20,7 +20,7 @@ import { asksOf, nodesOf } from './attempt-facts.ts';
 import { lineOfField } from '../field-line.ts';
 import { attemptMoment } from '../moments.ts';
 import type { AttemptMoment } from '../moments.ts';
-import { narrate } from '../narrate.ts';
+import { narrate } from '../presenters/index.ts';
 import type {
   AttemptAnswer,
   AttemptSummary,

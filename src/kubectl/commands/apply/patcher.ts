@@ -6,7 +6,7 @@ import { gvrOf } from '../../../sim/api/kind.ts';
 import { applyMergePatch, applyStrategicMergePatch, threeWayMergePatch } from '../../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../../sim/api/schema.ts';
 import type { Schema } from '../../../sim/api/schema.ts';
-import type { ApiResponse, RequestOptions } from '../../../sim/apiserver/messages.ts';
+import type { ApiResponse, RequestOptions } from '../../../sim/wire/api.ts';
 import { createRequest, deleteRequest, getRequest, patchRequest } from '../../../sim/client/requests.ts';
 import { KubectlError, isRefused, refusal } from '../../errors.ts';
 import { configurationText, lastApplied, withLastApplied } from '../../last-applied.ts';

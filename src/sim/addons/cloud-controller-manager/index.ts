@@ -4,7 +4,7 @@ import { managerActor } from '../../controllers/controller-manager.ts';
 import type { ControllerManagerState } from '../../controllers/controller-manager.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import { loadBalancer } from './load-balancer.ts';
-import { CLOUD_CONTROLLER_MANAGER, LOAD_BALANCER } from './messages.ts';
+import { CLOUD_CONTROLLER_MANAGER, LOAD_BALANCER } from '../../wire/actors.ts';
 import { serviceController } from './service-controller.ts';
 
 const manager = managerActor({

@@ -1,13 +1,19 @@
 // The load balancers of a cloud: machines of the provider's, outside of the cluster. Each has an address, and passes connections
 // on to the nodes as they come, so that the rules of kube-proxy find that address there (ipMode VIP). Answers go back directly.
 import type { JsonObject } from '../../api/generated/types.ts';
-import type { CloudRequest, CloudResponse } from '../../controllers/controller-run.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../../kernel/actor.ts';
 import { formatAddress, parseAddress, rangeOf } from '../../node/network/addresses.ts';
-import { cniId } from '../../node/messages.ts';
-import type { NetDial } from '../../node/network/messages.ts';
-import { LOAD_BALANCER } from './messages.ts';
-import type { Balanced, EnsureLoadBalancer, HealthCheck, HealthCheckResponse, LoadBalancerCall } from './messages.ts';
+import type { NetDial } from '../../wire/network.ts';
+import { LOAD_BALANCER, cniId } from '../../wire/actors.ts';
+import type {
+  Balanced,
+  CloudRequest,
+  CloudResponse,
+  EnsureLoadBalancer,
+  HealthCheck,
+  HealthCheckResponse,
+  LoadBalancerCall,
+} from '../../wire/cloud.ts';
 
 /** Addresses for documentation (RFC 5737): nobody has them. */
 export const PUBLIC_RANGE = '203.0.113.0/24';

@@ -8,8 +8,8 @@ import type { CloudCall, Controller, PlanExplanation, Round, Scope, WriteResult 
 import { SyncError, beginSteps, continueSteps, runSteps } from '../../controllers/steps.ts';
 import type { Action, Journal, Outcome, Steps } from '../../controllers/steps.ts';
 import { END, write } from '../../controllers/writes.ts';
-import { LOAD_BALANCER } from './messages.ts';
-import type { Balanced, LoadBalancerCall } from './messages.ts';
+import { LOAD_BALANCER } from '../../wire/actors.ts';
+import type { Balanced, LoadBalancerCall } from '../../wire/cloud.ts';
 
 const NAME = 'service-controller';
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';

@@ -1,7 +1,7 @@
 // What CoreDNS answers: a question goes through the plugins of its server block in their fixed order, until one knows.
 import { capturesOf } from '../../api/go-regexp.ts';
 import { CLUSTER_DOMAIN } from '../../node/etc-files.ts';
-import type { NameAnswer } from '../../node/network/messages.ts';
+import type { NameAnswer } from '../../wire/network.ts';
 import { recordOf } from '../../node/network/names.ts';
 import type { NameSource } from '../../node/network/names.ts';
 import { DNS_PORT } from '../../node/network/resolver.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { COREDNS_MANIFEST } from '../../../base/manifests/coredns.ts';
 import { TestCluster, deployment } from '../../../testing/clusters.ts';
 import { hashWorld } from '../../kernel/hash.ts';
-import type { DnsQuery, NetConnect } from '../../node/network/messages.ts';
+import type { DnsQuery, NetConnect } from '../../wire/network.ts';
 
 const WEB = `${deployment('web', 1)}---
 apiVersion: v1

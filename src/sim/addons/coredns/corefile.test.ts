@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { NameAnswer } from '../../node/network/messages.ts';
+import type { NameAnswer } from '../../wire/network.ts';
 import { answerName, serverFor } from './answers.ts';
 import { readCorefile } from './corefile.ts';
 

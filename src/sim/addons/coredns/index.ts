@@ -3,20 +3,18 @@
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { Service } from '../../api/generated/types.ts';
 import { NAMESPACES, SERVICES } from '../../api/resources.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
+import { API_SERVER, COREDNS, runtimeId } from '../../wire/actors.ts';
 import { ApiClient } from '../../client/client.ts';
 import type { ClientMessage } from '../../client/client.ts';
 import type { InformerSpec } from '../../client/informer.ts';
 import { SLICES_BY_SERVICE, slicesFrom } from '../../client/service-slices.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
-import { runtimeId } from '../../node/messages.ts';
-import type { DnsQuery, NameAnswer, NetConnectResponse } from '../../node/network/messages.ts';
-import type { Answers, FileRead, FromProgram, ProgramArgs } from '../../node/programs.ts';
+import type { DnsQuery, NameAnswer, NetConnectResponse } from '../../wire/network.ts';
+import type { Answers, FileRead, FromProgram, ProgramArgs } from '../../wire/programs.ts';
 import { answerName, serverFor } from './answers.ts';
 import type { ClusterNames } from './answers.ts';
 import { readCorefile } from './corefile.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
-import { COREDNS } from './messages.ts';
 
 const INFORMERS: readonly InformerSpec[] = [
   { name: 'services', gvr: SERVICES, indexers: { address: (object) => (object as Service).spec?.clusterIPs ?? [] } },

@@ -13,7 +13,7 @@ import type {
 } from '../../api/generated/types.ts';
 import { Prng } from '../../../base/prng.ts';
 import { hashWorld } from '../../kernel/hash.ts';
-import { STORAGE_BACKEND } from './messages.ts';
+import { STORAGE_BACKEND } from '../../wire/actors.ts';
 import type { BackendState } from './storage-backend.ts';
 
 const CLAIM = `apiVersion: v1

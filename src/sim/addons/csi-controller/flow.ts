@@ -3,7 +3,7 @@
 import type { ApiObject } from '../../api/meta.ts';
 import type { EventDraft } from '../../client/events.ts';
 import type { RequestSpec } from '../../client/requests.ts';
-import type { CsiCall, CsiControllerResponse } from './messages.ts';
+import type { CsiCall, CsiControllerResponse } from '../../wire/csi-controller.ts';
 
 export interface ApiAnswer {
   readonly code: number;

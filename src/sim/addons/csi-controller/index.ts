@@ -12,7 +12,7 @@ import {
   STORAGE_CLASSES,
   VOLUME_ATTACHMENTS,
 } from '../../api/resources.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
+import { API_SERVER, CSI_CONTROLLER, STORAGE_BACKEND } from '../../wire/actors.ts';
 import { ApiClient } from '../../client/client.ts';
 import type { ClientEvent, ClientMessage, Identity } from '../../client/client.ts';
 import { EventRecorder } from '../../client/events.ts';
@@ -25,8 +25,7 @@ import { CSI_DRIVER } from '../../node/csi-node.ts';
 import { attach, detach, mayRelease, needsWork, releaseVolume } from './attacher.ts';
 import { answered, NEW_FLOW, runFlow } from './flow.ts';
 import type { Answer, Call, Flow, FlowState } from './flow.ts';
-import { CSI_CONTROLLER, STORAGE_BACKEND } from './messages.ts';
-import type { CsiControllerRequest, CsiControllerResponse } from './messages.ts';
+import type { CsiControllerRequest, CsiControllerResponse } from '../../wire/csi-controller.ts';
 import { deleteVolume, provision, shouldDelete, shouldProvision } from './provisioner.ts';
 import type { Caches } from './provisioner.ts';
 import { asksForMore, resize, shouldResize } from './resizer.ts';

@@ -5,8 +5,8 @@ import { CowMap } from '../../../base/cow-map.ts';
 import { randomUuid } from '../../../base/hex.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
 import { folded } from '../../node/file-history.ts';
-import { csiNodeId } from '../../node/messages.ts';
-import type { ReadStorage, StorageContent, StorageWritten, WriteStorage } from '../../node/messages.ts';
+import { csiNodeId } from '../../wire/actors.ts';
+import type { ReadStorage, StorageContent, StorageWritten, WriteStorage } from '../../wire/volumes.ts';
 import { NO_FILES } from '../../node/shell/files.ts';
 import type { FileEvent } from '../../node/shell/files.ts';
 import type {
@@ -16,7 +16,7 @@ import type {
   CsiControllerRequest,
   CsiControllerResponse,
   RpcStatus,
-} from './messages.ts';
+} from '../../wire/csi-controller.ts';
 
 type BackendMessage = CsiControllerRequest | ReadStorage | WriteStorage | StartMessage;
 

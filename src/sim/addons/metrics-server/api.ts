@@ -6,7 +6,7 @@ import { keyFor } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { parseSelector } from '../../api/selector-parser.ts';
 import { EVERYTHING, matchesFieldSelector, matchesSelector, parseFieldSelector, SelectorError } from '../../api/selectors.ts';
-import type { ApiRequest, RequestOptions } from '../../apiserver/messages.ts';
+import type { ApiRequest, RequestOptions } from '../../wire/api.ts';
 import { badRequest, failure, methodNotAllowed, noSuchResource, notFound, Refusal } from '../../apiserver/status.ts';
 import { API_VERSION, METRICS_GROUP } from './tables.ts';
 import { nodeMetrics, podMetrics } from './usage.ts';

@@ -3,8 +3,8 @@ import { formatTime } from '../../../base/time.ts';
 import type { Node, ObjectMeta, Pod } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue } from '../../api/quantity.ts';
 import { formatDuration } from '../../node/kubelet/backoff.ts';
-import type { ContainerStats, MachineStats } from '../../node/messages.ts';
-import type { ResourceMetrics } from '../../node/stream-messages.ts';
+import type { ContainerStats, MachineStats } from '../../wire/cri.ts';
+import type { ResourceMetrics } from '../../wire/streams.ts';
 
 /** What the kubelets of one round have said, by node. */
 export type Measurements = ReadonlyMap<string, ResourceMetrics>;

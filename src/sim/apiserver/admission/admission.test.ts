@@ -4,7 +4,7 @@ import { allKinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { NAMESPACES, PODS } from '../../api/resources.ts';
 import { createRequest, updateRequest } from '../../client/requests.ts';
-import type { ApiResponse } from '../messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { TestWorld } from '../testing.ts';
 
 const gvr = (group: string, version: string, resource: string) => ({ group, version, resource });

@@ -3,7 +3,7 @@
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { APIService, APIServiceCondition, EndpointSlice, Service } from '../../api/generated/types.ts';
-import type { EtcdWatchEvent } from '../../etcd/messages.ts';
+import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { backendOf } from '../aggregation.ts';
 import { askOneself } from '../own-requests.ts';

@@ -4,7 +4,7 @@ import { findCondition } from '../../api/conditions.ts';
 import { isEstablished } from '../../api/custom/definition.ts';
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import type { EtcdWatchEvent } from '../../etcd/messages.ts';
+import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isUnavailable } from '../etcd-client.ts';
 import { askOneself } from '../own-requests.ts';

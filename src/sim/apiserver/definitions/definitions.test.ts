@@ -4,8 +4,8 @@ import { allKinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { CRDS } from '../../api/resources.ts';
 import { createRequest, deleteRequest, getRequest, listRequest, updateRequest } from '../../client/requests.ts';
-import { API_SERVER } from '../messages.ts';
-import type { ApiRequest, ApiResponse } from '../messages.ts';
+import { API_SERVER } from '../../wire/actors.ts';
+import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { openApi } from '../openapi/index.ts';
 import { TestWorld } from '../testing.ts';
 

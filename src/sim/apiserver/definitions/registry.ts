@@ -5,7 +5,7 @@ import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { Kind } from '../../api/kind.ts';
 import { apiVersionOf } from '../../api/meta.ts';
-import type { EtcdCancelWatch } from '../../etcd/messages.ts';
+import type { EtcdCancelWatch } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { fill } from '../caches.ts';
 import { Scheme } from '../scheme.ts';

@@ -4,7 +4,7 @@ import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { FlowSchema } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import type { EtcdWatchEvent } from '../../etcd/messages.ts';
+import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { askOneself } from '../own-requests.ts';
 import { cacheNamed } from '../server.ts';

@@ -7,7 +7,7 @@ import type { Identity } from '../../client/client.ts';
 import { createRequest, deleteRequest, getRequest, listRequest } from '../../client/requests.ts';
 import type { RequestSpec } from '../../client/requests.ts';
 import { hashWorld } from '../../kernel/hash.ts';
-import { API_SERVER } from '../messages.ts';
+import { API_SERVER } from '../../wire/actors.ts';
 import type { Server } from '../server.ts';
 import { ADMIN, TestWorld } from '../testing.ts';
 import type { PriorityLevel } from './priority-level.ts';

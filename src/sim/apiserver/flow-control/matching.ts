@@ -8,7 +8,7 @@ import type {
 } from '../../api/generated/types.ts';
 import { namespaceOf } from '../call.ts';
 import type { User } from '../call.ts';
-import type { ApiRequest } from '../messages.ts';
+import type { ApiRequest } from '../../wire/api.ts';
 
 const NONE: readonly never[] = [];
 const SERVICE_ACCOUNT = 'system:serviceaccount:';

@@ -1,6 +1,7 @@
 import type { FlowSchemaSpec, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
 import type { MessageId } from '../../kernel/actor.ts';
-import type { ApiResponse, StageOutcome } from '../messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
+import type { StageOutcome } from '../explanations.ts';
 import type { Call } from '../call.ts';
 import { QueueSet } from './queue-set.ts';
 import { ONE_SECOND } from './retry-after.ts';

@@ -7,7 +7,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { isRegistered } from '../../api/scheme.ts';
 import { componentStatusPrinter } from '../component-statuses.ts';
 import type { PlainText } from '../documents.ts';
-import type { ApiResponse, WatchEvent } from '../messages.ts';
+import type { ApiResponse, WatchEvent } from '../../wire/api.ts';
 import { Refusal, failure } from '../status.ts';
 import type { Status } from '../status.ts';
 import { notAcceptable } from './negotiation.ts';

@@ -1,10 +1,10 @@
 // Query parameters as options of a request, with the errors of the real conversion and validation.
 import { parseTime } from '../../../base/time.ts';
-import type { LogOptions } from '../../node/stream-messages.ts';
+import type { LogOptions } from '../../wire/streams.ts';
 import type { FieldError } from '../../api/meta.ts';
 import { Errors, byteLength } from '../../api/validation/field.ts';
 import type { DeleteOptions } from '../options.ts';
-import type { ApiRequest, PatchType, RequestOptions } from '../messages.ts';
+import type { ApiRequest, PatchType, RequestOptions } from '../../wire/api.ts';
 import { isTrue } from '../routes.ts';
 import type { Query } from '../routes.ts';
 import { Refusal, badRequest, invalid } from '../status.ts';

@@ -5,7 +5,7 @@ import type { HttpAsked } from '../../node/network/http-text.ts';
 import { byteLength } from '../../api/validation/field.ts';
 import { EncodedBody } from '../body.ts';
 import { aggregatedForm } from '../documents.ts';
-import type { ApiRequest, Credentials, PatchType, RequestOptions, RequestVerb } from '../messages.ts';
+import type { ApiRequest, Credentials, PatchType, RequestOptions, RequestVerb } from '../../wire/api.ts';
 import { parseQuery, patchTypes, requestInfo } from '../routes.ts';
 import type { Query, RequestInfo } from '../routes.ts';
 import { Refusal, failure, methodNotAllowed, noSuchResource } from '../status.ts';

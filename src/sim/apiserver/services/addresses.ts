@@ -5,7 +5,7 @@ import { findCondition } from '../../api/conditions.ts';
 import type { IPAddress, Service, ServiceCIDR } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseCidr } from '../../api/validation/ip.ts';
-import type { EtcdWatchEvent } from '../../etcd/messages.ts';
+import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { askOneself } from '../own-requests.ts';
 import type { UpkeepPending } from '../pending.ts';

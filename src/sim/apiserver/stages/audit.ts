@@ -1,6 +1,6 @@
 import { record } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 
 const NO_POLICY: StageOutcome = { stage: 'audit', outcome: 'skipped', code: 'noAuditPolicy', params: {} };
 

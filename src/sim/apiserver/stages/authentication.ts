@@ -1,7 +1,8 @@
 import type { Context } from '../../kernel/actor.ts';
 import { NOBODY, record } from '../call.ts';
 import type { Call, User } from '../call.ts';
-import type { Credentials, StageOutcome } from '../messages.ts';
+import type { Credentials } from '../../wire/api.ts';
+import type { StageOutcome } from '../explanations.ts';
 import type { Server } from '../server.ts';
 import { Refusal, unauthorized } from '../status.ts';
 import { authenticateToken, userOf } from '../tokens.ts';

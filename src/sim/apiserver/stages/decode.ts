@@ -9,7 +9,7 @@ import { schemaOf } from '../../api/schema.ts';
 import { EncodedBody } from '../body.ts';
 import { record, warn } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 import { Refusal, badRequest } from '../status.ts';
 
 const DECODED: StageOutcome = { stage: 'decode', outcome: 'passed', code: 'decoded', params: {} };

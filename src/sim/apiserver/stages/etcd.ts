@@ -1,6 +1,6 @@
 import { record } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 
 const FROM_CACHE: StageOutcome = { stage: 'etcd', outcome: 'skipped', code: 'readFromCache', params: {} };
 const UNCHANGED: StageOutcome = { stage: 'etcd', outcome: 'skipped', code: 'unchanged', params: {} };

@@ -2,7 +2,8 @@
 import { goQuote } from '../../api/go-format.ts';
 import { record } from '../call.ts';
 import type { Call, User } from '../call.ts';
-import type { Credentials, StageOutcome } from '../messages.ts';
+import type { Credentials } from '../../wire/api.ts';
+import type { StageOutcome } from '../explanations.ts';
 import type { Server } from '../server.ts';
 import { Refusal, badRequest, forbidden } from '../status.ts';
 import { authorize, forbiddenText } from './authorization/authorizer.ts';

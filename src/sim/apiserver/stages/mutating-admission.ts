@@ -2,7 +2,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { mutatingFor } from '../admission/index.ts';
 import type { AdmissionPlugin, Attributes } from '../admission/plugin.ts';
 import { record } from '../call.ts';
-import type { MutationStep, StageOutcome } from '../messages.ts';
+import type { MutationStep, StageOutcome } from '../explanations.ts';
 
 const UNCHANGED: StageOutcome = { stage: 'mutatingAdmission', outcome: 'passed', code: 'admitted', params: {} };
 

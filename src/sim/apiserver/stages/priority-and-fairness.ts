@@ -3,7 +3,7 @@ import { record, resumed } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { Rejected, RequestDequeued } from '../flow-control/flow-control.ts';
 import type { Classification, Rejection } from '../flow-control/priority-level.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 import { explainWaiting, finish } from '../server.ts';
 import type { Server } from '../server.ts';
 import { isPodStream } from '../storage/pod-streams.ts';

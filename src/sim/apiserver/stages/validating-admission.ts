@@ -2,7 +2,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { validatingFor } from '../admission/index.ts';
 import type { Attributes } from '../admission/plugin.ts';
 import { record } from '../call.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 
 const ADMITTED: StageOutcome = { stage: 'validatingAdmission', outcome: 'passed', code: 'admitted', params: {} };
 

@@ -3,7 +3,7 @@ import type { Kind } from '../../api/kind.ts';
 import type { ApiObject, FieldError } from '../../api/meta.ts';
 import { record, resourceOf } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { StageOutcome } from '../messages.ts';
+import type { StageOutcome } from '../explanations.ts';
 import { Refusal, invalid } from '../status.ts';
 
 const VALID: StageOutcome = { stage: 'validation', outcome: 'passed', code: 'valid', params: {} };

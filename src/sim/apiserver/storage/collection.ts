@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resourceOf, resumed, subCall } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { ApiRequest, ApiResponse } from '../messages.ts';
+import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { deleteOptionsOf } from '../options.ts';
 import type { CollectionPending } from '../pending.ts';
 import { expectAnswer, finish, guard, refuse } from '../server.ts';

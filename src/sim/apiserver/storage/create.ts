@@ -5,7 +5,7 @@ import { generateName, randomSuffix } from '../../api/names.ts';
 import type { StrategyContext } from '../../api/kind.ts';
 import { withMeta } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import type { EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdResponse } from '../../wire/etcd.ts';
 import { stampRevision } from '../../etcd/store.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';

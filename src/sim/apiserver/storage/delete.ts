@@ -1,7 +1,7 @@
 import type { Namespace } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import type { EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdResponse } from '../../wire/etcd.ts';
 import { stampRevision } from '../../etcd/store.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';

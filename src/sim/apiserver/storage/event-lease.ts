@@ -1,4 +1,4 @@
-import type { EtcdLeaseGrant, EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdLeaseGrant, EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resourceOf } from '../call.ts';
 import { askEtcd } from '../etcd-client.ts';

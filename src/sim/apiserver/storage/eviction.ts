@@ -10,7 +10,7 @@ import { EncodedBody } from '../body.ts';
 import { resourceOf, resumed, subCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import type { ApiRequest, ApiResponse } from '../messages.ts';
+import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import type { DeleteOptions } from '../options.ts';
 import type { EvictionPending } from '../pending.ts';
 import { cacheNamed, cacheOf, expectAnswer, finish, guard, refuse } from '../server.ts';

@@ -2,7 +2,7 @@
 import { fromUrlSafe, latin1Text, toUrlSafe } from '../../../base/base64.ts';
 import { parseGoJson } from '../../api/go-json.ts';
 import { encodeUtf8 } from '../../api/utf8.ts';
-import type { RequestOptions } from '../messages.ts';
+import type { RequestOptions } from '../../wire/api.ts';
 import { parseResourceVersion } from '../options.ts';
 import { Refusal, badRequest } from '../status.ts';
 import type { Scope } from '../watch-cache.ts';

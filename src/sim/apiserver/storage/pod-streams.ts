@@ -2,12 +2,12 @@
 // AttachLocation, PortForwardLocation and the streaming proxy), and its own paths for nodes/proxy.
 import type { JsonObject, Node, Pod } from '../../api/generated/types.ts';
 import type { ActorId, Context } from '../../kernel/actor.ts';
-import { KUBELET_PORT, kubeletId } from '../../node/messages.ts';
-import { WHOLE_LOG } from '../../node/stream-messages.ts';
-import type { KubeletInput, KubeletServerRequest, KubeletStream } from '../../node/stream-messages.ts';
+import { KUBELET_PORT } from '../../wire/ports.ts';
+import { kubeletId } from '../../wire/actors.ts';
+import { WHOLE_LOG } from '../../wire/streams.ts';
 import { record, resourceOf, resumed, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { StreamChunk, StreamSent } from '../messages.ts';
+import type { KubeletInput, KubeletServerRequest, KubeletStream, StreamChunk, StreamSent } from '../../wire/streams.ts';
 import { keyIn } from '../scheme.ts';
 import { cacheOf, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';

@@ -2,10 +2,10 @@
 // subresources, and ResourceLocation).
 import type { EndpointSlice, JsonObject, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { cniId } from '../../node/messages.ts';
+import { cniId } from '../../wire/actors.ts';
 import { usableEndpoints } from '../../node/network/endpoints.ts';
 import type { Target } from '../../node/network/endpoints.ts';
-import type { NetDial, NetDialResponse } from '../../node/network/messages.ts';
+import type { NetDial, NetDialResponse } from '../../wire/network.ts';
 import { record, resourceOf, resumed, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { PlainText } from '../documents.ts';

@@ -22,7 +22,7 @@ import type { CreatePending, QuotaPending, UpdatePending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
 import { askTxn, cacheNamed, guard, refuse } from '../server.ts';
 import type { Server } from '../server.ts';
-import type { EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdResponse } from '../../wire/etcd.ts';
 import { OPTIMISTIC_LOCK, conflict } from '../status.ts';
 
 const NAME = 'ResourceQuota';

@@ -2,7 +2,7 @@ import type { JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { prefixEnd } from '../../etcd/key-space.ts';
-import type { EtcdResponse, KeyValue } from '../../etcd/messages.ts';
+import type { EtcdResponse, KeyValue } from '../../wire/etcd.ts';
 import { ERR_COMPACTED } from '../../etcd/store.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resourceOf, resumed, subjectOf } from '../call.ts';

@@ -3,7 +3,7 @@ import { jsonEqual } from '../../api/json-equal.ts';
 import type { Kind, StrategyContext } from '../../api/kind.ts';
 import type { ApiObject, FieldError } from '../../api/meta.ts';
 import { withMeta } from '../../api/meta.ts';
-import type { EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';
 import { again, resourceOf, resumed, subjectOf, warn } from '../call.ts';

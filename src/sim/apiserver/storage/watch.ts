@@ -1,12 +1,13 @@
 import { apiVersionOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { prefixEnd } from '../../etcd/key-space.ts';
-import type { EtcdResponse } from '../../etcd/messages.ts';
+import type { EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ActorId } from '../../kernel/actor.ts';
 import { resourceOf, resumed } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { RequestExplanation, WatchEnd } from '../messages.ts';
+import type { WatchEnd } from '../../wire/api.ts';
+import type { RequestExplanation } from '../explanations.ts';
 import { checkListOptions, parseResourceVersion, scopeOf } from '../options.ts';
 import type { WatchPending } from '../pending.ts';
 import type { Resource } from '../scheme.ts';

@@ -5,8 +5,8 @@ import type { JsonObject, Pod } from '../../api/generated/types.ts';
 import { generateName } from '../../api/names.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
-import type { ApiRequest, ApiResponse, ToApiServer, WatchEvent, WatchEventType } from '../../apiserver/messages.ts';
+import { API_SERVER } from '../../wire/actors.ts';
+import type { ApiRequest, ApiResponse, ToApiServer, WatchEvent, WatchEventType } from '../../wire/api.ts';
 import type { Actor, ActorId, Context } from '../../kernel/actor.ts';
 
 const START_US = 400_000;

@@ -1,5 +1,5 @@
 import type { ApiObject } from '../../api/meta.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
+import { API_SERVER } from '../../wire/actors.ts';
 import { Kernel } from '../../kernel/kernel.ts';
 import { CONTROLLER_MANAGER, controllerManagerOf } from '../controller-manager.ts';
 import type { ControllerManagerState } from '../controller-manager.ts';

@@ -1,5 +1,5 @@
 // Who leads: pre-votes, votes, and when a leader gives up (etcd-io/raft with PreVote and CheckQuorum).
-import type { RaftVote, RaftVoteResponse } from './messages.ts';
+import type { RaftVote, RaftVoteResponse } from '../../wire/raft.ts';
 import { beginTerm } from './replication.ts';
 import { ELECTION_US, becomeFollower, quorumOf, send, waitForLeader } from './state.ts';
 import type { MemberId, Moment, Raft } from './state.ts';

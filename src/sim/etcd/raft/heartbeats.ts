@@ -1,5 +1,5 @@
 // A leader's sign of life, and when it needs none.
-import type { RaftHeartbeat, RaftHeartbeatResponse } from './messages.ts';
+import type { RaftHeartbeat, RaftHeartbeatResponse } from '../../wire/raft.ts';
 import { ELECTION_US, HEARTBEAT_US, send, waitForLeader } from './state.ts';
 import type { MemberId, Moment, Raft } from './state.ts';
 

@@ -1,5 +1,5 @@
 import { CowLog } from '../../../base/cow-log.ts';
-import type { Entry } from './messages.ts';
+import type { Entry } from '../../wire/raft.ts';
 
 const BEGINNING = { index: 0, term: 0, data: undefined };
 

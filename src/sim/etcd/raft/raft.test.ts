@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../../../base/prng.ts';
-import type { RaftMessage } from './messages.ts';
+import type { RaftMessage } from '../../wire/raft.ts';
 import { nextCommitted, propose, ready, restart, saved, step, tick } from './raft.ts';
 import { HEARTBEAT_US, cloneRaft, newRaft } from './state.ts';
 import type { MemberId, Raft } from './state.ts';

@@ -6,7 +6,7 @@
  */
 import { campaign, checkQuorum, hearsLeader, onVote, onVoteResponse } from './election.ts';
 import { beat, onHeartbeat, wake } from './heartbeats.ts';
-import type { Entry, RaftAppendResponse, RaftMessage, RaftVoteResponse } from './messages.ts';
+import type { Entry, RaftAppendResponse, RaftMessage, RaftVoteResponse } from '../../wire/raft.ts';
 import { onReadIndex, onReadIndexResponse } from './reads.ts';
 import { commit, lead, onAppend, onAppendResponse, onHeartbeatResponse, onSnapshot } from './replication.ts';
 import { ELECTION_US, HEARTBEAT_US, becomeFollower, isUnsaved, send, waitForLeader } from './state.ts';

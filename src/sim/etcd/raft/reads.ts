@@ -1,6 +1,6 @@
 // Reads that are never old (ReadIndex): the leader says how far is committed, once a majority has confirmed that it still leads.
 import { sendHeartbeats } from './heartbeats.ts';
-import type { RaftReadIndex, RaftReadIndexResponse } from './messages.ts';
+import type { RaftReadIndex, RaftReadIndexResponse } from '../../wire/raft.ts';
 import { quorumOf, send } from './state.ts';
 import type { MemberId, Raft } from './state.ts';
 

@@ -1,5 +1,5 @@
 // How entries get from the leader into the logs of the others, and when they are committed.
-import type { RaftAppend, RaftAppendResponse, RaftHeartbeatResponse, RaftSnapshot } from './messages.ts';
+import type { RaftAppend, RaftAppendResponse, RaftHeartbeatResponse, RaftSnapshot } from '../../wire/raft.ts';
 import { confirmReads } from './reads.ts';
 import { ELECTION_US, HEARTBEAT_US, quorumOf, send } from './state.ts';
 import type { MemberId, Moment, Progress, Raft } from './state.ts';

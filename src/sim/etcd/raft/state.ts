@@ -1,7 +1,7 @@
 // What one member of a Raft group knows, and how it changes its role.
 import type { Prng } from '../../../base/prng.ts';
 import { RaftLog } from './log.ts';
-import type { RaftMessage } from './messages.ts';
+import type { RaftMessage } from '../../wire/raft.ts';
 
 export type MemberId = string;
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

@@ -1,7 +1,7 @@
 // The catalogue of simulated images: data only. Sizes are compressed sizes as a registry serves them; times and memory
 // are round figures near what these programs need. An image that is not here does not exist, as in a real registry.
 import { INSTALLED } from './installed.ts';
-import type { ProgramKind } from '../programs.ts';
+import type { ProgramKind } from '../../wire/programs.ts';
 
 export interface CatalogueImage {
   readonly repository: string;

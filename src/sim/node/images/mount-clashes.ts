@@ -1,5 +1,5 @@
 // A volume is a folder: where an image has a file, runc cannot mount it. It happens to who forgets subPath.
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 
 /** By the end of an image's name: files that people want to replace. */
 const FILES: readonly (readonly [RegExp, readonly string[]])[] = [

@@ -6,7 +6,7 @@ import { goQuote } from '../../api/go-format.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { podAmounts } from '../../apiserver/admission/quota/pod-resources.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ReadMemoryResponse, UpdateContainerResourcesResponse } from '../messages.ts';
+import type { ReadMemoryResponse, UpdateContainerResourcesResponse } from '../../wire/cri.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
 import { resizeCondition } from './conditions.ts';
 import { formatPod, setView, specOf } from './containers.ts';

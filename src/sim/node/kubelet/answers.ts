@@ -10,7 +10,7 @@ import type {
   RuntimeContainer,
   RuntimeSandbox,
   StatusResponse,
-} from '../messages.ts';
+} from '../../wire/cri.ts';
 import { statsAnswered, updateAnswered } from './actuation.ts';
 import { isExited } from './containers.ts';
 import { newCall, takeCall, toRuntime } from './calls.ts';

@@ -2,13 +2,13 @@
 // (models pkg/kubelet/server auth.go and its webhooks, without their caches).
 import type { JsonObject } from '../../api/generated/types.ts';
 import { SUBJECT_ACCESS_REVIEWS, TOKEN_REVIEWS } from '../../api/resources.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { createRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { HEALTH_PORT } from '../messages.ts';
+import { HEALTH_PORT } from '../../wire/ports.ts';
 import { notTls } from '../network/api-calls.ts';
 import { headerOf } from '../network/http-text.ts';
-import type { NetConnect, NetConnectResponse } from '../network/messages.ts';
+import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
 import { onHttpRequest } from './paths.ts';
 import { answerWith } from './server.ts';
 import type { KubeletState } from './state.ts';

@@ -1,8 +1,10 @@
 // Calls of the kubelet to the other parts of its node: numbering, what waits for the answer, and deadlines.
 import type { ActorId, Context } from '../../kernel/actor.ts';
-import type { DraRequest, DraResponse } from '../device-messages.ts';
-import type { CriRequest, CriResponse, CsiRequest, CsiResponse, RpcError } from '../messages.ts';
-import { csiNodeId, runtimeId } from '../messages.ts';
+import type { DraRequest, DraResponse } from '../../wire/dra.ts';
+import type { CriRequest, CriResponse } from '../../wire/cri.ts';
+import type { CsiRequest, CsiResponse } from '../../wire/csi-node.ts';
+import type { RpcError } from '../../wire/rpc.ts';
+import { csiNodeId, runtimeId } from '../../wire/actors.ts';
 import type { Call, CallKind, KubeletState } from './state.ts';
 
 /** An answer of another part of the node. */

@@ -2,7 +2,7 @@
 // kubelet.config.k8s.io/v1beta1 for the rest.
 import { CLUSTER_DOMAIN } from '../etc-files.ts';
 import { CRI_SOCKET, STATIC_PODS } from '../machine/files.ts';
-import { HEALTH_PORT, KUBELET_PORT } from '../messages.ts';
+import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import type { KubeletState } from './state.ts';
 
 /** In the order of the real fields. What depends on the machine is put in its place below. */

@@ -4,7 +4,7 @@ import { mapped } from '../../../base/mapped.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Container, ContainerState, ContainerStatus, ContainerUser, Pod, VolumeMountStatus } from '../../api/generated/types.ts';
 import { parseImage } from '../images/reference.ts';
-import type { RuntimeContainer } from '../messages.ts';
+import type { RuntimeContainer } from '../../wire/cri.ts';
 import { isExited, isRunning, resultOf, shouldBeRestarted, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { removedStatus } from './reset.ts';

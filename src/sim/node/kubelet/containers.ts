@@ -1,7 +1,7 @@
 // Questions about the containers of one pod, answered from its spec and what the runtime said.
 import { mapped } from '../../../base/mapped.ts';
 import type { Container, ContainerRestartRule, Pod, PodSpec, PodStatus } from '../../api/generated/types.ts';
-import type { RuntimeContainer } from '../messages.ts';
+import type { RuntimeContainer } from '../../wire/cri.ts';
 import type { ContainerView, PodWorker, ProbeState, ProbeType } from './state.ts';
 
 export type ReadonlyWorker = Readonly<PodWorker>;

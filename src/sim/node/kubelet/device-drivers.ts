@@ -1,9 +1,9 @@
 // Devices whose driver is gone are not offered any longer (models DRAPluginManager of pkg/kubelet/cm/dra/plugin).
 import { RESOURCE_SLICES } from '../../api/resources.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { NO_OPTIONS, deleteRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { DriverConnection } from '../device-messages.ts';
+import type { DriverConnection } from '../../wire/dra.ts';
 import type { KubeletState, WipeTimer } from './state.ts';
 
 /** Time for a driver to be updated. */

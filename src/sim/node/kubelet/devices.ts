@@ -6,7 +6,8 @@ import { errorText, newCall, toCsi } from './calls.ts';
 import { podEvent } from './events.ts';
 import { requestNodeStatus } from './node-status.ts';
 import { mountSoon, setVolume, uniqueVolumeName } from './volumes.ts';
-import type { NodeGetInfoResponse, RpcError } from '../messages.ts';
+import type { NodeGetInfoResponse } from '../../wire/csi-node.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 
 function stagingPath({ driver, handle }: Pick<VolumeView, 'driver' | 'handle'>): string {
   return `/var/lib/kubelet/plugins/kubernetes.io/csi/${driver}/${handle}/globalmount`;

@@ -5,7 +5,7 @@ import { formatQuantity, quantityFromValue, value } from '../../api/quantity.ts'
 import type { Context } from '../../kernel/actor.ts';
 import { podInfoOf } from '../../scheduler/pod-info.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
-import type { MemoryLow, StorageUsed } from '../machine-messages.ts';
+import type { MemoryLow, StorageUsed } from '../../wire/machine.ts';
 import { tolerates } from './admission.ts';
 import type { Rejection } from './admission.ts';
 import { nodeEvent, podEvent } from './events.ts';

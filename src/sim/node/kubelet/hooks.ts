@@ -1,7 +1,7 @@
 // postStart and preStop hooks: a command, a request, a connection, or a sleep (models pkg/kubelet/lifecycle handlers.go).
 import type { Container, LifecycleHandler } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ConnectResponse, ExecSyncResponse } from '../messages.ts';
+import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
 import { specOf } from './containers.ts';
 import type { ContainerView, KubeletState, PodTimer, PodWorker } from './state.ts';

@@ -1,7 +1,7 @@
 // The type of a hostPath: whether the machine has there what the pod expects (models hostPathTypeChecker).
 import type { HostPathVolumeSource } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { FindPathResponse } from '../messages.ts';
+import type { FindPathResponse } from '../../wire/cri.ts';
 import { newCall, toRuntime } from './calls.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 

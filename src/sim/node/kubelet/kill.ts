@@ -2,7 +2,8 @@
 // kuberuntime killContainer and terminationOrdering).
 import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ConnectResponse, ExecSyncResponse, RpcError } from '../messages.ts';
+import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { isRunning, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';

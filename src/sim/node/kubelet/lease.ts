@@ -5,7 +5,7 @@ import type { Lease, Status } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { goQuote } from '../../api/go-format.ts';
 import { LEASES } from '../../api/resources.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import type { Identity } from '../../client/client.ts';
 import { createRequest, getRequest, updateRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';

@@ -3,8 +3,8 @@ import { klogLine } from '../../../base/klog.ts';
 import type { Severity } from '../../../base/klog.ts';
 import { goQuote } from '../../api/go-format.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { runtimeId } from '../messages.ts';
-import type { JournalEntry } from '../machine-messages.ts';
+import { runtimeId } from '../../wire/actors.ts';
+import type { JournalEntry } from '../../wire/machine.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
 /** Its process after every start of the machine: it is one of the first programs. */

@@ -6,7 +6,7 @@ import { value } from '../../api/quantity.ts';
 import { buildInfo } from '../../apiserver/version.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { parseImage } from '../images/reference.ts';
-import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../messages.ts';
+import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import { qosClassOf } from './qos.ts';
 import type { KubeletState } from './state.ts';
 import { measuredPods, sumOf } from './summary.ts';

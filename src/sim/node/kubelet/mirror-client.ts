@@ -4,7 +4,7 @@ import { goQuote } from '../../api/go-format.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
 import { mirrorAnnotation } from '../../api/validation/pod.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { createRequest, deleteRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { log } from './log.ts';

@@ -14,8 +14,8 @@ import { isExtendedResource } from '../../api/validation/resources.ts';
 import { digestOf } from '../images/reference.ts';
 import { DISK_BYTES, EVICTION_MEMORY_BYTES, internalIpOf, podCidrOf } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
-import { KUBELET_PORT } from '../messages.ts';
-import type { RuntimeImage } from '../messages.ts';
+import { KUBELET_PORT } from '../../wire/ports.ts';
+import type { RuntimeImage } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 import { volumesInUse } from './volumes.ts';
 

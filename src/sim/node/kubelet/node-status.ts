@@ -4,8 +4,8 @@ import type { CSINode, JsonObject, Node, NodeStatus } from '../../api/generated/
 import type { ApiObject } from '../../api/meta.ts';
 import { goQuote } from '../../api/go-format.ts';
 import { CSI_NODES, NODES } from '../../api/resources.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
-import type { ApiResponse, ToApiServer } from '../../apiserver/messages.ts';
+import { API_SERVER } from '../../wire/actors.ts';
+import type { ApiResponse, ToApiServer } from '../../wire/api.ts';
 import { createRequest, getRequest, patchRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { CRI_DOWN } from '../machine/files.ts';

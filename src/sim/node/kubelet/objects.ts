@@ -1,7 +1,7 @@
 // Objects that pods refer to: ConfigMaps, Secrets, claims, volumes. They are read when needed and believed for a minute; those
 // whose data is in a volume are watched as long as it is mounted.
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
-import type { ApiRequest, ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { getRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CachedObject, KubeletState } from './state.ts';

@@ -2,7 +2,7 @@
 // and those of one pod as soon as something was done for it. Here the runtime tells of each change: what a container does by itself
 // is kept back until the next list.
 import type { Context } from '../../kernel/actor.ts';
-import type { RuntimeContainer } from '../messages.ts';
+import type { RuntimeContainer } from '../../wire/cri.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { isExited, setView } from './containers.ts';
 import type { KubeletState, NodeTimer, PodWorker } from './state.ts';

@@ -3,7 +3,7 @@
 import type { Container, ServiceAccountTokenProjection } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { SERVICE_ACCOUNTS } from '../../api/resources.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { createRequest } from '../../client/requests.ts';
 import type { RequestSpec } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';

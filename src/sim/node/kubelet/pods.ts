@@ -5,7 +5,7 @@ import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { RuntimeContainer, RuntimeSandbox } from '../messages.ts';
+import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
 import { conditionOf, considerResize, lastAllocation, queueResize, rejectionBy, retryAfter, retryResizes } from './allocation.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { unpublishInherited } from './devices.ts';

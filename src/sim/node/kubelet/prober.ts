@@ -2,7 +2,7 @@
 // container, ticking with its period; thresholds turn single answers into results.
 import type { Probe } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ConnectResponse, ExecSyncResponse } from '../messages.ts';
+import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
 import { errorText, newCall, takeCall, toRuntime } from './calls.ts';
 import { isRunning, probeOf, resultOf, setView, specOf } from './containers.ts';
 import { containerEvent } from './events.ts';

@@ -2,7 +2,7 @@
 // has it in its spec), and what the runtime was last told (actuated). They differ while a pod is resized in place. Pure.
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../api/generated/types.ts';
 import { milliValue, value } from '../../api/quantity.ts';
-import type { ContainerLimits } from '../messages.ts';
+import type { ContainerLimits } from '../../wire/cri.ts';
 import { isRunning, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { sameJson } from './equal.ts';

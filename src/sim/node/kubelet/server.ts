@@ -1,10 +1,9 @@
 // The kubelet's own server (port 10250): logs, commands, attached clients and forwarded ports, which the API server asks for on behalf of a client
 // (models pkg/kubelet/server and validateContainerLogStatus).
 import type { ContainerStatus } from '../../api/generated/types.ts';
-import { API_SERVER } from '../../apiserver/messages.ts';
+import { API_SERVER, runtimeId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { runtimeId } from '../messages.ts';
-import type { ListContainerStatsRequest } from '../messages.ts';
+import type { ListContainerStatsRequest } from '../../wire/cri.ts';
 import type {
   ContainerAttachRequest,
   ContainerExecRequest,
@@ -15,7 +14,7 @@ import type {
   PodForwardRequest,
   StreamPart,
   StreamRequest,
-} from '../stream-messages.ts';
+} from '../../wire/streams.ts';
 import { LISTS } from './containers.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { answerVisitor } from './visitors.ts';

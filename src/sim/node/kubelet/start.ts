@@ -17,7 +17,7 @@ import type {
   PullImageResponse,
   StartContainerResponse,
   TerminationMessage,
-} from '../messages.ts';
+} from '../../wire/cri.ts';
 import { HOST } from '../shell/files.ts';
 import { TERMINATION_LOG } from '../shell/sinks.ts';
 import type { Variable } from '../shell/variables.ts';

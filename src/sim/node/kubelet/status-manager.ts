@@ -6,7 +6,7 @@ import { formatTime } from '../../../base/time.ts';
 import type { ContainerStatus, Pod, PodStatus } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
-import type { ApiResponse } from '../../apiserver/messages.ts';
+import type { ApiResponse } from '../../wire/api.ts';
 import { deleteRequest, patchRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { internalIpOf } from '../args.ts';

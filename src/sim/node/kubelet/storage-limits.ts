@@ -3,7 +3,7 @@
 import type { Pod } from '../../api/generated/types.ts';
 import { formatQuantity, parseQuantity, value } from '../../api/quantity.ts';
 import { podAmounts } from '../../apiserver/admission/quota/pod-resources.ts';
-import type { PodStorage } from '../machine-messages.ts';
+import type { PodStorage } from '../../wire/machine.ts';
 
 const STORAGE = 'ephemeral-storage';
 

@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/time.ts';
 import { value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../messages.ts';
+import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
 /** A pod and what was measured of its running containers. */

@@ -2,8 +2,8 @@
 import type { ActorId, Context } from '../../kernel/actor.ts';
 import { writeHttp } from '../network/http-text.ts';
 import type { HttpAsked } from '../network/http-text.ts';
-import type { NetConnect, NetConnectResponse } from '../network/messages.ts';
-import type { KubeletStream } from '../stream-messages.ts';
+import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
+import type { KubeletStream } from '../../wire/streams.ts';
 import type { KubeletState } from './state.ts';
 
 /** A request that waits for its answer. Immutable. */

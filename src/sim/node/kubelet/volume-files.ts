@@ -14,10 +14,11 @@ import type {
 import type { GroupVersionResource } from '../../api/meta.ts';
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { runtimeId } from '../messages.ts';
+import { runtimeId } from '../../wire/actors.ts';
 import { filesOfArtifact } from '../images/files.ts';
 import { machineFiles } from '../machine/files.ts';
-import type { FileVariable, WriteFiles } from '../messages.ts';
+import type { FileVariable } from '../../wire/cri.ts';
+import type { WriteFiles } from '../../wire/volumes.ts';
 import { mayBeFile } from '../images/mount-clashes.ts';
 import { HOST, absolute, fileFromStart } from '../shell/files.ts';
 import type { Mount } from '../shell/files.ts';

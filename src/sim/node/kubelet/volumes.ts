@@ -18,7 +18,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { podEvent } from './events.ts';
 import { findPath, hostPathProblem } from './host-path.ts';
 import { fetchObject, forgetObject } from './objects.ts';
-import type { FindPathResponse } from '../messages.ts';
+import type { FindPathResponse } from '../../wire/cri.ts';
 import type { Call, KubeletState, PodTimer, PodWorker, VolumeView } from './state.ts';
 
 /** Until the reconciler's next round and the mounts themselves. */

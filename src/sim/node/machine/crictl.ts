@@ -6,12 +6,12 @@ import { formatMicroTime } from '../../../base/time.ts';
 import { parseDurationUs } from '../process/behavior.ts';
 import { parseImage } from '../images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from './files.ts';
-import type { RuntimeContainer, RuntimeSandbox } from '../messages.ts';
-import type { Dialled } from '../network/messages.ts';
+import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
+import type { Dialled, Order } from '../../wire/network.ts';
 import type { ProgramProcess } from '../shell/programs.ts';
-import { WHOLE_LOG } from '../stream-messages.ts';
+import { WHOLE_LOG } from '../../wire/streams.ts';
 import { give } from './services.ts';
-import type { Order, ServicesView } from './services.ts';
+import type { ServicesView } from './services.ts';
 
 const ID_LENGTH = 13;
 const LOOK = { minWidth: 20, padding: 3 };

@@ -1,19 +1,10 @@
 // The services of a node that people look after, and what programs of the machine itself find out about them.
 import { KUBELET_PID } from '../kubelet/log.ts';
-import type {
-  PullImageRequest,
-  RemoveContainerRequest,
-  RuntimeContainer,
-  RuntimeImage,
-  RuntimeSandbox,
-  StopContainerRequest,
-} from '../messages.ts';
-import type { Dialled } from '../network/messages.ts';
+import type { RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/cri.ts';
+import type { ServiceName } from '../../wire/machine.ts';
+import type { Dialled, Order } from '../../wire/network.ts';
 import type { JournalLine } from '../runtime/state.ts';
 import type { ProgramProcess } from '../shell/programs.ts';
-import type { LogOptions } from '../stream-messages.ts';
-
-export type ServiceName = 'containerd' | 'kubelet';
 
 /** As its package describes it to systemd. */
 export interface Service {
@@ -60,21 +51,6 @@ export interface ServicesView {
   readonly containers: readonly RuntimeContainer[];
   readonly images: readonly RuntimeImage[];
 }
-
-/** containerd tells the kubelet, by the end of their connection, that it is stopped. */
-export interface RuntimeLost {
-  readonly type: 'runtime-lost';
-}
-
-/** What is said to a service at its socket. */
-export type Order =
-  | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
-  /** Is answered as soon as the journal has lines that are newer. */
-  | { readonly to: 'journald'; readonly afterUnixUs: number }
-  /** The log of a container, which is a file that containerd writes. */
-  | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
-  /** The number of the request is the runtime's to give. */
-  | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };
 
 /** Gives an order; undefined as long as nothing has come of it, and when it was interrupted. */
 export function give(process: ProgramProcess, order: Order): Dialled | undefined {

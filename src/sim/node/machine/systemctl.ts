@@ -4,7 +4,9 @@ import { formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess } from '../shell/programs.ts';
 import { linesOf } from './journalctl.ts';
 import { SERVICES, give } from './services.ts';
-import type { Order, ServiceName, ServicesView } from './services.ts';
+import type { ServicesView } from './services.ts';
+import type { Order } from '../../wire/network.ts';
+import type { ServiceName } from '../../wire/machine.ts';
 
 /** The exit codes of its own, and of init scripts before it. */
 const NOT_RUNNING = 3;

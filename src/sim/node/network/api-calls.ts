@@ -5,7 +5,7 @@ import { present, presentStatus } from '../../apiserver/http/present.ts';
 import type { HttpResponse } from '../../apiserver/http/present.ts';
 import { translate } from '../../apiserver/http/request.ts';
 import type { Presentation, Translated, YamlReader } from '../../apiserver/http/request.ts';
-import type { ApiResponse, Credentials } from '../../apiserver/messages.ts';
+import type { ApiResponse, Credentials } from '../../wire/api.ts';
 import type { Identity } from '../../client/client.ts';
 import type { RequestSpec } from '../../client/requests.ts';
 import { headerOf, writeHttp } from './http-text.ts';

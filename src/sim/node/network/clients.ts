@@ -5,7 +5,7 @@ import type { HttpAsked } from './http-text.ts';
 import { absolute } from '../shell/files.ts';
 import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases.ts';
 import { nslookup } from './nslookup.ts';
-import type { Dialled } from './messages.ts';
+import type { Dialled } from '../../wire/network.ts';
 import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, because, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';

@@ -1,6 +1,6 @@
 // A name on its way to an address: which DNS server is asked for what, and what has come of it so far.
 import { MACHINE_DNS } from '../etc-files.ts';
-import type { NameAnswer, NetDial } from './messages.ts';
+import type { NameAnswer, NetDial } from '../../wire/network.ts';
 import { isAddress } from './names.ts';
 import { wholeNames } from './resolver.ts';
 import { elsewhere } from './routes.ts';

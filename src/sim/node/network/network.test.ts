@@ -4,7 +4,7 @@ import type { EndpointSlice, JsonObject, NetworkPolicy, PodSpec, Service } from 
 import type { ApiObject } from '../../api/meta.ts';
 import { hashWorld } from '../../kernel/hash.ts';
 import { resolveImage } from '../images/registry.ts';
-import { runtimeId } from '../messages.ts';
+import { runtimeId } from '../../wire/actors.ts';
 import { printedParts } from '../process/process.ts';
 import type { RuntimeState } from '../runtime/state.ts';
 import { metBy } from '../runtime/served.ts';

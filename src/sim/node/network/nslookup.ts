@@ -1,5 +1,5 @@
 // busybox's nslookup: since 1.29 it asks the server itself, before that it left everything to the C library and printed less.
-import type { Dialled } from './messages.ts';
+import type { Dialled } from '../../wire/network.ts';
 import { isAddress, reverseName } from './names.ts';
 import { because } from './reach.ts';
 import type { ClientProcess } from './reach.ts';

@@ -1,7 +1,7 @@
 // How a process in a container reaches others.
 import type { HttpAsked } from './http-text.ts';
 import type { ToolProcess } from '../shell/tools.ts';
-import type { Dial, Dialled } from './messages.ts';
+import type { Dial, Dialled } from '../../wire/network.ts';
 
 /** Asks a port of the pod: the answer as it comes over the line, undefined where nothing listens. */
 export type Ask = (port: number, asked: HttpAsked | undefined) => string | undefined;

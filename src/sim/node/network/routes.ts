@@ -3,7 +3,7 @@ import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/genera
 import { containsAddress, parseAddress } from './addresses.ts';
 import { usableEndpoints } from './endpoints.ts';
 import type { From, Target } from './endpoints.ts';
-import type { Dial } from './messages.ts';
+import type { Dial } from '../../wire/network.ts';
 import { lookUp } from './names.ts';
 import type { Found, NameSource } from './names.ts';
 import { deniedBy } from './policies.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BEHAVIOR_WORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
 import { CATALOGUE } from '../images/catalogue.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { memoryAt } from './memory.ts';
 import { answerOf, cpuTimeNs, execIn, planProcess } from './process.ts';
 import type { ProcessPlan } from './process.ts';

@@ -5,7 +5,7 @@ import type { Behavior } from './behavior.ts';
 import { etcFiles } from '../etc-files.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
 import { filesOfImage, knownImage } from '../images/files.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { runCommand, signalShell } from '../shell/shell.ts';
 import type { Farewell } from '../shell/shell.ts';
 import { mountProblem } from '../images/mount-clashes.ts';

@@ -5,7 +5,7 @@ import { bytesOfText } from '../../../base/byte-text.ts';
 import { encodeBytes } from '../../../base/base64.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
 import { digestOf } from '../images/reference.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 
 const API = 'https://kubernetes.default.svc';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';

@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/time.ts';
 import { dateParts } from '../network/http-text.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
 

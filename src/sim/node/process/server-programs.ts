@@ -6,7 +6,7 @@ import type { HttpAnswer, HttpAsked } from '../network/http-text.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from '../images/files.ts';
 import { digestOf } from '../images/reference.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { flagValue } from './server-ports.ts';
 import { absolute } from '../shell/files.ts';
 import type { Files } from '../shell/files.ts';

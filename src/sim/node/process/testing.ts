@@ -1,4 +1,4 @@
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { ROOT_USER } from '../shell/access.ts';
 
 /** A container without anything of its own, for tests to add to. */

@@ -3,8 +3,8 @@
 import type { Context } from '../../kernel/actor.ts';
 import { resolveImage } from '../images/registry.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
-import type { AttachRequest, ExecRequest, StreamInput } from '../stream-messages.ts';
-import type { NetDialResponse } from '../network/messages.ts';
+import type { AttachRequest, ExecRequest, StreamInput } from '../../wire/streams.ts';
+import type { NetDialResponse } from '../../wire/network.ts';
 import { execIn, planProcess } from '../process/process.ts';
 import type { ShellRun } from '../shell/host.ts';
 import { NO_INPUT, OPEN_INPUT } from '../shell/input.ts';

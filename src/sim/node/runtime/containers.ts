@@ -2,7 +2,7 @@
 import { randomId } from '../../../base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resolveImage } from '../images/registry.ts';
-import type { KillContainer } from '../machine-messages.ts';
+import type { KillContainer } from '../../wire/machine.ts';
 import type {
   ConnectRequest,
   ConnectResponse,
@@ -10,11 +10,11 @@ import type {
   ContainerEvent,
   CreateContainerRequest,
   CreateContainerResponse,
-  RpcError,
   RuntimeContainer,
   StartContainerRequest,
   StartContainerResponse,
-} from '../messages.ts';
+} from '../../wire/cri.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 import { inputOf, NOT_STARTED, planProcess } from '../process/process.ts';
 import { NO_PAST } from '../shell/past.ts';
 import { withFileVariables } from './env-files.ts';

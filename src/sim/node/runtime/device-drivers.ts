@@ -1,9 +1,9 @@
 // What the drivers of devices do on a machine. Each one is taken to run here; that of the documentation can be seen at work.
 import { klogLine } from '../../../base/klog.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { EXAMPLE_DRIVER } from '../device-messages.ts';
-import type { DeviceClaimReference, DraRequest, DriverConnection } from '../device-messages.ts';
-import { kubeletId } from '../messages.ts';
+import { EXAMPLE_DRIVER } from '../../wire/dra.ts';
+import type { DeviceClaimReference, DraRequest, DriverConnection } from '../../wire/dra.ts';
+import { kubeletId } from '../../wire/actors.ts';
 import type { Variable } from '../shell/variables.ts';
 import { programPrints } from './programs.ts';
 import { answer } from './state.ts';

@@ -1,9 +1,8 @@
 // Connections between processes of different pods: those that processes here want, and those that come to servers here.
 import { kindOf } from '../../../base/actor-id.ts';
-import { COREDNS } from '../../addons/coredns/messages.ts';
+import { COREDNS, cniId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { cniId } from '../messages.ts';
-import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../network/messages.ts';
+import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../network/names.ts';
 import { LOOPBACK } from '../network/reach.ts';
 import { readResolver } from '../network/resolver.ts';

@@ -2,8 +2,8 @@
 // much is left; here the machine tells it when that is too little, and tells it again for as long as it is.
 import type { Context } from '../../kernel/actor.ts';
 import { DISK_BYTES, EVICTION_IMAGEFS_BYTES } from '../args.ts';
-import type { DiskLow } from '../machine-messages.ts';
-import type { ImageFsInfoRequest, RemoveImageRequest } from '../messages.ts';
+import type { DiskLow } from '../../wire/machine.ts';
+import type { ImageFsInfoRequest, RemoveImageRequest } from '../../wire/cri.ts';
 import { sizeOf } from '../shell/files.ts';
 import { answer } from './state.ts';
 import type { DiskDue, RuntimeState } from './state.ts';

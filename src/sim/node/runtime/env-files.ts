@@ -1,7 +1,7 @@
 // Variables whose values stand in a file of a volume (fileKeyRef). The kubelet reads it when it makes a container (models its
 // util/env); here that is done where the files are.
 import type { Context } from '../../kernel/actor.ts';
-import type { ContainerConfig } from '../messages.ts';
+import type { ContainerConfig } from '../../wire/cri.ts';
 import { Files, NO_FILES } from '../shell/files.ts';
 import type { Variable } from '../shell/variables.ts';
 import type { RuntimeState } from './state.ts';

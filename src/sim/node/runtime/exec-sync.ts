@@ -1,6 +1,7 @@
 // Commands that the kubelet runs in containers and waits for: probes and hooks.
 import type { Context } from '../../kernel/actor.ts';
-import type { ExecSyncRequest, ExecSyncResponse, RpcError } from '../messages.ts';
+import type { ExecSyncRequest, ExecSyncResponse } from '../../wire/cri.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 import { execIn, surroundingsOf } from '../process/process.ts';
 import { NO_PAST, withHeard } from '../shell/past.ts';
 import type { Heard } from '../shell/past.ts';

@@ -3,7 +3,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { keepsOpen, readHttp } from '../network/http-text.ts';
 import { resolveImage } from '../images/registry.ts';
 import { netnsPath } from '../linux.ts';
-import type { PortForwardRequest, StreamInput } from '../stream-messages.ts';
+import type { PortForwardRequest, StreamInput } from '../../wire/streams.ts';
 import { speaksHttp } from '../process/server-programs.ts';
 import { serveRequest } from './requests.ts';
 import { LOCALHOST, listenerOf } from './served.ts';

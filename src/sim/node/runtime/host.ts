@@ -3,7 +3,7 @@
 import { MACHINE_DNS } from '../etc-files.ts';
 import { resolveImage } from '../images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
-import type { ContainerConfig, RuntimeContainer } from '../messages.ts';
+import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
 import { NOT_STARTED, promptOf, surroundingsOf } from '../process/process.ts';
 import { HOST } from '../shell/files.ts';
 import type { ShellHost } from '../shell/host.ts';

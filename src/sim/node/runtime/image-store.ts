@@ -2,7 +2,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import { parseImage } from '../images/reference.ts';
 import { imageRefOf, resolveImage } from '../images/registry.ts';
-import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../messages.ts';
+import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
 import { answer } from './state.ts';
 import type { PullDone, RuntimeState } from './state.ts';

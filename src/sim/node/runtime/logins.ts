@@ -1,8 +1,8 @@
 // Who logs in to the machine (models sshd): a shell of their own, or one command, beside all that the kubelet has the machine do.
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
-import { DENIED, RESET, brokenOff } from '../stream-messages.ts';
-import type { Login, LoginEnd, LoginInput } from '../stream-messages.ts';
+import { DENIED, RESET, brokenOff } from '../../wire/streams.ts';
+import type { Login, LoginEnd, LoginInput } from '../../wire/streams.ts';
 import { beginCommand } from './commands.ts';
 import { recordAt } from './host.ts';
 import type { RuntimeState } from './state.ts';

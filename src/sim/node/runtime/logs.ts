@@ -3,7 +3,7 @@ import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
 import { resolveImage } from '../images/registry.ts';
-import type { LogOptions, ReadLogRequest } from '../stream-messages.ts';
+import type { LogOptions, ReadLogRequest } from '../../wire/streams.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';

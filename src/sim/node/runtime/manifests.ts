@@ -1,7 +1,7 @@
 // The folder for static pods: the machine tells the kubelet what is in it, as reading it and inotify would.
 import type { Context } from '../../kernel/actor.ts';
 import { folded } from '../file-history.ts';
-import type { ManifestsFound } from '../machine-messages.ts';
+import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/files.ts';
 import { HOST, NO_FILES } from '../shell/files.ts';
 import type { FileEvent } from '../shell/files.ts';

@@ -2,7 +2,7 @@
 // too little, and tells it again for as long as that is so.
 import type { Context } from '../../kernel/actor.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
-import type { MemoryLow } from '../machine-messages.ts';
+import type { MemoryLow } from '../../wire/machine.ts';
 import { growthAt, memoryAt, nextStepUs } from '../process/memory.ts';
 import { answer } from './state.ts';
 import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';

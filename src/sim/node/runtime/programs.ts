@@ -1,8 +1,8 @@
 // Programs that are actors of their own: they begin and end with their container, and see and say through the runtime what a process would.
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../images/catalogue.ts';
-import { programId } from '../programs.ts';
-import type { FileRead, ProgramArgs, ProgramExits, ProgramPrints, ProgramServes, ReadFile } from '../programs.ts';
+import { programId } from '../../wire/programs.ts';
+import type { FileRead, ProgramArgs, ProgramExits, ProgramPrints, ProgramServes, ReadFile } from '../../wire/programs.ts';
 import { keepAccess } from './logs.ts';
 import { filesOf } from './served.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';

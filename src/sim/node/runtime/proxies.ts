@@ -1,14 +1,13 @@
 // Containers whose nginx passes requests on to other pods: the controller beside it says where to.
 import { kindOf } from '../../../base/actor-id.ts';
-import { INGRESS_NGINX } from '../../addons/ingress-nginx/messages.ts';
+import { INGRESS_NGINX, cniId } from '../../wire/actors.ts';
 import { decide as decideForIngress, logLine as ingressLine } from '../../addons/ingress-nginx/nginx.ts';
-import type { ConfigureNginx, ProxyConfiguration } from '../../addons/nginx-messages.ts';
+import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
 import { decide as decideForGateway, logLine as gatewayLine } from '../../addons/nginx-gateway/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { HttpAsked } from '../network/http-text.ts';
 import { resolveImage } from '../images/registry.ts';
-import { cniId } from '../messages.ts';
-import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../network/messages.ts';
+import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../network/names.ts';
 import { withHeaders, writeOwn } from '../network/proxying.ts';
 import type { Asking, Decision, HeaderChanges, OwnAnswer, Passed } from '../network/proxying.ts';

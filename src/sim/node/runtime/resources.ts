@@ -3,10 +3,10 @@ import type { Context } from '../../kernel/actor.ts';
 import type {
   ReadMemoryRequest,
   ReadMemoryResponse,
-  RpcError,
   UpdateContainerResourcesRequest,
   UpdateContainerResourcesResponse,
-} from '../messages.ts';
+} from '../../wire/cri.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 import { goOnWith } from './commands.ts';
 import { memoryUsedBy } from './memory.ts';
 import { answer } from './state.ts';

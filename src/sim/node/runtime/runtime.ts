@@ -3,26 +3,19 @@ import { instanceOf } from '../../../base/actor-id.ts';
 import { LazyMap } from '../../../base/lazy-map.ts';
 import { value } from '../../api/quantity.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
-import type { ConfigureNginx } from '../../addons/nginx-messages.ts';
+import type { ConfigureNginx } from '../../wire/nginx.ts';
 import { NO_MACHINE } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
-import type { DraRequest } from '../device-messages.ts';
+import type { DraRequest } from '../../wire/dra.ts';
 import { CRI_DOWN } from '../machine/files.ts';
-import { kubeletId } from '../messages.ts';
-import type { MachineMessage } from '../machine-messages.ts';
-import type {
-  CniResponse,
-  CriRequest,
-  ListContainerStatsRequest,
-  ListRequest,
-  ListResponse,
-  StatusRequest,
-  StatusResponse,
-  VolumeMessage,
-} from '../messages.ts';
-import type { LoginMessage, StreamRequest } from '../stream-messages.ts';
-import type { NetConnect, NetDialResponse } from '../network/messages.ts';
-import type { FromProgram } from '../programs.ts';
+import { kubeletId } from '../../wire/actors.ts';
+import type { MachineMessage } from '../../wire/machine.ts';
+import type { CriRequest, ListContainerStatsRequest, ListRequest, ListResponse, StatusRequest, StatusResponse } from '../../wire/cri.ts';
+import type { VolumeMessage } from '../../wire/volumes.ts';
+import type { CniResponse } from '../../wire/cni.ts';
+import type { LoginMessage, StreamRequest } from '../../wire/streams.ts';
+import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
+import type { FromProgram } from '../../wire/programs.ts';
 import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, startContainer } from './containers.ts';
 import { imageStatus, pullDone, pullImage } from './image-store.ts';
 import { forget, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';

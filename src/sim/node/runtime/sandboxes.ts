@@ -2,22 +2,18 @@
 import { randomId } from '../../../base/hex.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST_NETWORK_NAMESPACE, netnsPath, newNamespaces } from '../linux.ts';
-import { cniId } from '../messages.ts';
+import { cniId } from '../../wire/actors.ts';
 import type {
-  CniAddRequest,
-  CniConfigRequest,
-  CniDelRequest,
-  CniResponse,
-  CniResult,
   PodSandboxConfig,
   RemovePodSandboxRequest,
-  RpcError,
   RunPodSandboxRequest,
   RunPodSandboxResponse,
   RuntimeSandbox,
   StopPodSandboxRequest,
   UpdateRuntimeConfigRequest,
-} from '../messages.ts';
+} from '../../wire/cri.ts';
+import type { CniAddRequest, CniConfigRequest, CniDelRequest, CniResponse, CniResult } from '../../wire/cni.ts';
+import type { RpcError } from '../../wire/rpc.ts';
 import { endProcess } from './containers.ts';
 import { answer } from './state.ts';
 import type { CniCall, RuntimeState } from './state.ts';

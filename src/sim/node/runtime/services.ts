@@ -3,10 +3,11 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import { SERVICES } from '../machine/services.ts';
-import type { Order, RuntimeLost, ServiceName, ServiceState, ServiceStates } from '../machine/services.ts';
-import type { SwitchService } from '../machine-messages.ts';
-import { kubeletId } from '../messages.ts';
-import type { CriRequest } from '../messages.ts';
+import type { ServiceState, ServiceStates } from '../machine/services.ts';
+import type { Order } from '../../wire/network.ts';
+import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine.ts';
+import { kubeletId } from '../../wire/actors.ts';
+import type { CriRequest } from '../../wire/cri.ts';
 import { writeJournal } from './journal.ts';
 import { wholeLog } from './logs.ts';
 import { answer, reply } from './state.ts';

@@ -1,14 +1,13 @@
 import type { LazyMap } from '../../../base/lazy-map.ts';
-import type { ProxyConfiguration } from '../../addons/nginx-messages.ts';
+import type { ProxyConfiguration } from '../../wire/nginx.ts';
 import type { ActorId, Body, Context, MessageId, TimerId } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
-import type { DraResponse } from '../device-messages.ts';
+import type { DraResponse } from '../../wire/dra.ts';
 import type { HttpAsked } from '../network/http-text.ts';
 import { errorText } from '../kubelet/calls.ts';
-import { kubeletId } from '../messages.ts';
-import type { ManifestsFound, MemoryLow, DiskLow, StorageUsed } from '../machine-messages.ts';
+import { kubeletId } from '../../wire/actors.ts';
+import type { ManifestsFound, MemoryLow, DiskLow, StorageUsed } from '../../wire/machine.ts';
 import type {
-  CniResult,
   ContainerConfig,
   ContainerEvent,
   CriResponse,
@@ -16,13 +15,14 @@ import type {
   RuntimeContainer,
   RuntimeImage,
   RuntimeSandbox,
-} from '../messages.ts';
-import type { NetConnect, NetDialResponse } from '../network/messages.ts';
+} from '../../wire/cri.ts';
+import type { CniResult } from '../../wire/cni.ts';
+import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { HeaderChanges } from '../network/proxying.ts';
 import type { ServiceStates } from '../machine/services.ts';
-import type { LogOptions, StreamPart } from '../stream-messages.ts';
+import type { LogOptions, StreamPart } from '../../wire/streams.ts';
 import type { ProcessPlan } from '../process/process.ts';
-import type { Answers } from '../programs.ts';
+import type { Answers } from '../../wire/programs.ts';
 import type { Logged } from '../process/server-logs.ts';
 import type { FileEvent } from '../shell/files.ts';
 import type { PrintedPart } from '../shell/host.ts';

@@ -1,6 +1,6 @@
 // What the containers of a machine use, as their control groups count it.
 import type { Context } from '../../kernel/actor.ts';
-import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsResponse, MachineStats } from '../messages.ts';
+import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import { memoryAt } from '../process/memory.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { SYSTEM_MEMORY_BYTES } from './memory.ts';

@@ -1,7 +1,7 @@
 // The stop of a container: a signal, and SIGKILL when that was not enough.
 import type { Context } from '../../kernel/actor.ts';
 import { resolveImage } from '../images/registry.ts';
-import type { StopContainerRequest } from '../messages.ts';
+import type { StopContainerRequest } from '../../wire/cri.ts';
 import { farewellOf } from '../process/process.ts';
 import type { Farewell } from '../shell/shell.ts';
 import { metBy } from './served.ts';

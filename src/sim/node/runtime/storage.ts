@@ -2,8 +2,8 @@
 // it of those that have limits, for as long as their files change.
 import type { Context } from '../../kernel/actor.ts';
 import { folded } from '../file-history.ts';
-import type { PodStorage, StorageUsed } from '../machine-messages.ts';
-import type { RuntimeSandbox } from '../messages.ts';
+import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
+import type { RuntimeSandbox } from '../../wire/cri.ts';
 import { sizeOf } from '../shell/files.ts';
 import type { FileEvent } from '../shell/files.ts';
 import { answer } from './state.ts';

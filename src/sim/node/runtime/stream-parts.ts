@@ -1,7 +1,6 @@
 // What streams send, and what they share.
 import type { Context } from '../../kernel/actor.ts';
-import type { StreamChunk } from '../../apiserver/messages.ts';
-import type { Part, StreamPart } from '../stream-messages.ts';
+import type { Part, StreamChunk, StreamPart } from '../../wire/streams.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import { onScreen } from '../shell/terminal-line.ts';
 import { answer } from './state.ts';

@@ -1,7 +1,7 @@
 // What clients have open into the containers of a machine: what is sent on it, what comes back, and its end.
 import { unreachable } from '../../../base/assert.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { StreamInput } from '../stream-messages.ts';
+import type { StreamInput } from '../../wire/streams.ts';
 import { continueAttach, continueCommand, leaveProcess, typeIntoCommand, typeIntoProcess } from './commands.ts';
 import { onForwarded } from './forwards.ts';
 import { followLog } from './logs.ts';

@@ -4,8 +4,9 @@
 import type { Context } from '../../kernel/actor.ts';
 import { folded, partsAt } from '../file-history.ts';
 import { machineFiles } from '../machine/files.ts';
-import { csiNodeId } from '../messages.ts';
-import type { FindPathRequest, FindPathResponse, MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../messages.ts';
+import { csiNodeId } from '../../wire/actors.ts';
+import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
+import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';
 import { Files, HOST, NO_FILES, absolute, inOrder } from '../shell/files.ts';
 import type { FileEvent } from '../shell/files.ts';
 import { watchManifests } from './manifests.ts';

@@ -1,6 +1,6 @@
 // What a process has heard from the network, and from where on it is worked out anew. A process that asks in a loop would otherwise
 // be worked out from its beginning with every answer.
-import type { Dial, Dialled } from '../network/messages.ts';
+import type { Dial, Dialled } from '../../wire/network.ts';
 import type { InputPlace } from './input.ts';
 import type { ProcessLoad } from './load.ts';
 import type { ShellNode } from './parser.ts';

@@ -1,7 +1,7 @@
 // What a running command has to do with the world outside of it: what it prints, reads and hears, and the time that passes.
 import { ownText } from '../../../base/own-text.ts';
 import type { Files } from './files.ts';
-import type { Dial, Dialled } from '../network/messages.ts';
+import type { Dial, Dialled } from '../../wire/network.ts';
 import { HostedProcess } from './host.ts';
 import type { Guessed, PrintedPart, ShellHost } from './host.ts';
 import { InputReader, NO_INPUT } from './input.ts';

@@ -2,7 +2,7 @@
 import { isObject } from '../../../base/is-object.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { HttpResponse } from '../../../sim/apiserver/http/present.ts';
-import type { Credentials } from '../../../sim/apiserver/messages.ts';
+import type { Credentials } from '../../../sim/wire/api.ts';
 import { impersonation } from '../../../server/credentials.ts';
 import { exchange } from '../../../server/exchange.ts';
 import { WorldServer } from '../../../server/world-server.ts';

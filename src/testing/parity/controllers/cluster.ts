@@ -1,5 +1,5 @@
 // A world for one scenario: the control plane with the recorded flags, the fake kubelet and the recorder.
-import type { ApiResponse } from '../../../sim/apiserver/messages.ts';
+import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { kubectlActor } from '../../../kubectl/actor.ts';
 import type { Boot } from '../../../sim/cluster.ts';
 import type { Actor } from '../../../sim/kernel/actor.ts';
@@ -8,7 +8,7 @@ import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { DEFAULT_LATENCY } from '../../../sim/kernel/latency.ts';
 import type { LatencyTable } from '../../../sim/kernel/latency.ts';
 import { EPOCH_US, createWorld } from '../../../sim/world.ts';
-import { METRICS_SERVER } from '../../../sim/apiserver/aggregation.ts';
+import { METRICS_SERVER } from '../../../sim/wire/actors.ts';
 import { fakeMetrics } from './fake-metrics.ts';
 import type { FakeMetricsInput, Load } from './fake-metrics.ts';
 import { FAKE_KUBELET, fakeKubelet } from './fake-kubelet.ts';

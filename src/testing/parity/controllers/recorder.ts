@@ -1,5 +1,5 @@
 // The actor through which a scenario speaks to the API server and sees what happens: it watches every resource.
-import type { ApiResponse } from '../../../sim/apiserver/messages.ts';
+import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { byResource } from '../../../sim/api/kinds/index.ts';
 import { keyFor } from '../../../sim/api/meta.ts';
 import type { ApiObject, GroupVersionResource } from '../../../sim/api/meta.ts';

@@ -1,5 +1,5 @@
 // From a recorded HTTP request to the request that the simulated API server takes.
-import type { PatchType, RequestOptions, RequestVerb } from '../../../sim/apiserver/messages.ts';
+import type { PatchType, RequestOptions, RequestVerb } from '../../../sim/wire/api.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
 import type { RecordedRequest } from './scenario.ts';
 

@@ -2,7 +2,7 @@
 import { isObject } from '../../../base/is-object.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
-import type { ApiResponse } from '../../../sim/apiserver/messages.ts';
+import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { Cluster, MS } from './cluster.ts';
 import type { Run } from './normalise.ts';
 import { known, listed } from './recorder.ts';

@@ -4,7 +4,7 @@ import { kubectlActor, outputOf } from '../../../kubectl/actor.ts';
 import type { KubectlState } from '../../../kubectl/actor.ts';
 import { KUBECTL } from '../../../kubectl/messages.ts';
 import type { RunCommand, TypeInto } from '../../../kubectl/messages.ts';
-import { CLUSTER } from '../../../sim/cluster.ts';
+import { CLUSTER } from '../../../sim/wire/actors.ts';
 import type { Boot, ClusterInput, MachineSpec } from '../../../sim/cluster.ts';
 import type { Actor } from '../../../sim/kernel/actor.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useWorld, world } from '../../../state/store.ts';
-import type { RequestExplanation } from '../../../sim/apiserver/messages.ts';
+import type { RequestExplanation } from '../../../sim/apiserver/explanations.ts';
 import { READABLE_MS } from './BeatMessages.tsx';
 import { Card } from './Card.tsx';
 import { useFocus } from './focus.ts';

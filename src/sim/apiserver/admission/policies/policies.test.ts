@@ -5,7 +5,7 @@ import type { ApiObject } from '../../../api/meta.ts';
 import { CONFIG_MAPS, NAMESPACES } from '../../../api/resources.ts';
 import { createRequest, deleteRequest, patchRequest } from '../../../client/requests.ts';
 import type { RequestSpec } from '../../../client/requests.ts';
-import type { ApiResponse } from '../../messages.ts';
+import type { ApiResponse } from '../../../wire/api.ts';
 import { ADMIN, TestWorld } from '../../testing.ts';
 
 const registration = (resource: string) => ({ group: 'admissionregistration.k8s.io', version: 'v1', resource });

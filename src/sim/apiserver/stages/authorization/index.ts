@@ -1,7 +1,7 @@
 import { parseFieldSelector } from '../../../api/selectors.ts';
 import { namespaceOf, record } from '../../call.ts';
 import type { Call, User } from '../../call.ts';
-import type { StageOutcome } from '../../messages.ts';
+import type { StageOutcome } from '../../explanations.ts';
 import type { Server } from '../../server.ts';
 import { Refusal, failure, forbidden } from '../../status.ts';
 import { authorize, forbiddenText, pathDecision } from './authorizer.ts';

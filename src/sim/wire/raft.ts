@@ -1,5 +1,4 @@
-// What members of a Raft group say to each other: the messages of etcd-io/raft (MsgApp, MsgVote …) as plain data. T is
-// what entries carry, S what a snapshot does.
+// Messages between the members of a Raft group. T is the data of a log entry, S the data of a snapshot.
 
 /** One place in the log. An entry without data is the one with which a leader begins its term. */
 export interface Entry<T> {

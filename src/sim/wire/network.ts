@@ -1,8 +1,11 @@
-// What processes ask of the network beyond their pod, and what the network plugins and runtimes of the nodes say to each other for it.
-import type { ActorId } from '../../kernel/actor.ts';
-import type { Order } from '../machine/services.ts';
-import type { HttpAsked } from './http-text.ts';
-import type { Resolver } from './resolver.ts';
+// Connections and DNS queries between processes, network plugins and container runtimes.
+import type { ActorId } from '../kernel/actor.ts';
+import type { HttpAsked } from '../node/network/http-text.ts';
+import type { Resolver } from '../node/network/resolver.ts';
+import type { PullImageRequest, RemoveContainerRequest, StopContainerRequest } from './cri.ts';
+import type { ServiceName } from './machine.ts';
+import type { Request } from './rpc.ts';
+import type { LogOptions } from './streams.ts';
 
 /** A connection that a process wants. */
 export interface Dial {
@@ -46,11 +49,6 @@ export interface Dialled {
   readonly text: string;
   /** What a DNS server has said in place of an address; absent where none has answered. */
   readonly rcode?: NameAnswer['rcode'];
-}
-
-interface Request<T extends string> {
-  readonly type: T;
-  readonly requestId: number;
 }
 
 /** From the machine's processes to its network plugin; or from outside of the cluster to that of the node that the connection reaches. */
@@ -101,3 +99,13 @@ export interface DnsQuery extends Request<'dns-query'> {
   readonly plugin: ActorId;
   readonly client: string;
 }
+
+/** What is said to a service at its socket. */
+export type Order =
+  | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
+  /** Is answered as soon as the journal has lines that are newer. */
+  | { readonly to: 'journald'; readonly afterUnixUs: number }
+  /** The log of a container, which is a file that containerd writes. */
+  | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
+  /** The number of the request is the runtime's to give. */
+  | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };

@@ -1,7 +1,8 @@
-// etcd's v3 API as messages (KV, Watch, Lease), with values as objects by reference instead of bytes.
+// etcd's v3 API (KV, Watch, Lease). Values are objects shared by reference, not bytes.
 import type { ApiObject } from '../api/meta.ts';
-
-export const ETCD = 'etcd';
+import type { ActorId } from '../kernel/actor.ts';
+import type { StoreSnapshot } from '../etcd/store.ts';
+import type { RaftMessage } from './raft.ts';
 
 export interface KeyValue {
   readonly key: string;
@@ -119,3 +120,27 @@ export interface EtcdConnection {
 }
 
 export type FromEtcd = EtcdResponse | EtcdWatchEvent | EtcdConnection;
+
+/** What changes the store. */
+export type Proposal = EtcdTxn | EtcdLeaseGrant | EtcdLeaseKeepAlive | EtcdLeaseRevoke | EtcdCompact;
+
+/** What an entry of the log carries: a write, and where somebody waits for it. */
+export interface Command {
+  readonly member: ActorId;
+  readonly id: number;
+  readonly request: Proposal;
+}
+export type MemberMessage = RaftMessage<Command, StoreSnapshot>;
+
+/** A fault given from outside: the process ends (its data stays on disk) until it is started again. */
+export interface EtcdCrash {
+  readonly type: 'etcd-crash';
+}
+
+/**
+ * A member was stopped or started, or a link between two was changed: time for heartbeats. Nothing on a real network says so;
+ * docs/decisions/0017-raft.md has the reason.
+ */
+export interface EtcdWake {
+  readonly type: 'etcd-wake';
+}

@@ -1,30 +1,11 @@
-// What the parts of one node say to each other: CRI between kubelet and container runtime, CNI between runtime and
-// network plugin, CSI between kubelet and storage plugin. Method and field names are those of the real interfaces.
-// A request carries a number that is unique for its sender; the answer carries it back, with `error` if it failed.
-import type { PodNames } from './etc-files.ts';
-import type { Privileges, SandboxDemands } from './capabilities.ts';
-import type { DeviceClaimReference } from './device-messages.ts';
-import type { PodStorage } from './machine-messages.ts';
-import type { FileEvent, Mount } from './shell/files.ts';
-import type { Variable } from './shell/variables.ts';
-
-/** A gRPC status. The kubelet prints `rpc error: code = … desc = …`, and leaves the prefix out for Unknown pulls. */
-export interface RpcError {
-  readonly code: 'Unknown' | 'NotFound' | 'FailedPrecondition' | 'Internal' | 'DeadlineExceeded';
-  readonly message: string;
-}
-
-export interface Request<T extends string> {
-  readonly type: T;
-  readonly requestId: number;
-}
-export interface Response<T extends string> {
-  readonly type: T;
-  readonly requestId: number;
-  readonly error?: RpcError;
-}
-
-// ---- CRI: the state of things ----
+// CRI calls from the kubelet to the container runtime, with the method and field names of the real interface.
+import type { PodNames } from '../node/etc-files.ts';
+import type { Privileges, SandboxDemands } from '../node/capabilities.ts';
+import type { DeviceClaimReference } from './dra.ts';
+import type { PodStorage } from './machine.ts';
+import type { Mount } from '../node/shell/files.ts';
+import type { Variable } from '../node/shell/variables.ts';
+import type { Request, Response } from './rpc.ts';
 
 /** The ids of the Linux namespaces that the pause container of a sandbox holds open. */
 export interface SandboxNamespaces {
@@ -151,8 +132,6 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   /** Somebody waits for its end: the other containers of its pod, or a Job. */
   readonly isTask?: boolean;
 }
-
-// ---- CRI: requests of the kubelet and answers of the runtime ----
 
 export interface RuntimeCondition {
   readonly ready: boolean;
@@ -355,145 +334,3 @@ export type CriResponse =
   | FindPathResponse
   | ExecSyncResponse
   | ConnectResponse;
-
-// ---- what is in volumes ----
-
-/** The kubelet writes into a volume of a pod: these are its files from now on. */
-export interface WriteFiles {
-  readonly type: 'write-files';
-  readonly podUid: string;
-  readonly name: string;
-  readonly files: Readonly<Record<string, string | undefined>>;
-}
-/** The storage plugin mounts a volume with what is in it, or has heard what another machine has written there. */
-export interface MountVolume {
-  readonly type: 'mount-volume';
-  readonly volume: string;
-  readonly files: readonly FileEvent[];
-  readonly isShared: boolean;
-}
-export interface UnmountVolume extends Request<'unmount-volume'> {
-  readonly volume: string;
-}
-/** What has been written since the last time; the number is that of the request to unmount it, else 0. */
-export interface VolumeWritten extends Request<'volume-written'> {
-  readonly volume: string;
-  readonly files: readonly FileEvent[];
-}
-export type VolumeMessage = WriteFiles | MountVolume | UnmountVolume;
-
-/** The storage plugin of a node reads and writes the storage behind a volume. */
-interface StorageRequest<T extends string> extends Request<T> {
-  readonly volumeId: string;
-}
-export type ReadStorage = StorageRequest<'storage-read'>;
-/** Number 0: another machine has written these. */
-export interface StorageContent extends StorageRequest<'storage-read-response'> {
-  readonly files: readonly FileEvent[];
-  readonly isShared: boolean;
-}
-export interface WriteStorage extends StorageRequest<'storage-write'> {
-  readonly files: readonly FileEvent[];
-}
-export type StorageWritten = StorageRequest<'storage-write-response'>;
-
-// ---- CNI ----
-
-export interface CniConfigRequest extends Request<'cni-config'> {
-  readonly podCidr: string;
-}
-export type CniConfigResponse = Response<'cni-config-response'>;
-export interface CniAddRequest extends Request<'cni-add'> {
-  /** The sandbox's id. */
-  readonly containerId: string;
-  readonly netns: string;
-  readonly ifName: string;
-  readonly podNamespace: string;
-  readonly podName: string;
-}
-export interface CniRoute {
-  readonly dst: string;
-  readonly gw: string;
-}
-/** The result of ADD: what was made for the pod, inside its namespace and on the node. */
-export interface CniResult {
-  /** With prefix length: `10.244.1.5/24`. */
-  readonly address: string;
-  readonly gateway: string;
-  readonly bridge: string;
-  readonly hostVeth: string;
-  readonly containerVeth: string;
-  readonly mac: string;
-  readonly routes: readonly CniRoute[];
-}
-export interface CniAddResponse extends Response<'cni-add-response'> {
-  readonly result: CniResult | undefined;
-}
-export interface CniDelRequest extends Request<'cni-del'> {
-  readonly containerId: string;
-  readonly netns: string;
-  readonly ifName: string;
-}
-export type CniDelResponse = Response<'cni-del-response'>;
-
-export type CniRequest = CniConfigRequest | CniAddRequest | CniDelRequest;
-export type CniResponse = CniConfigResponse | CniAddResponse | CniDelResponse;
-
-// ---- CSI ----
-
-export type NodeGetInfoRequest = Request<'csi-node-get-info'>;
-export interface CsiDriverInfo {
-  readonly name: string;
-  readonly nodeId: string;
-  readonly maxVolumesPerNode: number;
-}
-export interface NodeGetInfoResponse extends Response<'csi-node-get-info-response'> {
-  readonly drivers: readonly CsiDriverInfo[];
-  /** Not a part of CSI: a real kubelet finds these by looking through its directories. */
-  readonly mounted: readonly { readonly driver: string; readonly handle: string; readonly targetPaths: readonly string[] }[];
-}
-interface VolumeRequest<T extends string> extends Request<T> {
-  readonly driver: string;
-  readonly volumeHandle: string;
-}
-export interface NodeStageVolumeRequest extends VolumeRequest<'csi-node-stage-volume'> {
-  readonly stagingTargetPath: string;
-}
-export type NodeStageVolumeResponse = Response<'csi-node-stage-volume-response'>;
-export interface NodePublishVolumeRequest extends VolumeRequest<'csi-node-publish-volume'> {
-  readonly stagingTargetPath: string;
-  readonly targetPath: string;
-  readonly readOnly: boolean;
-}
-export type NodePublishVolumeResponse = Response<'csi-node-publish-volume-response'>;
-export interface NodeUnpublishVolumeRequest extends VolumeRequest<'csi-node-unpublish-volume'> {
-  readonly targetPath: string;
-}
-export type NodeUnpublishVolumeResponse = Response<'csi-node-unpublish-volume-response'>;
-export interface NodeUnstageVolumeRequest extends VolumeRequest<'csi-node-unstage-volume'> {
-  readonly stagingTargetPath: string;
-}
-export type NodeUnstageVolumeResponse = Response<'csi-node-unstage-volume-response'>;
-
-export type CsiRequest =
-  | NodeGetInfoRequest
-  | NodeStageVolumeRequest
-  | NodePublishVolumeRequest
-  | NodeUnpublishVolumeRequest
-  | NodeUnstageVolumeRequest;
-export type CsiResponse =
-  | NodeGetInfoResponse
-  | NodeStageVolumeResponse
-  | NodePublishVolumeResponse
-  | NodeUnpublishVolumeResponse
-  | NodeUnstageVolumeResponse;
-
-/** Where the kubelet listens: for all with TLS, and on the machine's own localhost for its health alone. */
-export const KUBELET_PORT = 10_250;
-export const HEALTH_PORT = 10_248;
-
-/** Ids of the actors of one node. */
-export const kubeletId = (node: string): string => `kubelet/${node}`;
-export const runtimeId = (node: string): string => `container-runtime/${node}`;
-export const cniId = (node: string): string => `cni/${node}`;
-export const csiNodeId = (node: string): string => `csi-node/${node}`;

@@ -1,8 +1,5 @@
-// What a cloud's API for load balancers is asked (models the interface LoadBalancer of kubernetes/cloud-provider).
-import type { ActorId } from '../../kernel/actor.ts';
-
-export const CLOUD_CONTROLLER_MANAGER: ActorId = 'cloud-controller-manager';
-export const LOAD_BALANCER: ActorId = 'load-balancer';
+// Calls from the cloud controller manager to the cloud's load balancer API.
+import type { ApiResponse } from './api.ts';
 
 interface Call<T extends string> {
   readonly type: T;
@@ -43,4 +40,15 @@ export interface HealthCheckResponse {
   readonly type: 'health-check-response';
   readonly requestId: number;
   readonly healthy: readonly string[];
+}
+
+export interface CloudRequest {
+  readonly type: 'cloud-request';
+  /** Identifies the controller's write, and is repeated in the response. */
+  readonly tag: { readonly kind: 'write'; readonly controller: string; readonly key: string; readonly index: number };
+  readonly call: LoadBalancerCall;
+}
+export interface CloudResponse extends Pick<ApiResponse, 'code' | 'body'> {
+  readonly type: 'cloud-response';
+  readonly tag: CloudRequest['tag'];
 }

@@ -1,5 +1,4 @@
-// What a machine and its kubelet say to each other past the interfaces of Kubernetes, and what is done to the machine itself.
-import type { ServiceName } from './machine/services.ts';
+// Signals between a machine and its kubelet outside CRI, and faults applied to the machine.
 
 /** What the kubelet reads in the machine's control groups: less memory is left than its eviction threshold. */
 export interface MemoryLow {
@@ -57,3 +56,10 @@ export interface SwitchService {
   readonly verb: 'stop' | 'start';
 }
 export type MachineMessage = PowerOff | PowerOn | KillContainer | JournalEntry | SwitchService;
+
+export type ServiceName = 'containerd' | 'kubelet';
+
+/** containerd tells the kubelet, by the end of their connection, that it is stopped. */
+export interface RuntimeLost {
+  readonly type: 'runtime-lost';
+}

@@ -1,12 +1,10 @@
-// What travels between the API server and its clients. One request shape for every verb keeps the hot path monomorphic;
-// the HTTP façade translates paths and queries to the same shape.
+// Messages between the API server and its clients. All verbs share one request shape, which keeps the hot path monomorphic.
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { HttpAsked } from '../node/network/http-text.ts';
-import type { LogOptions, Sent, TerminalOptions } from '../node/stream-messages.ts';
-import type { Status } from './status.ts';
-
-export const API_SERVER = 'kube-apiserver';
+import type { Status } from '../apiserver/status.ts';
+import type { ActorId, Body } from '../kernel/actor.ts';
+import type { LogOptions, StreamSent, TerminalOptions } from './streams.ts';
 
 export type RequestVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply';
@@ -105,25 +103,6 @@ export interface WatchEvent {
   readonly object: ApiObject;
 }
 
-/** A part of a log that is followed, of what a process prints, or of a connection to a port. `exitCode` counts with the last part. */
-export interface StreamChunk {
-  readonly type: 'stream-chunk';
-  readonly requestId: number;
-  /** Bytes as text (see byte-text.ts). */
-  readonly text: string;
-  readonly to: 'out' | 'err';
-  /** Of a forwarded port: which connection, and whether the other end has closed it; else 0. */
-  readonly connection: number;
-  readonly closes: boolean;
-  readonly done: boolean;
-  readonly exitCode: number;
-}
-/** What a client sends on a stream that it has open: typed text, or bytes of a connection to a port. */
-export interface StreamSent extends Sent {
-  readonly type: 'stream-sent';
-  readonly requestId: number;
-}
-
 /** The server ended the stream (timeout, or its cache was too old). */
 export interface WatchEnd {
   readonly type: 'watch-end';
@@ -154,40 +133,26 @@ export interface ApiClosed {
 export type ToApiServer = ApiRequest | StreamSent | WatchStop | ApiPing | ApiConnect;
 export type FromApiServer = ApiResponse | WatchEvent | WatchEnd | ApiPong | ApiClosed;
 
-export type Stage =
-  | 'authentication'
-  | 'audit'
-  | 'impersonation'
-  | 'priorityAndFairness'
-  | 'authorization'
-  | 'decode'
-  | 'mutatingAdmission'
-  | 'validation'
-  | 'validatingAdmission'
-  | 'etcd';
-
-/** What one stage of the pipeline did to one request. */
-export interface StageOutcome {
-  readonly stage: Stage;
-  readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped' | 'waiting';
-  /** A code that the page words, with parameters: `allowedBy`, {rule: …}. */
-  readonly code: string;
-  readonly params: Readonly<Record<string, string | number>>;
-  /** For a stage that changed the object: the object after it (before: the previous stage's). */
-  readonly object?: JsonObject | ApiObject;
-  /** In detail only: the plugins that changed the object, in their order, each with what it made of it. */
-  readonly steps?: readonly MutationStep[];
+/** A request passed on to a backend. */
+export interface AggregatedRequest extends Body {
+  readonly type: 'aggregated-request';
+  readonly id: number;
+  readonly request: ApiRequest;
 }
-
-export interface MutationStep {
-  readonly plugin: string;
-  readonly object: ApiObject;
-}
-
-/** The API server's explanation, attached to the request message. */
-export interface RequestExplanation {
-  readonly about: 'request';
-  readonly stages: readonly StageOutcome[];
-  /** 0 while the answer waits for a seat or for etcd. */
+/** What the backend says. */
+export interface AggregatedResponse extends Body {
+  readonly type: 'aggregated-response';
+  readonly id: number;
   readonly code: number;
+  readonly body: JsonObject;
+}
+
+/** The process gets SIGKILL. Only the ground under the cluster may say so. */
+export interface ApiExit {
+  readonly type: 'api-exit';
+}
+/** A client's process has ended: the machine has closed its connection. */
+export interface ApiClientGone {
+  readonly type: 'api-client-gone';
+  readonly client: ActorId;
 }

@@ -1,8 +1,4 @@
-// CSI's controller service: what the sidecars ask of the driver's storage. Method and field names are the interface's own.
-import type { ActorId } from '../../kernel/actor.ts';
-
-export const CSI_CONTROLLER: ActorId = 'csi-controller';
-export const STORAGE_BACKEND: ActorId = 'storage-backend';
+// CSI controller service: calls from the sidecars to the storage backend.
 
 export interface RpcStatus {
   readonly code: 'NotFound' | 'FailedPrecondition' | 'ResourceExhausted';

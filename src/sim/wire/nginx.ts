@@ -1,6 +1,6 @@
-// Between controllers and the nginx that does what Ingresses or Gateways say.
-import type { NginxConfiguration } from './ingress-nginx/configuration.ts';
-import type { GatewayConfiguration } from './nginx-gateway/configuration.ts';
+// The configuration that an Ingress or Gateway controller sends to its nginx.
+import type { NginxConfiguration } from '../addons/ingress-nginx/configuration.ts';
+import type { GatewayConfiguration } from '../addons/nginx-gateway/configuration.ts';
 
 export type ProxyConfiguration = NginxConfiguration | GatewayConfiguration;
 

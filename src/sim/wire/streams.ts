@@ -1,8 +1,7 @@
-// What the API server asks the kubelet's own server on behalf of a client, and the kubelet its runtime: logs, commands,
-// attaching, forwarded ports, and what is sent on them.
-import type { StreamChunk } from '../apiserver/messages.ts';
+// Logs, exec, attach, port forwarding and ssh: from the client through the API server and the kubelet to the runtime.
 import type { ActorId } from '../kernel/actor.ts';
-import type { ListContainerStatsResponse, Request } from './messages.ts';
+import type { ListContainerStatsResponse } from './cri.ts';
+import type { Request } from './rpc.ts';
 
 export interface LogOptions {
   readonly follow: boolean;
@@ -28,6 +27,41 @@ export const WHOLE_LOG: LogOptions = {
   sinceUnixUs: 0,
   limitBytes: undefined,
 };
+/** What a client wants of the streams of a process. */
+export interface TerminalOptions {
+  readonly stdin: boolean;
+  readonly tty: boolean;
+}
+/** What the client sends on: typed text, or bytes of a connection to a port. */
+export interface Sent {
+  /** Of a forwarded port: which connection, from 1; else 0. */
+  readonly connection: number;
+  readonly port: number;
+  /** Bytes as text (see byte-text.ts). */
+  readonly text: string;
+  /** Nothing comes after it. */
+  readonly end: boolean;
+}
+
+/** A part of a log that is followed, of what a process prints, or of a connection to a port. `exitCode` counts with the last part. */
+export interface StreamChunk {
+  readonly type: 'stream-chunk';
+  readonly requestId: number;
+  /** Bytes as text (see byte-text.ts). */
+  readonly text: string;
+  readonly to: 'out' | 'err';
+  /** Of a forwarded port: which connection, and whether the other end has closed it; else 0. */
+  readonly connection: number;
+  readonly closes: boolean;
+  readonly done: boolean;
+  readonly exitCode: number;
+}
+/** What a client sends on a stream that it has open: typed text, or bytes of a connection to a port. */
+export interface StreamSent extends Sent {
+  readonly type: 'stream-sent';
+  readonly requestId: number;
+}
+
 interface OfContainer {
   readonly namespace: string;
   readonly pod: string;
@@ -36,11 +70,6 @@ interface OfContainer {
 /** GET /containerLogs/NAMESPACE/POD/CONTAINER; the number is the API server's. */
 export interface ContainerLogsRequest extends Request<'kubelet-logs'>, OfContainer {
   readonly options: LogOptions;
-}
-/** What a client wants of the streams of a process. */
-export interface TerminalOptions {
-  readonly stdin: boolean;
-  readonly tty: boolean;
 }
 /** POST /exec/NAMESPACE/POD/CONTAINER. */
 export interface ContainerExecRequest extends Request<'kubelet-exec'>, OfContainer, TerminalOptions {
@@ -52,16 +81,6 @@ export interface ContainerAttachRequest extends Request<'kubelet-attach'>, OfCon
 export interface PodForwardRequest extends Request<'kubelet-port-forward'> {
   readonly namespace: string;
   readonly pod: string;
-}
-/** What the client sends on: typed text, or bytes of a connection to a port. */
-export interface Sent {
-  /** Of a forwarded port: which connection, from 1; else 0. */
-  readonly connection: number;
-  readonly port: number;
-  /** Bytes as text (see byte-text.ts). */
-  readonly text: string;
-  /** Nothing comes after it. */
-  readonly end: boolean;
 }
 export interface KubeletInput extends Request<'kubelet-input'>, Sent {}
 /** The client is gone, or has seen enough. */

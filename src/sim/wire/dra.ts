@@ -1,7 +1,7 @@
-// DRA between the kubelet and the drivers of devices. The drivers run in pods that are not shown: whoever has published devices
-// in ResourceSlices is taken to have a driver on each of their nodes. It answers where all processes are, in the runtime's actor.
+// DRA calls from the kubelet to device drivers. A driver that has published ResourceSlices is assumed to run on each of
+// their nodes, and the runtime actor answers for it.
 import type { DeviceRequestAllocationResult } from '../api/generated/types.ts';
-import type { Request, Response } from './messages.ts';
+import type { Request, Response } from './rpc.ts';
 
 /** The driver of the documentation, which one can install. */
 export const EXAMPLE_DRIVER = 'gpu.example.com';

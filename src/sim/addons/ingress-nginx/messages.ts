@@ -1,1 +1,0 @@
-export const INGRESS_NGINX = 'ingress-nginx';

@@ -1,1 +1,0 @@
-export const NGINX_GATEWAY = 'nginx-gateway';

@@ -1,0 +1,41 @@
+// The record of how each stage of the pipeline handled a request.
+import type { JsonObject } from '../api/generated/types.ts';
+import type { ApiObject } from '../api/meta.ts';
+
+export type Stage =
+  | 'authentication'
+  | 'audit'
+  | 'impersonation'
+  | 'priorityAndFairness'
+  | 'authorization'
+  | 'decode'
+  | 'mutatingAdmission'
+  | 'validation'
+  | 'validatingAdmission'
+  | 'etcd';
+
+/** What one stage of the pipeline did to one request. */
+export interface StageOutcome {
+  readonly stage: Stage;
+  readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped' | 'waiting';
+  /** A code that the page words, with parameters: `allowedBy`, {rule: …}. */
+  readonly code: string;
+  readonly params: Readonly<Record<string, string | number>>;
+  /** For a stage that changed the object: the object after it (before: the previous stage's). */
+  readonly object?: JsonObject | ApiObject;
+  /** In detail only: the plugins that changed the object, in their order, each with what it made of it. */
+  readonly steps?: readonly MutationStep[];
+}
+
+export interface MutationStep {
+  readonly plugin: string;
+  readonly object: ApiObject;
+}
+
+/** The API server's explanation, attached to the request message. */
+export interface RequestExplanation {
+  readonly about: 'request';
+  readonly stages: readonly StageOutcome[];
+  /** 0 while the answer waits for a seat or for etcd. */
+  readonly code: number;
+}

@@ -1,0 +1,51 @@
+// Tells routine API and etcd traffic from the traffic that is shown by default.
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';
+import type { ApiRequest } from '../../sim/wire/api.ts';
+import type { EtcdTxn, Operation } from '../../sim/wire/etcd.ts';
+import { requestBehind } from '../request-behind.ts';
+import { senderKind } from './presenter.ts';
+
+/** Leases are heartbeats, and events repeat what is shown anyway. */
+const BACKGROUND_RESOURCES = new Set(['leases', 'events', 'compact_rev_key']);
+
+export const isRead = ({ verb }: ApiRequest): boolean => verb === 'get' || verb === 'list' || verb === 'watch';
+
+export function isForegroundRequest(request: ApiRequest, entry: TraceEntry, kernel: Kernel): boolean {
+  if (request.resource === '' || BACKGROUND_RESOURCES.has(request.resource)) return false;
+  const sender = senderKind(kernel, entry);
+  if (sender === 'kubectl') return true;
+  // The network plugin forwards the requests of containers.
+  if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) return requestBehind(kernel, entry, 'net-dial')?.body.isTyped === true;
+  if (isRead(request)) return false;
+  if (sender !== 'kubelet') return true;
+  return request.subresource !== 'token' && !(request.resource === 'nodes' && isHeartbeat(request.body));
+}
+
+/** A node status patch that changes only heartbeat times. */
+function isHeartbeat(patch: unknown): boolean {
+  const status = (patch as { readonly status?: { readonly conditions?: readonly object[] } } | undefined)?.status;
+  return (status?.conditions ?? []).every((condition) => !('lastTransitionTime' in condition) && !('status' in condition));
+}
+
+/** Whether a write or watch event for this resource is shown. etcd stores nodes under `minions`. */
+export function isForegroundChange(resource: string, entry: TraceEntry, kernel: Kernel): boolean {
+  if (resource !== 'minions' && resource !== 'nodes') return !BACKGROUND_RESOURCES.has(resource);
+  const request = requestBehind(kernel, entry, 'api-request');
+  return request === undefined || isForegroundRequest(request.body, request, kernel);
+}
+
+export function isForegroundTxn(txn: EtcdTxn, entry: TraceEntry, kernel: Kernel): boolean {
+  const operation = mainOperation(txn);
+  return operation?.op !== 'range' && isForegroundChange(resourceOf(operation?.key ?? ''), entry, kernel);
+}
+
+/** The first write of a transaction, or else its first read. */
+export const mainOperation = ({ success }: EtcdTxn): Operation | undefined => success.find(({ op }) => op !== 'range') ?? success[0];
+
+/** Skips the API group where the key has one. */
+const KEY_RESOURCE = /^[^/]*\/[^/]*\/(?:[^/.]*\.[^/]*\/)?([^/]*)/;
+
+/** `/registry/pods/default/web` → `pods`; `/registry/example.org/widgets/default/a` → `widgets`. */
+export const resourceOf = (key: string): string => KEY_RESOURCE.exec(key)?.[1] ?? key;

@@ -1,0 +1,82 @@
+// Messages between the API server and etcd, and faults of etcd members.
+import type { Pod } from '../../sim/api/generated/types.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import type { EtcdResponse, EtcdTxn, EtcdWatchEvent } from '../../sim/wire/etcd.ts';
+import { hasType } from '../../sim/wire/message.ts';
+import { podNews, podWords } from '../pod-summary.ts';
+import { requestBehind } from '../request-behind.ts';
+import { isForegroundChange, isForegroundTxn, mainOperation, resourceOf } from './background.ts';
+import { internal } from './calls.ts';
+import { instanceAt } from './presenter.ts';
+import type { Caption, Presenters } from './presenter.ts';
+
+export const ETCD_PRESENTERS = {
+  'etcd-txn': {
+    kind: 'write',
+    label: (txn) => {
+      const operation = mainOperation(txn);
+      return `${operation?.op ?? 'txn'} ${resourceOf(operation?.key ?? '')}`;
+    },
+    foreground: isForegroundTxn,
+    caption: (txn) => {
+      const operation = mainOperation(txn);
+      return [isReadOnly(txn) ? 'etcdRange' : operation?.op === 'delete' ? 'etcdDelete' : 'etcdPut', { key: operation?.key ?? '' }];
+    },
+  },
+  'etcd-range': {
+    kind: 'read',
+    label: ({ key }) => `range ${resourceOf(key)}`,
+    foreground: false,
+    caption: ({ key }) => ['etcdRange', { key }],
+  },
+  'etcd-response': {
+    kind: (_, entry, kernel) => (requestBehind(kernel, entry, 'etcd-txn') ? 'write' : 'read'),
+    label: ({ revision }) => `rev ${revision}`,
+    foreground: (_, entry, kernel) => {
+      const txn = requestBehind(kernel, entry, 'etcd-txn');
+      return txn !== undefined && isForegroundTxn(txn.body, txn, kernel);
+    },
+    response: true,
+    refused: ({ error, succeeded }, entry, kernel) =>
+      error !== undefined || (!succeeded && requestBehind(kernel, entry, 'etcd-txn') !== undefined),
+    caption: responseCaption,
+  },
+  'etcd-watch-event': {
+    kind: 'watch',
+    label: ({ events: [first] }) => `${first?.type ?? 'event'} ${resourceOf(first?.kv.key ?? '')}`,
+    foreground: ({ events: [first] }, entry, kernel) => first !== undefined && isForegroundChange(resourceOf(first.kv.key), entry, kernel),
+    caption: watchEventCaption,
+  },
+  'etcd-watch': internal('etcd-watch'),
+  'etcd-cancel-watch': internal('etcd-cancel-watch'),
+  'etcd-compact': internal('etcd-compact'),
+  'etcd-lease-grant': internal('etcd-lease-grant'),
+  'etcd-lease-keepalive': internal('etcd-lease-keepalive'),
+  'etcd-lease-revoke': internal('etcd-lease-revoke'),
+
+  'etcd-crash': { ...internal('etcd-crash'), caption: ['etcdEnds'] },
+  'etcd-wake': { ...internal('etcd-wake'), caption: ['etcdWakes'] },
+  'etcd-connection': { ...internal('etcd-connection'), caption: ({ up }) => [up ? 'etcdReachable' : 'etcdGone'] },
+} satisfies Presenters;
+
+const isReadOnly = (txn: EtcdTxn): boolean => txn.success.every(({ op }) => op === 'range');
+
+function responseCaption({ revision, error }: EtcdResponse, entry: TraceEntry, kernel: Kernel): Caption {
+  if (error !== undefined) return ['etcdFails', { message: error }];
+  const cause = kernel.trace.bodyOf(entry.cause);
+  if (hasType(cause, 'etcd-range') || (hasType(cause, 'etcd-txn') && isReadOnly(cause))) return ['etcdRead', { revision }];
+  const isOnlyMember = instanceAt(kernel, entry) === '';
+  return [isOnlyMember ? 'etcdCommitted' : 'etcdAgreed', { revision }];
+}
+
+/** Names the change for a pod, and the key for any other object. */
+function watchEventCaption({ events: [first], revision }: EtcdWatchEvent, entry: TraceEntry, kernel: Kernel): Caption {
+  if (first?.type === 'PUT' && first.kv.value.kind === 'Pod') {
+    const pod = first.kv.value as Pod;
+    const nowMs = (kernel.config.epochUs + entry.deliverUs) / 1000;
+    const change = podNews(first.previous?.value as Pod | undefined, pod, nowMs);
+    if (change) return [`etcdTellsPod_${change}`, { ...podWords(pod, nowMs), revision }];
+  }
+  return [first?.type === 'DELETE' ? 'etcdTellsDelete' : 'etcdTellsPut', { key: first?.kv.key ?? '', revision }];
+}

@@ -1,0 +1,16 @@
+import type { RunCommand } from '../../kubectl/messages.ts';
+import type { TerminalRequest } from '../../kubectl/terminal.ts';
+import type { Body } from '../../sim/kernel/actor.ts';
+import { requestLabel } from './api.ts';
+
+/** Labels an input on the timeline: a command line, an API request from outside, or a fault and its target. */
+export function inputLabel(input: Body): string {
+  if (input.type === 'terminal-request') return requestLabel((input as TerminalRequest).request);
+  if (input.type === 'kubectl-run') {
+    const { program = 'kubectl', args } = input as RunCommand;
+    return [program, ...args].join(' ');
+  }
+  return Object.values(input)
+    .filter((value) => typeof value === 'string')
+    .join(' ');
+}

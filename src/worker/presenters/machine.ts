@@ -1,0 +1,24 @@
+// Power, resource pressure and system services of a machine, and programs that run as actors.
+import { call, internal } from './calls.ts';
+import type { Presenters } from './presenter.ts';
+
+export const MACHINE_PRESENTERS = {
+  start: internal('start'),
+  'power-off': internal('power-off'),
+  'power-on': internal('power-on'),
+  'kill-container': internal('kill-container'),
+  'switch-service': internal('switch-service'),
+  'journal-entry': internal('journal-entry'),
+  'runtime-lost': internal('runtime-lost'),
+  'memory-low': call('memory-low'),
+  'disk-low': call('disk-low'),
+  'storage-used': call('storage-used'),
+  'manifests-found': call('manifests-found'),
+
+  'read-file': internal('read-file'),
+  'file-read': internal('file-read'),
+  'program-prints': internal('program-prints'),
+  'program-serves': internal('program-serves'),
+  'program-exits': internal('program-exits'),
+  'configure-nginx': { kind: 'node', label: 'nginx -s reload', foreground: true, caption: ['configureNginx'] },
+} satisfies Presenters;

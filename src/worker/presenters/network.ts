@@ -1,0 +1,103 @@
+// CNI calls, connections and DNS queries. Traffic is shown if a user's command caused it, not if a container's own program did.
+import { KUBECTL } from '../../kubectl/messages.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { CLUSTER, LOAD_BALANCER } from '../../sim/wire/actors.ts';
+import type { Dial, NameAnswer, NetConnect, NetDial, NetDialResponse } from '../../sim/wire/network.ts';
+import { requestBehind } from '../request-behind.ts';
+import { backgroundCall, call, responseTo, scalarFields } from './calls.ts';
+import { receiverKind, senderKind } from './presenter.ts';
+import type { Caption, Presenters } from './presenter.ts';
+
+export const NETWORK_PRESENTERS = {
+  'cni-config': backgroundCall('CONFIG'),
+  'cni-config-response': responseTo(backgroundCall('CONFIG')),
+  'cni-add': call('ADD'),
+  'cni-add-response': responseTo(call('ADD')),
+  'cni-del': call('DEL'),
+  'cni-del-response': responseTo(call('DEL')),
+
+  'net-dial': {
+    kind: 'node',
+    label: ({ dial }) => connectionLabel(dial.host, dial),
+    // The cluster actor only relays a connection from outside, so the hop that is shown is the next one.
+    foreground: ({ isTyped }, entry, kernel) => isTyped && kernel.actorId(entry.to) !== CLUSTER,
+    caption: dialCaption,
+  },
+  'net-dial-response': {
+    kind: 'node',
+    label: ({ text, outcome }) => httpStatus(text) ?? outcome,
+    foreground: (_, entry, kernel) => requestBehind(kernel, entry, 'net-dial')?.body.isTyped === true,
+    response: true,
+    refused: ({ outcome }) => outcome !== 'answered',
+    caption: dialResponseCaption,
+  },
+  'net-connect': {
+    kind: 'node',
+    label: (connect) => (connect.question === undefined ? connectionLabel(connect.address, connect) : queryLabel(connect.question)),
+    foreground: ({ isTyped }) => isTyped,
+    caption: (connect) =>
+      connect.question === undefined ? ['net_connect_asked', { ...scalarFields(connect), host: '' }] : ['dns_asked', scalarFields(connect)],
+  },
+  'net-connect-response': {
+    kind: 'node',
+    label: ({ answer, text, outcome }) => (answer ? resolvedTo(answer.question, answer) || answer.rcode : (httpStatus(text) ?? outcome)),
+    foreground: (_, entry, kernel) => requestBehind(kernel, entry, 'net-connect')?.body.isTyped === true,
+    response: true,
+    refused: ({ outcome }) => outcome !== 'answered',
+    caption: (response, entry, kernel) => {
+      const { answer, outcome } = response;
+      if (answer) return [`dns_${answer.rcode}`, { name: answer.question, address: resolvedTo(answer.question, answer) }];
+      return [`net_connect_${outcome}`, { ...scalarFields(requestBehind(kernel, entry, 'net-connect')?.body ?? response), host: '' }];
+    },
+  },
+  // Repeats the net-connect that has just reached the same machine.
+  'dns-query': {
+    kind: 'node',
+    label: ({ question }) => queryLabel(question),
+    foreground: false,
+    caption: (query) => ['dns_handed', scalarFields(query)],
+  },
+} satisfies Presenters;
+
+function connectionLabel(host: string, { asked, port, protocol }: Dial | NetConnect): string {
+  if (!asked) return `${protocol} ${host}`;
+  return `${asked.method} ${port === 80 || port === 443 ? host : `${host}:${port}`}${asked.path}`;
+}
+
+const queryLabel = (name: string): string => `DNS ${name.replace(/\.cluster\.local$/, '')}`;
+const httpStatus = (response: string): string | undefined => /^HTTP\/\S+ (\d+)/.exec(response)?.[1];
+const withoutRootDot = (host = ''): string => host.replace(/\.$/, '');
+
+/** The addresses of a name, or the name of an address for a reverse lookup; '' if there are none. */
+function resolvedTo(question: string, { name, addresses }: Pick<NameAnswer, 'name' | 'addresses'>): string {
+  return addresses.length > 0 && /\.arpa\.?$/.test(question) ? name : addresses.join(', ');
+}
+
+function dialCaption(request: NetDial, entry: TraceEntry, kernel: Kernel): Caption {
+  const { host, port, protocol } = request.dial;
+  if (request.outside === undefined && protocol === 'DNS') return ['dns_wanted', { pod: request.pod, host: withoutRootDot(host) }];
+  const [from, to] = [senderKind(kernel, entry), receiverKind(kernel, entry)];
+  if (to === CLUSTER) return ['asksFromOutside', { host, port }];
+  if (from === LOAD_BALANCER) return ['balanced', { host, port }];
+  if (from === CLUSTER) return [to === LOAD_BALANCER ? 'reachesBalancer' : 'reachesNode', { host, port }];
+  return ['net_dial_asked', { ...scalarFields(request), host: withoutRootDot(host) }];
+}
+
+function dialResponseCaption(response: NetDialResponse, entry: TraceEntry, kernel: Kernel): Caption {
+  const { outcome, name, text } = response;
+  const request = requestBehind(kernel, entry, 'net-dial')?.body;
+  const lookup = request && request.outside === undefined ? lookupCaption(request, response) : undefined;
+  if (lookup) return lookup;
+  if (receiverKind(kernel, entry) === KUBECTL)
+    return [`outside_${outcome}`, { host: name, status: (/^HTTP\/\S+ (\d+.*)/.exec(text)?.[1] ?? '').trim() }];
+  return [`net_dial_${outcome}`, { ...scalarFields(request ?? response), host: withoutRootDot(request?.dial.host) }];
+}
+
+/** Captions a resolved name, or a DNS server that did not respond. */
+function lookupCaption({ pod, dial }: NetDial, response: NetDialResponse): Caption | undefined {
+  const params = { pod, host: withoutRootDot(dial.host) };
+  const isLookup = dial.protocol === 'DNS';
+  if (response.outcome === (isLookup ? 'timeout' : 'unresolved') && response.rcode === undefined) return ['dns_silent', params];
+  return isLookup && response.outcome === 'answered' ? ['dns_told', { ...params, address: resolvedTo(dial.host, response) }] : undefined;
+}
