@@ -5,6 +5,7 @@ export type { HttpResponse } from '../sim/apiserver/http/present.ts';
 export type { HttpRequest } from '../sim/apiserver/http/request.ts';
 export type { Sent } from '../sim/wire/streams.ts';
 
+export type * from './apps.ts';
 export type * from './causes.ts';
 export type * from './commands.ts';
 export * from './inputs.ts';

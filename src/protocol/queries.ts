@@ -2,6 +2,7 @@
 import type { CommandLine, FileText, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
+import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 
@@ -15,6 +16,10 @@ export type Query =
   | { readonly type: 'node'; readonly node: string }
   /** What kube-proxy would write on a node for a Service (`namespace/name`), for the newest if none is named, for all of them if it is ''. */
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode }
+  /** The user's objects and the links between them. */
+  | { readonly type: 'apps'; readonly showSystem: boolean }
+  /** A Deployment's pods by revision over time. */
+  | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
   /** Runs a kubectl command in a copy of the world from this moment (diff, dry run): the session does not notice. */
   | { readonly type: 'tryOut'; readonly args: readonly string[]; readonly files: readonly FileText[] }
@@ -133,6 +138,8 @@ export type Answer =
   | ComponentAnswer
   | NodeAnswer
   | ProxyRulesAnswer
+  | AppsAnswer
+  | RolloutAnswer
   | FindAnswer
   | TryOutAnswer
   | LookAnswer

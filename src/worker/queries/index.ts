@@ -16,6 +16,8 @@ import { componentAnswer, inspectionOf } from '../component-facts.ts';
 import { inputLabel } from '../presenters/input-label.ts';
 import { describe, narrate } from '../presenters/index.ts';
 import { decidedDuring, requestBehind } from '../request-behind.ts';
+import { rolloutAnswer } from './apps-rollout.ts';
+import { appsAnswer } from './apps.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { requestStory, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -53,6 +55,10 @@ export function answer(session: Session, picture: Picture, query: Query): Answer
       return { type: 'node', node: query.node, inspection: inspectionOf(session.kernel, query.node) };
     case 'proxyRules':
       return proxyRulesAnswer(etcd, query);
+    case 'apps':
+      return appsAnswer(session.kernel, picture, query.showSystem);
+    case 'rollout':
+      return rolloutAnswer(session.kernel, picture, query.key);
     case 'find':
       return find(picture, query.text, query.limit);
     case 'tryOut':

@@ -1,0 +1,137 @@
+// The user's objects and their connections, for the Apps view.
+
+/** What an object does for an application. It decides where its card goes. */
+export type AppRole =
+  | 'entry'
+  | 'service'
+  | 'pod'
+  | 'owner'
+  | 'policy'
+  | 'config'
+  | 'claim'
+  | 'volume'
+  | 'account'
+  | 'binding'
+  | 'role'
+  | 'quota'
+  | 'other';
+
+type PhraseCode =
+  | 'text'
+  | 'ready'
+  | 'updating'
+  | 'paused'
+  | 'nodesReady'
+  | 'completions'
+  | 'jobFailed'
+  | 'suspended'
+  | 'endpoints'
+  | 'headless'
+  | 'keys'
+  | 'autoscaleRange'
+  | 'metric'
+  | 'disruptions'
+  | 'missing'
+  | 'missingKey'
+  | 'noMatch'
+  | 'nearest'
+  | 'closedPort'
+  | 'wrongPort'
+  | 'unknownPortName'
+  | 'unknownServicePort';
+
+/** A short text as a code with parameters. `text` holds words that need no translation. */
+export interface Phrase {
+  readonly code: PhraseCode;
+  readonly params: Readonly<Record<string, string | number>>;
+}
+
+export interface Gauge {
+  readonly name: string;
+  readonly used: string;
+  readonly limit: string;
+  readonly fraction: number;
+}
+
+/** The details of an object that runs pods. Each kind sets the fields that apply to it. */
+export interface Controller {
+  /** Pods to make room for: the desired number plus the surge of a rollout. */
+  readonly plannedPods: number;
+  /** Set if `kubectl scale` applies. */
+  readonly replicas?: number;
+  /** Set if `kubectl set image` applies. */
+  readonly containers?: readonly { readonly name: string; readonly image: string }[];
+  /** Set if `kubectl rollout` applies. */
+  readonly rollout?: { readonly canUndo: boolean; readonly paused: boolean; readonly updating: boolean };
+  /** Of a ReplicaSet that a Deployment owns. */
+  readonly revision?: { readonly number: number; readonly version: string };
+  readonly ordinals?: { readonly start: number; readonly partition: number | undefined; readonly claimTemplates: readonly string[] };
+  /** Every node, and whether the DaemonSet wants a pod there. */
+  readonly nodes?: readonly { readonly name: string; readonly eligible: boolean }[];
+  readonly job?: { readonly completions: number; readonly succeeded: number; readonly active: number };
+  /** `nextRunUs` is virtual time. */
+  readonly cron?: { readonly nextRunUs: number | undefined; readonly suspended: boolean };
+}
+
+export interface AppObject {
+  /** `deployments.apps/default/web` */
+  readonly key: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly role: AppRole;
+  /** From `workloadOf`. */
+  readonly workload: string;
+  /** The etcd revision that created it. */
+  readonly order: number;
+  readonly facts: readonly Phrase[];
+  readonly problem?: Phrase;
+  /** Something refers to it, but it does not exist. */
+  readonly missing?: boolean;
+  /** It belongs to an earlier revision of its workload. */
+  readonly outdated?: boolean;
+  readonly terminating?: boolean;
+  /** The node that a pod runs on or is meant for. */
+  readonly node?: string;
+  /** A Service's selector, as `key=value`. */
+  readonly selector?: readonly string[];
+  readonly controller?: Controller;
+  readonly gauges?: readonly Gauge[];
+}
+
+export interface AppLink {
+  readonly from: string;
+  readonly to: string;
+  /**
+   * `owns`: by owner reference. `routes`: traffic goes from an entry to a Service, or from a Service to a pod.
+   * `uses`: a pod or a pod template refers to it, and onwards to a volume or a role. `governs`: an autoscaler or a budget applies to it.
+   */
+  readonly type: 'owns' | 'routes' | 'uses' | 'governs';
+  /** `idle`: nothing passes yet, as to a pod that is not ready. */
+  readonly state: 'ok' | 'idle' | 'broken';
+}
+
+export interface AppsAnswer {
+  readonly type: 'apps';
+  /** The namespaces that the user created, which are drawn even when empty. */
+  readonly namespaces: readonly { readonly name: string; readonly order: number }[];
+  /** In order of creation. */
+  readonly objects: readonly AppObject[];
+  readonly links: readonly AppLink[];
+}
+
+/** The pods of a Deployment after one change. Terminating pods do not count, as for its controller. */
+export interface RolloutSample {
+  /** One number for each entry of `RolloutAnswer.revisions`. */
+  readonly ready: readonly number[];
+  readonly starting: readonly number[];
+  readonly maxPods: number;
+  readonly minAvailable: number;
+}
+
+export interface RolloutAnswer {
+  readonly type: 'rollout';
+  /** Oldest first. */
+  readonly revisions: readonly { readonly number: number; readonly version: string }[];
+  readonly samples: readonly RolloutSample[];
+}

@@ -1,0 +1,89 @@
+// The stored objects at the playhead, indexed for the queries of the Apps view.
+import type { Phrase } from '../../protocol/index.ts';
+import type { CronJob, Deployment, PodTemplateSpec } from '../../sim/api/generated/types.ts';
+import { byKind } from '../../sim/api/kinds/index.ts';
+import { type ApiObject, controllerOf } from '../../sim/api/meta.ts';
+import { etcdIn } from '../../sim/etcd/members.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { type PictureKind, kindAt } from '../picture-kinds.ts';
+import type { Picture } from '../picture.ts';
+
+export interface Stored {
+  readonly key: string;
+  readonly object: ApiObject;
+  readonly kind: PictureKind;
+  /** The etcd revision that created it. */
+  readonly order: number;
+}
+
+export class Cluster {
+  readonly kernel: Kernel;
+  readonly unixUs: number;
+  /** In order of creation. */
+  readonly all: readonly Stored[];
+  private readonly byName = new Map<string, Stored>();
+  private readonly byUid = new Map<string, Stored>();
+  private readonly byKind = new Map<string, Stored[]>();
+  private readonly byOwner = new Map<string, Stored[]>();
+
+  constructor(kernel: Kernel, picture: Picture) {
+    this.kernel = kernel;
+    this.unixUs = kernel.config.epochUs + kernel.nowUs;
+    const store = etcdIn(kernel)?.store;
+    const all = [...picture.keys()].flatMap((key): Stored[] => {
+      const kv = store?.get(picture.etcdKeyOf(key) ?? '');
+      const kind = store && kv && kindAt(kv, store);
+      return kv && kind ? [{ key, object: kv.value, kind, order: kv.createRevision }] : [];
+    });
+    this.all = all.sort((a, b) => a.order - b.order);
+    for (const stored of this.all) {
+      const { kind, metadata } = stored.object;
+      this.byName.set(`${kind}/${metadata.namespace ?? ''}/${metadata.name}`, stored);
+      this.byUid.set(metadata.uid ?? '', stored);
+      if (byKind(stored.object.apiVersion, kind)) append(this.byKind, kind, stored);
+      for (const { uid } of metadata.ownerReferences ?? []) append(this.byOwner, uid, stored);
+    }
+  }
+
+  find(kind: string, namespace: string, name: string): Stored | undefined {
+    return this.byName.get(`${kind}/${namespace}/${name}`);
+  }
+
+  /** Lists the objects of a built-in kind. */
+  list(kind: string): readonly Stored[] {
+    return this.byKind.get(kind) ?? [];
+  }
+
+  dependents({ object }: Stored): readonly Stored[] {
+    return this.byOwner.get(object.metadata.uid ?? '') ?? [];
+  }
+
+  controller({ object }: Stored): Stored | undefined {
+    const owner = controllerOf(object);
+    return owner && this.byUid.get(owner.uid);
+  }
+}
+
+function append(map: Map<string, Stored[]>, key: string, stored: Stored): void {
+  const list = map.get(key);
+  if (list) list.push(stored);
+  else map.set(key, [stored]);
+}
+
+const TEMPLATE_KINDS = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job']);
+
+/** Returns the pod template of a built-in workload. */
+export function templateOf(object: ApiObject): PodTemplateSpec | undefined {
+  if (!byKind(object.apiVersion, object.kind)) return undefined;
+  if (object.kind === 'CronJob') return (object as CronJob).spec.jobTemplate.spec?.template;
+  return TEMPLATE_KINDS.has(object.kind) ? (object as Deployment).spec?.template : undefined;
+}
+
+export function phrase(code: Phrase['code'], params: Phrase['params'] = {}): Phrase {
+  return { code, params };
+}
+
+/** Joins words that need no translation. */
+export function text(...parts: readonly (string | number | undefined)[]): Phrase {
+  return phrase('text', { text: parts.filter((part) => part !== undefined).join(' · ') });
+}

@@ -1,0 +1,173 @@
+// Describes the built-in workload kinds for the Apps view: what each wants, and how far it has come.
+import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
+import type * as Api from '../../sim/api/generated/types.ts';
+import { imageTag } from '../../sim/api/image-name.ts';
+import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
+import { timetableOf } from '../../sim/controllers/cronjob/sync.ts';
+import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
+import { revisionOf, sameTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
+import { desiredReplicas, maxSurge } from '../../sim/controllers/deployment/sizes.ts';
+import { type Cluster, type Stored, phrase, templateOf, text } from './apps-cluster.ts';
+
+type Description = Pick<AppObject, 'facts' | 'problem'> & { readonly controller: Controller };
+type Conditions = readonly { readonly type: string; readonly status: string; readonly message?: string }[] | undefined;
+
+/** Returns undefined for kinds without a pod template. */
+export function describeController(stored: Stored, cluster: Cluster): Description | undefined {
+  const { object } = stored;
+  const spec = templateOf(object)?.spec;
+  if (!spec) return undefined;
+  const description = describeKind(stored, cluster);
+  // A Job's template is immutable, and a Deployment would undo changes to its ReplicaSets.
+  if (object.kind === 'Job' || description.controller.revision) return description;
+  const containers = spec.containers.map(({ name, image = '' }) => ({ name, image }));
+  return { ...description, controller: { ...description.controller, containers } };
+}
+
+function describeKind(stored: Stored, cluster: Cluster): Description {
+  switch (stored.object.kind) {
+    case 'Deployment':
+      return describeDeployment(stored, cluster);
+    case 'StatefulSet':
+      return describeStatefulSet(stored, cluster);
+    case 'DaemonSet':
+      return describeDaemonSet(stored, cluster);
+    case 'Job':
+      return describeJob(stored.object as Api.Job);
+    case 'CronJob':
+      return describeCronJob(stored.object as Api.CronJob, cluster);
+    default:
+      return describeReplicaSet(stored, cluster);
+  }
+}
+
+function problemIn(conditions: Conditions, type: string, status: string): { readonly problem: Phrase } | undefined {
+  const message = conditions?.find((each) => each.type === type && each.status === status)?.message;
+  return message === undefined ? undefined : { problem: text(message) };
+}
+
+function describeDeployment(stored: Stored, cluster: Cluster): Description {
+  const deployment = stored.object as Api.Deployment;
+  const { spec, status } = deployment;
+  const replicas = desiredReplicas(deployment);
+  const { readyReplicas: ready = 0, updatedReplicas: updated = 0, replicas: current = 0 } = status ?? {};
+  const rollout = { canUndo: cluster.dependents(stored).length > 1, paused: spec?.paused ?? false, updating: current > updated };
+  const code = rollout.paused ? 'paused' : rollout.updating ? 'updating' : 'ready';
+  return {
+    facts: [phrase(code, { ready, updated, desired: replicas })],
+    controller: { plannedPods: replicas + maxSurge(deployment), replicas, rollout },
+    ...(problemIn(status?.conditions, 'ReplicaFailure', 'True') ?? problemIn(status?.conditions, 'Progressing', 'False')),
+  };
+}
+
+export function describeRevision(replicaSet: Api.ReplicaSet): NonNullable<Controller['revision']> {
+  return {
+    number: revisionOf(replicaSet) ?? 0,
+    version: imageTag(replicaSet.spec?.template?.spec?.containers[0]?.image ?? '') || 'latest',
+  };
+}
+
+/** Also describes a ReplicationController, which has the same fields. */
+function describeReplicaSet(stored: Stored, cluster: Cluster): Description {
+  const replicaSet = stored.object as Api.ReplicaSet;
+  const replicas = replicaSet.spec?.replicas ?? 1;
+  const facts = [phrase('ready', { ready: replicaSet.status?.readyReplicas ?? 0, desired: replicas })];
+  if (cluster.controller(stored)?.object.kind === 'Deployment')
+    return { facts, controller: { plannedPods: replicas, revision: describeRevision(replicaSet) } };
+  return { facts, controller: { plannedPods: replicas, replicas }, ...problemIn(replicaSet.status?.conditions, 'ReplicaFailure', 'True') };
+}
+
+function controllerRevisions(stored: Stored, cluster: Cluster): readonly Api.ControllerRevision[] {
+  return cluster
+    .dependents(stored)
+    .flatMap(({ object }) => (object.kind === 'ControllerRevision' ? [object as Api.ControllerRevision] : []));
+}
+
+function describeStatefulSet(stored: Stored, cluster: Cluster): Description {
+  const { spec, status } = stored.object as Api.StatefulSet;
+  const replicas = spec?.replicas ?? 1;
+  const updating = status?.currentRevision !== status?.updateRevision;
+  const strategy = spec?.updateStrategy;
+  const counts = { ready: status?.readyReplicas ?? 0, updated: status?.updatedReplicas ?? 0, desired: replicas };
+  return {
+    facts: [phrase(updating ? 'updating' : 'ready', counts)],
+    controller: {
+      plannedPods: replicas,
+      replicas,
+      rollout: { canUndo: controllerRevisions(stored, cluster).length > 1, paused: false, updating },
+      ordinals: {
+        start: spec?.ordinals?.start ?? 0,
+        partition: strategy?.type === 'OnDelete' ? undefined : (strategy?.rollingUpdate?.partition ?? 0),
+        claimTemplates: (spec?.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name ?? ''),
+      },
+    },
+  };
+}
+
+function describeDaemonSet(stored: Stored, cluster: Cluster): Description {
+  const set = stored.object as Api.DaemonSet;
+  const nodes = cluster
+    .list('Node')
+    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: fit(set, object as Api.Node).run }));
+  const { numberReady: ready = 0, desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0 } = set.status ?? {};
+  const canUndo = controllerRevisions(stored, cluster).length > 1;
+  const updating = canUndo && updated < desired;
+  return {
+    facts: [phrase(updating ? 'updating' : 'nodesReady', { ready, updated, desired })],
+    controller: { plannedPods: nodes.length, nodes, rollout: { canUndo, paused: false, updating } },
+  };
+}
+
+function describeJob({ spec, status }: Api.Job): Description {
+  const completions = spec?.completions ?? 1;
+  const { succeeded = 0, active = 0, failed = 0 } = status ?? {};
+  return {
+    facts: [phrase(spec?.suspend ? 'suspended' : failed > 0 ? 'jobFailed' : 'completions', { succeeded, completions, failed })],
+    controller: { plannedPods: Math.max(completions, spec?.parallelism ?? 1), job: { completions, succeeded, active } },
+    ...problemIn(status?.conditions, 'Failed', 'True'),
+  };
+}
+
+function describeCronJob(cronJob: Api.CronJob, cluster: Cluster): Description {
+  const { schedule, suspend = false, successfulJobsHistoryLimit = 3, jobTemplate } = cronJob.spec;
+  const timetable = timetableOf(cronJob);
+  const nextUnixUs = timetable && !suspend ? nextTime(timetable, cluster.unixUs) : undefined;
+  return {
+    facts: [text(schedule)],
+    controller: {
+      plannedPods: (successfulJobsHistoryLimit + 1) * (jobTemplate.spec?.completions ?? 1),
+      cron: { nextRunUs: nextUnixUs === undefined ? undefined : nextUnixUs - cluster.kernel.config.epochUs, suspended: suspend },
+    },
+  };
+}
+
+/** Whether a pod or ReplicaSet was made from an earlier template than its workload has now. */
+export function isOutdated(stored: Stored, cluster: Cluster): boolean {
+  const owner = cluster.controller(stored);
+  const hash = stored.object.metadata.labels?.[HASH_LABEL];
+  switch (owner?.object.kind) {
+    case 'ReplicaSet':
+      return isOutdated(owner, cluster);
+    case 'Deployment':
+      return stored.object.kind === 'ReplicaSet' && hasOtherTemplate(stored, owner, cluster);
+    case 'StatefulSet':
+      return hash !== undefined && hash !== ((owner.object as Api.StatefulSet).status?.updateRevision ?? hash);
+    case 'DaemonSet': {
+      const newest = controllerRevisions(owner, cluster).toSorted((a, b) => b.revision - a.revision)[0];
+      return hash !== undefined && hash !== (newest?.metadata.labels?.[HASH_LABEL] ?? hash);
+    }
+    default:
+      return false;
+  }
+}
+
+/** Comparing templates is slow, and every pod of a ReplicaSet asks. A `Stored` lives for one query. */
+const comparisons = new WeakMap<Stored, boolean>();
+
+function hasOtherTemplate(replicaSet: Stored, deployment: Stored, cluster: Cluster): boolean {
+  const differs =
+    comparisons.get(replicaSet) ??
+    (cluster.dependents(deployment).length > 1 && !sameTemplate(templateOf(replicaSet.object), templateOf(deployment.object)));
+  comparisons.set(replicaSet, differs);
+  return differs;
+}

@@ -1,0 +1,33 @@
+// Checks a Service's target ports against what really listens in a pod.
+import type { Phrase } from '../../protocol/index.ts';
+import type { Pod, ServicePort } from '../../sim/api/generated/types.ts';
+import { runtimeId } from '../../sim/node/messages.ts';
+import type { RuntimeState } from '../../sim/node/runtime/state.ts';
+import { type Cluster, phrase } from './apps-cluster.ts';
+
+/** Lists the TCP ports of a pod's processes, including those that are about to open. Undefined if its node cannot tell. */
+function listeningPorts(cluster: Cluster, pod: Pod): readonly number[] | undefined {
+  const runtime = cluster.kernel.stateOf(runtimeId(pod.spec?.nodeName ?? '')) as RuntimeState | undefined;
+  const running = [...(runtime?.containers.values() ?? [])].filter(
+    ({ container }) => container.podUid === pod.metadata.uid && container.state === 'CONTAINER_RUNNING',
+  );
+  if (running.length === 0) return undefined;
+  const ports = running.flatMap(({ plan, answers }) => {
+    if (answers) return Object.keys(answers).map((address) => Number.parseInt(address, 10));
+    return plan.listensFromUs === Infinity ? [] : plan.ports;
+  });
+  return [...new Set(ports)];
+}
+
+/** Describes the first port of a Service that leads nowhere in this pod. */
+export function portProblem(cluster: Cluster, servicePorts: readonly ServicePort[], pod: Pod): Phrase | undefined {
+  const declared = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])].flatMap(({ ports = [] }) => ports);
+  const listening = listeningPorts(cluster, pod);
+  for (const { port: servicePort, targetPort = servicePort, protocol = 'TCP' } of servicePorts) {
+    const port = typeof targetPort === 'number' ? targetPort : declared.find(({ name }) => name === targetPort)?.containerPort;
+    if (port === undefined) return phrase('unknownPortName', { port: targetPort });
+    if (protocol !== 'TCP' || !listening || listening.includes(port)) continue;
+    return listening.length === 0 ? phrase('closedPort', { port }) : phrase('wrongPort', { port, listening: listening.join(', ') });
+  }
+  return undefined;
+}

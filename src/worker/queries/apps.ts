@@ -1,0 +1,65 @@
+// Answers the Apps view's query: the user's objects at the playhead and the links between them.
+import { isSystemNamespace } from '../../base/workload.ts';
+import type { AppsAnswer } from '../../protocol/index.ts';
+import { byKind } from '../../sim/api/kinds/index.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { Picture } from '../picture.ts';
+import { roleOf } from './apps-cards.ts';
+import { Cluster, type Stored } from './apps-cluster.ts';
+import { Graph } from './apps-graph.ts';
+import { linkAutoscaler, linkBinding, linkClaim, linkPodReferences } from './apps-references.ts';
+import { linkBudget, linkIngress, linkRoute, linkService } from './apps-traffic.ts';
+
+/** Machines and bookkeeping, which have no card. */
+const HIDDEN_KINDS = new Set([
+  'APIService',
+  'CSINode',
+  'CertificateSigningRequest',
+  'ControllerRevision',
+  'EndpointSlice',
+  'Endpoints',
+  'IPAddress',
+  'Namespace',
+  'Node',
+  'ResourceSlice',
+  'VolumeAttachment',
+]);
+
+const LINKERS: Readonly<Record<string, (graph: Graph, stored: Stored) => void>> = {
+  Service: linkService,
+  Ingress: linkIngress,
+  PodDisruptionBudget: linkBudget,
+  HorizontalPodAutoscaler: linkAutoscaler,
+  PersistentVolumeClaim: linkClaim,
+};
+
+function isSystem({ object }: Stored): boolean {
+  const { namespace = '', name, managedFields = [] } = object.metadata;
+  if (namespace === '') return !managedFields.some(({ manager }) => manager?.startsWith('kubectl'));
+  return isSystemNamespace(namespace) || name === 'kube-root-ca.crt' || name === 'kubernetes' || name === 'default';
+}
+
+function linkObject(graph: Graph, stored: Stored): void {
+  const { object } = stored;
+  for (const { key } of graph.cluster.dependents(stored)) if (graph.objects.has(key)) graph.link(stored.key, key, 'owns');
+  if (byKind(object.apiVersion, object.kind)) (LINKERS[object.kind] ?? linkPodReferences)(graph, stored);
+  else if (roleOf(object) === 'entry') linkRoute(graph, stored);
+}
+
+export function appsAnswer(kernel: Kernel, picture: Picture, showSystem: boolean): AppsAnswer {
+  const cluster = new Cluster(kernel, picture);
+  const graph = new Graph(cluster);
+  for (const stored of cluster.all) if (!HIDDEN_KINDS.has(stored.object.kind) && (showSystem || !isSystem(stored))) graph.show(stored);
+  // Bindings come first: one may reveal the default ServiceAccount, which pods then link to.
+  for (const stored of graph.shown) if (roleOf(stored.object) === 'binding') linkBinding(graph, stored);
+  for (const stored of graph.shown) linkObject(graph, stored);
+  return {
+    type: 'apps',
+    namespaces: cluster
+      .list('Namespace')
+      .map(({ object, order }) => ({ name: object.metadata.name ?? '', order }))
+      .filter(({ name }) => name !== 'default' && !isSystemNamespace(name)),
+    objects: [...graph.objects.values()].sort((a, b) => a.order - b.order),
+    links: [...graph.links.values()],
+  };
+}
