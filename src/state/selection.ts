@@ -12,20 +12,36 @@ interface SelectionState {
   readonly tab: InspectorTab;
   /** Earlier selections, for going back. */
   readonly past: readonly Selection[];
+  /** The editor's cursor made the selection. Views highlight it although the inspector is closed. */
+  readonly fromEditor: boolean;
 }
 
-export const useSelection = create<SelectionState>(() => ({ selection: undefined, tab: 'what', past: [] }));
+export const useSelection = create<SelectionState>(() => ({ selection: undefined, tab: 'what', past: [], fromEditor: false }));
 
 export function select(selection: Selection, tab?: InspectorTab): void {
   useSelection.setState((state) => ({
     selection,
+    fromEditor: false,
     tab: tab ?? (selection.type === 'message' ? 'why' : 'what'),
     past: state.selection ? [...state.past.slice(-19), state.selection] : state.past,
   }));
 }
 
+/** Selects the object at the editor's cursor. Without one, it only takes back a selection that the cursor made. */
+export function selectFromEditor(key: string | undefined): void {
+  const { selection, fromEditor } = useSelection.getState();
+  if (key === undefined) {
+    if (fromEditor) clearSelection();
+  } else if (!fromEditor || selection?.type !== 'object' || selection.key !== key)
+    useSelection.setState({ selection: { type: 'object', key }, fromEditor: true });
+}
+
+export function clearSelection(): void {
+  useSelection.setState({ selection: undefined, fromEditor: false });
+}
+
 export function selectPrevious(): void {
-  useSelection.setState((state) => ({ selection: state.past.at(-1), past: state.past.slice(0, -1) }));
+  useSelection.setState((state) => ({ selection: state.past.at(-1), past: state.past.slice(0, -1), fromEditor: false }));
 }
 
 export function showTab(tab: InspectorTab): void {

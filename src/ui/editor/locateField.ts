@@ -112,3 +112,50 @@ export function locateField(text: string, documentIndex: number, fieldPath: stri
   if (offsets === undefined) return { ...wholeDocument, exact: false };
   return { ...rangeOf(text, [offsets[0] + slice.start, offsets[1] + slice.start]), exact };
 }
+
+/** Counted from 1, both ends included. */
+interface Lines {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface LocatedObject {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly lines: Lines;
+  /** The pod template of a workload. */
+  readonly template: Lines | undefined;
+}
+
+const TEMPLATE_PATHS = ['spec.template', 'spec.jobTemplate.spec.template'].map(parseFieldPath);
+
+/** Lists the objects that a file defines, including the items of a List. */
+export function locateObjects(text: string): readonly LocatedObject[] {
+  return splitDocuments(text).flatMap((slice) => {
+    if (slice.end - slice.start > PARSE_LIMIT) return [];
+    const source = text.slice(slice.start, slice.end);
+    const contents: unknown = parseDocument(source, { logLevel: 'silent', uniqueKeys: false }).contents;
+    const lineAt = (offset: number): number => rangeOf(text, [slice.start + offset, slice.start + offset]).startLine;
+    const linesOf = ({ node, key }: Found): Lines => ({
+      start: lineAt((key ?? node)?.range?.[0] ?? 0),
+      end: lineAt(source.slice(0, node?.range?.[1]).trimEnd().length),
+    });
+    const items = isMap(contents) && contents.get('kind') === 'List' ? contents.get('items') : undefined;
+    return (isSeq(items) ? items.items : [contents]).flatMap((node) => {
+      if (!isMap(node)) return [];
+      const [kind, name, namespace] = [['kind'], ['metadata', 'name'], ['metadata', 'namespace']].map((path) => node.getIn(path));
+      if (typeof kind !== 'string' || typeof name !== 'string') return [];
+      const template = TEMPLATE_PATHS.map((path) =>
+        path.reduce<Found | undefined>((found, next) => found && step(found.node, next), { node }),
+      ).find((found) => found !== undefined);
+      return {
+        kind,
+        name,
+        namespace: typeof namespace === 'string' ? namespace : undefined,
+        lines: linesOf({ node }),
+        template: template && linesOf(template),
+      };
+    });
+  });
+}

@@ -1,7 +1,7 @@
 // Checks a Service's target ports against what really listens in a pod.
 import type { Phrase } from '../../protocol/index.ts';
 import type { Pod, ServicePort } from '../../sim/api/generated/types.ts';
-import { runtimeId } from '../../sim/node/messages.ts';
+import { runtimeId } from '../../sim/wire/actors.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { type Cluster, phrase } from './apps-cluster.ts';
 

@@ -7,7 +7,7 @@ import { controllerOf } from '../../sim/api/meta.ts';
 import { byRevision } from '../../sim/controllers/deployment/replica-sets.ts';
 import { desiredReplicas, isRollingUpdate, maxSurge, maxUnavailable } from '../../sim/controllers/deployment/sizes.ts';
 import { etcdIn } from '../../sim/etcd/members.ts';
-import type { EtcdEvent } from '../../sim/etcd/messages.ts';
+import type { EtcdEvent } from '../../sim/wire/etcd.ts';
 import type { EtcdStore } from '../../sim/etcd/store.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Picture } from '../picture.ts';

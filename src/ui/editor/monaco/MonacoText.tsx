@@ -7,6 +7,7 @@ import { type PlainView, takePlainView } from '../plainView.ts';
 import { LARGE_BYTES, modelOf, releaseClosed, SERVER_MARKS } from './models.ts';
 import { monaco } from './setup.ts';
 import { fontOptions } from './theme.ts';
+import { useSelectionLink } from './useSelectionLink.ts';
 import styles from './MonacoText.module.css';
 
 type CodeEditor = monaco.editor.IStandaloneCodeEditor;
@@ -170,5 +171,6 @@ export function MonacoText({ file }: { readonly file: EditorFile }): React.JSX.E
   );
   useModel(editor, file);
   useAnswerMarks(editor, file);
+  useSelectionLink(editor, file);
   return <div ref={place} className={styles['editor']} data-testid="monaco-editor" />;
 }

@@ -1,15 +1,68 @@
-import { useWorld } from '../../../state/store.ts';
+import { useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useViews } from '../../../state/views.ts';
+import { chartedDeployment } from '../../../view/apps/chart.ts';
+import { sceneOf } from '../../../view/apps/scene.ts';
+import { useAnswer } from '../../inspector/useAnswer.ts';
+import { Button } from '../../shared/Button.tsx';
+import { EmptyState } from '../../shared/EmptyState.tsx';
+import { usePreferences } from '../../shared/preferences.ts';
+import { useSize } from '../../shared/useSize.ts';
+import styles from './Apps.module.css';
+import { EditDialog } from './EditDialog.tsx';
+import { Graph } from './Graph.tsx';
+import { useSelectedKey } from './highlight.ts';
+import { ObjectList } from './ObjectList.tsx';
+import { RolloutChart } from './RolloutChart.tsx';
+import { useFormat } from './texts.ts';
 
-/** The user's objects. */
+/** Makes the smallest text 18 px. */
+const PRESENTER_ZOOM = 1.5;
+/** In a lower view the charts float over a corner instead of taking a row. */
+const DOCK_MIN_HEIGHT = 440;
+const DOCK_HEIGHT = 140;
+
+/** The user's objects at the playhead and how they are connected. */
 export function AppsView(): React.JSX.Element {
-  const objects = useWorld((state) => state.model.objects);
+  const { t } = useTranslation('apps');
+  const format = useFormat();
+  const view = useRef<HTMLDivElement>(null);
+  const scroller = useRef<HTMLElement>(null);
+  const zoom = usePreferences((state) => state.presenter) ? PRESENTER_ZOOM : 1;
+  const width = useSize(scroller).width / zoom;
+  const height = useSize(view).height / zoom;
+  const graph = useAnswer({ type: 'apps', showSystem: useViews((state) => state.showSystem) }, true);
+  const scene = useMemo(() => graph && sceneOf(graph, { width, height }, format), [graph, width, height, format]);
+  const deployment = chartedDeployment(graph?.objects ?? [], useSelectedKey());
+  const [isList, setList] = useState(false);
+  const [wantsChart, setWantsChart] = useState<boolean>();
+  const hasRoom = scene !== undefined && scene.height + DOCK_HEIGHT <= height;
+  const showsChart = wantsChart ?? (hasRoom || deployment?.controller?.rollout?.canUndo === true);
+  const isEmpty = scene?.groups.length === 0;
   return (
-    <ul data-testid="apps">
-      {[...objects.values()]
-        .filter(({ namespace }) => namespace === 'default')
-        .map(({ key, kind, name }) => (
-          <li key={key} data-testid={`object-${kind}-${name}`}>{`${kind} ${name}`}</li>
-        ))}
-    </ul>
+    <div ref={view} className={styles['view']} data-testid="apps" data-low={height < DOCK_MIN_HEIGHT || undefined}>
+      {scene && !isEmpty && (
+        <div className={styles['toolbar']} style={{ zoom }}>
+          {deployment && (
+            <Button small look="outlined" aria-pressed={showsChart} data-testid="apps-chart" onClick={() => setWantsChart(!showsChart)}>
+              {t('chart.title')}
+            </Button>
+          )}
+          <Button small look="outlined" aria-pressed={isList} data-testid="apps-as-list" onClick={() => setList(!isList)}>
+            {t('showList')}
+          </Button>
+        </div>
+      )}
+      <section ref={scroller} className={styles['scroller']} aria-label={t('label')}>
+        {isEmpty && <EmptyState title={t('empty.title')} text={t('empty.text')} />}
+        {graph && scene && !isEmpty && (isList ? <ObjectList graph={graph} /> : <Graph scene={scene} zoom={zoom} scroller={scroller} />)}
+      </section>
+      {deployment && showsChart && (
+        <div className={styles['dock']} style={{ zoom }}>
+          <RolloutChart deployment={deployment} />
+        </div>
+      )}
+      <EditDialog />
+    </div>
   );
 }

@@ -1,0 +1,124 @@
+// Pods as cards, and as a grid when there are many. Their phases come straight from the model, so they change with each update.
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AppObject, PodSummary } from '../../../protocol/index.ts';
+import { useWorld } from '../../../state/store.ts';
+import type { Card } from '../../../view/apps/geometry.ts';
+import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
+import { inspect } from './actions.ts';
+import { CardFrame, WaitBadge, identityAttribute } from './CardFrame.tsx';
+import styles from './Cards.module.css';
+import { useIsInFocus, useIsSelected } from './highlight.ts';
+import type { CardProps } from './ObjectCard.tsx';
+
+export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
+
+/** Splits `web-5d8f9c7b6-k2x8p` into the workload's name and the pod's own suffix, leaving out the hash. */
+function shortName({ name, workload }: PodSummary): readonly [prefix: string, suffix: string] {
+  const owner = workload.slice(workload.indexOf('/') + 1);
+  return name.startsWith(`${owner}-`) ? [`${owner}-`, name.slice(name.lastIndexOf('-') + 1)] : [name, ''];
+}
+
+export function PodCard(props: CardProps): React.JSX.Element | undefined {
+  const { t } = useTranslation(['apps', 'phases']);
+  const { object, shape } = props;
+  const pod = useWorld(({ model }) => model.pods.get(summaryKey(object)));
+  if (!pod) return undefined;
+  const [prefix, suffix] = shortName(pod);
+  const isRunning = pod.phase === 'Running';
+  const status = pod.phase === 'NotReady' && pod.status === 'Running' ? t('phases:NotReady') : pod.status;
+  const place = pod.restarts > 0 && shape === 'short' ? `${pod.node} · ↻${pod.restarts}` : pod.node;
+  const details = (
+    <>
+      {(shape === 'short' || isRunning) && <span className={styles['badge']}>{pod.version}</span>}
+      <span className={styles['status']}>{isRunning ? place : status}</span>
+      {pod.standIn && (
+        <span className={styles['standIn']} title={t('standInHint')}>
+          {t('standIn')}
+        </span>
+      )}
+    </>
+  );
+  return (
+    <CardFrame {...props} phase={pod.phase}>
+      <span className={styles['row']}>
+        <PhaseGlyph phase={pod.phase} />
+        <span className={styles['podName']}>
+          {(shape === 'short' || suffix.length < 3) && <span>{prefix}</span>}
+          <span>{suffix}</span>
+        </span>
+        {shape === 'line' && details}
+      </span>
+      {shape === 'short' && <span className={styles['row']}>{details}</span>}
+    </CardFrame>
+  );
+}
+
+interface CellProps {
+  readonly objectKey: string;
+  readonly pod: PodSummary;
+  readonly outdated: boolean | undefined;
+}
+
+const Cell = memo(function Cell({ objectKey, pod, outdated }: CellProps): React.JSX.Element {
+  const isSelected = useIsSelected(objectKey);
+  const isInFocus = useIsInFocus(objectKey);
+  // The list is the keyboard's way to these pods; a hundred tab stops would bury the other cards.
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={styles['cell']}
+      title={`${pod.name} · ${pod.status} · ${pod.version}`}
+      data-testid={`object-Pod-${pod.name}`}
+      data-phase={pod.phase}
+      data-outdated={outdated}
+      data-selected={isSelected || undefined}
+      data-now={isInFocus || undefined}
+      onClick={() => inspect(objectKey)}
+    >
+      <PhaseGlyph phase={pod.phase} decorative />
+    </button>
+  );
+});
+
+export function PodGrid({ card }: { readonly card: Extract<Card, { shape: 'grid' }> }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  const summaries = useWorld(({ model }) => model.pods);
+  const pods = card.pods.flatMap((object) => {
+    const pod = summaries.get(summaryKey(object));
+    return pod ? [{ object, pod }] : [];
+  });
+  const running = pods.filter(({ pod }) => pod.phase === 'Running');
+  const hidden = pods.length - card.capacity;
+  // If not all fit, the pods that need attention are the ones to keep.
+  const shown = hidden > 0 ? [...pods.filter(({ pod }) => pod.phase !== 'Running'), ...running].slice(0, card.capacity) : pods;
+  return (
+    <div className={styles['grid']} data-identity={identityAttribute(card.workload)} data-testid="pod-grid">
+      <b>{t('grid.ready', { ready: running.length, total: pods.length })}</b>
+      <div>
+        {shown.map(({ object, pod }) => (
+          <Cell key={object.key} objectKey={object.key} pod={pod} outdated={object.outdated} />
+        ))}
+      </div>
+      <span className={styles['row']}>
+        {hidden > 0 && <span className={styles['fact']}>{t('grid.more', { count: hidden })}</span>}
+        {pods.some(({ pod }) => pod.standIn) && (
+          <span className={styles['standIn']} title={t('standInHint')}>
+            {t('standIn')}
+          </span>
+        )}
+      </span>
+      <WaitBadge keys={card.pods.map(({ key }) => key)} />
+    </div>
+  );
+}
+
+export function Vacancy({ card: { label, reason } }: { readonly card: Extract<Card, { shape: 'vacancy' }> }): React.JSX.Element {
+  const { t } = useTranslation('apps');
+  return (
+    <div className={styles['vacancy']} data-testid={`vacancy-${label}`}>
+      <span className={styles['fact']}>{`${label} · ${t(`vacancy.${reason}`)}`}</span>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+// What clicking in the Apps view does.
+import { create } from 'zustand';
+import type { AppObject } from '../../../protocol/index.ts';
+import { clearSelection, select } from '../../../state/selection.ts';
+import { closeInspector, openInspector, showTerminal } from '../../frame/layout.ts';
+import { notify, reasonOf } from '../../shared/notices.ts';
+import { quote } from '../../terminal/parse.ts';
+
+export function commandLine(args: readonly string[]): string {
+  return ['kubectl', ...args].map(quote).join(' ');
+}
+
+/** Types a kubectl command into the terminal and runs it. */
+export function runKubectl(args: readonly string[]): void {
+  showTerminal(true);
+  import('../../terminal/session.ts').then(
+    ({ start }) => start(commandLine(args)),
+    (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
+  );
+}
+
+export function inspect(key: string): void {
+  select({ type: 'object', key });
+  openInspector();
+}
+
+export function deselect(): void {
+  clearSelection();
+  closeInspector();
+}
+
+interface Edit {
+  readonly field: 'image' | 'labels';
+  readonly object: AppObject;
+}
+
+/** The open dialog. It is kept outside the cards, which come and go while the cluster runs. */
+export const useEdit = create<{ readonly edit: Edit | undefined }>(() => ({ edit: undefined }));
+
+export function setEdit(edit: Edit | undefined): void {
+  useEdit.setState({ edit });
+}

@@ -1,0 +1,15 @@
+// The view's English texts load with the view; the Chinese ones are part of that language's download.
+import i18next from 'i18next';
+import { useCallback } from 'react';
+import { useTranslation } from 'react-i18next';
+import en from '../../../i18n/en/apps.ts';
+import type { Format } from '../../../view/apps/geometry.ts';
+
+i18next.addResourceBundle('en', 'apps', en);
+
+/** Returns a function that words a phrase in the current language. */
+export function useFormat(): Format {
+  const { t } = useTranslation('apps');
+  // Each code has its own parameters, which the typed `t` cannot express for a union of codes.
+  return useCallback(({ code, params }) => t(`phrase.${code}` as 'phrase.missing', params), [t]);
+}

@@ -1,0 +1,68 @@
+// The geometry of the chart of pods by revision.
+import type { AppObject, RolloutSample } from '../../protocol/index.ts';
+import type { Box } from './geometry.ts';
+
+interface Block {
+  readonly id: string;
+  readonly box: Box;
+  /** 0 for the newest revision. */
+  readonly age: number;
+  readonly starting: boolean;
+}
+
+interface Bound {
+  readonly path: string;
+  readonly labelY: number;
+}
+
+const MIN_BARS = 16;
+/** Room above the highest bar for half a line of text. */
+const TOP = 8;
+const LABEL_HEIGHT = 14;
+
+/** Stacks ready pods below starting ones, so that the lower bound can be read against the first and the upper against all. */
+export function chartOf(
+  samples: readonly RolloutSample[],
+  width: number,
+  height: number,
+): { readonly blocks: readonly Block[]; readonly max: Bound; readonly min: Bound } {
+  const highest = Math.max(
+    1,
+    ...samples.map(({ ready, starting, maxPods }) =>
+      Math.max(
+        maxPods,
+        [...ready, ...starting].reduce((a, b) => a + b, 0),
+      ),
+    ),
+  );
+  const unit = (height - TOP - 1) / highest;
+  const yOf = (count: number): number => height - 1 - count * unit;
+  const pitch = width / Math.max(MIN_BARS, samples.length);
+  const blocks = samples.flatMap(({ ready, starting }, bar) => {
+    let below = 0;
+    return [...ready, ...starting].flatMap((count, index): Block[] => {
+      if (count === 0) return [];
+      below += count;
+      const box = { x: bar * pitch + 1, y: yOf(below), width: Math.max(1, pitch - 3), height: Math.max(1, count * unit - 1) };
+      return [{ id: `${bar}/${index}`, box, age: ready.length - 1 - (index % ready.length), starting: index >= ready.length }];
+    });
+  });
+  const pathOf = (bound: 'maxPods' | 'minAvailable'): string =>
+    `${samples.map((sample, bar) => `${bar === 0 ? 'M0 ' : `H${bar * pitch}V`}${yOf(sample[bound])}`).join('')}H${width}`;
+  const last = samples.at(-1);
+  const maxY = Math.min(yOf(last?.maxPods ?? 0), height - TOP - LABEL_HEIGHT);
+  const minY = Math.min(height - TOP, Math.max(maxY + LABEL_HEIGHT, yOf(last?.minAvailable ?? 0)));
+  return { blocks, max: { path: pathOf('maxPods'), labelY: maxY }, min: { path: pathOf('minAvailable'), labelY: minY } };
+}
+
+/** Picks the Deployment to chart: the selected application's, else one that is updating, else the one with the newest ReplicaSet. */
+export function chartedDeployment(objects: readonly AppObject[], selectedKey: string | undefined): AppObject | undefined {
+  const deployments = objects.filter(({ kind, controller }) => kind === 'Deployment' && controller);
+  const of = (object: AppObject | undefined): AppObject | undefined => deployments.find(({ workload }) => workload === object?.workload);
+  return (
+    of(objects.find(({ key }) => key === selectedKey)) ??
+    deployments.find(({ controller }) => controller?.rollout?.updating) ??
+    of(objects.findLast(({ controller }) => controller?.revision)) ??
+    deployments[0]
+  );
+}
