@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Language } from '../../i18n/index.ts';
 import { whenIdle, whenWorldIsUp } from '../when.ts';
 import { Button } from '../shared/Button.tsx';
+import { isImeKey } from '../shared/ime.ts';
 import { EmptyState } from '../shared/EmptyState.tsx';
 import { later, loadTheRest } from '../shared/later.tsx';
 import { usePreferences } from '../shared/preferences.ts';
@@ -74,7 +75,7 @@ function whenNotComposing(run: () => void): void {
 function useEditorKeys(onDiff: () => void): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || event.isComposing) return;
+      if (event.defaultPrevented || isImeKey(event)) return;
       const mod = event.ctrlKey || event.metaKey;
       if (event.key === 'Enter' && mod) void applyFile(event.shiftKey);
       else if (event.key === 'Enter' && event.altKey) onDiff();

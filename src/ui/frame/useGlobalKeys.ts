@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import { closeScheduling } from '../../state/scheduling.ts';
 import { setPreference, usePreferences } from '../shared/preferences.ts';
+import { isImeKey } from '../shared/ime.ts';
 import { isTyping, listShortcuts } from '../shared/shortcuts.ts';
 import {
   closeInspector,
@@ -91,7 +92,7 @@ export function useGlobalKeys(): void {
     };
     const onKeyDown = (event: KeyboardEvent): void => {
       const free = !event.defaultPrevented || claimedByTooltip;
-      if (free && !event.isComposing && handle(event)) event.preventDefault();
+      if (free && !isImeKey(event) && handle(event)) event.preventDefault();
     };
     globalThis.addEventListener('keydown', before, { capture: true });
     globalThis.addEventListener('keydown', onKeyDown);

@@ -6,6 +6,7 @@ import { type Resource, resourcesNow } from '../../state/resources.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
 import { Dialog } from '../shared/Dialog.tsx';
+import { isImeKey } from '../shared/ime.ts';
 import { openInspector, PANEL_IDS } from '../frame/layout.ts';
 import styles from './SearchDialog.module.css';
 
@@ -40,8 +41,9 @@ export function SearchDialog({ onClose }: { readonly onClose: () => void }): Rea
     openInspector();
   };
   const onKeyDown = (event: React.KeyboardEvent): void => {
+    if (isImeKey(event.nativeEvent)) return;
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
-    if (event.key === 'Enter' && !event.nativeEvent.isComposing) open(found[current]);
+    if (event.key === 'Enter') open(found[current]);
     else if (step === 0) return;
     setChosen(Math.max(0, Math.min(found.length - 1, current + step)));
     event.preventDefault();

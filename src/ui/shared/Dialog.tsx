@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { IconButton } from './Button.tsx';
 import { cx } from './classNames.ts';
 import styles from './Dialog.module.css';
+import { isImeKey } from './ime.ts';
 
 interface DialogProps {
   readonly open: boolean;
@@ -24,6 +25,11 @@ interface DialogProps {
 function focusDialog(event: Event): void {
   event.preventDefault();
   if (event.target instanceof HTMLElement) (event.target.querySelector<HTMLElement>('[data-dialog-start]') ?? event.target).focus();
+}
+
+/** Escape in an input method, or in a field marked `data-handles-escape`, cancels only that. */
+function keepOpenWhileEditing(event: KeyboardEvent): void {
+  if (isImeKey(event) || (event.target instanceof HTMLElement && event.target.hasAttribute('data-handles-escape'))) event.preventDefault();
 }
 
 /** A dialog over the page. Focus stays inside and returns to where it came from; Esc closes. */
@@ -48,6 +54,7 @@ export function Dialog({ open, onClose, title, explain, size, testId, focusAfter
           className={cx(styles['dialog'], size && styles[size])}
           data-testid={testId}
           onOpenAutoFocus={focusDialog}
+          onEscapeKeyDown={keepOpenWhileEditing}
           onCloseAutoFocus={onCloseAutoFocus}
           {...(explain === undefined ? { 'aria-describedby': undefined } : {})}
         >

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { commonStart, complete } from './complete.ts';
+import { isImeKey } from '../shared/ime.ts';
 import { draft, keepDraft, remember, remembered } from './history.ts';
 import { knownNow } from './known.ts';
 import { isTaken, useLog } from './log.ts';
@@ -105,7 +106,7 @@ export function Prompt(props: PromptProps): React.JSX.Element {
     if (globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
   }, []);
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
-    if (!event.nativeEvent.isComposing && handle(event, line, props)) event.preventDefault();
+    if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();
   };
   return (
     <div className={styles['prompt']}>
