@@ -83,8 +83,24 @@ export interface MemberFacts {
   readonly serves: boolean;
 }
 
+/**
+ * Decides where a component is drawn. `control`: a control loop beside the API server. `addon`: a small chip. `occasional`: a chip
+ * that appears only while it sends or receives. `external`: the same, outside the cluster.
+ */
+export type ComponentRole = 'client' | 'api' | 'store' | 'control' | 'addon' | 'occasional' | 'external';
+
+export interface ComponentSummary {
+  /** An actor id: a kind, with an instance if there are several, as in `etcd/etcd-0`. */
+  readonly id: string;
+  readonly role: ComponentRole;
+}
+
 /** What is known about the components at a glance. */
 export interface ComponentFacts {
+  /** The components outside the nodes, in drawing order. */
+  readonly components: readonly ComponentSummary[];
+  /** The kinds of actor that every node runs, such as `kubelet`. */
+  readonly nodeComponents: readonly string[];
   /** The parts of the control plane that can be stopped. */
   readonly parts: readonly { readonly id: string; readonly stopped: boolean }[];
   readonly etcd: {

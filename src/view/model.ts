@@ -46,6 +46,8 @@ export const EMPTY_MODEL: Model = {
   nodes: new Map(),
   objects: new Map(),
   facts: {
+    components: [],
+    nodeComponents: [],
     parts: [],
     etcd: { revision: 0, keys: 0, recent: [], members: [] },
     scheduler: { active: [], backoff: [], unschedulable: [], gated: [], leading: false },

@@ -22,6 +22,7 @@ import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { RuntimeState } from '../sim/node/runtime/state.ts';
 import { queueFacts } from '../sim/scheduler/actor.ts';
 import type { SchedulerState } from '../sim/scheduler/actor.ts';
+import { listComponents } from './component-list.ts';
 import { memberFacts, memberRows } from './members.ts';
 import type { ComponentAnswer, ComponentFacts, NodeSummary } from '../protocol/index.ts';
 
@@ -35,6 +36,7 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
   const manager = kernel.stateOf('kube-controller-manager') as ControllerManagerState | undefined;
   const scheduler = kernel.stateOf('kube-scheduler') as SchedulerState | undefined;
   return {
+    ...listComponents(kernel.actorIds()),
     parts: partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot).map((id) => ({ id, stopped: isStopped(kernel, id) })),
     etcd: { ...etcdFacts(etcdIn(kernel)), members: memberFacts(kernel) },
     scheduler: scheduler ? queueFacts(scheduler) : NO_QUEUE,

@@ -1,17 +1,15 @@
-import { workloadOf } from '../base/workload.ts';
 import { findCondition } from '../sim/api/conditions.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { Node, Pod } from '../sim/api/generated/types.ts';
-import type { Kind } from '../sim/api/kind.ts';
-import { controllerOf } from '../sim/api/meta.ts';
 import { milliValue, value } from '../sim/api/quantity.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 import type { KeyValue } from '../sim/wire/etcd.ts';
-import { type PictureKind, kindAt, resourcesBehind } from './picture-kinds.ts';
+import { summariseObject, summaryKey } from './object-summary.ts';
+import { kindAt, resourcesBehind } from './picture-kinds.ts';
 import { summarisePod } from './pod-summary.ts';
 import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from '../protocol/index.ts';
 
-/** Leases and events change without end and have no place on the stage. */
+/** Leases and events change constantly and are not drawn. */
 const HIDDEN = ['/registry/leases/', '/registry/events/', '/registry/masterleases/', 'compact_rev_key'];
 const FIRST = '/registry/';
 const LAST = '/registry0';
@@ -21,7 +19,7 @@ type MachineOf = (node: string) => Machine;
 type RunsStandIn = (pod: Pod) => boolean;
 const isAlike = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
-/** Keeps account of what the page was told, so that it can be told the difference. */
+/** Tracks what the page has been sent, so that each update carries only the difference. */
 export class Picture {
   private reported = 0;
   private etcdKeys = new Map<string, string>();
@@ -140,12 +138,6 @@ class Collector {
   }
 }
 
-/** `deployments.apps/default/web`, `nodes//node-1`. */
-export function summaryKey(kind: Pick<Kind, 'group' | 'plural'>, object: ApiObject): string {
-  const resource = kind.group ? `${kind.plural}.${kind.group}` : kind.plural;
-  return `${resource}/${object.metadata.namespace ?? ''}/${object.metadata.name ?? ''}`;
-}
-
 function summariseNode(node: Node, machine: Machine): NodeSummary {
   const { metadata, spec, status } = node;
   const allocatable = status?.allocatable ?? {};
@@ -162,24 +154,4 @@ function summariseNode(node: Node, machine: Machine): NodeSummary {
     maxPods: value(allocatable['pods'] ?? 0),
     images: status?.images?.length ?? 0,
   };
-}
-
-function summariseObject(kind: PictureKind, object: ApiObject, nowMs: number): ObjectSummary {
-  const owner = controllerOf(object);
-  return {
-    key: summaryKey(kind, object),
-    kind: kind.kind,
-    namespace: object.metadata.namespace ?? '',
-    name: object.metadata.name ?? '',
-    uid: object.metadata.uid ?? '',
-    owner: owner ? `${owner.kind}/${owner.name}` : '',
-    workload: workloadOf(object),
-    brief: briefOf(kind, object, nowMs),
-  };
-}
-
-/** The first cell after the name in the kind's own table: READY, STATUS, TYPE … */
-function briefOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
-  const index = kind.columns.findIndex((column) => column.name !== 'Name' && column.name !== 'Age');
-  return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
 }

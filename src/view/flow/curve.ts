@@ -1,4 +1,4 @@
-// Lines of the stage: smooth ways of one or more cubic pieces, in px of the scene.
+// Geometry of the Flow view: boxes, and curves made of cubic pieces, in scene px.
 
 export interface Point {
   readonly x: number;
@@ -17,7 +17,7 @@ export interface Piece {
   readonly control2: Point;
   readonly end: Point;
 }
-/** A way of pieces that follow each other; at least one. */
+/** One or more pieces, each starting where the last one ends. */
 export interface Curve {
   readonly pieces: readonly [Piece, ...Piece[]];
 }
@@ -41,24 +41,48 @@ export function between(a: Box, b: Box): Curve {
 }
 
 /** Leaves and arrives level. */
-function sideways(start: Point, end: Point): Piece {
+export function sideways(start: Point, end: Point): Piece {
   const bend = Math.max(Math.min(24, Math.abs(end.x - start.x)), Math.abs(end.x - start.x) * 0.5) * Math.sign(end.x - start.x);
   return { start, control1: { x: start.x + bend, y: start.y }, control2: { x: end.x - bend, y: end.y }, end };
 }
 
-/** To a box above and beside the other, at the left or at the right: leaves level and arrives from below. */
-export function upTo(from: Box, to: Box): Curve {
-  const start = { x: from.x < to.x ? from.x + from.width : from.x, y: sideY(from, to) };
-  const end = { x: to.x + to.width / 2, y: to.y + to.height };
-  const corner = { x: end.x, y: start.y };
-  return { pieces: [{ start, control1: corner, control2: corner, end }] };
+/** Connects two boxes in different rows: straight where they share a column, else in an S. */
+export function vertical(a: Box, b: Box): Curve {
+  if (Math.min(a.x + a.width, b.x + b.width) > Math.max(a.x, b.x)) return between(a, b);
+  const down = b.y > a.y;
+  const start = { x: centreOf(a).x, y: down ? a.y + a.height : a.y };
+  const end = { x: centreOf(b).x, y: down ? b.y : b.y + b.height };
+  const y = (start.y + end.y) / 2;
+  return { pieces: [{ start, control1: { x: start.x, y }, control2: { x: end.x, y }, end }] };
 }
 
-/** From below a card to a point beside the row that it stands in, along the gap under the row. */
-export function outBelow({ x, y, width, height }: Box, end: Point): Piece {
-  const start = { x: x + width - Math.min(width / 2, 24), y: y + height };
-  const corner = { x: start.x, y: end.y };
-  return { start, control1: corner, control2: corner, end };
+const CORNER_RADIUS = 10;
+
+/** Follows straight lines from point to point, with rounded corners. */
+export function through(first: Point, ...rest: readonly Point[]): Curve {
+  const points = [first, ...rest].filter((point, i, all) => i === 0 || distance(point, all[i - 1] ?? point) > 0);
+  const pieces: Piece[] = [];
+  let at = first;
+  for (const [i, corner] of points.slice(1, -1).entries()) {
+    const [start, end] = [towards(corner, points[i] ?? corner), towards(corner, points[i + 2] ?? corner)];
+    pieces.push(straight(at, start), { start, control1: corner, control2: corner, end });
+    at = end;
+  }
+  const [head, ...tail] = [...pieces, straight(at, points.at(-1) ?? first)];
+  return { pieces: [head ?? straight(first, first), ...tail] };
+}
+
+const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
+const mix = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
+const towards = (corner: Point, other: Point): Point => mix(corner, other, Math.min(0.5, CORNER_RADIUS / distance(corner, other)));
+const straight = (start: Point, end: Point): Piece => ({ start, control1: mix(start, end, 1 / 3), control2: mix(start, end, 2 / 3), end });
+
+export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
+
+/** The direction in which a curve arrives, in degrees. */
+export function endAngle(curve: Curve): number {
+  const [end, before] = [endOf(curve), pointAt(curve, 1 - Math.min(0.5, 6 / lengthOf(curve)))];
+  return (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;
 }
 
 /** A tall box lets lines leave at several heights, so that they do not all run together. */
@@ -68,31 +92,12 @@ function sideY(box: Box, other: Box): number {
   return Math.min(Math.max(wanted, box.y + margin), box.y + box.height - margin);
 }
 
-/**
- * To a box in a grid behind its first column, around what stands before it: along the gap above the row, then down the gap
- * before the column. `gap` is what the grid leaves between its tiles, `tile` the one that holds `to`, `left` where the grid begins.
- */
-export function around(from: Box, to: Box, tile: Box, left: number, gap: number): Curve {
-  const lane: Point = { x: left - gap, y: tile.y - gap / 2 };
-  const turn = tile.x - gap / 2;
-  const end = { x: to.x, y: to.y + to.height / 2 };
-  const start = { x: from.x + from.width, y: sideY(from, { ...lane, width: 0, height: 0 }) };
-  const corner = { x: turn - gap / 2, y: lane.y };
-  return {
-    pieces: [
-      sideways(start, lane),
-      sideways(lane, corner),
-      { start: corner, control1: { x: turn, y: lane.y }, control2: { x: turn, y: end.y }, end },
-    ],
-  };
-}
-
 /** Between neighbours inside one tile, or within one of them: a low arc under the parts. `scale` is how many px of the scene a px of the tile takes. */
 export function arc(a: Box, b: Box, scale: number): Curve {
   const aside = a === b ? a.width / 4 : 0;
   const start = { x: a.x + a.width / 2 - aside, y: a.y + a.height };
   const end = { x: b.x + b.width / 2 + aside, y: b.y + b.height };
-  const depth = Math.min(18 * scale, 6 * scale + Math.abs(end.x - start.x) * 0.06);
+  const depth = Math.min(18 * scale, 11 * scale + Math.abs(end.x - start.x) * 0.04);
   return { pieces: [{ start, control1: { x: start.x, y: start.y + depth }, control2: { x: end.x, y: end.y + depth }, end }] };
 }
 

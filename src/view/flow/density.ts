@@ -1,51 +1,78 @@
-// How the pods of a node fit into its tile: with their names while they are few, then as ever smaller signs.
+// How pods fit into a space: as cards while they are few, then as ever smaller signs.
+import type { Box } from './curve.ts';
 
-export type DensityName = 'named' | 'some' | 'many' | 'crowd' | 'specks';
-export interface Density {
-  readonly name: DensityName;
-  /** The side of a sign in px. */
-  readonly glyph: number;
-  /** So many pods are drawn; the rest is a number. */
-  readonly shown: number;
-  /** So many stand side by side; one alone has all the room for its name. */
+/** `card`: name, version and status. `line`: name and version. `suffix`: the end of the name. The others have only the phase glyph. */
+export type Density = 'card' | 'line' | 'suffix' | 'chip' | 'many' | 'crowd' | 'specks';
+
+export interface PodGrid {
+  readonly density: Density;
   readonly columns: number;
-}
-
-interface Step {
-  readonly name: DensityName;
-  readonly glyph: number;
+  /** The size of one pod, and the gap between two. */
   readonly width: number;
   readonly height: number;
+  readonly gap: number;
+  /** How many pods are drawn; the rest is a number. */
+  readonly shown: number;
+  readonly usedWidth: number;
+  readonly usedHeight: number;
 }
-const CROWD: Step = { name: 'crowd', glyph: 6, width: 8, height: 8 };
-const STEPS: readonly Step[] = [
-  { name: 'named', glyph: 16, width: 172, height: 24 },
-  { name: 'some', glyph: 16, width: 24, height: 24 },
-  { name: 'many', glyph: 11, width: 13, height: 13 },
-  CROWD,
-  { name: 'specks', glyph: 4, width: 6, height: 6 },
-];
-/** Where not even specks fit, a crowd is drawn with the rest as a number: what `+12` takes, in its signs. */
-const REST = 4;
 
-/** The roomiest way to draw `count` pods in `width` × `height` px. Where tiles have no room for names, start at `from`. */
-export function densityFor(count: number, width: number, height: number, from: DensityName = 'named'): Density {
-  const steps = STEPS.slice(STEPS.findIndex((step) => step.name === from));
-  const room = (step: Step): number => Math.max(0, Math.floor(width / step.width)) * Math.max(0, Math.floor(height / step.height));
-  const fitting = steps.find((step) => room(step) >= count);
-  const last = fitting ?? CROWD;
+interface Size {
+  readonly density: Density;
+  readonly width: number;
+  readonly widest?: number;
+  readonly height: number;
+  readonly gap: number;
+}
+
+const CHIP: Size = { density: 'chip', width: 20, height: 20, gap: 2 };
+const CROWD: Size = { density: 'crowd', width: 7, height: 7, gap: 1 };
+const SIZES: readonly Size[] = [
+  { density: 'card', width: 150, widest: 230, height: 42, gap: 6 },
+  { density: 'card', width: 132, widest: 230, height: 32, gap: 4 },
+  { density: 'line', width: 124, widest: 200, height: 20, gap: 3 },
+  { density: 'suffix', width: 58, widest: 72, height: 20, gap: 2 },
+  CHIP,
+  { density: 'many', width: 12, height: 12, gap: 1 },
+  CROWD,
+  { density: 'specks', width: 5, height: 5, gap: 1 },
+];
+/** The room that `+120` takes. */
+const REST_WIDTH = 34;
+
+/** Returns the roomiest grid for `count` pods. With `clickable`, pods stay large enough to click and the rest is counted. */
+export function podGridFor(count: number, space: Pick<Box, 'width' | 'height'>, clickable = false): PodGrid {
+  const sizes = clickable ? SIZES.slice(0, SIZES.indexOf(CHIP) + 1) : SIZES;
+  const fit = (room: number, length: number, gap: number): number => Math.max(0, Math.floor((room + gap) / (length + gap)));
+  const capacity = ({ width, height, gap }: Size): number => fit(space.width, width, gap) * fit(space.height, height, gap);
+  const fitting = sizes.find((size) => capacity(size) >= count);
+  const size = fitting ?? (clickable ? CHIP : CROWD);
+  const { density, height, gap } = size;
+  const columns = Math.max(1, Math.min(count, fit(space.width, size.width, gap)));
+  const width = Math.min(size.widest ?? size.width, Math.floor((space.width + gap) / columns - gap));
+  const shown = fitting ? count : Math.max(0, capacity(size) - Math.ceil(REST_WIDTH / (width + gap)));
   return {
-    name: last.name,
-    glyph: last.glyph,
-    shown: fitting ? count : Math.max(0, room(last) - REST),
-    columns: Math.max(1, Math.min(count, Math.floor(width / last.width))),
+    density,
+    columns,
+    width,
+    height,
+    gap,
+    shown,
+    usedWidth: columns * (width + gap),
+    usedHeight: Math.ceil(count / columns) * (height + gap),
   };
+}
+
+/** The box of the pod at `index`, in a grid that starts at `origin`. */
+export function podBox({ columns, width, height, gap, shown }: PodGrid, origin: Box, index: number): Box {
+  const at = Math.min(index, shown);
+  return { x: origin.x + (at % columns) * (width + gap), y: origin.y + Math.floor(at / columns) * (height + gap), width, height };
 }
 
 /** A pod with its sandbox, a container and a volume, seen from near. */
 const INSIDE = { width: 244, height: 88 } as const;
 
-/** Whether so many pods can show what is inside them in `width` × `height` px. */
-export function insideFits(count: number, width: number, height: number): boolean {
+/** Whether `count` pods have room to show what is inside them. */
+export function insideFits(count: number, { width, height }: Pick<Box, 'width' | 'height'>): boolean {
   return Math.floor(width / INSIDE.width) * Math.floor(height / INSIDE.height) >= Math.max(1, count);
 }

@@ -1,6 +1,7 @@
 // How the nodes share their place on the stage. Tiles shrink and say less as nodes get more, so that all stay in view and
 // nothing else has to shrink. Units are px of the scene.
 import type { Box } from './curve.ts';
+import { hasRoomForParts } from './tile.ts';
 
 /** parts: kubelet, runtime, plugins and pods; cells: a name and pod cells; dots: one small square a node. */
 export type TileLevel = 'parts' | 'cells' | 'dots';
@@ -19,7 +20,7 @@ export interface ZoneLabel {
   readonly box: Box;
 }
 
-export interface Shape {
+interface Shape {
   readonly level: TileLevel;
   readonly columns: number;
   readonly width: number;
@@ -29,36 +30,43 @@ export interface Shape {
   /** Each zone has rows of its own, under its name. */
   readonly zoned: boolean;
 }
-export interface Grid {
+interface Grid {
   readonly shape: Shape;
   readonly tiles: readonly Tile[];
   readonly zones: readonly ZoneLabel[];
-  readonly bottom: number;
 }
 
-/** What a design says of small clusters: up to so many nodes have such tiles. */
-export interface FewNodes extends Pick<Shape, 'level' | 'columns' | 'height' | 'gap'> {
-  readonly upTo: number;
-}
+const ZONE_LABEL_HEIGHT = 18;
+/** The smallest cell holds a number and one row of pods. More than `most` nodes are drawn on a canvas. */
+const CELL = { widest: 84, narrowest: 44, highest: 64, lowest: 34, gap: 3, most: 60 } as const;
+const DOT = { largest: 32, smallest: 3 } as const;
+/** Up to this many nodes are drawn as large as possible, without zones. */
+const FEW = 12;
+const TILE_HIGHEST = 220;
 
-const ZONE_LABEL_HEIGHT = 17;
-/** The least is a number and one row of pods. */
-const CELL = { widest: 84, narrowest: 44, highest: 50, lowest: 35, gap: 3 } as const;
-const DOT = { largest: 32, smallest: 4 } as const;
-
-/** The roomiest grid that fits into `place`, in a stable order: by zone where zones are drawn, then by name as people count. */
-export function gridFor(nodes: readonly SceneNode[], place: Box, few: readonly FewNodes[]): Grid {
+/** Returns the roomiest grid that fits into `place`, ordered by zone where zones are drawn, then by name. */
+export function gridFor(nodes: readonly SceneNode[], place: Box): Grid {
   const sorted = nodes.toSorted((a, b) => collator.compare(a.name, b.name));
   const zones = groupByZone(sorted);
   const sizes = zones.map((group) => group.length);
-  const designed = few.find(({ upTo }) => nodes.length <= upTo);
-  const shape = designed
-    ? { ...designed, width: widthOf(place, designed.columns, designed.gap), zoned: false }
-    : (cellsFor(sizes, place) ??
-      dotsFor(sizes, place, true) ??
-      dotsFor([nodes.length], place, false) ??
-      dotsOf(DOT.smallest, place, false));
+  const count = nodes.length;
+  const shape =
+    (count <= FEW ? fewFor(count, place) : undefined) ??
+    (count <= CELL.most ? (cellsFor(sizes, place, true) ?? cellsFor([count], place, false)) : undefined) ??
+    dotsFor(sizes, place, true) ??
+    dotsFor([count], place, false) ??
+    dotsOf(DOT.smallest, place, false);
   return placeTiles(shape.zoned ? zones : [sorted], shape, place);
+}
+
+function fewFor(count: number, place: Box): Shape | undefined {
+  const gap = place.height < 300 ? 4 : 8;
+  const shapes = [1, 2, 3].map((columns): Shape => {
+    const width = widthOf(place, columns, gap);
+    const height = Math.min(TILE_HIGHEST, heightFor([Math.max(1, count)], place, { columns, gap, zoned: false }));
+    return { level: hasRoomForParts(width, height) ? 'parts' : 'cells', columns, width, height, gap, zoned: false };
+  });
+  return shapes.find(({ level }) => level === 'parts') ?? shapes.find(({ height }) => height >= 56);
 }
 
 /** node-2 before node-10. */
@@ -77,11 +85,11 @@ function heightFor(sizes: readonly number[], place: Box, { columns, gap, zoned }
   return Math.floor((place.height + gap - (zoned ? sizes.length * ZONE_LABEL_HEIGHT : 0)) / rows - gap);
 }
 
-function cellsFor(sizes: readonly number[], place: Box): Shape | undefined {
+function cellsFor(sizes: readonly number[], place: Box, zoned: boolean): Shape | undefined {
   const { gap } = CELL;
   for (let columns = Math.ceil(place.width / CELL.widest); widthOf(place, columns, gap) >= CELL.narrowest; columns++) {
-    const height = Math.min(CELL.highest, heightFor(sizes, place, { columns, gap, zoned: true }));
-    if (height >= CELL.lowest) return { level: 'cells', columns, width: widthOf(place, columns, gap), height, gap, zoned: true };
+    const height = Math.min(CELL.highest, heightFor(sizes, place, { columns, gap, zoned }));
+    if (height >= CELL.lowest) return { level: 'cells', columns, width: widthOf(place, columns, gap), height, gap, zoned };
   }
   return undefined;
 }
@@ -115,13 +123,13 @@ function placeTiles(groups: readonly (readonly SceneNode[])[], shape: Shape, pla
     });
     top += Math.ceil(group.length / columns) * (height + gap);
   }
-  return { shape, tiles, zones, bottom: top - gap };
+  return { shape, tiles, zones };
 }
 
 /** Wide enough for `node-30`. */
 const NAME_FROM = 62;
 
-/** What a tile so many px wide is called: its number alone says more than `node-…`. */
+/** Shortens `node-28` to `28` on a tile that is too narrow for it. */
 export function nameOnTile(node: string, width: number): string {
   return width < NAME_FROM ? node.replace(/^node-(?=\d+$)/, '') : node;
 }

@@ -1,7 +1,10 @@
+// Finds places for the labels of messages.
 import { endOf, lengthOf, pointAt, startOf } from './curve.ts';
 import type { Box, Curve, Point } from './curve.ts';
-import { besideMemberLane } from './scene.ts';
+import { podGridFor } from './density.ts';
+import { MEMBERS } from './scene.ts';
 import type { Scene } from './scene.ts';
+import { inScene } from './tile.ts';
 
 export interface Capsule {
   readonly curve: Curve;
@@ -106,33 +109,30 @@ function covered(a: Box, b: Box): number {
   return width > 0 && height > 0 ? width * height : 0;
 }
 
-/** What of a tile is read: its header with the parts or the name, and the pods at its lower edge; in px of the tile. */
-const PARTS_TOP = 54;
-const PARTS_PODS = 25;
-const CELLS_TOP = 20;
+/** The boxes that hold text or pods, which labels should not cover. Dots have none, so that a label can rest at its node. */
+export function writtenParts(scene: Scene, podCount: (node: string) => number): readonly Box[] {
+  const cards = scene.cards
+    .flatMap(({ role, box }) => (role === 'store' && scene.members.length > 0 ? besideMemberLane(box) : [box]))
+    .map((box) => ({ ...box, x: box.x + PADDING, width: box.width - 2 * PADDING }));
+  const titles = [scene.controlPlane, scene.workers].map((zone) => ({ ...zone, width: ZONE_TITLE_WIDTH, height: scene.titleHeight }));
+  if (scene.shown === 'dots') return [...cards, ...titles];
+  const { head, pods } = scene.tile;
+  const tiles = scene.tiles.flatMap(({ node, box }) => {
+    const grid = podGridFor(podCount(node), pods);
+    const used = { ...pods, width: grid.usedWidth, height: grid.usedHeight };
+    return [head, used].map((part) => inScene(part, box, scene.nearness));
+  });
+  return [...cards, ...titles, ...tiles];
+}
 
-/**
- * Where there is something to read or to count: cards, and of a node's tile what stands above and below the lane of its inner calls.
- * `hasMembers`: etcd has several, who talk inside its card. Of many small tiles only the names; of dots nothing, so that a call inside a node rests at its node and not beside the whole grid.
- */
-export function writtenParts({ components, shown, tiles, nearness }: Scene, hasMembers = false): readonly Box[] {
-  const { etcd, ...others } = components;
-  const cards = [...Object.values(others), ...(hasMembers ? besideMemberLane(etcd) : [etcd])].map((box) => ({
-    ...box,
-    x: box.x + PADDING,
-    width: box.width - 2 * PADDING,
-  }));
-  if (shown === 'dots') return cards;
+const ZONE_TITLE_WIDTH = 130;
+
+/** The parts of the etcd card above and below the lane in which its members talk. */
+function besideMemberLane(etcd: Box): readonly Box[] {
+  const top = MEMBERS.top + MEMBERS.height;
+  const bottom = top + MEMBERS.lane;
   return [
-    ...cards,
-    ...tiles.flatMap(({ box }) => {
-      const inner = { x: box.x + PADDING / nearness, width: box.width - (2 * PADDING) / nearness };
-      if (shown === 'cells') return [{ ...inner, y: box.y, height: CELLS_TOP / nearness }];
-      const pods = PARTS_PODS / nearness;
-      return [
-        { ...inner, y: box.y, height: PARTS_TOP / nearness },
-        { ...inner, y: box.y + box.height - pods, height: pods },
-      ];
-    }),
+    { ...etcd, height: top - 4 },
+    { ...etcd, y: etcd.y + bottom + 4, height: etcd.height - bottom - 4 },
   ];
 }

@@ -1,117 +1,186 @@
 import { describe, expect, it } from 'vitest';
+import type { Hop } from '../../protocol/index.ts';
+import { listComponents } from '../../worker/component-list.ts';
 import { pointAt } from './curve.ts';
-import type { Box } from './curve.ts';
+import type { Box, Curve } from './curve.ts';
+import { podGridFor } from './density.ts';
 import { nameOnTile } from './grid.ts';
-import { heightInView, nearnessAt, sceneFor, variantFor, viewFor, viewInto } from './scene.ts';
-import { curveBetween } from './ways.ts';
+import { frameFor } from './layout.ts';
+import { parkingPlaces, writtenParts } from './parking.ts';
+import { curveBetween } from './routes.ts';
+import { anchorOf, nearnessAt, sceneFor, viewInto } from './scene.ts';
+import type { Cluster, Scene } from './scene.ts';
+import { arrowsOf, podTravel, wavesArrived } from './story.ts';
 
-const nodes = (count: number): { readonly name: string; readonly zone: string }[] =>
-  Array.from({ length: count }, (_, i) => ({ name: `node-${i + 1}`, zone: `zone-${i % 3}` }));
+const ADDONS = ['kubectl', 'csi-controller', 'metrics-server', 'cloud-controller-manager', 'load-balancer'];
+const PLANE = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+const ON_NODE = ['cni/node-1', 'csi-node/node-1', 'container-runtime/node-1', 'kubelet/node-1'];
+
+const cluster = (count: number, plane = PLANE): Cluster => ({
+  ...listComponents([...plane, ...ADDONS, ...ON_NODE]),
+  nodes: Array.from({ length: count }, (_, i) => ({ name: `node-${i + 1}`, zone: `zone-${i % 3}` })),
+});
+
+const SCREENS = [
+  ['a laptop', frameFor(1008, 620, false), 12],
+  ['a laptop beside the inspector', frameFor(628, 604, false), 12],
+  ['a small laptop', frameFor(716, 471, false), 12],
+  ['a low window', frameFor(956, 380, false), 12],
+  ['a projector', frameFor(1344, 700, true), 18],
+  ['a small projector with a lesson', frameFor(1220, 330, true), 18],
+] as const;
+const [[, LAPTOP]] = SCREENS;
+
 const overlap = (a: Box, b: Box): boolean => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
+  x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width + 0.01 && y + height <= outer.y + outer.height + 0.01;
+const boxesOf = (scene: Scene): readonly Box[] => [scene.toolbar, ...[...scene.cards, ...scene.tiles].map(({ box }) => box)];
+const clashes = (boxes: readonly Box[]): readonly Box[] => boxes.filter((box, i) => boxes.some((other, j) => j > i && overlap(box, other)));
 
-describe('the scene', () => {
-  for (const count of [1, 3, 6, 12, 13, 30, 60, 300, 1000, 2000]) {
-    it.each(['wide', 'compact', 'spread'] as const)(`keeps its size and overlaps nothing with ${count} nodes, %s`, (variant) => {
-      const scene = sceneFor(nodes(count), variant);
-      expect(scene.extent).toEqual(sceneFor(nodes(3), variant).extent);
-      const boxes = [...Object.values(scene.components), ...scene.tiles.map((tile) => tile.box)];
-      const clashes = boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)));
-      expect(clashes).toEqual([]);
-      expect(scene.tiles.every(({ box }) => box.x + box.width <= scene.extent.width + 1)).toBe(true);
-    });
-  }
-
-  it('keeps the components where they are, however many nodes there are', () => {
-    expect(sceneFor(nodes(1000)).components).toEqual(sceneFor(nodes(3)).components);
+describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
+  it('keeps text readable', () => {
+    expect(12 * frame.viewport.zoom).toBeGreaterThanOrEqual(letterPx);
   });
 
-  it('is wholly in view before a class beside the open editor, on a small screen', () => {
-    const [width, height] = [642, 555];
-    const scene = sceneFor(nodes(3), variantFor(width, height, 1.4));
-    const { x, zoom } = viewFor(scene, width, height, 1.4);
-    expect(x + scene.extent.width * zoom).toBeLessThanOrEqual(width);
-    expect(zoom).toBeGreaterThanOrEqual(1);
+  it.each([1, 3, 6, 12, 13, 30, 60, 300, 2000])('shows all of %i nodes without overlaps, and moves no component', (count) => {
+    const scene = sceneFor(cluster(count), frame);
+    expect(scene.tiles.filter(({ box }) => contains(scene.nodeArea, box))).toHaveLength(count);
+    expect(boxesOf(scene).every((box) => contains(scene.extent, box))).toBe(true);
+    expect(clashes(boxesOf(scene))).toEqual([]);
+    expect(scene.cards).toEqual(sceneFor(cluster(3), frame).cards);
   });
 
-  it.each([
-    ['a small laptop', 716, 471, 1],
-    ['a laptop', 1008, 604, 1],
-    ['a laptop beside the inspector', 628, 604, 1],
-    ['a projector', 1344, 700, 1.4],
-  ])('shows all nodes on %s from as near as it shows three', (_, width, height, uiScale) => {
-    const variant = variantFor(width, height, uiScale);
-    const sceneOf = (count: number) => sceneFor(nodes(count), variant, 1, heightInView(variant, width, height, uiScale));
-    expect(sceneOf(30).level).toBe('cells');
-    for (const count of [13, 30, 36, 37, 100, 300, 2000]) {
-      const scene = sceneOf(count);
-      const { y, zoom } = viewFor(scene, width, height, uiScale);
-      expect(zoom).toBeCloseTo(viewFor(sceneOf(3), width, height, uiScale).zoom);
-      expect(y + Math.max(...scene.tiles.map(({ box }) => box.y + box.height)) * zoom).toBeLessThanOrEqual(height);
+  it('gives three nodes their components and pod cards, and thirty their names', () => {
+    const { level, tile } = sceneFor(cluster(3), frame);
+    expect([level, podGridFor(2, tile.pods).density]).toEqual(['parts', 'card']);
+    expect(sceneFor(cluster(30), frame).level).toBe('cells');
+  });
+
+  it.each([3, 6])('draws no line from the API server across another card, with %i nodes', (count) => {
+    const scene = sceneFor(cluster(count), frame);
+    for (const actor of [...scene.cards.map(({ id }) => id), ...scene.tiles.map(({ node }) => `kubelet/${node}`)]) {
+      if (actor === 'kube-apiserver') continue;
+      const curve = curveBetween(scene, 'kube-apiserver', actor) as Curve;
+      const points = Array.from({ length: 99 }, (__, i) => ({ ...pointAt(curve, (i + 1) / 100), width: 0, height: 0 }));
+      const crossed = boxesOf(scene).filter((box) => box !== anchorOf(scene, actor)?.tile && points.some((point) => overlap(box, point)));
+      expect({ actor, crossed }).toEqual({ actor, crossed: [] });
     }
   });
+});
 
-  it('leaves the zones out where their names alone would fill the place', () => {
-    const scene = sceneFor(nodes(40).map(({ name }) => ({ name, zone: name })));
-    expect(scene.zones).toEqual([]);
-    expect(scene.extent).toEqual(sceneFor(nodes(3)).extent);
+describe('the component list', () => {
+  it('gives each listed instance a card of its own', () => {
+    const scene = sceneFor(
+      cluster(
+        3,
+        PLANE.flatMap((kind) => [1, 2, 3].map((i) => `${kind}/cp-${i}`)),
+      ),
+      LAPTOP,
+    );
+    expect(scene.cards.filter(({ role }) => role === 'api')).toHaveLength(3);
+    expect(scene.members.map(({ id }) => id)).toEqual(['etcd/cp-1', 'etcd/cp-2', 'etcd/cp-3']);
+    expect(clashes(boxesOf(scene))).toEqual([]);
+    expect(curveBetween(scene, 'kube-scheduler/cp-2', 'kube-apiserver/cp-1')).toBeDefined();
+  });
+
+  it('adds a listed component to every node', () => {
+    const listed = cluster(3);
+    const scene = sceneFor({ ...listed, nodeComponents: [...listed.nodeComponents, 'kube-proxy'] }, LAPTOP);
+    expect(scene.tile.parts.map(({ kind }) => kind)).toEqual(['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy']);
+    expect(clashes(scene.tile.parts.map(({ box }) => box))).toEqual([]);
+  });
+
+  it('has a route between any two actors in the scene, and none to others', () => {
+    const scene = sceneFor(cluster(30), LAPTOP);
+    const actors = [...PLANE, ...ADDONS, ...ON_NODE, 'kubelet/node-30'];
+    for (const from of actors)
+      for (const to of actors.filter((each) => each !== from))
+        expect(contains(scene.extent, { ...pointAt(curveBetween(scene, from, to) as Curve, 0.5), width: 0, height: 0 })).toBe(true);
+    expect(curveBetween(scene, 'kube-apiserver', 'kubelet/elsewhere')).toBeUndefined();
+  });
+
+  it('draws a program in a pod at the runtime of its node', () => {
+    const scene = sceneFor(cluster(3), LAPTOP);
+    expect(anchorOf(scene, 'coredns/node-2/0123456789ab')).toEqual(anchorOf(scene, 'container-runtime/node-2'));
+  });
+});
+
+describe('the grid of nodes', () => {
+  it('leaves out zones whose labels alone would fill it', () => {
+    const { nodes, ...rest } = cluster(40);
+    expect(sceneFor({ ...rest, nodes: nodes.map(({ name }) => ({ name, zone: name })) }, LAPTOP).zones).toEqual([]);
   });
 
   it('shortens only numbered nodes, and only on narrow tiles', () => {
     expect([nameOnTile('node-28', 80), nameOnTile('node-28', 48), nameOnTile('gpu-1', 48)]).toEqual(['node-28', '28', 'gpu-1']);
   });
 
-  it('counts nodes as people do', () => {
-    expect(
-      sceneFor(nodes(12))
-        .tiles.map((tile) => tile.node)
-        .slice(0, 3),
-    ).toEqual(['node-1', 'node-2', 'node-3']);
+  it('sorts node-2 before node-10', () => {
+    expect(sceneFor(cluster(12), LAPTOP).tiles[1]?.node).toBe('node-2');
   });
 
-  it('has a way between any two that talk, and none to what is not on it', () => {
-    const scene = sceneFor(nodes(30));
-    expect(curveBetween(scene, 'kube-apiserver', 'kubelet/node-30')).toBeDefined();
-    expect(curveBetween(scene, 'kubelet/node-1', 'container-runtime/node-1')).toBeDefined();
-    expect(curveBetween(scene, 'kube-apiserver', 'kubelet/elsewhere')).toBeUndefined();
-    expect(curveBetween(scene, 'metrics-server', 'kube-apiserver')).toBeDefined();
+  it.each([3, 30, 300, 1000])('shows the components of one of %i nodes from near', (count) => {
+    const whole = sceneFor(cluster(count), LAPTOP);
+    const nearness = nearnessAt(viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1).zoom, 1);
+    expect(nearness).toBeGreaterThan(1);
+    expect(sceneFor(cluster(count), LAPTOP, nearness).shown).toBe('parts');
   });
 
-  it('has programs of pods in the runtime of their node, and a way between the two', () => {
-    const scene = sceneFor(nodes(3));
-    expect(curveBetween(scene, 'coredns/node-2/0123456789ab', 'cni/node-1')).toEqual(
-      curveBetween(scene, 'container-runtime/node-2', 'cni/node-1'),
-    );
-    const [piece] = curveBetween(scene, 'ingress-nginx/node-1/0123456789ab', 'container-runtime/node-1')?.pieces ?? [];
-    expect((piece?.end.x ?? 0) - (piece?.start.x ?? 0)).toBeGreaterThan(20);
+  it('draws pods smaller as they get more, and counts those that do not fit', () => {
+    const space = { width: 318, height: 100 };
+    expect([4, 8, 20, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'suffix', 'chip', 'many']);
+    expect(podGridFor(20, { width: 130, height: 20 }, true)).toMatchObject({ density: 'chip', shown: 4 });
+    expect(podGridFor(5, { width: 0, height: 0 }).shown).toBe(0);
+  });
+});
+
+describe('message labels', () => {
+  const park = (scene: Scene, pairs: readonly (readonly [string, string])[]): readonly Box[] =>
+    parkingPlaces(
+      pairs.map(([from, to]) => ({ curve: curveBetween(scene, from, to) as Curve, width: 118, height: 24 })),
+      scene.extent,
+      writtenParts(scene, () => 1),
+    ).map(({ x, y }) => ({ x: x - 59, y: y - 9, width: 118, height: 18 }));
+
+  it.each(SCREENS.slice(0, 3))('cover neither text nor each other on %s', (_, frame) => {
+    const scene = sceneFor(cluster(3), frame);
+    const pairs = ['etcd', 'kube-scheduler', 'kube-controller-manager'].map((to) => ['kube-apiserver', to] as const);
+    const labels = park(scene, [...pairs, ['kubelet/node-1', 'cni/node-1']]);
+    expect(clashes(labels)).toEqual([]);
+    expect(labels.filter((label) => writtenParts(scene, () => 1).some((box) => overlap(box, label)))).toEqual([]);
   });
 
-  it.each([3, 5, 6])('draws no line at rest across a card or another node, with %i nodes', (count) => {
-    const scene = sceneFor(nodes(count));
-    for (const { node } of scene.tiles) {
-      const curve = curveBetween(scene, 'kube-apiserver', `kubelet/${node}`);
-      const crossed = [
-        ...Object.values(scene.components),
-        ...scene.tiles.filter((tile) => tile.node !== node).map((tile) => tile.box),
-      ].filter((box) =>
-        Array.from({ length: 99 }, (_, i) => i + 1).some((i) => {
-          const { x, y } = curve ? pointAt(curve, i / 100) : box;
-          return x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
-        }),
-      );
-      expect(crossed).toEqual([]);
-    }
+  it.each([30, 300])('of a call inside one of %i nodes rest near that node', (count) => {
+    const scene = sceneFor(cluster(count), LAPTOP);
+    const [label = scene.extent] = park(scene, [['kubelet/node-14', 'container-runtime/node-14']]);
+    const { x, y } = scene.tileOf.get('node-14')?.box ?? scene.extent;
+    expect(Math.hypot(label.x + 59 - x, label.y - y)).toBeLessThan(130);
+  });
+});
+
+describe('a story step', () => {
+  const hop = (from: string, to: string): Hop => ({ messageId: 1, from, to, kind: 'watch', label: '', failed: false });
+  const toKubelets = (count: number): readonly Hop[] =>
+    Array.from({ length: count }, (_, i) => hop('kube-apiserver', `kubelet/node-${i + 1}`));
+  const waves = [
+    [hop('kube-scheduler', 'kube-apiserver')],
+    [hop('kube-apiserver', 'etcd')],
+    toKubelets(3),
+    [hop('kubelet/node-1', 'cni/node-1')],
+  ];
+
+  it('sends its waves one after another, or all at once after a jump', () => {
+    expect([0, 499, 500, 2000].map((ms) => wavesArrived(waves, 2000, ms))).toEqual([0, 0, 1, 4]);
+    expect(wavesArrived(waves, 0, 0)).toBe(4);
   });
 
-  it.each([
-    [3, 'parts', 'parts', 'parts'],
-    [30, 'cells', 'parts', 'parts'],
-    [300, 'dots', 'cells', 'parts'],
-    [1000, 'dots', 'dots', 'parts'],
-  ] as const)('shows more of each of %i nodes from nearer', (count, far, near, inside) => {
-    expect([1, 6.5, 28].map((nearness) => sceneFor(nodes(count), 'wide', nearness).shown)).toEqual([far, near, inside]);
-    const whole = sceneFor(nodes(count));
-    const { zoom } = viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1);
-    expect(sceneFor(nodes(count), 'wide', nearnessAt(zoom, 1)).shown).toBe('parts');
-    expect(nearnessAt(zoom, 1)).toBeGreaterThan(1);
+  it('lands a pod together with the wave to its kubelet', () => {
+    const { delayMs, durationMs } = podTravel(waves, 2000, 'node-2');
+    expect(delayMs + durationMs).toBe(1500);
+  });
+
+  it('draws one arrow for each route, and one for all the nodes of a large cluster', () => {
+    expect(arrowsOf(sceneFor(cluster(3), LAPTOP), [[...toKubelets(3), ...toKubelets(3)]])).toHaveLength(3);
+    expect(arrowsOf(sceneFor(cluster(100), LAPTOP), [toKubelets(100)])).toHaveLength(1);
   });
 });

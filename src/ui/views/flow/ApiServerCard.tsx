@@ -1,108 +1,141 @@
+import { Tooltip } from 'radix-ui';
 import { useEffect, useState } from 'react';
+import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { RequestExplanation, StageOutcome } from '../../../sim/apiserver/explanations.ts';
 import { useWorld, world } from '../../../state/store.ts';
-import type { RequestExplanation } from '../../../sim/apiserver/explanations.ts';
+import { PHASES, outcomeOf, stagesIn } from '../../../view/flow/stages.ts';
+import type { RequestPhase } from '../../../view/flow/stages.ts';
+import { overlays } from '../../shared/overlays.ts';
+import tooltip from '../../shared/Tooltip.module.css';
 import { READABLE_MS } from './BeatMessages.tsx';
+import styles from './Card.module.css';
 import { Card } from './Card.tsx';
-import { useFocus } from './focus.ts';
+import type { CardData } from './flow-nodes.ts';
+import { useFocus, useIsDetailed } from './focus.ts';
 import { inspectMessage } from './inspect.ts';
-import styles from './Stage.module.css';
 
-const STATIONS = [
-  'authentication',
-  'audit',
-  'impersonation',
-  'priorityAndFairness',
-  'authorization',
-  'decode',
-  'mutatingAdmission',
-  'validation',
-  'validatingAdmission',
-  'etcd',
-] as const;
-
-type Stages = RequestExplanation['stages'];
-interface Handled {
+interface Request {
   readonly messageId: number;
-  readonly stages: Stages;
+  readonly stages: readonly StageOutcome[];
 }
-const NONE: Stages = [];
+const NO_STAGES: readonly StageOutcome[] = [];
 
-async function requestBehind(markId: number | undefined): Promise<Handled | undefined> {
-  if (markId === undefined) return undefined;
-  const { request, explanations } = await world.query({ type: 'explain', messageId: markId });
-  const stages = explanations.findLast((each): each is RequestExplanation => each.about === 'request')?.stages ?? NONE;
+async function requestBehind(messageId: number | undefined): Promise<Request | undefined> {
+  if (messageId === undefined) return undefined;
+  const { request, explanations } = await world.query({ type: 'explain', messageId });
+  const stages = explanations.findLast((each): each is RequestExplanation => each.about === 'request')?.stages ?? NO_STAGES;
   return request && { messageId: request.messageId, stages };
 }
 
-/** The request that this beat belongs to, from its arrival to the last watcher that is told of it, with what its stations have said so far. */
-function useRequest(): Handled | undefined {
-  const { marks } = useFocus();
-  // Faster nobody can read the stations; asking for them would only slow the worker.
-  const readable = useWorld((state) => (state.flight?.durationMs ?? 0) >= READABLE_MS);
-  const markId = readable ? marks.find(({ from, to }) => from === 'kube-apiserver' || to === 'kube-apiserver')?.id : undefined;
-  const [handled, setHandled] = useState<Handled>();
+/** Returns the id of a message on screen that belongs to a request to this API server. */
+function useMessageAt(actor: string): number | undefined {
+  const arrived = useFocus((state) => state.arrived);
+  const markId = useFocus(({ marks }) => marks.find(({ from, to }) => from === actor || to === actor)?.id);
+  return useWorld(({ story, flight }) => {
+    // Nobody can read the stages of shorter beats, and asking for them would slow the worker.
+    if (!story) return (flight?.durationMs ?? 0) >= READABLE_MS ? markId : undefined;
+    const hops = story.step.waves.slice(0, arrived).flat();
+    const refusal = hops.find(({ from, to, failed }) => failed && (from === actor || to === actor));
+    return (refusal ?? hops.find(({ to, kind }) => to === actor && kind !== 'watch'))?.messageId;
+  });
+}
+
+function useRequest(actor: string): Request | undefined {
+  const messageId = useMessageAt(actor);
+  const [request, setRequest] = useState<Request>();
   useEffect(() => {
     let current = true;
-    requestBehind(markId).then(
+    requestBehind(messageId).then(
       (found) => {
-        if (current) setHandled(found);
+        if (current) setRequest(found);
       },
       () => undefined,
     );
     return () => {
       current = false;
     };
-  }, [markId]);
-  return markId === undefined ? undefined : handled;
+  }, [messageId]);
+  return messageId === undefined ? undefined : request;
 }
 
-/** The hub: everything passes here, station by station. */
-export function ApiServerCard(): React.JSX.Element {
+/** The API server, with the stages that the request on screen has passed. */
+export function ApiServerCard({ actor }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const objects = useWorld((state) => state.model.facts.etcd.keys);
-  const handled = useRequest();
-  const label = useWorld((state) => handled && state.marks.byId(handled.messageId)?.label);
-  const stages = handled?.stages ?? NONE;
-  const decisive =
-    stages.find(({ outcome }) => outcome === 'refused' || outcome === 'waiting') ?? stages.findLast((stage) => stage.outcome === 'changed');
+  const isDetailed = useIsDetailed();
+  const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
+  const request = useRequest(actor);
+  const stages = request?.stages ?? NO_STAGES;
   return (
     <Card
-      actor="kube-apiserver"
+      actor={actor}
       title="API server"
       hint={t('apiserver.hint')}
-      aside={t('apiserver.objects', { count: objects })}
-      asideHint={t('apiserver.objectsHint')}
+      purpose={request && isDetailed ? <RequestLine {...request} /> : t('purpose.kube-apiserver')}
+      aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}
     >
-      <p className={styles['request']}>
-        {handled && label ? (
-          <button type="button" onClick={() => inspectMessage(handled.messageId)}>
-            {label}
-          </button>
-        ) : (
-          t('apiserver.idle')
-        )}
-      </p>
-      <ol className={styles['stations']} aria-label={t('apiserver.stations')}>
-        {STATIONS.map((name) => {
-          const outcome = stages.find((stage) => stage.stage === name)?.outcome ?? 'idle';
-          return (
-            <li key={name} data-outcome={outcome} title={`${t(`apiserver.stage.${name}`)} · ${t(`apiserver.outcome.${outcome}`)}`}>
-              {t(`apiserver.short.${name}`)}
-            </li>
-          );
-        })}
+      <ol className={styles['stages']} aria-label={t('apiserver.stations')}>
+        {PHASES.map((phase, order) => (
+          <li
+            key={phase}
+            data-outcome={outcomeOf(phase, stages)}
+            data-testid={`api-stage-${phase}`}
+            style={{ '--order': order } as CSSProperties}
+          >
+            <PhaseButton phase={phase} stages={stagesIn(phase, stages)} />
+          </li>
+        ))}
       </ol>
-      {decisive && (
-        <p className={styles['quiet']}>{t(`apiserver.note.${noteOf(decisive)}`, { stage: t(`apiserver.stage.${decisive.stage}`) })}</p>
-      )}
     </Card>
   );
 }
 
-function noteOf({ stage, outcome, code }: Stages[number]): 'missing' | 'refused' | 'waiting' | 'stored' | 'changed' {
-  // An answer to a question, not a refusal.
+/** Names the request, and the stage that decided it. */
+function RequestLine({ messageId, stages }: Request): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const label = useWorld((state) => state.marks.byId(messageId)?.label);
+  const decisive =
+    stages.find(({ outcome }) => outcome === 'refused' || outcome === 'waiting') ?? stages.findLast((stage) => stage.outcome === 'changed');
+  return (
+    <>
+      {label && (
+        <button type="button" className={styles['current']} onClick={() => inspectMessage(messageId)}>
+          {label}
+        </button>
+      )}{' '}
+      {decisive && t(`apiserver.note.${noteOf(decisive)}`, { stage: t(`apiserver.stage.${decisive.stage}`) })}
+    </>
+  );
+}
+
+function noteOf({ stage, outcome, code }: StageOutcome): 'missing' | 'refused' | 'waiting' | 'stored' | 'changed' {
   if (code === 'NotFound') return 'missing';
   if (outcome === 'refused' || outcome === 'waiting') return outcome;
   return stage === 'etcd' ? 'stored' : 'changed';
+}
+
+/** Explains a phase on hover, focus and tap, and lists what its finer stages did to the request on screen. */
+function PhaseButton({ phase, stages }: { readonly phase: RequestPhase; readonly stages: readonly StageOutcome[] }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const [open, setOpen] = useState(false);
+  const onClick = (event: React.MouseEvent): void => {
+    // A click would close the tooltip, and a touch screen has no hover.
+    event.preventDefault();
+    setOpen(true);
+  };
+  return (
+    <Tooltip.Root open={open} onOpenChange={setOpen}>
+      <Tooltip.Trigger onClick={onClick}>{phase}</Tooltip.Trigger>
+      <Tooltip.Portal container={overlays()}>
+        <Tooltip.Content className={tooltip['tooltip']} side="bottom" sideOffset={6} collisionPadding={8}>
+          <p>{t(`apiserver.phase.${phase}`)}</p>
+          {stages.map(({ stage, outcome }) => (
+            <p key={stage}>
+              <b>{t(`apiserver.stage.${stage}`)}</b> {t(`apiserver.outcome.${outcome}`)}
+            </p>
+          ))}
+        </Tooltip.Content>
+      </Tooltip.Portal>
+    </Tooltip.Root>
+  );
 }

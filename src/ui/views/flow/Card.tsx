@@ -1,70 +1,64 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { useWorld } from '../../../state/store.ts';
 import { cx } from '../../shared/classNames.ts';
-import { useInspected, useStanding } from './focus.ts';
+import styles from './Card.module.css';
+import { useIsInspected, useStanding } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
-import styles from './Stage.module.css';
 
 interface CardProps {
   readonly actor: string;
   readonly title: string;
-  /** What it is, for someone who meets it for the first time. */
+  /** A longer explanation, shown on hover. */
   readonly hint: string;
+  /** The line that says what the component is for. */
+  readonly purpose?: ReactNode;
   readonly aside?: ReactNode;
-  /** What the number at the right counts. */
-  readonly asideHint?: string;
   readonly children?: ReactNode;
 }
 
-/** What follows when it is stopped. */
+/** The consequence of stopping each kind. */
 const STOPPED = {
   'kube-apiserver': 'stopped.apiserver',
   'kube-controller-manager': 'stopped.controllers',
   'kube-scheduler': 'stopped.scheduler',
   etcd: 'stopped.etcd',
 } as const;
-const isPart = (actor: string): actor is keyof typeof STOPPED => actor in STOPPED;
+const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 
-/** A component of the control plane: its name, one fact at the right, and what it is busy with, or what follows from its being stopped. */
-export function Card({ actor, title, hint, aside, asideHint, children }: CardProps): React.JSX.Element {
+/** The frame of a component: its name, its purpose and its contents. A stopped one says what follows from that. */
+export function Card({ actor, title, hint, purpose, aside, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
   const standing = useStanding(actor);
-  const inspected = useInspected() === actor;
+  const inspected = useIsInspected(actor);
+  const kind = kindOf(actor);
+  const name = `${title} ${instanceOf(actor)}`.trim();
   return (
     <section
       className={cx(styles['card'], 'nopan')}
+      data-kind={kind}
       data-standing={standing}
       data-stopped={stopped || undefined}
+      data-inspected={inspected || undefined}
       data-testid={`component-${actor}`}
-      aria-label={title}
+      aria-label={name}
     >
-      <button
-        type="button"
-        className={styles['cardHead']}
-        aria-current={inspected || undefined}
-        title={hint}
-        onClick={() => inspectComponent(actor)}
-      >
-        <span className={styles['cardTitle']}>{title}</span>
-        {stopped ? (
-          <span className={styles['cardAside']}>{t('node.stopped')}</span>
-        ) : (
-          aside !== undefined && (
-            <span className={styles['cardAside']} title={asideHint}>
-              {aside}
-            </span>
-          )
-        )}
-      </button>
-      {stopped && isPart(actor) ? (
-        <div className={styles['cardBody']}>
-          <p className={styles['quiet']}>{t(STOPPED[actor])}</p>
-        </div>
-      ) : (
-        children !== undefined && <div className={styles['cardBody']}>{children}</div>
-      )}
+      <div className={styles['head']}>
+        <button
+          type="button"
+          className={styles['title']}
+          aria-current={inspected || undefined}
+          title={hint}
+          onClick={() => inspectComponent(actor)}
+        >
+          {name}
+        </button>
+        {!stopped && purpose !== undefined && <p className={styles['purpose']}>{purpose}</p>}
+        {(stopped || aside) && <span className={styles['aside']}>{stopped ? t('node.stopped') : aside}</span>}
+      </div>
+      {stopped && canStop(kind) ? <p className={styles['consequence']}>{t(STOPPED[kind])}</p> : children}
     </section>
   );
 }

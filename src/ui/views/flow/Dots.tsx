@@ -2,26 +2,30 @@ import type { NodeProps } from '@xyflow/react';
 import { useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
-import { instanceOf } from '../../../base/actor-id.ts';
+import type { PodSummary } from '../../../protocol/index.ts';
+import { identityOf } from '../../../state/identity.ts';
 import { useWorld } from '../../../state/store.ts';
+import { useViews } from '../../../state/views.ts';
 import type { Box } from '../../../view/flow/curve.ts';
 import type { Tile } from '../../../view/flow/grid.ts';
+import { isOlderPod, nodeState, visiblePods } from '../../../view/flow/pods.ts';
+import type { NodeState } from '../../../view/flow/pods.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
 import { usePreferences } from '../../shared/preferences.ts';
+import type { DotsData } from './flow-nodes.ts';
 import { useFocus } from './focus.ts';
 import { inspectNode } from './inspect.ts';
-import { stateOf } from './NodeTile.tsx';
 import styles from './Dots.module.css';
 
-/** Many nodes: one canvas, a square a node, with its pods in it; found again by pointing and by the list. */
+/** Draws a large cluster on one canvas, with a square for each node. */
 export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Element {
-  const { scene, lookInside } = data as { readonly scene: Scene; readonly lookInside: (tile: Tile) => void };
+  const { scene, lookInside } = data as DotsData;
   const { t } = useTranslation('stage');
   const canvas = useRef<HTMLCanvasElement>(null);
   const [pointed, setPointed] = useState<Tile>();
   const podsByNode = useWorld((state) => state.model.podsByNode);
-  const origin = scene.tiles[0]?.box ?? scene.extent;
-  useDots(canvas, scene, width, height);
+  const origin = scene.nodeArea;
+  useDots(canvas, scene);
   const find = (event: React.MouseEvent): Tile | undefined => {
     const bounds = event.currentTarget.getBoundingClientRect();
     const x = origin.x + ((event.clientX - bounds.left) / bounds.width) * width;
@@ -43,7 +47,7 @@ export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Elem
         }}
         onDoubleClick={(event) => {
           const tile = find(event);
-          if (tile) lookInside(tile);
+          if (tile) lookInside(tile.node);
         }}
       />
       {pointed && (
@@ -62,108 +66,113 @@ export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Elem
   );
 }
 
-/** Draws a square for each node, and a frame around those that the beat is about. */
-function useDots(canvas: RefObject<HTMLCanvasElement | null>, scene: Scene, width: number, height: number): void {
+/** Repaints the squares, and frames those in focus. */
+function useDots(canvas: RefObject<HTMLCanvasElement | null>, scene: Scene): void {
   const nodes = useWorld((state) => state.model.nodes);
   const podsByNode = useWorld((state) => state.model.podsByNode);
+  const showSystem = useViews((state) => state.showSystem);
   const theme = usePreferences((state) => state.theme);
-  const focus = useFocus();
-  const origin = scene.tiles[0]?.box ?? scene.extent;
+  const lit = useFocus((state) => state.nodes);
+  const focus = useFocus((state) => state.objects);
   useEffect(() => {
     const context = canvas.current?.getContext('2d');
     if (!context) return;
-    const scale = 2 * scene.nearness;
-    context.canvas.width = width * scale;
-    context.canvas.height = height * scale;
-    context.scale(scale, scale);
-    context.translate(-origin.x, -origin.y);
-    const style = getComputedStyle(context.canvas);
-    const color = (token: string): string => style.getPropertyValue(token);
-    const colors = {
-      line: color('--line-strong'),
-      surface: color('--surface'),
-      fill: color('--phase-running'),
-      pending: color('--phase-creating'),
-      failed: color('--phase-failed'),
-      off: color('--phase-unknown'),
-    };
-    const now = new Set(focus.active ? [...focus.actors].map(instanceOf) : []);
+    const color = prepare(context, scene);
     const line = 1 / scene.nearness;
-    // One way for all nodes, or they could not be compared.
-    const isCounted = scene.tiles.every(({ node, box }) => (podsByNode.get(node)?.length ?? 0) <= podsPerRow(box) ** 2);
-    for (const { node, box } of scene.tiles) {
-      const pods = podsByNode.get(node) ?? [];
-      context.fillStyle = colors.surface;
+    const squares = scene.tiles.map((tile) => ({ ...tile, pods: visiblePods(podsByNode.get(tile.node), showSystem) }));
+    // All nodes use one pod size, or they could not be compared.
+    const most = squares.reduce((count, { pods }) => Math.max(count, pods.length), 0);
+    const pitch = POD_PITCHES.find((each) => perRow(scene.tile.width * line, each) ** 2 >= most);
+    for (const { node, box, pods } of squares) {
+      const state = nodeState(nodes.get(node));
+      context.fillStyle = color(state === 'off' ? '--pressed' : '--surface');
       context.fillRect(box.x, box.y, box.width, box.height);
-      if (isCounted) drawPods(context, box, pods, colors);
-      else drawLevel(context, box, pods, nodes.get(node)?.maxPods ?? 110, colors);
-      drawFrame(context, box, stateOf(nodes.get(node)), colors, line);
+      if (pitch) drawPods(context, box, pods, pitch, state === 'off' ? () => color('--phase-unknown') : color);
+      else drawLevel(context, box, pods, nodes.get(node)?.maxPods ?? 110, color);
+      drawFrame(context, box, state, color, line);
     }
     context.strokeStyle = color('--now');
     context.setLineDash([]);
     context.lineWidth = 2 * line;
-    for (const { node, box } of scene.tiles) if (now.has(node)) context.strokeRect(box.x, box.y, box.width, box.height);
-  }, [canvas, scene, nodes, podsByNode, theme, focus, width, height, origin.x, origin.y]);
+    for (const { node, box, pods } of squares)
+      if (lit.has(node) || (focus.size > 0 && (focus.has(`nodes//${node}`) || pods.some(({ key }) => focus.has(`pods/${key}`)))))
+        context.strokeRect(box.x + line, box.y + line, box.width - 2 * line, box.height - 2 * line);
+  }, [canvas, scene, nodes, podsByNode, showSystem, theme, lit, focus]);
 }
 
-interface Colors {
-  readonly line: string;
-  readonly surface: string;
-  readonly fill: string;
-  readonly pending: string;
-  readonly failed: string;
-  readonly off: string;
+type Color = (token: string) => string;
+
+/** Sizes and clears the canvas for drawing in scene px, and returns a reader of colour tokens. */
+function prepare(context: CanvasRenderingContext2D, { nodeArea, nearness }: Scene): Color {
+  const scale = 2 * nearness;
+  const { canvas } = context;
+  const [width, height] = [Math.round(nodeArea.width * scale), Math.round(nodeArea.height * scale)];
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+  context.setTransform(scale, 0, 0, scale, -nodeArea.x * scale, -nodeArea.y * scale);
+  context.clearRect(nodeArea.x, nodeArea.y, nodeArea.width, nodeArea.height);
+  const style = getComputedStyle(canvas);
+  const colors = new Map<string, string>();
+  return (token) => {
+    const value = colors.get(token) ?? style.getPropertyValue(token);
+    colors.set(token, value);
+    return value;
+  };
 }
 
-type Pods = readonly { readonly phase: string }[];
+const POD_PITCHES = [9, 7, 5, 4];
+const insetOf = (side: number): number => (side > 10 ? 2 : 1);
+const perRow = (side: number, pitch: number): number => Math.floor((side - 2 * insetOf(side) + 1) / pitch);
+const isStarted = ({ phase }: PodSummary): boolean => phase === 'Running' || phase === 'NotReady' || phase === 'Succeeded';
+const tokenOf = (pod: PodSummary): string => (pod.phase === 'Failed' ? '--phase-failed' : `--identity-${identityOf(pod.workload)}`);
 
-const POD_SIDE = 4;
-const POD_PITCH = POD_SIDE + 1;
-const insetOf = (box: Box): number => (box.height > 10 ? 2 : 1);
-const podsPerRow = (box: Box): number => Math.floor((box.width - 2 * insetOf(box) + 1) / POD_PITCH);
-const toneOf = ({ phase }: Pods[number]): 'fill' | 'pending' | 'failed' =>
-  phase === 'Failed' ? 'failed' : ['Running', 'NotReady', 'Succeeded'].includes(phase) ? 'fill' : 'pending';
-
-/** A small square for each pod: solid if it runs, hollow if it is on its way, a bar if it has failed. */
-function drawPods(context: CanvasRenderingContext2D, box: Box, pods: Pods, colors: Colors): void {
-  const perRow = podsPerRow(box);
-  const edge = (box.width - perRow * POD_PITCH + 1) / 2;
-  pods.forEach((pod, i) => {
-    const [x, y] = [box.x + edge + (i % perRow) * POD_PITCH, box.y + edge + Math.floor(i / perRow) * POD_PITCH];
-    const tone = toneOf(pod);
-    context.fillStyle = colors[tone];
-    if (tone === 'failed') return context.fillRect(x, y + 1, POD_SIDE, POD_SIDE - 2);
-    context.fillRect(x, y, POD_SIDE, POD_SIDE);
-    context.fillStyle = colors.surface;
-    if (tone === 'pending') context.fillRect(x + 1, y + 1, POD_SIDE - 2, POD_SIDE - 2);
-  });
+/** Draws a small square for each pod: solid if it runs, hollow if it is on its way, a bar if it has failed. */
+function drawPods(context: CanvasRenderingContext2D, box: Box, pods: readonly PodSummary[], pitch: number, color: Color): void {
+  const columns = perRow(box.width, pitch);
+  const edge = (box.width - columns * pitch + 1) / 2;
+  const side = pitch - 1;
+  const { objects } = useWorld.getState().model;
+  for (const [i, pod] of pods.entries()) {
+    const [x, y] = [box.x + edge + (i % columns) * pitch, box.y + edge + Math.floor(i / columns) * pitch];
+    const cut = pod.phase === 'Failed' ? side / 4 : 0;
+    context.globalAlpha = isOlderPod(pod, objects) ? 0.45 : 1;
+    context.fillStyle = color(tokenOf(pod));
+    context.fillRect(x, y + cut, side, side - 2 * cut);
+    context.globalAlpha = 1;
+    if (cut > 0 || isStarted(pod)) continue;
+    context.fillStyle = color('--surface');
+    context.fillRect(x + 1, y + 1, side - 2, side - 2);
+  }
 }
 
 /** Fills the square as far as its pods fill the node. */
-function drawLevel(context: CanvasRenderingContext2D, box: Box, pods: Pods, maxPods: number, colors: Colors): void {
-  const inset = insetOf(box);
+function drawLevel(context: CanvasRenderingContext2D, box: Box, pods: readonly PodSummary[], maxPods: number, color: Color): void {
+  const inset = insetOf(box.height);
   const inner = box.height - inset * 2;
+  const counts = new Map<string, number>();
+  for (const pod of pods) {
+    const token = isStarted(pod) || pod.phase === 'Failed' ? tokenOf(pod) : '--phase-pending';
+    counts.set(token, (counts.get(token) ?? 0) + 1);
+  }
   let bottom = box.y + box.height - inset;
-  for (const tone of ['fill', 'pending', 'failed'] as const) {
-    const share = pods.filter((pod) => toneOf(pod) === tone).length / Math.max(1, maxPods);
-    const tall = share > 0 ? Math.max(Math.min(2, inner / 3), share * inner) : 0;
-    context.fillStyle = colors[tone];
-    context.fillRect(box.x + inset, bottom - tall, inner, tall);
-    bottom -= tall;
+  for (const [token, count] of counts) {
+    const height = Math.max(Math.min(2, inner / counts.size), (count / Math.max(1, maxPods)) * inner);
+    context.fillStyle = color(token);
+    context.fillRect(box.x + inset, bottom - height, inner, height);
+    bottom -= height;
   }
 }
 
-function drawFrame(context: CanvasRenderingContext2D, box: Box, state: ReturnType<typeof stateOf>, colors: Colors, line: number): void {
-  const inset = insetOf(box);
+const FRAME_TOKENS: Partial<Record<NodeState, string>> = { ready: '--message-idle', off: '--text-soft', cordoned: '--phase-pending' };
+
+function drawFrame(context: CanvasRenderingContext2D, box: Box, state: NodeState, color: Color, line: number): void {
   context.lineWidth = line;
   context.setLineDash(state === 'ready' ? [] : [3 * line, 2 * line]);
-  context.strokeStyle = state === 'ready' ? colors.line : state === 'off' ? colors.off : colors.failed;
+  context.strokeStyle = color(FRAME_TOKENS[state] ?? '--phase-failed');
   context.strokeRect(box.x + line / 2, box.y + line / 2, box.width - line, box.height - line);
-  if (state === 'off') {
-    context.setLineDash([]);
-    context.beginPath();
-    context.moveTo(box.x + inset, box.y + inset);
-    context.lineTo(box.x + box.width - inset, box.y + box.height - inset);
-    context.stroke();
-  }
+  if (state !== 'off') return;
+  context.setLineDash([]);
+  context.beginPath();
+  context.moveTo(box.x, box.y);
+  context.lineTo(box.x + box.width, box.y + box.height);
+  context.stroke();
 }

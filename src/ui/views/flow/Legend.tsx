@@ -10,7 +10,7 @@ listShortcuts([{ group: 'page', keys: ['L'], text: 'legend' }]);
 
 const KINDS = ['write', 'watch', 'read', 'node'] as const;
 
-/** What the signs mean; one key away (L), and Esc puts them away. */
+/** Explains the signs. L toggles it and Esc closes it. */
 export function Legend(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { t: tp } = useTranslation('phases');
@@ -26,9 +26,15 @@ export function Legend(): React.JSX.Element {
   }, []);
   return (
     <div className={styles['legend']}>
-      <button type="button" className={styles['toggle']} aria-expanded={open} onClick={() => setOpen(!open)} data-testid="legend-toggle">
+      <button
+        type="button"
+        className={styles['toggle']}
+        aria-expanded={open}
+        aria-keyshortcuts="L"
+        onClick={() => setOpen(!open)}
+        data-testid="legend-toggle"
+      >
         {t('legend.title')}
-        <kbd>L</kbd>
       </button>
       {open && (
         <div className={styles['body']}>
@@ -63,6 +69,7 @@ export function Legend(): React.JSX.Element {
               </li>
             ))}
           </ul>
+          <p>{t('legend.colours')}</p>
         </div>
       )}
     </div>

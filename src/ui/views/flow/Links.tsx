@@ -1,16 +1,39 @@
-import { ViewportPortal } from '@xyflow/react';
-import { pointAt, svgPath } from '../../../view/flow/curve.ts';
-import { COMPONENT_IDS, nodesPlace } from '../../../view/flow/scene.ts';
-import type { Scene } from '../../../view/flow/scene.ts';
-import { curveBetween, trunkOf } from '../../../view/flow/ways.ts';
-import { useWorld } from '../../../state/store.ts';
 import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../../state/store.ts';
+import { pointAt, svgPath } from '../../../view/flow/curve.ts';
+import { curveBetween, trunkOf } from '../../../view/flow/routes.ts';
+import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../frame/useInject.ts';
 import styles from './Stage.module.css';
 
-const SERVER = 'kube-apiserver';
+/** The connections at rest: every component talks to the API server, and only the API server talks to etcd. */
+export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
+  const faults = useWorld((state) => state.model.facts.faults);
+  const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
+  const clients = [
+    ...scene.cards.filter(({ role }) => role !== 'api').map(({ id, role }) => (role === 'store' ? (member ?? id) : id)),
+    ...(scene.level === 'parts' ? scene.tiles.map(({ node }) => `kubelet/${node}`) : []),
+  ];
+  const pairs = scene.cards.filter(({ role }) => role === 'api').flatMap(({ id }) => clients.map((client) => [client, id] as const));
+  const faultOf = (a: string, b: string): string | undefined => {
+    const fault = faults.find((each) => (each.a === a && each.b === b) || (each.a === b && each.b === a));
+    return fault && (fault.cut ? 'cut' : 'slow');
+  };
+  return (
+    <>
+      <svg className={styles['links']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
+        {pairs.map(([a, b]) => {
+          const curve = curveBetween(scene, a, b);
+          return curve && <path key={`${a} ${b}`} d={svgPath(curve)} data-fault={faultOf(a, b)} />;
+        })}
+        {scene.level !== 'parts' && <path d={svgPath(trunkOf(scene))} />}
+      </svg>
+      <FaultTags scene={scene} />
+    </>
+  );
+}
 
-/** Marks of faults on their lines, and the way to mend them. */
+/** Tags each faulty link; a click repairs it. */
 function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const inject = useInject();
@@ -18,7 +41,7 @@ function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
   return (
     <>
       {faults.map((fault) => {
-        const other = fault.a === SERVER ? fault.b : fault.a;
+        const other = fault.a === 'kube-apiserver' ? fault.b : fault.a;
         const curve = curveBetween(scene, fault.a, fault.b);
         if (!curve) return null;
         const { x, y } = pointAt(curve, 0.5);
@@ -38,59 +61,5 @@ function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
         );
       })}
     </>
-  );
-}
-
-/** A cluster without a node, and the way to its first. */
-function NoNodes({ scene }: { readonly scene: Scene }): React.JSX.Element | null {
-  const { t } = useTranslation('stage');
-  const { t: tf } = useTranslation('faults');
-  const inject = useInject();
-  const ready = useWorld((state) => state.status === 'ready');
-  const { x, y, width } = nodesPlace(scene);
-  if (!ready) return null;
-  return (
-    <div className={styles['noNodes']} style={{ left: x, top: y, width }} data-testid="stage-no-nodes">
-      <p>{t('noNodes')}</p>
-      {inject && (
-        <button type="button" className={styles['link']} onClick={() => inject({ kind: 'addNode' })}>
-          {tf('addNode')}
-        </button>
-      )}
-    </div>
-  );
-}
-
-/** Who talks to whom, at rest: only the API server reaches etcd, and everybody reaches the API server. */
-export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
-  const { t } = useTranslation('stage');
-  const faults = useWorld((state) => state.model.facts.faults);
-  const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);
-  const pairs = [
-    ...COMPONENT_IDS.filter((id) => id !== SERVER).map((id) => [id === 'etcd' && member ? member : id, SERVER] as const),
-    ...(scene.level === 'parts' ? scene.tiles.map((tile) => [`kubelet/${tile.node}`, 'kube-apiserver'] as const) : []),
-  ];
-  const faultOf = (a: string, b: string): string | undefined => {
-    const fault = faults.find((each) => (each.a === a && each.b === b) || (each.a === b && each.b === a));
-    if (!fault) return undefined;
-    return fault.cut ? 'cut' : 'slow';
-  };
-  return (
-    <ViewportPortal>
-      <svg className={styles['links']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
-        {pairs.map(([a, b]) => {
-          const curve = curveBetween(scene, a, b);
-          return curve && <path key={`${a} ${b}`} d={svgPath(curve)} data-fault={faultOf(a, b)} />;
-        })}
-        {scene.level !== 'parts' && <path d={svgPath(trunkOf(scene))} />}
-      </svg>
-      <FaultTags scene={scene} />
-      {scene.tiles.length === 0 && <NoNodes scene={scene} />}
-      {scene.zones.map(({ zone, nodes, box }) => (
-        <span key={zone} className={styles['zone']} style={{ left: box.x, top: box.y, transform: `scale(${1 / scene.nearness})` }}>
-          {zone || t('dots.noZone')} · {nodes}
-        </span>
-      ))}
-    </ViewportPortal>
   );
 }

@@ -1,18 +1,20 @@
 import { useTranslation } from 'react-i18next';
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { MemberFacts } from '../../../protocol/index.ts';
-import { useInspected, useStanding } from './focus.ts';
+import { useWorld } from '../../../state/store.ts';
+import { useIsInspected, useStanding } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 import styles from './Members.module.css';
 
-/** With every write the others are behind for a moment. */
+/** Followers lag by an entry or two during every write. */
 const BEHIND_FROM = 3;
 
 /** The members of etcd side by side: who leads, who is behind, who is stopped. */
-export function Members({ members }: { readonly members: readonly MemberFacts[] }): React.JSX.Element {
+export function Members(): React.JSX.Element {
   const { t } = useTranslation('stage');
+  const members = useWorld((state) => state.model.facts.etcd.members);
   return (
-    <ul className={styles['members']} aria-label={t('etcd.members')}>
+    <ul data-members className={styles['members']} aria-label={t('etcd.members')}>
       {members.map((member) => (
         <li key={member.id}>
           <MemberChip member={member} />
@@ -25,7 +27,7 @@ export function Members({ members }: { readonly members: readonly MemberFacts[] 
 function MemberChip({ member: { id, role, behind, serves } }: { readonly member: MemberFacts }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const standing = useStanding(id);
-  const inspected = useInspected() === id;
+  const inspected = useIsInspected(id);
   const isBehind = role !== 'stopped' && behind >= BEHIND_FROM;
   const hint = [
     t(`etcd.roleHint.${role}`),

@@ -4,7 +4,7 @@ import type { Mark, MarkStore } from '../../../view/mark-store.ts';
 import { lengthOf } from '../../../view/flow/curve.ts';
 import type { Curve } from '../../../view/flow/curve.ts';
 import type { Scene } from '../../../view/flow/scene.ts';
-import { curveBetween } from '../../../view/flow/ways.ts';
+import { curveBetween } from '../../../view/flow/routes.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Flight } from '../../../state/store.ts';
 import { usePreferences } from '../../shared/preferences.ts';
@@ -53,7 +53,7 @@ export function MessageLayer({ scene }: { readonly scene: Scene }): React.JSX.El
   const canvas = useRef<HTMLCanvasElement>(null);
   const travelling = useRef<readonly Hop[]>([]);
   const store = useStoreApi();
-  const flight = useWorld((state) => state.passing ?? state.flight);
+  const flight = useWorld((state) => (state.story ? undefined : (state.passing ?? state.flight)));
   const marks = useWorld((state) => state.marks);
   const theme = usePreferences((state) => state.theme);
   useEffect(() => {

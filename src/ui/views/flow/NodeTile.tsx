@@ -2,142 +2,89 @@ import type { NodeProps } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary, PodSummary } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { PART_KINDS, TIGHT_BELOW } from '../../../view/flow/scene.ts';
-import { densityFor, insideFits } from '../../../view/flow/density.ts';
+import type { Box } from '../../../view/flow/curve.ts';
+import { insideFits, podGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
-import type { TileLevel } from '../../../view/flow/grid.ts';
+import { nodeState } from '../../../view/flow/pods.ts';
+import { partName } from '../../../view/flow/tile.ts';
 import { later } from '../../shared/later.tsx';
-import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
-import { useFocus, useInspected, useStanding } from './focus.ts';
-import { inspectComponent, inspectNode, inspectPod } from './inspect.ts';
+import { Countdown } from '../../story/Countdown.tsx';
+import type { TileData } from './flow-nodes.ts';
+import { useFocus, useIsInspected, useStanding, useWait } from './focus.ts';
+import { inspectComponent, inspectNode } from './inspect.ts';
+import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
+import { PodList, usePodsOn } from './PodList.tsx';
 
-// What is inside a pod is seen from near only.
+// The inside of a pod is only seen from near.
 const PodDetails = later(async () => (await import('./PodDetail.tsx')).PodDetails);
 
-const NO_PODS: readonly PodSummary[] = [];
 const GIB = 1024 ** 3;
-/** What the header and the parts take from a tile, and the edges. */
-const ABOVE_PODS: Readonly<Record<TileLevel, number>> = { parts: 62, cells: 22, dots: 0 };
-const SIDES: Readonly<Record<TileLevel, number>> = { parts: 20, cells: 8, dots: 0 };
-/** Narrower than this the header has no room for long bars. */
-const NARROW_BELOW = 300;
-/** Wide enough for one pod with its name. */
-const ROOM_FOR_NAMES = 150;
-/** Calls between the parts of a node travel here while there is room. */
-const LANE = 18;
 
-export interface TileData extends Record<string, unknown> {
-  readonly node: string;
-  readonly level: TileLevel;
-  readonly nearness: number;
-  readonly lookInside: () => void;
-}
-
-/** One machine: how full it is, its parts, and its pods. From near it is drawn with more px than it has on the scene, and made smaller again. */
-export function NodeTile({ data, width = 0, height = 0 }: NodeProps): React.JSX.Element {
-  const { node, level, nearness, lookInside } = data as TileData;
+/** One node: its state, how full it is, its components and its pods. */
+export function NodeTile({ data }: NodeProps): React.JSX.Element {
+  const { node, scene, lookInside } = data as TileData;
+  const { tile, nearness, shown } = scene;
   const { t } = useTranslation('stage');
   const summary = useWorld((state) => state.model.nodes.get(node));
-  const pods = useWorld((state) => state.model.podsByNode.get(node)) ?? NO_PODS;
-  const focus = useFocus();
-  const inspected = useInspected();
-  const standing = !focus.active ? undefined : [...focus.actors].some((actor) => actor.endsWith(`/${node}`)) ? 'now' : 'back';
-  const state = stateOf(summary);
-  const room = { width: width * nearness, height: height * nearness };
-  const inner = { width: room.width - SIDES[level], height: room.height - ABOVE_PODS[level] };
-  const near = level === 'parts' && nearness > 1 && insideFits(pods.length, inner.width, inner.height);
+  const pods = usePodsOn(node);
+  const isLit = useFocus(({ nodes }) => nodes.has(node));
+  const isFocused = useFocus(({ objects }) => objects.has(`nodes//${node}`));
+  const inspected = useIsInspected(`nodes//${node}`);
+  const state = nodeState(summary);
+  const stateText = t(`node.state.${state}`);
+  const grid = podGridFor(pods.length, tile.pods);
+  const hasParts = shown === 'parts';
+  // Pods with room for a countdown have their own.
+  const waitsForPods = useFocus(
+    ({ objects }) => !['card', 'line'].includes(grid.density) && pods.some(({ key }) => objects.has(`pods/${key}`)),
+  );
+  const wait = useWait();
+  const countdown = hasParts && wait && (isFocused || waitsForPods) && <Countdown shown={wait} />;
+  const isNear = hasParts && nearness > 1 && state !== 'off' && insideFits(pods.length, tile.pods);
   return (
     <section
       className={`${styles['tile']} nopan`}
-      style={{ ...room, transform: `scale(${1 / nearness})` }}
-      data-level={level}
-      data-narrow={room.width < NARROW_BELOW || undefined}
-      data-tight={room.width < TIGHT_BELOW || undefined}
+      style={{ width: tile.width, height: tile.height, transform: `scale(${1 / nearness})` }}
+      data-level={shown}
+      data-style={tile.style}
       data-state={state}
-      data-standing={standing}
+      data-standing={isLit || isFocused ? 'now' : undefined}
+      data-inspected={inspected || undefined}
       data-testid={`node-${node}`}
-      aria-label={t('node.label', { node, state: t(`node.state.${state}`), count: pods.length })}
+      aria-label={t('node.label', { node, state: stateText, count: pods.length })}
     >
       <button
         type="button"
         className={styles['head']}
-        aria-current={inspected === `nodes//${node}` || undefined}
-        title={[headTitle(summary, t(`node.state.${state}`)), t('node.lookInside')].join('\n')}
+        style={tile.style === 'inline' ? { width: tile.parts[0]?.box.x } : undefined}
+        aria-current={inspected || undefined}
+        title={[headTitle(summary, stateText), t('node.lookInside')].join('\n')}
         onClick={() => inspectNode(node)}
-        onDoubleClick={lookInside}
+        onDoubleClick={() => lookInside(node)}
       >
-        <span className={styles['name']}>{nameOnTile(node, room.width)}</span>
-        {state !== 'ready' && level === 'parts' && <span className={styles['state']}>{t(`node.state.${state}`)}</span>}
-        {level === 'parts' && summary && <Bars summary={summary} pods={pods} />}
+        <span className={styles['name']}>{nameOnTile(node, tile.width)}</span>
+        {tile.style === 'stacked' && summary && state === 'ready' && !countdown && <Bars summary={summary} width={tile.width} />}
       </button>
-      {level === 'parts' && <Parts node={node} stopped={summary?.stopped ?? []} />}
-      {near ? <PodDetails node={node} pods={pods} /> : <Pods node={node} pods={pods} level={level} {...inner} />}
+      {hasParts && (state !== 'ready' || countdown) && (
+        <span className={styles['flags']}>
+          {countdown}
+          {state !== 'ready' && <span className={styles['state']}>{stateText}</span>}
+        </span>
+      )}
+      {tile.parts.map(({ kind, box }) => (
+        <Part key={kind} kind={kind} node={node} box={box} isStopped={summary?.stopped.some((each) => each === kind) ?? false} />
+      ))}
+      {isNear ? (
+        <div className={styles['near']} style={{ top: tile.pods.y - 8 }}>
+          <PodDetails node={node} pods={pods} />
+        </div>
+      ) : (
+        <PodList pods={pods} grid={grid} box={tile.pods} isOff={state === 'off'} label={t('node.pods', { node, count: pods.length })} />
+      )}
+      {hasParts && summary && <NodeControls node={summary} />}
     </section>
   );
-}
-
-interface PodsProps {
-  readonly node: string;
-  readonly pods: readonly PodSummary[];
-  readonly level: TileLevel;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** A sign for each pod, with its name where there is room. */
-function Pods({ node, pods, level, width, height }: PodsProps): React.JSX.Element {
-  const { t } = useTranslation('stage');
-  const changed = useWorld((state) => state.model.changed);
-  const inspected = useInspected();
-  const roomy = densityFor(pods.length, width, height - LANE);
-  const lane = level === 'parts' && (roomy.name === 'named' || roomy.name === 'some');
-  const density = lane ? roomy : densityFor(pods.length, width, height, level === 'parts' || width > ROOM_FOR_NAMES ? 'named' : 'many');
-  return (
-    <ul
-      className={styles['pods']}
-      data-density={density.name}
-      data-lane={lane || undefined}
-      aria-label={t('node.pods', { node, count: pods.length })}
-    >
-      {pods.slice(0, density.shown).map((pod) => (
-        <li
-          key={`${pod.key} ${pod.status}`}
-          style={{ maxWidth: `${100 / density.columns}%` }}
-          data-changed={changed.has(pod.key) || undefined}
-        >
-          <button
-            type="button"
-            className={styles['pod']}
-            aria-current={inspected === `pods/${pod.key}` || undefined}
-            title={`${pod.name} · ${pod.status} · ${pod.ready}/${pod.containers}`}
-            data-testid={`pod-${pod.name}`}
-            data-phase={pod.phase}
-            onClick={() => inspectPod(pod.key)}
-          >
-            <PhaseGlyph phase={pod.phase} size={density.glyph} />
-            {density.name === 'named' && <span className={styles['podName']}>{pod.name}</span>}
-          </button>
-        </li>
-      ))}
-      {pods.length > density.shown && <li className={styles['more']}>+{pods.length - density.shown}</li>}
-    </ul>
-  );
-}
-
-/** Taints by which a node that is short of something keeps pods away. */
-const PRESSURES = {
-  'node.kubernetes.io/memory-pressure:NoSchedule': 'memoryPressure',
-  'node.kubernetes.io/disk-pressure:NoSchedule': 'diskPressure',
-} as const;
-type NodeState = 'ready' | 'notReady' | 'unknown' | 'off' | 'cordoned' | (typeof PRESSURES)[keyof typeof PRESSURES];
-
-export function stateOf(summary: NodeSummary | undefined): NodeState {
-  if (!summary?.up) return 'off';
-  if (summary.ready === 'Unknown') return 'unknown';
-  if (summary.ready === 'False') return 'notReady';
-  const pressure = Object.entries(PRESSURES).find(([taint]) => summary.taints.includes(taint));
-  return pressure?.[1] ?? (summary.unschedulable ? 'cordoned' : 'ready');
 }
 
 function headTitle(summary: NodeSummary | undefined, state: string): string {
@@ -149,87 +96,71 @@ function headTitle(summary: NodeSummary | undefined, state: string): string {
   ].join('\n');
 }
 
-function Bars({ summary, pods }: { readonly summary: NodeSummary; readonly pods: readonly PodSummary[] }): React.JSX.Element {
+const NO_PODS: readonly PodSummary[] = [];
+/** The tile width from which each bar is shown. */
+const BARS_FROM = [200, 262, 410];
+
+/** How much of the node its pods request, hidden system pods included. */
+function Bars({ summary, width }: { readonly summary: NodeSummary; readonly width: number }): React.JSX.Element {
   const { t } = useTranslation('stage');
+  const pods = useWorld((state) => state.model.podsByNode.get(summary.name)) ?? NO_PODS;
   const cpuMilli = pods.reduce((sum, pod) => sum + pod.cpuMilli, 0);
   const memoryBytes = pods.reduce((sum, pod) => sum + pod.memoryBytes, 0);
   const bars = [
-    { name: t('node.cpu'), used: cpuMilli, of: summary.cpuMilli, text: `${cpuMilli / 1000}/${summary.cpuMilli / 1000}` },
+    { name: t('node.cpu'), share: cpuMilli / summary.cpuMilli, amount: `${cpuMilli / 1000}/${summary.cpuMilli / 1000}` },
     {
       name: t('node.memory'),
-      used: memoryBytes,
-      of: summary.memoryBytes,
-      text: `${(memoryBytes / GIB).toFixed(1)}/${(summary.memoryBytes / GIB).toFixed(0)}`,
+      share: memoryBytes / summary.memoryBytes,
+      amount: `${(memoryBytes / GIB).toFixed(1)}/${(summary.memoryBytes / GIB).toFixed(0)} GiB`,
     },
-    { name: t('node.podCount'), used: pods.length, of: summary.maxPods, text: `${pods.length}/${summary.maxPods}` },
+    { name: t('node.podCount'), share: pods.length / summary.maxPods, amount: `${pods.length}/${summary.maxPods}` },
   ];
+  const lines = bars.map(({ name, amount }, i) => (i < 2 ? t('node.requested', { name, amount }) : `${name} ${amount}`));
   return (
-    <span className={styles['bars']} role="img" aria-label={bars.map(({ name, text }) => `${name} ${text}`).join(', ')}>
-      {bars.map((bar) => (
-        <Bar key={bar.name} {...bar} />
-      ))}
+    <span className={styles['bars']} role="img" aria-label={lines.join(', ')} title={lines.join('\n')}>
+      {bars
+        .filter((_, i) => width >= (BARS_FROM[i] ?? 0))
+        .map(({ name, share }) => (
+          <span key={name} className={styles['bar']}>
+            <span>{name}</span>
+            <span className={styles['barTrack']}>
+              <span className={styles['barFill']} style={{ transform: `scaleX(${Math.min(1, share || 0)})` }} />
+            </span>
+          </span>
+        ))}
     </span>
   );
 }
 
-function Bar({
-  name,
-  used,
-  of,
-  text,
-}: {
-  readonly name: string;
-  readonly used: number;
-  readonly of: number;
-  readonly text: string;
-}): React.JSX.Element {
-  const share = of > 0 ? Math.min(1, used / of) : 0;
-  return (
-    <span className={styles['bar']} title={`${name} ${text}`}>
-      <span className={styles['barName']}>{name}</span>
-      <span className={styles['barTrack']}>
-        <span className={styles['barFill']} style={{ transform: `scaleX(${share})` }} />
-      </span>
-    </span>
-  );
-}
-
-function Parts({ node, stopped }: { readonly node: string; readonly stopped: readonly string[] }): React.JSX.Element {
-  return (
-    <div className={styles['parts']}>
-      {PART_KINDS.map((kind) => (
-        <Part key={kind} actor={`${kind}/${node}`} name={kind} node={node} isStopped={stopped.includes(kind)} />
-      ))}
-    </div>
-  );
-}
-
-const PART_NAMES: Readonly<Record<string, string>> = { kubelet: 'kubelet', 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
+const EXPLAINED = ['kubelet', 'container-runtime', 'cni', 'csi-node'] as const;
 
 interface PartProps {
-  readonly actor: string;
-  readonly name: string;
+  readonly kind: string;
   readonly node: string;
+  readonly box: Box;
   readonly isStopped: boolean;
 }
 
-function Part({ actor, name, node, isStopped }: PartProps): React.JSX.Element {
+function Part({ kind, node, box, isStopped }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
+  const actor = `${kind}/${node}`;
   const standing = useStanding(actor);
-  const inspected = useInspected() === actor;
+  const inspected = useIsInspected(actor);
+  const explained = EXPLAINED.find((each) => each === kind);
   return (
     <button
       type="button"
       className={styles['part']}
+      style={{ left: box.x - 1, top: box.y - 1, width: box.width, height: box.height }}
       aria-current={inspected || undefined}
       data-standing={standing}
       data-stopped={isStopped || undefined}
-      aria-label={[PART_NAMES[name], node, ...(isStopped ? [t('node.stopped')] : [])].join(' ')}
-      title={t(`part.${name as 'kubelet' | 'container-runtime' | 'cni' | 'csi-node'}`)}
+      aria-label={[partName(kind), node, ...(isStopped ? [t('node.stopped')] : [])].join(' ')}
+      title={explained ? t(`part.${explained}`) : kind}
       data-testid={`part-${actor}`}
       onClick={() => inspectComponent(actor)}
     >
-      {PART_NAMES[name]}
+      {partName(kind)}
     </button>
   );
 }

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ContainerInspection, PodInspection } from '../../../sim/node/inspect.ts';
 import type { PodSummary } from '../../../protocol/index.ts';
+import { identityOf } from '../../../state/identity.ts';
 import { useAnswer } from '../../inspector/useAnswer.ts';
 import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
 import { inspectPod } from './inspect.ts';
@@ -34,6 +35,7 @@ function PodDetail({ pod, inside }: { readonly pod: PodSummary; readonly inside:
       className={styles['pod']}
       data-testid={`pod-${pod.name}`}
       data-phase={pod.phase}
+      data-identity={identityOf(pod.workload)}
       title={`${pod.name} · ${pod.status} · ${pod.ready}/${pod.containers}`}
       onClick={() => inspectPod(pod.key)}
     >
@@ -88,7 +90,7 @@ function PodDetail({ pod, inside }: { readonly pod: PodSummary; readonly inside:
   );
 }
 
-/** Of the attempts of a container the last one is what it is now. */
+/** Keeps the latest attempt of each container. */
 function newest(containers: readonly ContainerInspection[]): readonly ContainerInspection[] {
   const byName = new Map<string, ContainerInspection>();
   for (const each of containers) if ((byName.get(each.name)?.attempt ?? -1) <= each.attempt) byName.set(each.name, each);

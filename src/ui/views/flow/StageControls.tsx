@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Icon } from '../../shared/Icon.tsx';
 import styles from './Stage.module.css';
 
-/** Nearer, farther, and everything in view. */
+/** Zooms in, out, and back to the whole scene. */
 export function StageControls({ fit }: { readonly fit: () => void }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const { zoomIn, zoomOut } = useReactFlow();

@@ -1,26 +1,64 @@
-import { useMemo } from 'react';
-import { kindOf } from '../../../base/actor-id.ts';
-import type { Mark, MarkStore } from '../../../view/mark-store.ts';
+// What the Flow view highlights: the ends of the messages on screen, and the objects of the story step.
+import { useLayoutEffect } from 'react';
+import { create } from 'zustand';
+import { instanceOf, kindOf } from '../../../base/actor-id.ts';
+import type { PodSummary } from '../../../protocol/index.ts';
 import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
-import type { Flight } from '../../../state/store.ts';
+import type { Flight, ShownStep, WorldState } from '../../../state/store.ts';
+import { podTravel, waveDuration, wavesArrived } from '../../../view/flow/story.ts';
+import type { Mark, MarkStore } from '../../../view/mark-store.ts';
+import type { Model } from '../../../view/model.ts';
 import { useLayout } from '../../frame/layout.ts';
 
-/** What the current beat is about: its messages and the actors at their ends. Everything else steps back. */
-export interface Focus {
-  readonly active: boolean;
-  readonly marks: readonly Mark[];
-  readonly actors: ReadonlySet<string>;
+/** A pod on its way from the scheduler to its node. */
+export interface Traveller {
+  readonly pod: PodSummary;
+  readonly delayMs: number;
+  readonly durationMs: number;
 }
 
-const NOTHING: Focus = { active: false, marks: [], actors: new Set() };
-/** Who receives faults and new nodes: no place on the stage that the eye could be led to. */
+interface Focus {
+  /** The messages of the current beat, at the Requests and Messages levels. */
+  readonly marks: readonly Mark[];
+  /** How many waves of the story step have arrived. */
+  readonly arrived: number;
+  /** The lit actors by id, and by kind; `failed` holds the ends of failed hops. */
+  readonly actors: ReadonlySet<string>;
+  readonly failed: ReadonlySet<string>;
+  /** The nodes with a lit actor. */
+  readonly nodes: ReadonlySet<string>;
+  /** The keys of the step's objects. `recent` keeps the last ones at rest, so that the tree in etcd does not fold again. */
+  readonly objects: ReadonlySet<string>;
+  readonly recent: ReadonlySet<string>;
+  readonly travellers: readonly Traveller[];
+}
+
+const NONE: ReadonlySet<string> = new Set();
+const NO_MARKS: readonly Mark[] = [];
+const NO_TRAVELLERS: readonly Traveller[] = [];
+const AT_REST: Focus = {
+  marks: NO_MARKS,
+  arrived: 0,
+  actors: NONE,
+  failed: NONE,
+  nodes: NONE,
+  objects: NONE,
+  recent: NONE,
+  travellers: NO_TRAVELLERS,
+};
+
+export const useFocus = create<Focus>(() => AT_REST);
+
+/** The actor that receives faults and new nodes. It is not drawn. */
 const MACHINES = 'cluster';
 const MARKS_MAX = 64;
-/** Beats shorter than this are a blur: stepping everything else back would only flicker. */
+/** Beats shorter than this would only make the highlight flicker. */
 const FOCUS_MS = 150;
+const TRAVELLERS_MAX = 12;
+const TRAVEL_MS = 600;
 
-/** The messages of a beat that have a place on the stage. */
+/** Returns the messages of a beat that can be drawn. */
 export function marksOf({ ids }: Flight, marks: MarkStore): readonly Mark[] {
   return ids
     .slice(-MARKS_MAX)
@@ -29,28 +67,108 @@ export function marksOf({ ids }: Flight, marks: MarkStore): readonly Mark[] {
     .filter(({ to }) => to !== MACHINES);
 }
 
-export function useFocus(): Focus {
-  const flight = useWorld((state) => state.flight);
-  const marks = useWorld((state) => state.marks);
-  return useMemo(() => {
-    if (!flight) return NOTHING;
-    const found = marksOf(flight, marks);
-    const actors = new Set(found.flatMap((mark) => [mark.from, mark.to, kindOf(mark.from), kindOf(mark.to)]));
-    return found.length > 0 ? { active: flight.durationMs >= FOCUS_MS, marks: found, actors } : NOTHING;
-  }, [flight, marks]);
+function lit(ends: readonly string[], failedEnds: readonly string[]): Pick<Focus, 'actors' | 'failed' | 'nodes'> {
+  const setOf = (ids: readonly string[]): ReadonlySet<string> => (ids.length === 0 ? NONE : new Set(ids));
+  const withKinds = (ids: readonly string[]): ReadonlySet<string> => setOf([...ids, ...ids.map(kindOf)]);
+  return { actors: withKinds(ends), failed: withKinds(failedEnds), nodes: setOf(ends.map(instanceOf).filter(Boolean)) };
 }
 
-/** Whether an actor (by id or by kind) is at an end of the current beat, or steps back for it; undefined without one. */
-export function useStanding(actor: string): 'now' | 'back' | undefined {
-  const focus = useFocus();
-  if (!focus.active) return undefined;
-  return focus.actors.has(actor) ? 'now' : 'back';
+function showBeat({ flight, marks }: WorldState): void {
+  const found = flight ? marksOf(flight, marks) : NO_MARKS;
+  const ends = flight && flight.durationMs >= FOCUS_MS ? found.flatMap(({ from, to }) => [from, to]) : [];
+  useFocus.setState({ marks: found, arrived: 0, objects: NONE, ...lit(ends, []) });
 }
 
-/** The key or the actor that the inspector is open on. */
-export function useInspected(): string | undefined {
+let waveTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Lights the sender of a wave when it leaves and the receiver when it arrives. */
+function showWaves(story: ShownStep): void {
+  const { step, startedMs, travelMs } = story;
+  const elapsedMs = performance.now() - startedMs;
+  const arrived = wavesArrived(step.waves, travelMs, travelMs === 0 ? 0 : elapsedMs);
+  const done = step.waves.slice(0, arrived).flat();
+  const senders = (step.waves[arrived] ?? []).map(({ from }) => from);
+  const failed = done.filter((hop) => hop.failed).flatMap(({ from, to }) => [from, to]);
+  useFocus.setState({ marks: NO_MARKS, arrived, ...lit([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
+  if (arrived < step.waves.length)
+    waveTimer = setTimeout(() => showWaves(story), (arrived + 1) * waveDuration(step.waves, travelMs) - elapsedMs + 1);
+}
+
+function show(state: WorldState): void {
+  clearTimeout(waveTimer);
+  if (!state.story) return showBeat(state);
+  const objects = new Set(state.story.step.focus);
+  useFocus.setState({ objects, ...(objects.size > 0 && { recent: objects }) });
+  showWaves(state.story);
+}
+
+/** Returns the pods that got their node in the last update. */
+function newlyBound(model: Model, before: Model): readonly PodSummary[] {
+  if (model.pods === before.pods || model.position < before.position) return [];
+  return [...model.changed].flatMap((key) => {
+    const pod = model.pods.get(key);
+    const old = before.pods.get(key);
+    const isBound = old ? old.node === '' : pod?.phase === 'Creating';
+    return pod && pod.node !== '' && isBound ? [pod] : [];
+  });
+}
+
+function travellersOf(bound: readonly PodSummary[], { story, flight, passing }: WorldState): readonly Traveller[] {
+  if (bound.length === 0 || matchMedia('(prefers-reduced-motion: reduce)').matches) return NO_TRAVELLERS;
+  const beatMs = (passing ?? flight)?.durationMs ?? 0;
+  if (story ? story.travelMs === 0 : beatMs < FOCUS_MS) return NO_TRAVELLERS;
+  return bound
+    .slice(0, TRAVELLERS_MAX)
+    .map((pod) => ({ pod, ...(story ? podTravel(story.step.waves, story.travelMs, pod.node) : { delayMs: 0, durationMs: TRAVEL_MS }) }));
+}
+
+/** Shows a pod on its node again, once its travel has ended. */
+export function endTravel(traveller: Traveller): void {
+  useFocus.setState(({ travellers }) => ({ travellers: travellers.filter((each) => each !== traveller) }));
+}
+
+/** Keeps `useFocus` in step with playback while the view is mounted. */
+export function useFollowPlayback(): void {
+  useLayoutEffect(() => {
+    let bound: readonly PodSummary[] = [];
+    show(useWorld.getState());
+    const unsubscribe = useWorld.subscribe((state, before) => {
+      const hasMoved = state.model.position !== before.model.position;
+      const isNewStep = state.story !== before.story;
+      if (isNewStep || state.flight !== before.flight) show(state);
+      if (hasMoved) bound = newlyBound(state.model, before.model);
+      // The model and its step may be set one after the other.
+      if (hasMoved || isNewStep) useFocus.setState({ travellers: travellersOf(bound, state) });
+      if (state.story?.step.toPosition === state.model.position) bound = [];
+    });
+    return () => {
+      unsubscribe();
+      clearTimeout(waveTimer);
+      useFocus.setState(AT_REST);
+    };
+  }, []);
+}
+
+/** Whether an actor, by id or by kind, is at an end of a message on screen. */
+export function useStanding(actor: string): 'now' | 'failed' | undefined {
+  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : actors.has(actor) ? 'now' : undefined));
+}
+
+/** Whether single messages are on screen, so that revisions, keys and queues are worth showing. */
+export function useIsDetailed(): boolean {
+  return useWorld((state) => state.flight !== undefined && state.story === undefined);
+}
+
+/** The story step if it is a wait. */
+export function useWait(): ShownStep | undefined {
+  return useWorld(({ story }) => (story?.step.wait ? story : undefined));
+}
+
+/** Whether the inspector is open on this object key or actor. */
+export function useIsInspected(id: string): boolean {
   const isOpen = useLayout((state) => state.inspectorOpen);
-  const selection = useSelection((state) => state.selection);
-  if (!isOpen || !selection || selection.type === 'message') return undefined;
-  return selection.type === 'object' ? selection.key : selection.actor;
+  const isSelected = useSelection(({ selection }) =>
+    selection?.type === 'object' ? selection.key === id : selection?.type === 'component' && selection.actor === id,
+  );
+  return isOpen && isSelected;
 }

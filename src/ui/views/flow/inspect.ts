@@ -1,7 +1,7 @@
 import { select } from '../../../state/selection.ts';
 import { openInspector } from '../../frame/layout.ts';
 
-/** Opens the inspector on something that was clicked on the stage. */
+/** Opens the inspector on a component. */
 export function inspectComponent(actor: string): void {
   select({ type: 'component', actor });
   openInspector();

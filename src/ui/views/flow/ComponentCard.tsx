@@ -1,0 +1,137 @@
+import type { NodeProps } from '@xyflow/react';
+import type { ComponentType } from 'react';
+import { useTranslation } from 'react-i18next';
+import { kindOf } from '../../../base/actor-id.ts';
+import { isSystemNamespace } from '../../../base/workload.ts';
+import type { ObjectSummary } from '../../../protocol/index.ts';
+import { identityOf } from '../../../state/identity.ts';
+import { useWorld } from '../../../state/store.ts';
+import type { Model } from '../../../view/model.ts';
+import { ApiServerCard } from './ApiServerCard.tsx';
+import styles from './Card.module.css';
+import { Card } from './Card.tsx';
+import { EtcdCard } from './EtcdCard.tsx';
+import { useFocus, useIsDetailed, useIsInspected, useStanding } from './focus.ts';
+import { inspectComponent } from './inspect.ts';
+import { SchedulerCard } from './SchedulerCard.tsx';
+import type { CardData } from './flow-nodes.ts';
+
+/** The kinds with a card of their own. Any other listed component is drawn as a chip. */
+const CARDS: Readonly<Record<string, ComponentType<CardData>>> = {
+  kubectl: ClientCard,
+  'kube-apiserver': ApiServerCard,
+  etcd: EtcdCard,
+  'kube-controller-manager': ControllersCard,
+  'kube-scheduler': SchedulerCard,
+};
+
+export function ComponentCard({ data }: NodeProps): React.JSX.Element {
+  const props = data as CardData;
+  const Drawn = CARDS[kindOf(props.actor)] ?? Chip;
+  return <Drawn {...props} />;
+}
+
+/** The user, and the command that is waiting for its response. */
+function ClientCard({ actor }: CardData): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const command = useWorld(({ model }) => {
+    const running = model.outputs.findLast((output) => output.exitCode === undefined);
+    const input = running && model.inputs[running.inputIndex]?.input;
+    return input?.type === 'kubectl' ? [...(input.program ? [input.program] : []), ...input.args].join(' ') : '';
+  });
+  const running = (
+    <span className={styles['command']} title={`${command}\n${t('client.busy')}`}>
+      {command}
+    </span>
+  );
+  return <Card actor={actor} title={t('client.title')} hint={t('client.hint')} purpose={command === '' ? t('purpose.kubectl') : running} />;
+}
+
+/** Picks the workload to report on: the one in focus, else one that is not at its desired size. */
+function reconciledWorkload({ objects, pods }: Model, focus: ReadonlySet<string>): ObjectSummary | undefined {
+  const focused = new Set([...focus].map((key) => (objects.get(key) ?? pods.get(key.slice('pods/'.length)))?.workload));
+  const workloads = [...objects.values()].filter(
+    ({ replicas, owner, namespace }) => replicas && owner === '' && !isSystemNamespace(namespace),
+  );
+  return (
+    workloads.find(({ workload }) => focused.has(workload)) ?? workloads.find(({ replicas }) => replicas?.desired !== replicas?.current)
+  );
+}
+
+function ControllersCard({ actor }: CardData): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const count = useWorld(({ model }) => model.facts.controllers.length);
+  const isDetailed = useIsDetailed();
+  return (
+    <Card
+      actor={actor}
+      title="Controller manager"
+      hint={`${t('controllers.hint')}\n${t('controllers.count', { count })}`}
+      purpose={t('purpose.kube-controller-manager')}
+    >
+      {isDetailed ? <BusyControllers /> : <Reconciled />}
+    </Card>
+  );
+}
+
+function Reconciled(): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const focus = useFocus((state) => state.objects);
+  const object = useWorld(({ model }) => reconciledWorkload(model, focus));
+  if (!object?.replicas) return <p className={styles['status']}>{focus.size === 0 && t('controllers.idle')}</p>;
+  return (
+    <p className={styles['status']} data-identity={identityOf(object.workload)}>
+      <b>{object.name}</b> <span>{t('controllers.replicas', object.replicas)}</span>
+    </p>
+  );
+}
+
+/** Names the first controller that has work, and lists all of them on hover. */
+function BusyControllers(): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const controllers = useWorld((state) => state.model.facts.controllers);
+  const busy = controllers
+    .filter(({ waiting, working }) => waiting > 0 || working.length > 0)
+    .map(({ name, waiting, working }) => ({
+      name: name.replace(/-controller$/, ''),
+      work: working[0]?.split('/').at(-1) ?? t('controllers.waiting', { count: waiting }),
+    }));
+  const [first] = busy;
+  if (!first) return <p className={styles['status']}>{t('controllers.idle')}</p>;
+  return (
+    <p className={styles['status']} title={busy.map(({ name, work }) => `${name}: ${work}`).join('\n')}>
+      <b>{first.name}</b> {first.work}
+      {busy.length > 1 && ` +${busy.length - 1}`}
+    </p>
+  );
+}
+
+const CHIP_TEXTS = {
+  'csi-controller': 'storage',
+  'metrics-server': 'metrics',
+  'cloud-controller-manager': 'cloud',
+  'load-balancer': 'balancer',
+} as const;
+const hasTexts = (kind: string): kind is keyof typeof CHIP_TEXTS => kind in CHIP_TEXTS;
+
+/** A component that has only a name. */
+export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const standing = useStanding(actor);
+  const inspected = useIsInspected(actor);
+  const kind = kindOf(actor);
+  return (
+    <div className={`${styles['chipFrame']} nopan`} data-standing={standing} data-testid={`component-${actor}`}>
+      <button
+        type="button"
+        className={styles['chip']}
+        data-standing={standing}
+        aria-current={inspected || undefined}
+        title={hasTexts(kind) ? t(`${CHIP_TEXTS[kind]}.hint`) : actor}
+        onClick={() => inspectComponent(actor)}
+      >
+        {hasTexts(kind) ? t(`${CHIP_TEXTS[kind]}.title`) : actor}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,69 @@
+import { useTranslation } from 'react-i18next';
+import { keyOfEtcdKey } from '../../../state/objects.ts';
+import { useWorld } from '../../../state/store.ts';
+import { MEMBERS } from '../../../view/flow/scene.ts';
+import styles from './Card.module.css';
+import { Card } from './Card.tsx';
+import type { CardData } from './flow-nodes.ts';
+import { useIsDetailed } from './focus.ts';
+import { inspectComponent, inspectObject } from './inspect.ts';
+import { Members } from './Members.tsx';
+import { ObjectTree } from './ObjectTree.tsx';
+
+/** The height of the card that its border, padding and header take. */
+const FRAME = { roomy: 62, tight: 38, low: 28 } as const;
+
+/** etcd, with the user's objects. At the deeper levels it also shows its revision and the last key written. */
+export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const isDetailed = useIsDetailed();
+  const hasMembers = scene.members.length > 0;
+  const frame = FRAME[scene.variant === 'low' ? 'low' : scene.isTight ? 'tight' : 'roomy'];
+  const taken = hasMembers ? MEMBERS.top + MEMBERS.height + MEMBERS.lane + 8 : frame;
+  return (
+    <Card
+      actor={actor}
+      title="etcd"
+      hint={t('etcd.hint')}
+      purpose={isDetailed ? <LastWrite /> : t('purpose.etcd')}
+      aside={(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
+    >
+      {hasMembers && <Members />}
+      <ObjectTree height={box.height - taken} isNarrow={box.width < 340} />
+    </Card>
+  );
+}
+
+function Counters({ withRevision }: { readonly withRevision: boolean }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const { members, revision } = useWorld((state) => state.model.facts.etcd);
+  const term = Math.max(...members.map((member) => member.term));
+  const counters = [
+    ...(members.length > 0 ? [{ text: t('etcd.term', { term }), hint: t('etcd.termHint') }] : []),
+    ...(withRevision ? [{ text: t('etcd.revision', { revision }), hint: t('etcd.revisionHint') }] : []),
+  ];
+  return <span title={counters.map(({ hint }) => hint).join('\n')}>{counters.map(({ text }) => text).join(' · ')}</span>;
+}
+
+/** The last key written; the keys before it show on hover. */
+function LastWrite(): React.ReactNode {
+  const { t } = useTranslation('stage');
+  const recent = useWorld((state) => state.model.facts.etcd.recent);
+  const [last] = recent;
+  if (!last) return t('purpose.etcd');
+  const open = (): void => {
+    const key = keyOfEtcdKey(useWorld.getState().model, last.key);
+    if (key === undefined) inspectComponent('etcd');
+    else inspectObject(key);
+  };
+  return (
+    <button
+      type="button"
+      className={styles['link']}
+      title={recent.map(({ revision, type, key }) => `${revision} ${type} ${key}`).join('\n')}
+      onClick={open}
+    >
+      {`${last.type} ${last.key.replace(/^\/registry\//, '')}`}
+    </button>
+  );
+}

@@ -1,0 +1,116 @@
+import { useEffect, useMemo, useRef } from 'react';
+import type { CSSProperties } from 'react';
+import { useTranslation } from 'react-i18next';
+import { identityOf } from '../../../state/identity.ts';
+import { useWorld } from '../../../state/store.ts';
+import { useViews } from '../../../state/views.ts';
+import { shortName } from '../../../view/flow/pods.ts';
+import { objectTree } from '../../../view/flow/tree.ts';
+import type { TreeRow } from '../../../view/flow/tree.ts';
+import { cx } from '../../shared/classNames.ts';
+import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
+import { Countdown } from '../../story/Countdown.tsx';
+import { useFocus, useIsInspected, useWait } from './focus.ts';
+import { inspectComponent, inspectObject } from './inspect.ts';
+import styles from './ObjectTree.module.css';
+
+/** The least and the greatest height of a row with its gap. */
+const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
+
+/** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
+export function ObjectTree({ height, isNarrow }: { readonly height: number; readonly isNarrow: boolean }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const objects = useWorld((state) => state.model.objects);
+  const pods = useWorld((state) => state.model.pods);
+  const showSystem = useViews((state) => state.showSystem);
+  const recent = useFocus((state) => state.recent);
+  const focus = useFocus((state) => state.objects);
+  const least = height < 130 ? PITCH.least : PITCH.comfortable;
+  const room = Math.floor(height / least);
+  const rows = useMemo(() => objectTree({ objects, pods }, { showSystem, room, focus: recent }), [objects, pods, showSystem, room, recent]);
+  const pitch = Math.max(least, Math.min(PITCH.most, Math.floor(height / Math.max(1, rows.length))));
+  const isFocused = (row: TreeRow): boolean => focus.size > 0 && row.covers.some((key) => focus.has(key));
+  const firstFocused = rows.findIndex(isFocused);
+  const overflows = rows.length > room;
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => {
+    if (overflows && firstFocused >= 0) list.current?.scrollTo({ top: (firstFocused - 2) * pitch, behavior: 'smooth' });
+  }, [overflows, firstFocused, pitch]);
+  if (rows.length === 0) return <p className={styles['empty']}>{height >= least && t('tree.empty')}</p>;
+  return (
+    <ul
+      ref={list}
+      className={cx(styles['tree'], overflows && 'nowheel')}
+      style={{ '--pitch': `${pitch}px`, height } as CSSProperties}
+      data-narrow={isNarrow || undefined}
+      aria-label={t('tree.label')}
+      data-testid="etcd-tree"
+    >
+      {rows.map((row) => (
+        <Row key={row.key} row={row} isFocused={isFocused(row)} isNarrow={isNarrow} />
+      ))}
+    </ul>
+  );
+}
+
+function nameOf(row: TreeRow): string {
+  if (row.type === 'group') return `×${row.count}`;
+  if (row.type === 'object') return row.object.name;
+  const { stem, suffix } = shortName(row.pod);
+  return stem + suffix;
+}
+
+function Row({
+  row,
+  isFocused,
+  isNarrow,
+}: {
+  readonly row: TreeRow;
+  readonly isFocused: boolean;
+  readonly isNarrow: boolean;
+}): React.JSX.Element {
+  const inspected = useIsInspected(row.key) && row.type !== 'group';
+  const wait = useWait();
+  const fullName = row.type === 'pod' ? row.pod.name : nameOf(row);
+  // A pod's countdown is on its node.
+  const hasCountdown =
+    wait && isFocused && (row.type === 'pod' ? row.pod.node === '' : wait.step.focus.every((key) => !/^(?:pods|nodes)\//.test(key)));
+  return (
+    <li
+      style={{ '--depth': row.depth, '--reach': row.ownerDistance } as CSSProperties}
+      data-owned={row.depth > 0 || undefined}
+      data-identity={row.workload === '' ? undefined : identityOf(row.workload)}
+    >
+      <button
+        type="button"
+        className={styles['row']}
+        data-focus={isFocused || undefined}
+        data-older={row.isOlder || undefined}
+        data-testid={`stored-${row.kind}-${fullName}`}
+        aria-current={inspected || undefined}
+        title={`${row.kind} ${fullName}`}
+        onClick={() => (row.type === 'group' ? inspectComponent('etcd') : inspectObject(row.key))}
+      >
+        <span className={styles['kind']}>{row.kind}</span>
+        <span className={styles['name']}>{nameOf(row)}</span>
+        <span className={styles['detail']}>{hasCountdown ? <Countdown shown={wait} /> : <Detail row={row} isNarrow={isNarrow} />}</span>
+        {row.type === 'pod' && <PhaseGlyph phase={row.pod.phase} />}
+      </button>
+    </li>
+  );
+}
+
+function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: boolean }): string {
+  const { t } = useTranslation('stage');
+  const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
+  if (row.type === 'group') return row.ready === undefined ? '' : ready(row.ready, row.count);
+  if (row.type === 'pod') {
+    const { node } = row.pod;
+    if (isNarrow) return node;
+    return node === '' ? t('tree.noNode') : `nodeName: ${node}`;
+  }
+  const { replicas, image = '', owner, brief } = row.object;
+  if (!replicas) return /^\d+$|^<.*>$/.test(brief) ? '' : brief;
+  if (owner === '' || row.kind !== 'ReplicaSet') return ready(replicas.ready, replicas.desired);
+  return image.slice(Math.max(image.lastIndexOf('/'), isNarrow ? image.lastIndexOf(':') : -1) + 1);
+}

@@ -1,0 +1,66 @@
+import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../../state/store.ts';
+import { podGridFor } from '../../../view/flow/density.ts';
+import { trayOf } from '../../../view/flow/scene.ts';
+import { showDecision } from '../../inspector/showDecision.ts';
+import styles from './Card.module.css';
+import { Card } from './Card.tsx';
+import type { CardData } from './flow-nodes.ts';
+import { useFocus, useIsDetailed } from './focus.ts';
+import { PodList, usePodsOn } from './PodList.tsx';
+
+const QUEUES = ['active', 'backoff', 'unschedulable'] as const;
+
+/** The scheduler, with the pods that have no node yet. */
+export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const pods = usePodsOn('');
+  const isDetailed = useIsDetailed();
+  const isSending = useFocus(({ travellers }) => travellers.length > 0);
+  const tray = trayOf(scene, box);
+  const open = (
+    <button
+      type="button"
+      className={styles['link']}
+      title={t('scheduler.openHint')}
+      data-testid="open-scheduling-card"
+      onClick={() => showDecision({ pod: useWorld.getState().model.facts.scheduler.unschedulable[0] ?? '' })}
+    >
+      {t('scheduler.open')}
+    </button>
+  );
+  return (
+    <Card
+      actor={actor}
+      title="Scheduler"
+      hint={t('scheduler.hint')}
+      purpose={isDetailed && pods.length > 0 ? <Queues /> : t('purpose.kube-scheduler')}
+      aside={open}
+    >
+      {pods.length === 0 ? (
+        <p className={styles['status']}>{!isSending && t('scheduler.idle')}</p>
+      ) : (
+        <PodList
+          pods={pods}
+          grid={podGridFor(pods.length, tray, true)}
+          box={{ ...tray, x: tray.x - box.x, y: tray.y - box.y }}
+          label={t('scheduler.tray', { count: pods.length })}
+          testId="pending-pods"
+        />
+      )}
+    </Card>
+  );
+}
+
+/** The lengths of the scheduler's queues that are not empty. */
+function Queues(): React.ReactNode {
+  const { t } = useTranslation('stage');
+  const queues = useWorld((state) => state.model.facts.scheduler);
+  const filled = QUEUES.filter((name) => queues[name].length > 0);
+  const counts = filled.map((name) => `${queues[name].length} ${t(`scheduler.${name}`)}`);
+  if (queues.gated.length > 0) counts.push(t('scheduler.gated', { count: queues.gated.length }));
+  if (counts.length === 0) return t('purpose.kube-scheduler');
+  return (
+    <span title={filled.map((name) => `${t(`scheduler.${name}`)}: ${t(`scheduler.${name}Hint`)}`).join('\n')}>{counts.join(' · ')}</span>
+  );
+}

@@ -1,0 +1,67 @@
+import { useEffect } from 'react';
+import type { CSSProperties } from 'react';
+import { identityOf } from '../../../state/identity.ts';
+import { centreOf, svgPath } from '../../../view/flow/curve.ts';
+import { podBox, podGridFor } from '../../../view/flow/density.ts';
+import { podRoute } from '../../../view/flow/routes.ts';
+import { trayOf } from '../../../view/flow/scene.ts';
+import type { Scene } from '../../../view/flow/scene.ts';
+import { inScene } from '../../../view/flow/tile.ts';
+import { kindOf } from '../../../base/actor-id.ts';
+import { endTravel, useFocus } from './focus.ts';
+import type { Traveller } from './focus.ts';
+import styles from './PodList.module.css';
+import { PodFace, usePodsOn } from './PodList.tsx';
+
+/** Moves each newly bound pod from the scheduler to its place on its node, where it is hidden until then. */
+export function TravellingPods({ scene }: { readonly scene: Scene }): React.JSX.Element {
+  const travellers = useFocus((state) => state.travellers);
+  return (
+    <>
+      {travellers.map((traveller, index) => (
+        <TravellingPod key={traveller.pod.key} scene={scene} traveller={traveller} index={index} count={travellers.length} />
+      ))}
+    </>
+  );
+}
+
+interface TravellingPodProps {
+  readonly scene: Scene;
+  readonly traveller: Traveller;
+  readonly index: number;
+  readonly count: number;
+}
+
+function TravellingPod({ scene, traveller, index, count }: TravellingPodProps): React.JSX.Element | null {
+  const { pod, delayMs, durationMs } = traveller;
+  const neighbours = usePodsOn(pod.node);
+  useEffect(() => {
+    const timer = setTimeout(() => endTravel(traveller), delayMs + durationMs);
+    return () => clearTimeout(timer);
+  }, [traveller, delayMs, durationMs]);
+  const scheduler = scene.cards.find(({ id }) => kindOf(id) === 'kube-scheduler')?.box;
+  const tile = scene.tileOf.get(pod.node)?.box;
+  const place = neighbours.findIndex(({ key }) => key === pod.key);
+  if (!scheduler || !tile || place < 0) return null;
+  const tray = trayOf(scene, scheduler);
+  const from = podBox(podGridFor(count, tray, true), tray, index);
+  const grid = podGridFor(neighbours.length, scene.tile.pods);
+  const to = scene.shown === 'dots' ? tile : inScene(podBox(grid, scene.tile.pods, place), tile, scene.nearness);
+  const isNamed = scene.nearness === 1 && (grid.density === 'card' || grid.density === 'line');
+  const density = isNamed ? 'line' : 'chip';
+  const style = {
+    width: isNamed ? to.width : 20,
+    height: isNamed ? to.height : 20,
+    '--from-width': `${isNamed ? from.width : 20}px`,
+    offsetPath: `path('${svgPath(podRoute(scene, centreOf(from), centreOf(to)))}')`,
+    animationDelay: `${delayMs}ms`,
+    animationDuration: `${durationMs}ms`,
+  } as CSSProperties;
+  return (
+    <div className={styles['traveller']} style={style} data-density={density} data-testid="travelling-pod" aria-hidden="true">
+      <div className={styles['pod']} data-identity={identityOf(pod.workload)}>
+        <PodFace pod={pod} density={density} isDown={false} isFocused={false} />
+      </div>
+    </div>
+  );
+}

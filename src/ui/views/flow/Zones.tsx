@@ -1,0 +1,65 @@
+import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../../state/store.ts';
+import type { Box } from '../../../view/flow/curve.ts';
+import type { Scene } from '../../../view/flow/scene.ts';
+import { useInject } from '../../frame/useInject.ts';
+import { Countdown } from '../../story/Countdown.tsx';
+import { Chip } from './ComponentCard.tsx';
+import { useFocus, useWait } from './focus.ts';
+import styles from './Stage.module.css';
+
+const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
+
+/** The two zones behind the cards, the labels of availability zones, and the components that appear only while they are involved. */
+export function Zones({ scene }: { readonly scene: Scene }): React.JSX.Element {
+  const { t } = useTranslation('stage');
+  const wait = useWait();
+  const actors = useFocus((state) => state.actors);
+  const title = { height: scene.titleHeight };
+  // Components of one role share their place.
+  const involved = scene.transient.filter(({ id }) => actors.has(id)).filter(({ role }, i, all) => all[i - 1]?.role !== role);
+  return (
+    <>
+      <div className={styles['zone']} style={placed(scene.controlPlane)} data-testid="zone-control-plane">
+        <p style={title}>{t('zone.controlPlane')}</p>
+      </div>
+      <div className={styles['zone']} style={placed(scene.workers)} data-testid="zone-workers">
+        <p style={title}>
+          {t('zone.workers')}
+          {/* Small tiles have no room for a countdown. */}
+          {wait && scene.shown !== 'parts' && wait.step.focus.some((key) => /^(?:pods|nodes)\//.test(key)) && <Countdown shown={wait} />}
+        </p>
+      </div>
+      {scene.zones.map(({ zone, nodes, box }) => (
+        <span key={zone} className={styles['zoneLabel']} style={{ left: box.x, top: box.y, transform: `scale(${1 / scene.nearness})` }}>
+          {zone || t('dots.noZone')} · {nodes}
+        </span>
+      ))}
+      {involved.map(({ id, box }) => (
+        <div key={id} className={styles['transient']} style={placed(box)}>
+          <Chip actor={id} />
+        </div>
+      ))}
+      {scene.tiles.length === 0 && <NoNodes box={scene.nodeArea} />}
+    </>
+  );
+}
+
+/** Offers to add the first node of an empty cluster. */
+function NoNodes({ box }: { readonly box: Box }): React.JSX.Element | null {
+  const { t } = useTranslation('stage');
+  const { t: tf } = useTranslation('faults');
+  const inject = useInject();
+  const ready = useWorld((state) => state.status === 'ready');
+  if (!ready) return null;
+  return (
+    <div className={styles['noNodes']} style={placed(box)} data-testid="stage-no-nodes">
+      <p>{t('noNodes')}</p>
+      {inject && (
+        <button type="button" className={styles['link']} onClick={() => inject({ kind: 'addNode' })}>
+          {tf('addNode')}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+// Turns a scene into React Flow's nodes.
+import type { Node } from '@xyflow/react';
+import type { Box } from '../../../view/flow/curve.ts';
+import type { Scene } from '../../../view/flow/scene.ts';
+
+export interface CardData extends Record<string, unknown> {
+  readonly actor: string;
+  readonly box: Box;
+  readonly scene: Scene;
+}
+
+export interface DotsData extends Record<string, unknown> {
+  readonly scene: Scene;
+  readonly lookInside: (node: string) => void;
+}
+
+export interface TileData extends DotsData {
+  readonly node: string;
+}
+
+function flowNode(id: string, type: string, { x, y, width, height }: Box, data: CardData | DotsData | TileData): Node {
+  return { id, type, position: { x, y }, width, height, data, draggable: false, selectable: false, focusable: false, connectable: false };
+}
+
+export function flowNodes(scene: Scene, lookInside: (node: string) => void): Node[] {
+  const cards = scene.cards.map(({ id, box }) => flowNode(id, 'component', box, { actor: id, box, scene }));
+  if (scene.shown === 'dots') return [...cards, flowNode('dots', 'dots', scene.nodeArea, { scene, lookInside })];
+  return [...cards, ...scene.tiles.map(({ node, box }) => flowNode(`tile/${node}`, 'tile', box, { node, scene, lookInside }))];
+}

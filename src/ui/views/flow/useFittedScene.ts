@@ -1,0 +1,95 @@
+import { useReactFlow, useStore } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
+import type { RefObject } from 'react';
+import { useWorld } from '../../../state/store.ts';
+import { frameFor } from '../../../view/flow/layout.ts';
+import type { Frame } from '../../../view/flow/layout.ts';
+import { nearnessAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
+import type { Cluster, Scene } from '../../../view/flow/scene.ts';
+import { PANEL_IDS, useLayout } from '../../frame/layout.ts';
+import { usePreferences } from '../../shared/preferences.ts';
+import { useSize } from '../../shared/useSize.ts';
+
+/** Returns the components and nodes. The result keeps its identity until one of them comes, goes or changes zone. */
+function useCluster(): Cluster {
+  const nodes = useWorld((state) => state.model.nodes);
+  const componentsJson = useWorld(({ model: { facts } }) =>
+    JSON.stringify({ components: facts.components, nodeComponents: facts.nodeComponents }),
+  );
+  const nodesJson = useMemo(() => JSON.stringify([...nodes.values()].map(({ name, zone }) => ({ name, zone }))), [nodes]);
+  return useMemo(
+    () => ({ ...(JSON.parse(componentsJson) as Omit<Cluster, 'nodes'>), nodes: JSON.parse(nodesJson) as Cluster['nodes'] }),
+    [componentsJson, nodesJson],
+  );
+}
+
+/** How many px of the view the inspector covers. */
+function coveredPx(place: HTMLElement | null): number {
+  const inspector = useLayout.getState().inspectorOpen ? (document.getElementById(PANEL_IDS.inspector)?.clientWidth ?? 0) : 0;
+  return Math.max(0, (place?.getBoundingClientRect().right ?? 0) - innerWidth + inspector);
+}
+
+const MOVE_MS = 200;
+const moveMs = (): number => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : MOVE_MS);
+
+interface Fitted {
+  readonly scene: Scene;
+  /** The viewport that shows the whole scene. */
+  readonly view: Frame['viewport'];
+  readonly fit: () => void;
+  readonly lookInside: (node: string) => void;
+  readonly leave: () => void;
+}
+
+/** Builds the scene for the size of `place` and the current zoom, and keeps the whole scene or one tile in view. */
+export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted {
+  const { width, height } = useSize(place);
+  const presenter = usePreferences((state) => state.presenter);
+  const cluster = useCluster();
+  const frame = useMemo(() => frameFor(width, height, presenter), [width, height, presenter]);
+  const view = frame.viewport;
+  const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
+  const nearness = useStore((state) => nearnessAt(state.transform[2], view.zoom));
+  const scene = useMemo(() => (nearness === 1 ? whole : sceneFor(cluster, frame, nearness)), [whole, cluster, frame, nearness]);
+  const { getViewport, setViewport } = useReactFlow();
+  // The node that was zoomed into. It stays in view when the inspector opens.
+  const inside = useRef<string>(undefined);
+  const leave = useCallback(() => {
+    inside.current = undefined;
+  }, []);
+  const leftPx = useRef<number>(undefined);
+  const show = useCallback(
+    (durationMs: number) => {
+      if (!place.current || width === 0) return;
+      const { left } = place.current.getBoundingClientRect();
+      const shift = (leftPx.current ?? left) - left;
+      leftPx.current = left;
+      const from = getViewport();
+      // If the view itself has moved, the transition starts where things were on screen.
+      if (shift !== 0) void setViewport({ ...from, x: from.x + shift });
+      const box = whole.tileOf.get(inside.current ?? '')?.box;
+      void setViewport(box ? viewInto(box, width - coveredPx(place.current), height, view.zoom) : view, { duration: durationMs });
+    },
+    [getViewport, setViewport, whole, view, width, height, place],
+  );
+  const fit = (): void => {
+    leave();
+    show(moveMs());
+  };
+  const lookInside = useCallback(
+    (node: string) => {
+      inside.current = node;
+      show(moveMs());
+    },
+    [show],
+  );
+  const isPlaced = useRef(false);
+  useEffect(() => {
+    const request = requestAnimationFrame(() => {
+      show(isPlaced.current ? moveMs() : 0);
+      isPlaced.current = width > 0;
+    });
+    return () => cancelAnimationFrame(request);
+  }, [show, width]);
+  return { scene, view, fit, lookInside, leave };
+}

@@ -1,0 +1,147 @@
+// Divides the available space into the two zones and a slot for each role. The result does not depend on the number of nodes, so the
+// components stay where they are. Units are scene px, in which the smallest text is 12 px.
+import type { ComponentRole } from '../../protocol/index.ts';
+import type { Box } from './curve.ts';
+
+/**
+ * `wide`: the client at the left, and the control plane in three rows. `narrow`: the client above it instead.
+ * `low`: the API server above one row of all the others.
+ */
+export type Variant = 'wide' | 'narrow' | 'low';
+
+/** The size of the scene, and the viewport that shows all of it. */
+export interface Frame {
+  readonly variant: Variant;
+  readonly width: number;
+  readonly height: number;
+  readonly viewport: { readonly x: number; readonly y: number; readonly zoom: number };
+}
+
+export interface Layout {
+  readonly controlPlane: Box;
+  readonly workers: Box;
+  /** The part of `workers` that the nodes share. */
+  readonly nodeArea: Box;
+  readonly titleHeight: number;
+  /** The components of a role share its slot. */
+  readonly slots: Readonly<Record<ComponentRole, Box>>;
+  /** Free space for the legend and the zoom buttons. */
+  readonly toolbar: Box;
+  /** The API server and etcd have their purpose beside their name instead of below it. */
+  readonly isTight: boolean;
+}
+
+/** In order of preference, with the least space that each needs. */
+const VARIANTS = [
+  { variant: 'wide', width: 820, height: 440 },
+  { variant: 'narrow', width: 590, height: 450 },
+  { variant: 'low', width: 720, height: 200 },
+] as const;
+/** A space larger than this is filled by zooming in. */
+const USUAL = { width: 1010, height: 620 } as const;
+const LARGEST = { width: 1280, height: 820, zoom: 1.6 } as const;
+/** Makes 12 px text 18 px. */
+const PRESENTER_ZOOM = 1.5;
+/** Below this the scene is panned instead of shrunk. */
+const SMALLEST_ZOOM = 0.75;
+
+/** Chooses the variant that keeps text largest in a space of `width` × `height` screen px. */
+export function frameFor(width: number, height: number, presenter: boolean): Frame {
+  const base = presenter ? PRESENTER_ZOOM : 1;
+  const wanted = Math.max(base, Math.min(width / USUAL.width, height / USUAL.height, LARGEST.zoom * base));
+  const best = VARIANTS.map((each) => ({ ...each, zoom: Math.min(wanted, width / each.width, height / each.height) })).reduce((a, b) =>
+    b.zoom > a.zoom ? b : a,
+  );
+  const zoom = Math.max(SMALLEST_ZOOM, best.zoom);
+  const size = {
+    width: clamp(Math.floor(width / zoom), best.width, LARGEST.width),
+    height: clamp(Math.floor(height / zoom), best.height, LARGEST.height),
+  };
+  const margin = (space: number, used: number): number => Math.max(0, Math.floor((space - used * zoom) / 2));
+  return { variant: best.variant, ...size, viewport: { x: margin(width, size.width), y: margin(height, size.height), zoom } };
+}
+
+const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
+
+export function layoutFor(frame: Frame): Layout {
+  return frame.variant === 'low' ? lowLayout(frame) : tallLayout(frame);
+}
+
+/** Splits `area` into the two zones with a gutter between them. */
+function zonesIn(area: Box, gutter: number, share: number): Pick<Layout, 'controlPlane' | 'workers'> {
+  const width = Math.round((area.width - gutter) * share);
+  return { controlPlane: { ...area, width }, workers: { ...area, x: area.x + width + gutter, width: area.width - width - gutter } };
+}
+
+function inside({ x, y, width, height }: Box, padding: number, title: number): Box {
+  return { x: x + padding, y: y + title, width: width - 2 * padding, height: height - title - padding };
+}
+
+const CHIP = { width: 84, wide: 108, height: 22 } as const;
+
+function tallLayout({ variant, width, height }: Frame): Layout {
+  const isNarrow = variant === 'narrow';
+  const edge = isNarrow ? 8 : 12;
+  const clientWidth = width < 940 ? 84 : 96;
+  const [left, top] = isNarrow ? [edge, edge + 42] : [edge + clientWidth + 22, edge];
+  const area = { x: left, y: top, width: width - edge - left, height: height - edge - top };
+  const zones = zonesIn(area, clamp(Math.round(width * 0.056), 32, 72), 0.55);
+  const isTight = area.height < 540;
+  const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isTight ? 34 : 44];
+  const inner = inside(zones.controlPlane, padding, titleHeight);
+  const control = { ...inner, height: inner.width < 400 ? 98 : 84 };
+  const api = { ...inner, y: control.y + control.height + gap, height: isTight ? 64 : 86 };
+  const storeTop = api.y + api.height + gap;
+  const chipTop = storeTop - CHIP.height - 6;
+  const client = isNarrow
+    ? { x: inner.x + inner.width / 2 - 70, y: edge, width: 140, height: 30 }
+    : { x: edge, y: api.y + api.height / 2 - 32, width: clientWidth, height: 64 };
+  return {
+    ...zones,
+    nodeArea: inside(zones.workers, padding, titleHeight),
+    titleHeight,
+    isTight,
+    slots: {
+      client,
+      control,
+      api,
+      store: { ...inner, y: storeTop, height: inner.y + inner.height - storeTop },
+      addon: { x: inner.x, y: chipTop, width: CHIP.width, height: CHIP.height },
+      occasional: { x: inner.x + inner.width - CHIP.wide, y: chipTop, width: CHIP.wide, height: CHIP.height },
+      external: isNarrow ? { ...client, x: client.x + client.width + 24, width: 92 } : { ...client, y: top, height: 36 },
+    },
+    toolbar: isNarrow
+      ? { x: width - edge - 190, y: edge, width: 190, height: 30 }
+      : { x: edge, y: height - edge - 64, width: clientWidth, height: 64 },
+  };
+}
+
+function lowLayout({ width, height }: Frame): Layout {
+  const isRoomy = height >= 280;
+  const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
+  const clientWidth = width < 900 ? 62 : 84;
+  const left = edge + clientWidth + 14;
+  const zones = zonesIn({ x: left, y: edge, width: width - edge - left, height: height - 2 * edge }, width < 900 ? 26 : 44, 0.585);
+  const inner = inside(zones.controlPlane, padding, titleHeight);
+  const api = { ...inner, height: isRoomy ? 54 : 48 };
+  const row = { y: api.y + api.height + gap, height: inner.height - api.height - gap };
+  const controlWidth = Math.round(inner.width * 0.5);
+  const client = { ...api, x: edge, width: clientWidth };
+  const chip = { y: edge + 1, height: 17 };
+  return {
+    ...zones,
+    nodeArea: inside(zones.workers, padding, titleHeight),
+    titleHeight,
+    isTight: true,
+    slots: {
+      client,
+      api,
+      control: { ...row, x: inner.x, width: controlWidth },
+      store: { ...row, x: inner.x + controlWidth + padding, width: inner.width - controlWidth - padding },
+      addon: { ...chip, x: inner.x + inner.width - CHIP.width, width: CHIP.width },
+      occasional: { ...chip, x: inner.x + inner.width - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
+      external: { ...client, y: row.y, height: 36 },
+    },
+    toolbar: { x: edge, y: height - edge - 50, width: clientWidth, height: 50 },
+  };
+}

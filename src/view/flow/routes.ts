@@ -1,0 +1,92 @@
+// The routes that messages take through the scene.
+import { arc, between, centreOf, reversed, sideways, through, vertical } from './curve.ts';
+import type { Box, Curve, Point } from './curve.ts';
+import { anchorOf } from './scene.ts';
+import type { Anchor, Scene } from './scene.ts';
+
+/** Returns the route between two actors, or undefined if one of them is not in the scene. */
+export function curveBetween(scene: Scene, from: string, to: string): Curve | undefined {
+  const [a, b] = [anchorOf(scene, from), anchorOf(scene, to)];
+  if (!a || !b) return undefined;
+  if (a.tile && a.tile === b.tile) return arc(a.box, a.box.x === b.box.x ? a.box : b.box, 1 / scene.nearness);
+  if (a.role === b.role && a.role !== undefined) return arc(a.box, b.box, 1);
+  if (a.role === 'api') return fromApiServer(scene, a.box, b);
+  if (b.role === 'api') return reversed(fromApiServer(scene, b.box, a));
+  return isOutside(a) && isOutside(b) ? between(a.box, b.box) : alongGutter(scene, a, b);
+}
+
+const isOutside = ({ role }: Anchor): boolean => role === 'client' || role === 'external';
+const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: centreOf(box).y });
+const gutterOf = ({ controlPlane, workers }: Scene): number => (controlPlane.x + controlPlane.width + workers.x) / 2;
+
+function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
+  switch (to.role) {
+    case 'client':
+      return between(api, to.box);
+    case 'control':
+      return vertical(api, to.box);
+    case 'store':
+      // A route to a member ends at the edge of the etcd card.
+      return vertical(api, { ...to.box, y: scene.slots.store.y });
+    case 'addon':
+    case 'occasional':
+      return toChip(api, to.box);
+    case undefined:
+      return toNode(scene, rightOf(api), to);
+    default:
+      return alongGutter(scene, { box: api, role: 'api' }, to);
+  }
+}
+
+const ELBOW = 24;
+
+/** A chip is too close for a straight line, so its route bends into the side that faces the middle. */
+function toChip(api: Box, chip: Box): Curve {
+  const { x, y } = centreOf(chip);
+  const [side, bend] = x < centreOf(api).x - chip.width / 2 ? [chip.x + chip.width, ELBOW] : [chip.x, -ELBOW];
+  return through({ x: side + bend, y: y > api.y ? api.y + api.height : api.y }, { x: side + bend, y }, { x: side, y });
+}
+
+function toNode(scene: Scene, start: Point, to: Anchor): Curve {
+  const [first = start, ...rest] = entryOf(scene, to);
+  return { pieces: [sideways(start, first), ...(rest.length > 0 ? through(first, ...rest).pieces : [])] };
+}
+
+/** The points from the edge of the workers' zone to an actor on a node. Tiles behind the first column are reached along the gaps. */
+function entryOf({ nodeArea, gap, tile: { parts, style }, nearness }: Scene, { box, tile = box }: Anchor): readonly Point[] {
+  const isFirstPart = style === 'stacked' && box.x <= tile.x + (parts[0]?.box.x ?? 0) / nearness;
+  const end = { x: isFirstPart ? box.x : tile.x, y: centreOf(box).y };
+  if (tile.x === nodeArea.x) return [end];
+  const turn = { x: tile.x - gap / 2, y: tile.y - gap / 2 };
+  return [{ x: nodeArea.x - gap, y: turn.y }, turn, { x: turn.x, y: end.y }, end];
+}
+
+/** Routes that bypass the API server meet in the gutter between the zones. */
+function alongGutter(scene: Scene, a: Anchor, b: Anchor): Curve {
+  const [first = centreOf(a.box), ...rest] = [...toGutter(scene, a), ...toGutter(scene, b).toReversed()];
+  return through(first, ...rest);
+}
+
+function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
+  const { controlPlane, variant } = scene;
+  const points = anchor.tile ? entryOf(scene, anchor).toReversed() : [rightOf(anchor.box)];
+  if (isOutside(anchor) && variant !== 'narrow') {
+    // Around the top of the control plane.
+    const x = controlPlane.x - 8;
+    points.push({ x, y: centreOf(anchor.box).y }, { x, y: controlPlane.y / 2 });
+  }
+  return [...points, { x: gutterOf(scene), y: points.at(-1)?.y ?? 0 }];
+}
+
+/** One line that stands for the routes to many nodes: from the API server to the edge of their zone. */
+export function trunkOf({ slots, workers }: Scene): Curve {
+  const start = rightOf(slots.api);
+  return through(start, { x: workers.x, y: start.y });
+}
+
+/** The path of a newly bound pod: from the scheduler through the API server, which tells the node, to its place there. */
+export function podRoute({ slots: { api } }: Scene, from: Point, to: Point): Curve {
+  const exit = rightOf(api);
+  const corner = { x: from.x, y: exit.y };
+  return { pieces: [{ start: from, control1: corner, control2: corner, end: exit }, sideways(exit, to)] };
+}

@@ -1,0 +1,64 @@
+// The inside of a node's tile, in tile px. From near, a tile is drawn with more px than it has in the scene and scaled down.
+import type { Box } from './curve.ts';
+
+export interface TileLayout {
+  /** `stacked`: a header, a row of components, then pods. `inline`: the components share the header. `bare`: no components. */
+  readonly style: 'stacked' | 'inline' | 'bare';
+  readonly width: number;
+  readonly height: number;
+  /** Everything above the pods. */
+  readonly head: Box;
+  readonly parts: readonly { readonly kind: string; readonly box: Box }[];
+  readonly pods: Box;
+}
+
+const STACKED_FROM = { width: 186, height: 104 } as const;
+const INLINE_FROM = { width: 272, height: 56 } as const;
+const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
+
+export const partName = (kind: string): string => PART_NAMES[kind] ?? kind;
+
+function styleFor(width: number, height: number): TileLayout['style'] {
+  if (width >= STACKED_FROM.width && height >= STACKED_FROM.height) return 'stacked';
+  return width >= INLINE_FROM.width && height >= INLINE_FROM.height ? 'inline' : 'bare';
+}
+
+export const hasRoomForParts = (width: number, height: number): boolean => styleFor(width, height) !== 'bare';
+
+export function tileLayoutFor(width: number, height: number, kinds: readonly string[]): TileLayout {
+  const style = styleFor(width, height);
+  const frame = (headHeight: number, podsTop: number, edge: number): Omit<TileLayout, 'parts'> => ({
+    style,
+    width,
+    height,
+    head: { x: 0, y: 0, width, height: headHeight },
+    pods: { x: edge, y: podsTop, width: width - 2 * edge, height: height - podsTop - Math.min(edge, height < 70 ? 2 : 6) },
+  });
+  if (style === 'bare') return { ...frame(19, 19, 4), parts: [] };
+  if (style === 'inline') {
+    const nameWidth = Math.max(60, width - 270);
+    const row = { x: nameWidth, y: 4, width: width - nameWidth - 44, height: 18 };
+    return { ...frame(22, height < 72 ? 25 : 32, 6), parts: partsIn(row, kinds) };
+  }
+  const edge = width < 240 ? 6 : 10;
+  // The gap above the pods is the lane for calls between the components.
+  return { ...frame(54, height < 116 ? 66 : 70, edge), parts: partsIn({ x: edge, y: 32, width: width - 2 * edge, height: 22 }, kinds) };
+}
+
+/** Shares a row among components by the length of their names. */
+function partsIn(row: Box, kinds: readonly string[]): TileLayout['parts'] {
+  const gap = row.width < 240 ? 3 : 6;
+  const weightOf = (kind: string): number => partName(kind).length + 2.5;
+  const unit = (row.width - gap * (kinds.length - 1)) / kinds.reduce((sum, kind) => sum + weightOf(kind), 0);
+  let { x } = row;
+  return kinds.map((kind) => {
+    const box = { ...row, x, width: weightOf(kind) * unit };
+    x += box.width + gap;
+    return { kind, box };
+  });
+}
+
+/** Converts a box in tile px to scene px. */
+export function inScene(box: Box, tile: Box, nearness: number): Box {
+  return { x: tile.x + box.x / nearness, y: tile.y + box.y / nearness, width: box.width / nearness, height: box.height / nearness };
+}

@@ -1,0 +1,28 @@
+// The list of components from which the page builds its scene.
+import { instanceOf, kindOf } from '../base/actor-id.ts';
+import type { ComponentFacts, ComponentRole } from '../protocol/index.ts';
+
+/** The role of each kind of actor that is drawn outside the nodes. Every instance of a listed kind is drawn. */
+const ROLES = new Map<string, ComponentRole>([
+  ['kubectl', 'client'],
+  ['kube-apiserver', 'api'],
+  ['etcd', 'store'],
+  ['kube-controller-manager', 'control'],
+  ['kube-scheduler', 'control'],
+  ['csi-controller', 'addon'],
+  ['metrics-server', 'occasional'],
+  ['cloud-controller-manager', 'occasional'],
+  ['load-balancer', 'external'],
+]);
+
+/** The kinds of actor that run once on every node, in the order in which they are drawn. */
+const NODE_KINDS: readonly string[] = ['kubelet', 'container-runtime', 'cni', 'csi-node'];
+
+/** Selects the actors that have a place in the scene. */
+export function listComponents(actorIds: readonly string[]): Pick<ComponentFacts, 'components' | 'nodeComponents'> {
+  const drawn = actorIds.filter((id) => ROLES.has(kindOf(id)));
+  return {
+    components: [...ROLES].flatMap(([kind, role]) => drawn.filter((id) => kindOf(id) === kind).map((id) => ({ id, role }))),
+    nodeComponents: NODE_KINDS.filter((kind) => actorIds.some((id) => kindOf(id) === kind && instanceOf(id) !== '')),
+  };
+}

@@ -1,0 +1,100 @@
+// One line about an object that is neither a pod nor a node.
+import { isSystemNamespace, workloadOf } from '../base/workload.ts';
+import type { ObjectSummary } from '../protocol/index.ts';
+import type { ControllerRevision, DaemonSet, Deployment } from '../sim/api/generated/types.ts';
+import type { Kind } from '../sim/api/kind.ts';
+import { type ApiObject, controllerOf } from '../sim/api/meta.ts';
+import type { PictureKind } from './picture-kinds.ts';
+
+/** `deployments.apps/default/web`, `nodes//node-1`. */
+export function summaryKey(kind: Pick<Kind, 'group' | 'plural'>, object: ApiObject): string {
+  const resource = kind.group ? `${kind.plural}.${kind.group}` : kind.plural;
+  return `${resource}/${object.metadata.namespace ?? ''}/${object.metadata.name ?? ''}`;
+}
+
+export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: number): ObjectSummary {
+  const owner = controllerOf(object);
+  return {
+    key: summaryKey(kind, object),
+    kind: kind.kind,
+    namespace: object.metadata.namespace ?? '',
+    name: object.metadata.name ?? '',
+    uid: object.metadata.uid ?? '',
+    owner: owner ? `${owner.kind}/${owner.name}` : '',
+    workload: workloadOf(object),
+    brief: briefOf(kind, object, nowMs),
+    ...((kind.group === 'apps' || kind.group === '') && rolloutOf(object)),
+    ...(isBuiltIn(object) && { builtIn: true }),
+  };
+}
+
+/** The first cell after the name in the kind's own table: READY, STATUS, TYPE … */
+function briefOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
+  const index = kind.columns.findIndex((column) => column.name !== 'Name' && column.name !== 'Age');
+  return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
+}
+
+function rolloutOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'revision' | 'replicas'> {
+  switch (object.kind) {
+    case 'ControllerRevision':
+      return { revision: (object as ControllerRevision).revision };
+    case 'DaemonSet': {
+      const { desiredNumberScheduled = 0, currentNumberScheduled = 0, numberReady = 0 } = (object as DaemonSet).status ?? {};
+      return { image: imageOf(object), replicas: { desired: desiredNumberScheduled, current: currentNumberScheduled, ready: numberReady } };
+    }
+    case 'ReplicaSet':
+      return { ...scaleOf(object), revision: Number(object.metadata.annotations?.['deployment.kubernetes.io/revision']) || 0 };
+    case 'Deployment':
+    case 'StatefulSet':
+    case 'ReplicationController':
+      return scaleOf(object);
+    default:
+      return {};
+  }
+}
+
+/** The workload kinds have these fields in the same places as a Deployment. */
+function scaleOf(object: ApiObject): Pick<ObjectSummary, 'image' | 'replicas'> {
+  const { spec, status } = object as Deployment;
+  return {
+    image: imageOf(object),
+    replicas: { desired: spec?.replicas ?? 1, current: status?.replicas ?? 0, ready: status?.readyReplicas ?? 0 },
+  };
+}
+
+function imageOf(object: ApiObject): string {
+  return (object as Deployment).spec?.template?.spec?.containers[0]?.image ?? '';
+}
+
+/** Kinds of which a new cluster has objects already. Those have no field manager, or only the control plane's. */
+const BOOTSTRAPPED = new Set([
+  'APIService',
+  'CSIDriver',
+  'CSINode',
+  'ClusterRole',
+  'ClusterRoleBinding',
+  'FlowSchema',
+  'IPAddress',
+  'PriorityClass',
+  'PriorityLevelConfiguration',
+  'ServiceCIDR',
+  'StorageClass',
+]);
+const CONTROL_PLANE_MANAGER = /^(?:kube-|kubeadm$|kubelet$)|-controller$/;
+
+function isBuiltIn({ kind, metadata: { name = '', namespace = '', managedFields = [] } }: ApiObject): boolean {
+  switch (kind) {
+    case 'Namespace':
+      return name === 'default' || isSystemNamespace(name);
+    case 'ServiceAccount':
+      return name === 'default';
+    case 'ConfigMap':
+      return name === 'kube-root-ca.crt';
+    case 'Service':
+    case 'Endpoints':
+    case 'EndpointSlice':
+      return namespace === 'default' && name === 'kubernetes';
+    default:
+      return BOOTSTRAPPED.has(kind) && managedFields.every(({ manager = '' }) => CONTROL_PLANE_MANAGER.test(manager));
+  }
+}
