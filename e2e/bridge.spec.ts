@@ -44,7 +44,7 @@ test('what kubectl applies in a terminal travels through the page, and its answe
   expect(await kubectl.run(['apply', '-f', 'web.yaml'])).toEqual({ exitCode: 0, stdout: 'deployment.apps/web created\n', stderr: '' });
   // The prompt is back long before the class has seen the request arrive.
   expect((await kubectl.run(['get', 'deployment', 'web', '-o', 'name'])).stdout).toBe('deployment.apps/web\n');
-  await expect(page.getByTestId('component-etcd')).not.toContainText('deployments/default/web');
+  await expect(page.getByTestId('stored-Deployment-web')).toHaveCount(0);
   await expect(narrator).toContainText('terminal', { timeout: 60_000 });
   await expect(page.getByTestId('play')).toContainText('Pause');
   await setSpeed(page, 'beats 64');

@@ -58,8 +58,8 @@ export const roomOnANode: Lesson = {
         'zh-CN': '看看这次决策本身：点击 scheduler 方框里等待的 Pod，再点检查器里的“调度”。',
       },
       hint: {
-        en: 'The pod is the small ring. “Walk through a decision” beside it leads there, too.',
-        'zh-CN': 'Pod 就是那个小圆环。旁边的“逐步查看一次决策”也能到那里。',
+        en: 'The pod is the small card with a ring. “Decisions” above it leads there, too.',
+        'zh-CN': 'Pod 就是那张带圆环的小卡片。它上方的“调度决策”也能到那里。',
       },
       learned: {
         en: 'Each column is a plugin, each row a node. One rejection is enough to rule a node out. “Why pending?” says what would have to change.',

@@ -42,8 +42,8 @@ export const whoMayWhat: Lesson = {
           text: { en: 'Anything not allowed is denied', 'zh-CN': '没有允许的就是禁止的' },
           right: true,
           because: {
-            en: 'RBAC only grants permissions; it has no deny rules. Without a matching rule, a request stops at authorization, the “allowed?” stage.',
-            'zh-CN': 'RBAC 只授予权限，没有拒绝规则。找不到匹配的规则，请求就止步于“鉴权”阶段。',
+            en: 'RBAC only grants permissions; it has no deny rules. Without a matching rule, a request stops at the Authorize stage.',
+            'zh-CN': 'RBAC 只授予权限，没有拒绝规则。找不到匹配的规则，请求就止步于 Authorize（鉴权）阶段。',
           },
         },
       ],
