@@ -2,6 +2,9 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
+import { generateDescriptions } from './tools/generate-descriptions.mjs';
+
+generateDescriptions();
 
 const TEST_FILES = ['src', 'tools', 'bench'].flatMap((folder) =>
   readdirSync(new URL(folder, import.meta.url), { recursive: true, encoding: 'utf8' })

@@ -67,7 +67,10 @@ export class Explainer {
   private descriptionOf(schema: Schema): string {
     const resolved = referred(this.document, schema) ?? schema;
     const parts = [...(resolved.allOf ?? []), resolved.items, valuesOf(resolved)].filter((part) => part !== undefined);
-    return (resolved.description ? `${resolved.description}\n` : '') + parts.map((part) => this.descriptionOf(part)).join('');
+    const own = resolved.description ? `${resolved.description}\n` : '';
+    const inner = parts.map((part) => this.descriptionOf(part)).join('');
+    // A field without a description of its own carries that of its type.
+    return own === inner ? own : own + inner;
   }
 
   private fieldList(schema: Schema, level: number, seen: Seen): string {

@@ -61,9 +61,12 @@ describe('OpenAPI v3', () => {
       ),
     ).toEqual({ $ref: '#/components/schemas/io.k8s.api.autoscaling.v1.Scale' });
     expect(at(document, 'components', 'schemas', 'io.k8s.api.apps.v1.DeploymentStrategy', 'properties', 'type', 'description')).toBe(
-      'Type of deployment. Can be "Recreate" or "RollingUpdate". Default is RollingUpdate.\n\nPossible enum values:\n - `"Recreate"` Kill all existing pods before creating new ones.\n' +
-        ' - `"RollingUpdate"` Replace the old ReplicaSets by new one using rolling update i.e gradually scale down the old ReplicaSets and scale up the new one.',
+      'Type of deployment. Can be "Recreate" or "RollingUpdate". Default is RollingUpdate.',
     );
+    const descriptionOf = (type: string, ...path: string[]): unknown => at(document, 'components', 'schemas', type, ...path, 'description');
+    // The client library renames this field, and has no text for a field of a named type.
+    expect(descriptionOf('io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta', 'properties', 'continue')).toMatch(/^continue may be set/);
+    expect(descriptionOf('io.k8s.api.apps.v1.Deployment', 'properties', 'spec')).toMatch(/^DeploymentSpec is/);
   });
 
   it('has nothing for groups that are not there', () => {

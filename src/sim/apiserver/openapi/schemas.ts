@@ -3,10 +3,10 @@ import { byKey } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import { openApiSchemas } from '../../api/schema.ts';
-import data from './descriptions.json';
+import data from './generated/descriptions.json';
 
 const REF = '#/components/schemas/';
-/** By type: its text, and those of its fields; the numbers count in `texts`. */
+/** For each type, the index in `texts` of its description and of its fields' descriptions. See tools/generate-descriptions.mjs. */
 const types = data.types as unknown as Readonly<Record<string, readonly [number, Readonly<Record<string, number>>] | undefined>>;
 const texts: readonly string[] = data.texts;
 
@@ -59,6 +59,12 @@ function index(): void {
   }
 }
 
+/** The client library does not describe fields of a named type, such as `spec`, so they take the description of that type. */
+function referencedText(field: Json): number | undefined {
+  const [text = -1] = types[refsIn(field)[0] ?? ''] ?? [];
+  return text < 0 ? undefined : text;
+}
+
 /** A schema with its descriptions; undefined for a name that there is none of. */
 function described(name: string): JsonObject | undefined {
   const schema = openApiSchemas()[name];
@@ -69,7 +75,7 @@ function described(name: string): JsonObject | undefined {
     properties &&
     Object.fromEntries(
       Object.entries(properties).map(([field, value]) => {
-        const text = fields[field];
+        const text = fields[field] ?? referencedText(value ?? null);
         return [field, text === undefined ? (value ?? null) : { ...(value as JsonObject), description: texts[text] ?? '' }];
       }),
     );
