@@ -1,26 +1,43 @@
 /**
  * Finds a Chromium for the end-to-end tests, or gets one. Prints the path of its executable.
  *
- * In this order: $CHROMIUM_PATH; Playwright's own, if installed; a Chromium or Chrome of the system that answers `--version`;
+ * In this order: $CHROMIUM_PATH; Playwright's own, if installed; the system's Chromium, Chrome or Edge;
  * as root on Debian, the distribution's package; Playwright's download. Writes nothing into the project except below .cache/.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { posix, win32 } from 'node:path';
 
-const SYSTEM_BROWSERS = [
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/usr/bin/google-chrome-stable',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
+const MAC_APPS = ['Google Chrome', 'Chromium', 'Microsoft Edge'];
+const WINDOWS_PROGRAMS = [
+  'Google/Chrome/Application/chrome.exe',
+  'Chromium/Application/chrome.exe',
+  'Microsoft/Edge/Application/msedge.exe',
 ];
+const LINUX_COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'];
 const DEBIAN_PACKAGES = ['chromium', 'fonts-liberation', 'fonts-noto-cjk'];
 
 const say = (text) => process.stderr.write(`find-browser: ${text}\n`);
 
-function answersVersion(path) {
+/** Lists the places where a platform installs Chromium-based browsers. */
+export function browserCandidates(platform, env) {
+  if (platform === 'win32') {
+    const roots = [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA].filter(Boolean);
+    return WINDOWS_PROGRAMS.flatMap((program) => roots.map((root) => win32.join(root, program)));
+  }
+  if (platform === 'darwin') {
+    const roots = ['/', env.HOME].filter(Boolean);
+    return MAC_APPS.flatMap((app) => roots.map((root) => posix.join(root, `Applications/${app}.app/Contents/MacOS/${app}`)));
+  }
+  const folders = ['/usr/bin', ...(env.PATH ?? '').split(':').filter(Boolean)];
+  return LINUX_COMMANDS.flatMap((command) => folders.map((folder) => posix.join(folder, command)));
+}
+
+export function isUsableBrowser(path, platform) {
   if (!path || !existsSync(path)) return false;
+  // On Windows, --version opens a window and prints nothing.
+  if (platform === 'win32') return true;
   const run = spawnSync(path, ['--version'], { encoding: 'utf8', timeout: 30_000, stdio: ['ignore', 'pipe', 'ignore'] });
   return run.status === 0 && /\d+\.\d+/.test(run.stdout);
 }
@@ -48,21 +65,24 @@ function aptGetInstall() {
 function playwrightInstall() {
   say('npx playwright install chromium');
   try {
-    execFileSync('npx', ['playwright', 'install', 'chromium'], { stdio: ['ignore', 'ignore', 'inherit'], timeout: 300_000 });
+    // Not through npx, which is a batch file on Windows.
+    const cli = createRequire(import.meta.url).resolve('@playwright/test/cli');
+    execFileSync(process.execPath, [cli, 'install', 'chromium'], { stdio: ['ignore', 'ignore', 'inherit'], timeout: 300_000 });
   } catch {
     say('the download failed');
   }
 }
 
-async function firstThatAnswers() {
-  return [process.env['CHROMIUM_PATH'], await playwrightsOwn(), ...SYSTEM_BROWSERS].find(answersVersion);
+async function findInstalled() {
+  const candidates = [process.env['CHROMIUM_PATH'], await playwrightsOwn(), ...browserCandidates(process.platform, process.env)];
+  return candidates.find((path) => isUsableBrowser(path, process.platform));
 }
 
 /** Returns the path of a Chromium that runs; throws with advice if there is none and none can be had. */
 export async function findBrowser() {
   for (const getOne of [() => {}, aptGetInstall, playwrightInstall]) {
     getOne();
-    const found = await firstThatAnswers();
+    const found = await findInstalled();
     if (found) return found;
   }
   throw new Error(
@@ -70,7 +90,7 @@ export async function findBrowser() {
   );
 }
 
-// By name: bundled into another script, this one has that script's address.
+// Compare by name: when this file is bundled, import.meta.url is the bundle's.
 if (process.argv[1]?.endsWith('find-browser.mjs')) {
   try {
     process.stdout.write(`${await findBrowser()}\n`);

@@ -1,13 +1,13 @@
 /**
  * Finds a real kubectl for the tests, or gets one. Prints the path of its executable.
  *
- * In this order: $KUBECTL_PATH; the one that was got before, below .cache/; one on the PATH; on Debian, the distribution's package
+ * In this order: $KUBECTL_PATH; an earlier download in .cache/; an installed one; on Debian, the distribution's package
  * `kubectl`, fetched from the mirror that apt is configured with and unpacked below .cache/. Nothing is installed: apt works
  * with lists and a source of its own. Only a kubectl with Kubernetes' own version number counts.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { join, posix, resolve, win32 } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const CACHE = resolve('.cache/kubectl');
@@ -31,11 +31,16 @@ export function versionOf(path) {
   return Number(minor) >= OLDEST_MINOR ? version : undefined;
 }
 
-function onPath() {
-  return (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .map((folder) => join(folder, 'kubectl'))
-    .find(versionOf);
+/** Lists the places where kubectl may be: the PATH, then the folders of Homebrew and Docker Desktop. */
+export function kubectlCandidates(platform, env) {
+  if (platform === 'win32') {
+    const folders = (env.PATH ?? '').split(';').map((folder) => folder.replaceAll('"', ''));
+    const docker = env.PROGRAMFILES && win32.join(env.PROGRAMFILES, 'Docker/Docker/resources/bin');
+    return [...folders, docker].filter(Boolean).map((folder) => win32.join(folder, 'kubectl.exe'));
+  }
+  const macFolders =
+    platform === 'darwin' ? ['/opt/homebrew/bin', '/usr/local/bin', '/Applications/Docker.app/Contents/Resources/bin'] : [];
+  return [...(env.PATH ?? '').split(':'), ...macFolders].filter(Boolean).map((folder) => posix.join(folder, 'kubectl'));
 }
 
 /**
@@ -124,7 +129,7 @@ function fromDebian() {
 export function findKubectl() {
   const named = process.env['KUBECTL_PATH'];
   if (named && !versionOf(named)) say(`$KUBECTL_PATH is not a kubectl of version 1.${OLDEST_MINOR} or later: ${named}`);
-  return [named, CACHED].find(versionOf) ?? onPath() ?? fromDebian();
+  return [named, CACHED, ...kubectlCandidates(process.platform, process.env)].find(versionOf) ?? fromDebian();
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

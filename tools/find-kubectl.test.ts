@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { debianMirrors, versionOf } from './find-kubectl.mjs';
+import { debianMirrors, kubectlCandidates, versionOf } from './find-kubectl.mjs';
 
 describe('find-kubectl', () => {
   it('takes Debian mirrors from both formats of apt, with their keys, and nothing else', () => {
@@ -30,6 +30,18 @@ describe('find-kubectl', () => {
       'deb [trusted=yes] http://other.example/debian/',
     ]);
     expect(debianMirrors([])).toEqual([]);
+  });
+
+  it('looks for kubectl.exe on the PATH and in Docker Desktop on Windows', () => {
+    expect(kubectlCandidates('win32', { PATH: 'C:\\bin;"D:\\my tools";', PROGRAMFILES: 'C:\\Program Files' })).toEqual([
+      'C:\\bin\\kubectl.exe',
+      'D:\\my tools\\kubectl.exe',
+      'C:\\Program Files\\Docker\\Docker\\resources\\bin\\kubectl.exe',
+    ]);
+  });
+
+  it('looks on the PATH first and then in Homebrew on macOS', () => {
+    expect(kubectlCandidates('darwin', { PATH: '/usr/bin' }).slice(0, 2)).toEqual(['/usr/bin/kubectl', '/opt/homebrew/bin/kubectl']);
   });
 
   it('takes no other program for kubectl', () => {
