@@ -1,4 +1,4 @@
-// Keys that work anywhere on the page. Panels handle their own before these; whoever handles one prevents its default.
+// Shortcuts that work anywhere on the page. A panel overrides one by calling preventDefault first.
 import { useEffect } from 'react';
 import { closeScheduling } from '../../state/scheduling.ts';
 import { setPreference, usePreferences } from '../shared/preferences.ts';
@@ -25,7 +25,7 @@ listShortcuts([
   { group: 'page', keys: ['Shift+F6'], text: 'previousPanel' },
   { group: 'page', keys: ['Mod+B'], text: 'foldEditor' },
   { group: 'page', keys: ['Ctrl+`'], text: 'terminal' },
-  { group: 'page', keys: ['Mod+Shift+P'], text: 'presenter' },
+  { group: 'page', keys: ['Mod+Shift+P', 'Alt+Shift+P'], text: 'presenter' },
 ]);
 
 /** Moves the focus to the panel after (or before) the one that has it. */
@@ -38,6 +38,14 @@ function cyclePanels(step: 1 | -1): void {
   const panel = panels[next];
   const start = panel?.querySelector<HTMLElement>('[data-panel-start]');
   (start ?? panel)?.focus();
+}
+
+/** Firefox reserves Mod+Shift+P for a private window, so Alt+Shift+P works too. */
+function isPresenterShortcut({ key, code, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  // Option on a Mac and non-Latin layouts produce another character, so the physical key decides there.
+  const isP = /^[ -~]$/.test(key) ? key.toLowerCase() === 'p' : code === 'KeyP';
+  // Windows reports AltGr as Ctrl+Alt.
+  return isP && shiftKey && altKey !== (ctrlKey || metaKey);
 }
 
 function handle(event: KeyboardEvent): boolean {
@@ -57,12 +65,12 @@ function handle(event: KeyboardEvent): boolean {
     foldEditor(!useLayout.getState().editorFolded);
     return true;
   }
-  // By its place: on many keyboards the sign is a dead key.
+  // Match the physical key: on many layouts the backtick is a dead key.
   if (event.ctrlKey && event.code === 'Backquote') {
     showTerminal(!useLayout.getState().terminalOpen);
     return true;
   }
-  if (mod && event.shiftKey && event.key.toLowerCase() === 'p') {
+  if (isPresenterShortcut(event)) {
     setPreference('presenter', !usePreferences.getState().presenter);
     return true;
   }
