@@ -1,13 +1,28 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { bridge } from './src/server/bridge-plugin.ts';
+import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
+import { serviceWorker } from './tools/service-worker-plugin.ts';
+
+generateDescriptions();
+
+/** The policy allows the inline script of index.html by its hash. Browsers normalise line ends before they compute it. */
+function inlineScriptSource(): string {
+  const [, script = ''] = /<script>(.*?)<\/script>/s.exec(readFileSync(new URL('index.html', import.meta.url), 'utf8')) ?? [];
+  return `'sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}'`;
+}
+
+const SCRIPT_POLICY = "script-src 'self' 'wasm-unsafe-eval'";
 
 /** What the built page may load: only its own files. Styles may be inline because Monaco sets them at run time; jq is WebAssembly. */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
-  "script-src 'self' 'wasm-unsafe-eval'",
+  `${SCRIPT_POLICY} ${inlineScriptSource()}`,
+  "manifest-src 'self'",
   "worker-src 'self'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data:",
@@ -37,7 +52,7 @@ function contentSecurityPolicy(): Plugin {
 /** In development the module reloader needs one inline script and its socket; everything else is as in production. */
 const DEVELOPMENT_POLICY = CONTENT_SECURITY_POLICY.map((rule) =>
   rule.startsWith('script-src')
-    ? `${rule} 'unsafe-inline'`
+    ? `${SCRIPT_POLICY} 'unsafe-inline'`
     : rule.startsWith('connect-src')
       ? `${rule} ws: wss:`
       : rule.startsWith('worker-src')
@@ -48,7 +63,9 @@ const DEVELOPMENT_POLICY = CONTENT_SECURITY_POLICY.map((rule) =>
   .join('; ');
 
 export default defineConfig({
-  plugins: [react(), contentSecurityPolicy(), preloadFirstView(), bridge()],
+  // Relative URLs let one build work under any path.
+  base: './',
+  plugins: [react(), contentSecurityPolicy(), preloadFirstView(), serviceWorker(), bridge()],
   resolve: {
     // monaco-worker-manager still imports the paths from before Monaco's exports map.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
@@ -60,6 +77,7 @@ export default defineConfig({
   preview: { headers: { 'Content-Security-Policy': [...CONTENT_SECURITY_POLICY, FRAME_ANCESTORS].join('; ') } },
   build: {
     target: 'es2023',
+    license: { fileName: 'third-party-licenses.md' },
     // Every browser of that target preloads modules by itself.
     modulePreload: { polyfill: false },
     rolldownOptions: {
@@ -68,15 +86,15 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // What begins the simulator's worker comes first and alone, and the first view in one part: of many small ones the
-            // worker's script would have to wait for a connection.
+            // The code that starts the simulator's worker loads first. The first view is a single chunk, because many small ones
+            // would use up the browser's connections and delay the worker's script.
             { name: 'index', tags: ['$initial'], priority: 1 },
             { name: 'first', test: (id) => FIRST_VIEW.some((module) => id.endsWith(module)) },
           ],
         },
       },
     },
-    // The editor is one lazy part of known size, far from the first view's budget of 250 KiB gzipped.
+    // The editor is one lazy chunk of known size, outside the first view's budget of 250 KiB gzipped.
     chunkSizeWarningLimit: 5000,
   },
   test: { include: ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'], environment: 'node' },

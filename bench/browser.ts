@@ -54,7 +54,7 @@ export function firstViewSeconds(): Promise<number> {
   return withBrowser(async (browser, url) => {
     const durations: number[] = [];
     for (let visit = 0; visit < VISITS; visit++) {
-      const page = await browser.newPage({ viewport: VIEWPORT });
+      const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
       await page.addInitScript(noteWhenUsable);
       await page.goto(url);
       await usable(page);
@@ -70,7 +70,7 @@ const EDITOR = /Monaco/;
 /** KiB of the scripts that the page asks for before it asks for the editor; the simulator's worker loads beside the page. */
 export function pageScriptKiB(): Promise<number> {
   return withBrowser(async (browser, url) => {
-    const page = await browser.newPage({ viewport: VIEWPORT });
+    const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     const sizes = new Map<string, Promise<number>>();
     let isEditorAsked = false;
     page.on('request', (request) => {
@@ -133,7 +133,7 @@ spec:
 /** The 95th percentile of a frame's time while the first file is rolled out at the usual pace on three nodes. */
 export function defaultSceneMs(): Promise<number> {
   return withBrowser(async (browser, url) => {
-    const page = await browser.newPage({ viewport: VIEWPORT });
+    const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     await page.goto(url);
     await usable(page);
     await page.getByTestId('apply').click();
@@ -148,7 +148,7 @@ const MORE_PODS = 20;
 /** The same with 1,000 running pods on 100 nodes, while a few more come. */
 export function busySceneMs(): Promise<number> {
   return withBrowser(async (browser, url) => {
-    const page = await browser.newPage({ viewport: VIEWPORT });
+    const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(`${url}?nodes=${NODES}`);
     await usable(page, NODES);

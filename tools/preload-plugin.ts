@@ -1,7 +1,7 @@
-// The built page asks for the scripts and styles of its first view at once, and not each when the one before it has run.
+// Preloads the scripts and styles of the first view, so that they download in parallel.
 import type { HtmlTagDescriptor, Plugin, Rollup } from 'vite';
 
-/** The modules that the first view needs, beside what index.html names itself: with all that they import they are one script. */
+/** The modules of the first view, apart from the entry. They and their imports form one chunk. */
 export const FIRST_VIEW = [
   'src/ui/start.tsx',
   'src/ui/session/connect.ts',
@@ -12,7 +12,7 @@ export const FIRST_VIEW = [
 
 type Bundle = Rollup.OutputBundle;
 
-/** A chunk with all that it imports statically. */
+/** Adds a chunk and its static imports to `found`. */
 function withImports(bundle: Bundle, fileName: string, found: Set<string>): void {
   const chunk = bundle[fileName];
   if (found.has(fileName) || chunk?.type !== 'chunk') return;
@@ -20,14 +20,13 @@ function withImports(bundle: Bundle, fileName: string, found: Set<string>): void
   for (const imported of chunk.imports) withImports(bundle, imported, found);
 }
 
-/** After the policy and the first script of the page. */
+/** Goes after the policy and the entry script. */
 const link = (attrs: Readonly<Record<string, string>>): HtmlTagDescriptor => ({
   tag: 'link',
   attrs: { ...attrs, crossorigin: true },
   injectTo: 'head',
 });
 
-/** Links that load the first view's scripts and styles beside each other. */
 export function preloadFirstView(): Plugin {
   let base = '/';
   return {
@@ -51,7 +50,7 @@ export function preloadFirstView(): Plugin {
         );
         const missing = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
         return [
-          // A style sheet proper would hold the first script back.
+          // A stylesheet link would block the entry script.
           ...missing(styles).map((file) => link({ rel: 'preload', as: 'style', href: base + file })),
           ...missing(scripts).map((file) => link({ rel: 'modulepreload', href: base + file })),
         ];

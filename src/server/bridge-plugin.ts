@@ -1,10 +1,9 @@
 // The bridge of the development server: `kubectl --server http://127.0.0.1:5173/cluster` reaches the world of the open page.
 import type { Plugin } from 'vite';
 import type * as bridgeModule from './bridge.ts';
+import { BRIDGE_PREFIX, isLocalRequest } from './guard.ts';
 
-const PREFIX = '/cluster';
-
-/** Only in development; what it needs is loaded with the first request. */
+/** Loads the bridge on the first request, which keeps the start of the development server fast. */
 export function bridge(): Plugin {
   return {
     name: 'cluster-bridge',
@@ -18,15 +17,28 @@ export function bridge(): Plugin {
         );
         return loaded;
       };
-      server.ws.on('wheelhouse:hello', (_: unknown, page) => void pages.add(page));
+      // With --host, pages on other machines connect too. They must neither receive nor answer kubectl's requests.
+      const localSockets = new WeakSet<object>();
+      server.ws.on('connection', (socket, request) => {
+        if (isLocalRequest(request)) localSockets.add(socket);
+      });
+      server.ws.on('wheelhouse:hello', (_: unknown, page) => {
+        if (localSockets.has(page.socket)) pages.add(page);
+      });
       server.ws.on('vite:client:disconnect', (_, page) => {
         if (pages.delete(page)) void load().then((found) => found.leave(page));
       });
-      server.ws.on('wheelhouse:answers', (answers: readonly bridgeModule.PageAnswer[]) => void load().then((found) => found.hear(answers)));
-      server.middlewares.use(PREFIX, (request, response, next) => void load().then((found) => found.handle(request, response), next));
+      server.ws.on('wheelhouse:answers', (answers: readonly bridgeModule.PageAnswer[], page) => {
+        if (pages.has(page)) void load().then((found) => found.hear(answers));
+      });
+      server.middlewares.use(
+        BRIDGE_PREFIX,
+        (request, response, next) => void load().then((found) => found.handle(request, response), next),
+      );
       server.httpServer?.on('upgrade', (request, socket, head) => {
         const url = request.url ?? '';
-        if (url.startsWith(`${PREFIX}/`)) void load().then((found) => found.upgrade(request, url.slice(PREFIX.length), socket, head));
+        if (url.startsWith(`${BRIDGE_PREFIX}/`))
+          void load().then((found) => found.upgrade(request, url.slice(BRIDGE_PREFIX.length), socket, head));
       });
     },
   };

@@ -1,4 +1,4 @@
-// Requests for the world of an open page: over the development server's socket to the page, and the answers back.
+// Forwards Kubernetes API requests to the cluster in an open page, and returns its responses.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
@@ -11,7 +11,7 @@ import { upgrade } from './upgrade.ts';
 import { giveChunk } from './exchange.ts';
 import type { Sink } from './exchange.ts';
 import { goYaml } from '../base/go-yaml.ts';
-import { isForeign } from './guard.ts';
+import { isLocalRequest } from './guard.ts';
 import { answerWith, readBody, refuse, statusResponse } from './http.ts';
 import type { OpenExchange } from './http.ts';
 import { readYaml } from '../sim/api/yaml.ts';
@@ -20,11 +20,10 @@ import { readYaml } from '../sim/api/yaml.ts';
 export interface Page {
   send(event: string, payload: unknown): void;
 }
-/** What a page says; `unready`: its world is still coming up, or has died. */
+/** A message from the page. `unready` means that its cluster is still starting or has crashed. */
 export type PageAnswer = TerminalAnswer | { readonly connection: string; readonly type: 'unready' };
 
-const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
-const NO_PAGE = statusResponse(503, 'ServiceUnavailable', 'no page is open to serve this request: open the URL that npm start prints');
+const NO_PAGE = statusResponse(503, 'ServiceUnavailable', 'no page is open to serve this request: open the URL that the server printed');
 const MANY_PAGES = statusResponse(409, 'Conflict', 'several pages are open, each with its own cluster: close all but one');
 const UNREADY = statusResponse(503, 'ServiceUnavailable', 'the cluster in the open page is not ready: try again in a moment');
 
@@ -37,7 +36,7 @@ interface Waiting {
   streams: boolean;
 }
 
-/** `pages` are those that are open now; the set changes as they come and go. */
+/** `pages` is the live set of connected pages. */
 export class Bridge {
   private readonly waiting = new Map<string, Waiting>();
   private readonly pages: ReadonlySet<Page>;
@@ -47,7 +46,7 @@ export class Bridge {
     this.pages = pages;
   }
 
-  /** Loopback only, under its own name, and no request that a web page has made. */
+  /** Serves programs on this machine only. Requests from web pages are refused. */
   handle(request: IncomingMessage, response: ServerResponse): void {
     if (!isAllowed(request)) return refuse(response, 403, 'Forbidden', 'the bridge only accepts connections from programs on this machine');
     readBody(request).then(
@@ -61,7 +60,7 @@ export class Bridge {
     upgrade((http, sink) => this.begin(http, sink), request, url, socket, head);
   }
 
-  /** Answers of the page, each for its connection. */
+  /** Passes the page's responses to their connections. */
   hear(answers: readonly PageAnswer[]): void {
     for (const answer of answers) {
       const waiting = this.waiting.get(answer.connection);
@@ -75,7 +74,7 @@ export class Bridge {
     }
   }
 
-  /** A page is closed: what it was asked will not be answered. */
+  /** Fails the pending requests of a page that was closed. */
   leave(page: Page): void {
     for (const [connection, waiting] of this.waiting) {
       if (waiting.page !== page) continue;
@@ -124,16 +123,11 @@ export class Bridge {
 }
 
 function isAllowed(request: IncomingMessage): boolean {
-  const { headers, socket } = request;
-  return (
-    LOOPBACK.test(socket.remoteAddress ?? '') &&
-    !isForeign(request) &&
-    headers.origin === undefined &&
-    headers['sec-fetch-site'] === undefined
-  );
+  const { headers } = request;
+  return isLocalRequest(request) && headers.origin === undefined && headers['sec-fetch-site'] === undefined;
 }
 
-/** The page reads JSON only: YAML bodies are made JSON here, and answers YAML again. */
+/** Converts a YAML request to JSON, which is all that the page reads. */
 function inJson(http: HttpRequest): HttpRequest {
   const type = http.headers['content-type'] ?? '';
   const { accept = '', ...headers } = http.headers;

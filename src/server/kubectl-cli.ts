@@ -7,13 +7,14 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
 import { configOf } from '../kubectl/config.ts';
+import { commandName, readFlagFile, reportError } from './cli-errors.ts';
 import { type Asked, KubectlCluster } from './kubectl-cluster.ts';
 import { readTokens, tokenUsers } from './people.ts';
 import { readState } from './state-file.ts';
 
 const FILE_FLAG = /^(?:-f|--(?:filename|from-file|from-env-file|patch-file|cert|key))(?:=?(.*))$/;
 
-/** The files that a command line names, and those in the directories it names, as far as they are there: kubectl itself says which are not. */
+/** Reads the files and directories that the arguments name. kubectl itself reports the missing ones. */
 function filesOf(args: readonly string[]): Readonly<Record<string, string>> {
   const named = args.flatMap((arg, i) => {
     const value = FILE_FLAG.exec(arg)?.[1];
@@ -30,7 +31,7 @@ function filesAt(path: string, isDeep: boolean): readonly (readonly [string, str
   const files = readdirSync(path, { recursive: isDeep, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
-  // The directory of a command has no root.
+  // A command's virtual file system has relative paths only.
   return files.map((name) => [name.replace(/^\//, ''), readFileSync(name, 'utf8')]);
 }
 
@@ -55,7 +56,7 @@ const OWN = {
   'stdio-json': { type: 'boolean' },
 } as const;
 
-/** How many of the arguments are our own options, which stand before kubectl's: all of them take a value, or are the last. */
+/** Counts the leading arguments that are our options and not kubectl's. All but --stdio-json take a value. */
 function ownLength(argv: readonly string[]): number {
   let length = 0;
   while ((argv[length] ?? '').slice(2) in OWN && argv[length] !== '--stdio-json') length += 2;
@@ -68,11 +69,17 @@ function main(argv: readonly string[]): Promise<void> | void {
     values: { state, kubeconfig, token, 'stdio-json': isStream },
   } = parseArgs({ args: argv.slice(0, length), options: OWN });
   const cluster = new KubectlCluster({
-    ...(state !== undefined && { state: readState(state) }),
-    ...(kubeconfig !== undefined && { config: configOf(parse(readFileSync(kubeconfig, 'utf8'))) }),
+    ...(state !== undefined && { state: readFlagFile('--state', state, readState) }),
+    ...(kubeconfig !== undefined && {
+      config: readFlagFile('--kubeconfig', kubeconfig, (file) => configOf(parse(readFileSync(file, 'utf8')))),
+    }),
     ...(token && { tokens: tokenUsers(readTokens(token)) }),
   });
   return isStream ? answerLines(cluster) : runOnce(cluster, argv.slice(length));
 }
 
-await main(process.argv.slice(2));
+try {
+  await main(process.argv.slice(2));
+} catch (error) {
+  reportError(error, commandName('kubectl'));
+}

@@ -8,8 +8,8 @@ import { flagsFor } from '../sim/cluster.ts';
 import type { Component, MachineSpec } from '../sim/cluster.ts';
 import { CONTROLLER_MANAGER } from '../sim/controllers/controller-manager.ts';
 import { flagWarnings } from '../sim/controllers/options.ts';
-import { OptionError } from '../sim/option-error.ts';
 import { bridgeBackends } from './backends.ts';
+import { commandName, readFlagFile, readPort, reportError } from './cli-errors.ts';
 import { serve } from './facade.ts';
 import type { TlsOptions } from './facade.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
@@ -26,7 +26,7 @@ const OWN_COMPONENTS: readonly Component[] = ['apiserver', 'controller-manager',
 const DEFAULT_COMPONENTS: readonly Component[] = [...OWN_COMPONENTS, 'coredns'];
 const COMPONENTS: readonly Component[] = [...DEFAULT_COMPONENTS, 'metrics-server', 'cloud-controller-manager'];
 
-const USAGE = `npm run serve -- [OPTIONS]
+const USAGE = `${commandName('serve')} [OPTIONS]
 
   --port 8080                     port to listen on; 0 picks a free port
   --host 127.0.0.1                address to listen on; local only by default
@@ -67,7 +67,7 @@ const machines = (count: number): readonly MachineSpec[] =>
   Array.from({ length: count }, (_, i) => ({ name: `node-${i + 1}`, cpu: '4', memory: '8Gi', pods: 110, zone: `zone-${'abc'[i % 3]}` }));
 
 const ADMIN: Person = { name: 'admin', groups: ['system:masters'] };
-/** As what a client in a pod reaches the server, and what serves it here. */
+/** The names in the serving certificate: loopback, and those that pods use. */
 const SERVER_NAMES = [
   'localhost',
   '127.0.0.1',
@@ -78,20 +78,20 @@ const SERVER_NAMES = [
   'kubernetes.default.svc.cluster.local',
 ];
 
-/** All that clients need to show who they are. */
+/** The certificates of the server and its users. */
 interface Access {
   readonly tls: TlsOptions;
   readonly authority: Authority;
   readonly users: readonly KubeconfigUser[];
 }
 
-/** The simulated server tells where it is really reached. With port 0 that is known too late. */
+/** Makes the simulated server advertise its real address. Port 0 is only resolved later. */
 const addressFlags = ({ host, port }: { readonly host: string; readonly port: string }): Readonly<Record<string, string>> => ({
   'apiserver.external-hostname': host,
   ...(port !== '0' && { 'apiserver.secure-port': port }),
 });
 
-/** What stands in files that flags name: the simulated programs do not see those. */
+/** The contents of files named in flags, which simulated components cannot read. */
 interface Files {
   readonly certificate: string | undefined;
   readonly key: string | undefined;
@@ -125,7 +125,7 @@ function readText(file: string | undefined): string | undefined {
   }
 }
 
-/** Without files a new one is made. */
+/** Creates a new authority if no files are given. */
 async function authorityOf({ certificate, key }: Files): Promise<Authority> {
   if (certificate === undefined && key === undefined) return Authority.create();
   if (certificate === undefined || key === undefined)
@@ -161,9 +161,12 @@ async function main(): Promise<void> {
     },
   });
   if (values.help) return console.log(USAGE);
+  const requestedPort = readPort(values.port);
+  if (!/^\d+$/.test(values.nodes)) throw new UsageError(`--nodes ${values.nodes}: expected a whole number`);
+  if (!Number.isFinite(Number(values.seed))) throw new UsageError(`--seed ${values.seed}: expected a number`);
   if (values.clock !== 'real' && values.clock !== 'manual') throw new UsageError('--clock must be real or manual');
   if (values.user.length > 0 && !values.tls) throw new UsageError('--user creates client certificates, which require --tls');
-  const state = values.state === undefined ? undefined : readState(values.state);
+  const state = values.state === undefined ? undefined : readFlagFile('--state', values.state, readState);
   const components = values.components === undefined ? (state ? OWN_COMPONENTS : DEFAULT_COMPONENTS) : readComponents(values.components);
   const { files, options: given } = splitFiles(readSettings(values.set));
   const tokens = [...readTokenFile(files.tokens ?? ''), ...readTokens(values.token)];
@@ -180,7 +183,7 @@ async function main(): Promise<void> {
     nodes: machines(Number(values.nodes)),
     ...(state ? { state } : values.clock === 'real' && { unixUs: Date.now() * 1000 }),
   });
-  const server = await serve(world, { port: Number(values.port), host: values.host, ...(access && { tls: access.tls }) });
+  const server = await serve(world, { port: requestedPort, host: values.host, ...(access && { tls: access.tls }) });
   if (!components.includes('metrics-server')) bridgeBackends(world);
   // Signing is a controller's work (csrsigning): without the controller manager requests stay approved.
   if (access && components.includes('controller-manager')) signRequests(world, access.authority);
@@ -189,28 +192,16 @@ async function main(): Promise<void> {
   const kubeconfigFile = values['write-kubeconfig'];
   if (kubeconfigFile !== undefined) {
     const withTokens = tokens.map(({ token, person: { name } }) => ({ name, token }));
-    // Names are unique in a kubeconfig: who was given a token shows that.
+    // User names are unique in a kubeconfig, so a token replaces a certificate.
     const others = (access?.users ?? [{ name: ADMIN.name }]).filter(({ name }) => !withTokens.some((each) => each.name === name));
     const users = [...others, ...withTokens];
     writeKubeconfig(kubeconfigFile, { server: url, authority: access?.authority.certificate, users });
   }
-  // A fault of one component is told; the clients of the others keep their server.
+  // Log a component's error and keep serving.
   if (values.clock === 'real') new WallClock(world, (error) => console.error(error)).catchUp();
   for (const warning of flagWarnings(flagsFor(CONTROLLER_MANAGER, options))) console.error(`Warning: ${warning}`);
   for (const [kind, count] of Object.entries(world.unknown)) console.error(`not served: ${count} × ${kind}`);
   console.log(`Kubernetes API on ${url}  (kubectl ${kubeconfigFile === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfigFile}`})`);
 }
 
-/** What somebody who starts the server can mend. */
-function isUsage(error: unknown): error is Error {
-  return (
-    error instanceof UsageError ||
-    error instanceof OptionError ||
-    (error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'))
-  );
-}
-
-main().catch((error: unknown) => {
-  console.error(isUsage(error) ? `${error.message}\nnpm run serve -- --help lists the options.` : error);
-  process.exitCode = 2;
-});
+main().catch((error: unknown) => reportError(error, commandName('serve')));

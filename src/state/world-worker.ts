@@ -11,6 +11,20 @@ function makeWorker(): Worker {
   });
 }
 
+/** Reports a script that the worker could not load in the same way as Vite reports one of the page. */
+function reportMissingChunks(worker: Worker): void {
+  const report = (): void => void globalThis.dispatchEvent(new Event('vite:preloadError'));
+  worker.addEventListener('error', (event) => {
+    // A script that throws fires an ErrorEvent, and a failed download a plain Event.
+    if (!(event instanceof ErrorEvent)) report();
+  });
+  worker.addEventListener('message', (event) => {
+    if (event.data !== 'missingChunk') return;
+    event.stopImmediatePropagation();
+    report();
+  });
+}
+
 let first: Worker | undefined;
 
 /** Lets the worker load, and the world that will most likely be opened come up, while the page loads. */
@@ -28,5 +42,6 @@ export function startWorker(): void {
 export function takeWorker(): Worker {
   const worker = first ?? makeWorker();
   first = undefined;
+  reportMissingChunks(worker);
   return worker;
 }

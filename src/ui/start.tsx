@@ -1,4 +1,4 @@
-// From an empty page to a usable one: preferences before the first paint, then the frame, then the files of the last visit.
+// Starts the page: preferences before the first paint, then the frame, then the saved files.
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import './shared/tokens.css';
@@ -6,10 +6,12 @@ import './shared/base.css';
 import i18next from 'i18next';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { registerServiceWorker, reloadPage } from '../state/release.ts';
 import { App } from './App.tsx';
 import { startPersistence } from './editor/persistence.ts';
 import { firstDeployment } from './editor/samples/firstDeployment.ts';
 import { sampleText } from './editor/samples/sample.ts';
+import { ReloadBanner } from './frame/ReloadBanner.tsx';
 import { notify, reasonOf } from './shared/notices.ts';
 import { startPreferences, usePreferences } from './shared/preferences.ts';
 
@@ -23,14 +25,20 @@ export async function startPage(root: HTMLElement): Promise<void> {
   createRoot(root).render(
     <StrictMode>
       <App />
+      <ReloadBanner />
     </StrictMode>,
   );
 }
 
-/** The world did not come up, or what connects the page to it. */
-export function tellProblem(error: unknown): void {
-  notify(reasonOf(error), {
-    kind: 'problem',
-    action: { label: i18next.t('reload', { ns: 'errors' }), run: () => globalThis.location.reload() },
-  });
+/** Starts what depends on the web server: offline caching and the bridge. Call it once the first view is usable. */
+export function connectToHost(): void {
+  if (import.meta.env.DEV) return;
+  void registerServiceWorker();
+  const bridge = document.querySelector<HTMLMetaElement>('meta[name="wheelhouse-bridge"]');
+  if (bridge) void import('./session/bridge-socket.ts').then(({ connectBridgeSocket }) => connectBridgeSocket(bridge.content));
+}
+
+/** Reports that the cluster did not start, or that the page could not connect to it. */
+export function reportStartupError(error: unknown): void {
+  notify(reasonOf(error), { kind: 'problem', action: { label: i18next.t('reload', { ns: 'errors' }), run: reloadPage } });
 }

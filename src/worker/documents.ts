@@ -7,13 +7,13 @@ let loaded: OpenApiSource | undefined;
 
 export const openApi: OpenApiSource = (path, catalog, definitions) => loaded?.(path, catalog, definitions);
 
-/** If they cannot be had, the API server says that it has none. */
+/** If the download fails, the API server serves no documents and the page suggests a reload. */
 export async function loadDocumentsFor(command: Command): Promise<void> {
   if (loaded || !mayAsk(command)) return;
   try {
     loaded = (await import('../sim/apiserver/openapi/index.ts')).openApi;
   } catch {
-    loaded = undefined;
+    self.postMessage('missingChunk');
   }
 }
 

@@ -9,6 +9,7 @@ export { default as phases } from './phases.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
 export { default as scheduling } from './scheduling.ts';
+export { default as release } from './release.ts';
 export { default as shell } from './shell.ts';
 export { default as shortcuts } from './shortcuts.ts';
 export { default as stage } from './stage.ts';

@@ -1,39 +1,43 @@
-// The page's end of the bridge (development server only): requests of kubectl in a terminal come over the module reloader's
-// socket, and the world's answers go back the same way.
+// The page's end of the bridge: passes the requests of a real kubectl to the cluster, and sends the responses back.
 import i18next from 'i18next';
-import type { ViteHotContext } from 'vite/types/hot.js';
 import { useWorld, world } from '../../state/store.ts';
 import type { HttpRequest, Sent } from '../../protocol/index.ts';
 import { notify } from '../shared/notices.ts';
 
-interface Arrived {
+/** Vite's hot-reload socket in development, or the socket of the `wheelhouse` command. */
+interface BridgeChannel {
+  on<T>(event: string, listener: (data: T) => void): void;
+  send(event: string, data: unknown): void;
+}
+
+interface BridgeRequest {
   readonly connection: string;
   readonly http: HttpRequest;
 }
 
-/** At most one notice in this time that there is something to see. */
+/** Minimum time between two notices that a paused page has more to show. */
 const NOTICE_MS = 20_000;
 
-export function connectBridge(hot: ViteHotContext): void {
+export function connectBridge(channel: BridgeChannel): void {
   let noticedMs = -Infinity;
-  const unready = (connection: string): void => hot.send('wheelhouse:answers', [{ connection, type: 'unready' }]);
-  const tellOfMore = (isHeld: boolean): void => {
-    if (!isHeld || performance.now() - noticedMs < NOTICE_MS) return;
+  const unready = (connection: string): void => channel.send('wheelhouse:answers', [{ connection, type: 'unready' }]);
+  const notifyIfPaused = (isPaused: boolean): void => {
+    if (!isPaused || performance.now() - noticedMs < NOTICE_MS) return;
     noticedMs = performance.now();
     notify(i18next.t('world.clientSeen', { ns: 'errors' }));
   };
-  world.onAnswers((answers) => hot.send('wheelhouse:answers', answers));
-  hot.on('wheelhouse:request', ({ connection, http }: Arrived) => {
+  world.onAnswers((answers) => channel.send('wheelhouse:answers', answers));
+  channel.on('wheelhouse:request', ({ connection, http }: BridgeRequest) => {
     if (useWorld.getState().status !== 'ready') return unready(connection);
-    world.request(connection, http).then(tellOfMore, () => unready(connection));
+    world.request(connection, http).then(notifyIfPaused, () => unready(connection));
   });
-  hot.on(
+  channel.on(
     'wheelhouse:sent',
     ({ connection, sent }: { readonly connection: string; readonly sent: Sent }) =>
       void world.sendOn(connection, sent).catch(() => undefined),
   );
-  hot.on('wheelhouse:gone', ({ connection }: { readonly connection: string }) => void world.hangUp(connection).catch(() => undefined));
-  const hello = (): void => hot.send('wheelhouse:hello', {});
-  hot.on('vite:ws:connect', hello);
+  channel.on('wheelhouse:gone', ({ connection }: { readonly connection: string }) => void world.hangUp(connection).catch(() => undefined));
+  const hello = (): void => channel.send('wheelhouse:hello', {});
+  channel.on('vite:ws:connect', hello);
   hello();
 }

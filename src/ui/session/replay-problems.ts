@@ -3,6 +3,7 @@ import i18next from 'i18next';
 import { useWorld } from '../../state/store.ts';
 import type { ReplayProblem } from '../../state/store.ts';
 import type { SavedSession } from '../../protocol/index.ts';
+import { copyText } from '../shared/clipboard.ts';
 import { dismissNotice, notify, notifyUntilRead } from '../shared/notices.ts';
 import type { Notice } from '../shared/notices.ts';
 
@@ -15,7 +16,7 @@ function noticeOf(problem: ReplayProblem, linkTo: LinkTo): Notice {
   if (problem.isLink) return { kind: 'problem', text: t('replay.linkFailed') };
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText((await linkTo(problem.session)).href);
+      await copyText((await linkTo(problem.session)).href);
       notify(i18next.t('copied', { ns: 'shell' }));
     } catch {
       notifyUntilRead({ kind: 'problem', text: t('replay.copyFailed'), action });

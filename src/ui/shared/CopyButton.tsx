@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from './Button.tsx';
+import { copyText } from './clipboard.ts';
 import { notify } from './notices.ts';
 
 const TICK_MS = 1_500;
@@ -24,7 +25,7 @@ export function CopyButton({
   }, [copied]);
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(text);
+      await copyText(text);
       setCopied(true);
     } catch {
       notify(t('copyFailed'), { kind: 'problem' });

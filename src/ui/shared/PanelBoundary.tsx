@@ -2,6 +2,7 @@
 import { Component, type ErrorInfo, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from './Button.tsx';
+import { copyText } from './clipboard.ts';
 import { Icon } from './Icon.tsx';
 import { reasonOf } from './notices.ts';
 import styles from './PanelBoundary.module.css';
@@ -59,7 +60,7 @@ function BrokenPanel({ name, error, where, onRetry }: BrokenPanelProps): React.J
         <Button look="outlined" onClick={onRetry}>
           {t('retry')}
         </Button>
-        <Button onClick={() => void navigator.clipboard?.writeText(details)}>{t('copyDetails')}</Button>
+        <Button onClick={() => void copyText(details)}>{t('copyDetails')}</Button>
       </div>
     </div>
   );

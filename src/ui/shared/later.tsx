@@ -1,12 +1,19 @@
-// Parts of the page that are loaded when they are first needed, or before, while there is nothing better to do.
+// Lazily loaded parts of the page. They load on first use, or earlier when the browser is idle.
 import { type ComponentType, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { reloadPage } from '../../state/release.ts';
 import { Button } from './Button.tsx';
 import { cx } from './classNames.ts';
 import { Icon } from './Icon.tsx';
 import styles from './PanelBoundary.module.css';
 
 const parts: (() => Promise<void>)[] = [];
+const loadErrors = new Set<unknown>();
+
+/** Whether an error is the failure of a lazy part, which shows its own message when it is used. */
+export function isReportedInPlace(error: unknown): boolean {
+  return loadErrors.has(error);
+}
 
 interface Part<T> {
   /** Undefined until it has been loaded. */
@@ -14,7 +21,7 @@ interface Part<T> {
   readonly load: () => Promise<void>;
 }
 
-/** Something that is loaded when it is needed. */
+/** Wraps a dynamic import, and registers it for `loadTheRest`. */
 export function partOf<T>(fetchPart: () => Promise<T>): Part<T> {
   let loading: Promise<void> | undefined;
   const part: { value: T | undefined; readonly load: () => Promise<void> } = {
@@ -23,6 +30,10 @@ export function partOf<T>(fetchPart: () => Promise<T>): Part<T> {
       (loading ??= fetchPart()
         .then((value) => {
           part.value = value;
+        })
+        .catch((error: unknown) => {
+          loadErrors.add(error);
+          throw error;
         })
         .finally(() => {
           loading = undefined;
@@ -33,8 +44,8 @@ export function partOf<T>(fetchPart: () => Promise<T>): Part<T> {
 }
 
 /**
- * A component that loads itself. Where that fails it says so in its place, or over the page if it is a dialog, and offers to load the page
- * again: a browser that could not fetch a module remembers it, and would not ask a second time.
+ * Returns a lazily loaded component. If loading fails, it shows an error in its place, or over the page if it is a dialog. It offers
+ * a reload and no retry, because browsers cache a failed module fetch.
  */
 export function later<P extends object>(fetchPart: () => Promise<ComponentType<P>>): ComponentType<P> {
   const part = partOf(fetchPart);
@@ -60,7 +71,7 @@ export function later<P extends object>(fetchPart: () => Promise<ComponentType<P
   };
 }
 
-/** Loads what the page has not shown yet, one after the other, so that it is there when it is asked for. */
+/** Preloads the remaining parts, one at a time. */
 export async function loadTheRest(): Promise<void> {
   for (const load of parts) await load().catch(() => undefined);
 }
@@ -75,7 +86,7 @@ function NotLoaded({ onClose }: { readonly onClose: (() => void) | undefined }):
       </h2>
       <p className={styles['do']}>{t('notLoadedDo')}</p>
       <div className={styles['actions']}>
-        <Button look="outlined" onClick={() => globalThis.location.reload()}>
+        <Button look="outlined" onClick={reloadPage}>
           {t('reload')}
         </Button>
         {onClose && <Button onClick={onClose}>{t('close')}</Button>}

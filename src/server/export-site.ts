@@ -1,0 +1,34 @@
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { UsageError } from './people.ts';
+
+/** Copied last, so that a folder that is being served never refers to a file that is not there yet. */
+const ENTRY_FILES = ['index.html', 'sw.js'];
+
+function isEarlierExport(folder: string): boolean {
+  const index = join(folder, 'index.html');
+  return existsSync(index) && readFileSync(index, 'utf8').includes('<meta name="application-name" content="Wheelhouse"');
+}
+
+/**
+ * Copies the built site into a folder and returns the number of files. The hashed files of an earlier export are kept, because
+ * open tabs may still load them.
+ */
+export function exportSite(site: string, target: string): number {
+  if (statSync(target, { throwIfNoEntry: false })?.isDirectory() === false) throw new UsageError(`${target} is a file: name a directory`);
+  const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
+    .filter((file) => statSync(join(site, file)).isFile())
+    .sort((a, b) => ENTRY_FILES.indexOf(a) - ENTRY_FILES.indexOf(b));
+  const wouldBeLost = (file: string): boolean =>
+    existsSync(join(target, file)) && !readFileSync(join(target, file)).equals(readFileSync(join(site, file)));
+  const conflict = isEarlierExport(target) ? undefined : files.find(wouldBeLost);
+  if (conflict !== undefined)
+    throw new UsageError(
+      `${join(target, conflict)} exists and would be overwritten, so nothing was written: name a new or empty directory`,
+    );
+  for (const file of files) {
+    mkdirSync(dirname(join(target, file)), { recursive: true });
+    copyFileSync(join(site, file), join(target, file));
+  }
+  return files.length;
+}

@@ -1,0 +1,127 @@
+// Serves the built page to anyone who can reach it, and the bridge to this machine only.
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type IncomingMessage, type RequestListener, type Server, createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
+import type { Duplex } from 'node:stream';
+import compression from '@polka/compression';
+import sirv from 'sirv';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { Bridge, type Page, type PageAnswer } from './bridge.ts';
+import { BRIDGE_PREFIX, isLocalRequest, isLoopback } from './guard.ts';
+
+const PAGE_SOCKET = '/bridge-socket';
+/** Tells the page where to connect. A static host serves no such tag, so the page does not try there. */
+const BRIDGE_TAG = `<meta name="wheelhouse-bridge" content="${PAGE_SOCKET}" />`;
+
+interface PageServerOptions {
+  /** The folder of the production build. */
+  readonly site: string;
+  readonly port: number;
+  readonly host: string;
+}
+
+export interface PageServer {
+  /** A loopback URL. A page opened here is connected to the bridge. */
+  readonly localUrl: string;
+  readonly networkUrls: readonly string[];
+  readonly servers: readonly Server[];
+}
+
+function createSiteHandler(site: string): RequestListener {
+  const html = readFileSync(join(site, 'index.html'), 'utf8');
+  const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1]?.replaceAll('&#39;', "'");
+  const compress = compression({ mimes: /text|javascript|json|svg|wasm/ });
+  const serveFile = sirv(site, {
+    // Looks at the disk for each request, so the server survives an upgrade of the package under it.
+    dev: true,
+    etag: true,
+    setHeaders: (response, path) => {
+      if (path.startsWith('/assets/')) response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
+    },
+  });
+  return (request, response) => {
+    if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405, { Allow: 'GET, HEAD' }).end();
+    response.setHeader('Content-Security-Policy', [policy, "frame-ancestors 'none'"].filter(Boolean).join('; '));
+    response.setHeader('X-Content-Type-Options', 'nosniff');
+    if (/^\/(index\.html)?(\?|$)/.test(request.url ?? '')) {
+      response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' });
+      return void response.end(isLocalRequest(request) ? html.replace('</head>', `${BRIDGE_TAG}</head>`) : html);
+    }
+    // The page needs no ranges, and sirv throws on a reversed one.
+    delete request.headers.range;
+    compress(request, response, () => serveFile(request, response));
+  };
+}
+
+function connectPage(socket: WebSocket, pages: Set<Page>, bridge: Bridge): void {
+  const page: Page = { send: (event, data) => socket.send(JSON.stringify({ event, data })) };
+  socket.on('message', (message: Buffer) => {
+    try {
+      const { event, data } = JSON.parse(message.toString()) as { readonly event: string; readonly data: readonly PageAnswer[] };
+      if (event === 'wheelhouse:hello') pages.add(page);
+      if (event === 'wheelhouse:answers') bridge.hear(data);
+    } catch {
+      socket.close(1007, 'invalid message');
+    }
+  });
+  socket.on('error', () => socket.terminate());
+  socket.on('close', () => {
+    if (pages.delete(page)) bridge.leave(page);
+  });
+}
+
+/** Returns a function that creates servers. All of them share one bridge. */
+function createServerFactory(site: string): () => Server {
+  const serveSite = createSiteHandler(site);
+  const pages = new Set<Page>();
+  const bridge = new Bridge(pages);
+  const sockets = new WebSocketServer({ noServer: true });
+  const onRequest: RequestListener = (request, response) => {
+    const url = request.url ?? '/';
+    if (!url.startsWith(`${BRIDGE_PREFIX}/`)) return serveSite(request, response);
+    request.url = url.slice(BRIDGE_PREFIX.length);
+    bridge.handle(request, response);
+  };
+  const onUpgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    const { url = '/', headers } = request;
+    if (url.startsWith(`${BRIDGE_PREFIX}/`)) bridge.upgrade(request, url.slice(BRIDGE_PREFIX.length), socket, head);
+    else if (url === PAGE_SOCKET && isLocalRequest(request) && headers.origin === `http://${headers.host}`)
+      sockets.handleUpgrade(request, socket, head, (opened) => connectPage(opened, pages, bridge));
+    else socket.destroy();
+  };
+  return () => createServer(onRequest).on('upgrade', onUpgrade);
+}
+
+async function listen(server: Server, port: number, host: string): Promise<AddressInfo> {
+  await once(server.listen(port, host), 'listening');
+  return server.address() as AddressInfo;
+}
+
+const urlOf = (address: string, port: number): string => `http://${address.includes(':') ? `[${address}]` : address}:${port}/`;
+
+function networkAddresses(): readonly string[] {
+  return Object.values(networkInterfaces())
+    .flatMap((addresses) => addresses ?? [])
+    .filter(({ internal, family }) => !internal && family === 'IPv4')
+    .map(({ address }) => address);
+}
+
+export async function servePage({ site, port: requestedPort, host }: PageServerOptions): Promise<PageServer> {
+  const createPageServer = createServerFactory(site);
+  const server = createPageServer();
+  const { address, port } = await listen(server, requestedPort, host);
+  if (isLoopback(address)) return { localUrl: urlOf(address, port), networkUrls: [], servers: [server] };
+  const localUrl = urlOf('127.0.0.1', port);
+  if (address === '0.0.0.0' || address === '::')
+    return { localUrl, networkUrls: networkAddresses().map((each) => urlOf(each, port)), servers: [server] };
+  // A single network address excludes loopback, where the bridge is reached.
+  const loopbackServer = createPageServer();
+  await listen(loopbackServer, port, '127.0.0.1').catch((error: unknown) => {
+    server.close();
+    throw error;
+  });
+  return { localUrl, networkUrls: [urlOf(host, port)], servers: [server, loopbackServer] };
+}

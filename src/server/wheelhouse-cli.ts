@@ -1,0 +1,84 @@
+// The `wheelhouse` command of the installed package.
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { readPort, reportError } from './cli-errors.ts';
+import { exportSite } from './export-site.ts';
+import { openBrowser } from './open-browser.ts';
+import { UsageError } from './people.ts';
+
+const DEFAULT_PORT = '5180';
+const HELP = { help: { type: 'boolean', short: 'h' } } as const;
+
+const USAGE = `Usage:
+  wheelhouse [--port N] [--host ADDRESS] [--no-open]
+      Serve the page, and the bridge that connects kubectl on this machine to it.
+      --port ${DEFAULT_PORT}        port to listen on; 0 picks a free port
+      --host 127.0.0.1   address to listen on; 0.0.0.0 shares the page with your network
+      --no-open          do not open a browser
+
+  wheelhouse serve [OPTIONS]
+      Serve a simulated cluster to real clients, without the page. See wheelhouse serve --help.
+
+  wheelhouse kubectl [--state FILE] [--kubeconfig FILE] ARGS...
+      Run one command of the built-in kubectl against a new simulated cluster.
+
+  wheelhouse export DIR
+      Write the page to DIR as a static site.
+
+  wheelhouse --version`;
+
+const EXPORT_USAGE = `Usage: wheelhouse export DIR
+
+Writes the page to DIR as a static site that works under any path of any web server.
+DIR is created if needed. An earlier export is updated, and no other file is overwritten.`;
+
+function runExport(args: string[], packageRoot: string): void {
+  const { values, positionals } = parseArgs({ args, options: HELP, allowPositionals: true });
+  if (values.help) return console.log(EXPORT_USAGE);
+  const [target, ...extra] = positionals;
+  if (!target || extra.length > 0) throw new UsageError('expected one directory: wheelhouse export DIR');
+  const count = exportSite(join(packageRoot, 'dist'), target);
+  console.log(`Wrote ${count} files to ${resolve(target)}. Upload them to any web server.`);
+}
+
+async function runPage(args: string[], packageRoot: string): Promise<void> {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: {
+      ...HELP,
+      version: { type: 'boolean', short: 'v' },
+      port: { type: 'string', default: DEFAULT_PORT },
+      host: { type: 'string', default: '127.0.0.1' },
+      'no-open': { type: 'boolean' },
+    },
+  });
+  const [word] = positionals;
+  if (values.help || word === 'help') return console.log(USAGE);
+  if (values.version)
+    return console.log((JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8')) as { version: string }).version);
+  if (word !== undefined) throw new UsageError(`unexpected argument "${word}": the first argument may be serve, kubectl or export`);
+  if (values.host.trim() === '') throw new UsageError('--host: expected an address, such as 127.0.0.1 or 0.0.0.0');
+  const port = readPort(values.port);
+  const { servePage } = await import('./page-server.ts');
+  const { localUrl, networkUrls } = await servePage({ site: join(packageRoot, 'dist'), port, host: values.host });
+  console.log(`Wheelhouse on ${localUrl}`);
+  for (const url of networkUrls) console.log(`On your network: ${url}`);
+  console.log(`From this machine only: kubectl --server ${localUrl}cluster get nodes\nPress Ctrl+C to stop.`);
+  if (!values['no-open']) openBrowser(localUrl);
+}
+
+export async function main(packageRoot: string): Promise<void> {
+  const [command, ...args] = process.argv.slice(2);
+  try {
+    if (command === 'serve' || command === 'kubectl') {
+      // These two are programs of their own, which read process.argv when they are imported.
+      process.argv.splice(2, 1);
+      await (command === 'serve' ? import('./serve-cli.ts') : import('./kubectl-cli.ts'));
+    } else if (command === 'export') runExport(args, packageRoot);
+    else await runPage(process.argv.slice(2), packageRoot);
+  } catch (error) {
+    reportError(error, 'wheelhouse');
+  }
+}

@@ -1,0 +1,32 @@
+// Caches one whole release and serves the page from it. The next release is downloaded beside it and takes over only when the
+// user accepts it or has closed every tab, so a page never runs a mix of the two.
+import { type PrecacheEntry, addPlugins, precacheAndRoute } from 'workbox-precaching';
+
+/** Defined by tools/service-worker-plugin.ts. */
+declare const RELEASE: { readonly files: PrecacheEntry[]; readonly entryScript: string };
+
+declare const self: {
+  readonly clients: { claim(): Promise<void> };
+  skipWaiting(): Promise<void>;
+  addEventListener(type: 'message', listener: (event: MessageEvent<unknown>) => void): void;
+  addEventListener(type: 'activate', listener: (event: { waitUntil(work: Promise<void>): void }) => void): void;
+};
+
+/**
+ * Rejects the index.html of another release, as a host serves it during an upload. The installation then fails and is tried again
+ * later. Assets are checked by their integrity hash instead, which would not tolerate hosts that add tags to HTML.
+ */
+async function acceptResponse({ request, response }: { request: Request; response: Response }): Promise<Response | null> {
+  if (!response.ok) return null;
+  const isPage = new URL(request.url).pathname.endsWith('/index.html');
+  return isPage && !(await response.clone().text()).includes(RELEASE.entryScript) ? null : response;
+}
+
+addPlugins([{ cacheWillUpdate: acceptResponse }]);
+precacheAndRoute(RELEASE.files, { ignoreURLParametersMatching: [/.*/], cleanURLs: false });
+
+// The first visit's page may need more chunks after the connection is gone.
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+self.addEventListener('message', ({ data }) => {
+  if (data === 'activate') void self.skipWaiting();
+});

@@ -1,0 +1,52 @@
+// Offline use and updates: registers the service worker, and tracks why the page should be reloaded.
+import { create } from 'zustand';
+
+export type ReloadReason = 'newRelease' | 'missingChunk';
+
+const UPDATE_INTERVAL_MS = 60 * 60_000;
+
+export const useReloadReason = create<{ readonly reason: ReloadReason | undefined }>()(() => ({ reason: undefined }));
+
+let registration: ServiceWorkerRegistration | undefined;
+
+export function suggestReload(reason: ReloadReason | undefined): void {
+  useReloadReason.setState({ reason });
+}
+
+/** Reloads the page, into the new release if one is waiting. A plain reload would keep the cached release. */
+export function reloadPage(): void {
+  const waiting = registration?.waiting;
+  if (!waiting) return globalThis.location.reload();
+  waiting.addEventListener('statechange', () => {
+    if (waiting.state === 'activated' || waiting.state === 'redundant') globalThis.location.reload();
+  });
+  waiting.postMessage('activate');
+}
+
+function watchForUpdates(current: ServiceWorkerRegistration): void {
+  const offerIfWaiting = (): void => {
+    // Without an active worker this is the first installation, not an update.
+    if (current.waiting && current.active) suggestReload('newRelease');
+  };
+  const watchInstalling = (): void => current.installing?.addEventListener('statechange', offerIfWaiting);
+  // The check fails while offline.
+  const check = (): void => void current.update().catch(() => undefined);
+  offerIfWaiting();
+  watchInstalling();
+  current.addEventListener('updatefound', watchInstalling);
+  setInterval(check, UPDATE_INTERVAL_MS);
+  globalThis.addEventListener('online', check);
+  document.addEventListener('visibilitychange', () => {
+    if (document.visibilityState === 'visible') check();
+  });
+}
+
+/** Caches the release for offline use. Over plain http, or with storage blocked, the page works without it. */
+export async function registerServiceWorker(): Promise<void> {
+  try {
+    registration = await navigator.serviceWorker.register('./sw.js');
+    watchForUpdates(registration);
+  } catch {
+    registration = undefined;
+  }
+}

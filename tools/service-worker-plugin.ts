@@ -1,0 +1,39 @@
+// Builds sw.js with the list of the release's files. The list changes with every release, which is how browsers notice one.
+import { createHash } from 'node:crypto';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { build } from 'esbuild';
+import type { Plugin } from 'vite';
+import type { PrecacheEntry } from 'workbox-precaching';
+
+function precacheEntry(site: string, url: string): PrecacheEntry {
+  const hash = createHash('sha256')
+    .update(readFileSync(join(site, url)))
+    .digest('base64');
+  // An asset has its hash in its name, so the copy in the browser's HTTP cache can be reused.
+  return url.startsWith('assets/') ? { url, revision: null, integrity: `sha256-${hash}` } : { url, revision: hash };
+}
+
+/** Writes sw.js into the folder of a built site. */
+export async function writeServiceWorker(site: string): Promise<void> {
+  const files = readdirSync(site, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll(sep, '/'))
+    // Web servers often refuse to serve dot files.
+    .filter((file) => file !== 'sw.js' && !/^\.|\.(md|map)$/.test(file) && statSync(join(site, file)).isFile())
+    .sort()
+    .map((file) => precacheEntry(site, file));
+  const entryScript = /<script type="module"[^>]* src="[^"]*(assets\/[^"]+)"/.exec(readFileSync(join(site, 'index.html'), 'utf8'))?.[1];
+  if (entryScript === undefined) throw new Error('service-worker: index.html loads no module');
+  await build({
+    entryPoints: [resolve(import.meta.dirname, '../src/service-worker.ts')],
+    outfile: join(site, 'sw.js'),
+    bundle: true,
+    minify: true,
+    target: 'es2023',
+    define: { RELEASE: JSON.stringify({ files, entryScript }), 'process.env.NODE_ENV': '"production"' },
+  });
+}
+
+export function serviceWorker(): Plugin {
+  return { name: 'service-worker', apply: 'build', writeBundle: { order: 'post', handler: ({ dir = 'dist' }) => writeServiceWorker(dir) } };
+}
