@@ -14,7 +14,7 @@ const TEST_FILES = ['src', 'tools', 'bench'].flatMap((folder) =>
 
 /** Signs that a test file changes its process: a DOM, mocks, fake timers, the page's stores or the current language. */
 const CHANGES_GLOBAL_STATE =
-  /@vitest-environment|\bvi\.(mock|doMock|stub|spyOn|useFakeTimers|resetModules)|fake-indexeddb|\.\.\/state\/|\.setState\(|changeLanguage|setLanguage/;
+  /@vitest-environment|\bvi\.(mock|doMock|stub|spyOn|useFakeTimers|resetModules)|fake-indexeddb|\.\.\/state\/(?!config)|\.setState\(|changeLanguage|setLanguage/;
 
 const needsIsolation = (path: string): boolean =>
   path.startsWith('src/state/') || CHANGES_GLOBAL_STATE.test(readFileSync(new URL(path, import.meta.url), 'utf8'));
@@ -24,7 +24,15 @@ const ISOLATED_FILES = TEST_FILES.filter(needsIsolation);
 const NATIVE_MODULES = /^(?!.*\/node_modules\/).*\/src\/(base|sim|kubectl|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. */
-const LONG_FILES = ['server/kubectl.test.ts', 'scenarios.test.ts', 'replay.test.ts', 'chaos.test.ts', 'fuzz.test.ts', 'quorum.test.ts'];
+const LONG_FILES = [
+  'server/kubectl.test.ts',
+  'scenarios.test.ts',
+  'replay.test.ts',
+  'chaos.test.ts',
+  'bulk-input.test.ts',
+  'fuzz.test.ts',
+  'quorum.test.ts',
+];
 
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -43,7 +51,7 @@ export default defineConfig({
     environment: 'node',
     // By default one core is left idle, which on a machine with two is half of it.
     maxWorkers: '100%',
-    execArgv: ['--enable-source-maps', '--import', new URL('tools/native-loader.mjs', import.meta.url).href],
+    execArgv: ['--enable-source-maps', '--max-semi-space-size=64', '--import', new URL('tools/native-loader.mjs', import.meta.url).href],
     server: { deps: { external: [NATIVE_MODULES] } },
     sequence: { sequencer: LongFilesFirst },
     // A limit for what hangs, not for what is slow: the machine may be busy.

@@ -66,6 +66,9 @@ function options(kcmFlags: readonly string[]): Readonly<Record<string, string>> 
   return { ...RECORDED_FLAGS, ...Object.fromEntries(flags.map(([, name, value]) => [`controller-manager.${name}`, value ?? ''])) };
 }
 
+/** Booted control planes by seed and flags. A copy of one costs far less than a boot. */
+const booted = new Map<string, Kernel>();
+
 /** Drives the kernel on behalf of a scenario, which runs outside of virtual time. */
 export class Cluster {
   readonly kernel: Kernel;
@@ -73,6 +76,12 @@ export class Cluster {
 
   /** Boots the control plane and waits until it serves. */
   constructor(seed: number, kcmFlags: readonly string[]) {
+    const key = [seed, ...kcmFlags].join(' ');
+    const known = booted.get(key);
+    if (known) {
+      this.kernel = known.copy();
+      return;
+    }
     const extraActors = [kubectlActor, recorder, fakeKubelet, fakeMetrics] as readonly Actor[];
     this.kernel = createWorld({ seed, epochUs: EPOCH_US + EPOCH_SHIFT_US, extraActors, latency: latencyOf(seed), traceLimit: 20_000 });
     const boot: Boot = {
@@ -86,6 +95,7 @@ export class Cluster {
     this.kernel.input(RECORDER, { type: 'start' });
     this.kernel.input(FAKE_KUBELET, { type: 'start' });
     if (!this.until(() => this.isServing(), 60_000)) throw new Error('the control plane does not serve within a minute of virtual time');
+    booted.set(key, this.kernel.copy());
   }
 
   get nowUs(): number {

@@ -30,6 +30,9 @@ kind: Pod
 metadata: {name: pulls-${node}, namespace: default}
 spec: {nodeName: ${node}, containers: [${PRESENT.map((image, i) => `{name: c${i}, image: "${image}", command: [sleep, "1"]}`).join()}], restartPolicy: Never}`;
 
+/** Booted clusters by their number of nodes. A copy of one costs far less than a boot. */
+const booted = new Map<number, Kernel>();
+
 export class SimulatedCluster implements Driver {
   readonly kernel: Kernel;
   private readonly namespace: string;
@@ -39,16 +42,22 @@ export class SimulatedCluster implements Driver {
   constructor({ name: namespace, hasSecondNode }: Scenario) {
     this.namespace = namespace;
     const nodes = hasSecondNode ? [MACHINE, SECOND] : [MACHINE];
-    this.kernel = createWorld({ seed: 1, extraActors: [kubectlActor, recorder] as readonly Actor[], traceLimit: 1000 });
+    const known = booted.get(nodes.length);
+    this.kernel = known?.copy() ?? createWorld({ seed: 1, extraActors: [kubectlActor, recorder] as readonly Actor[], traceLimit: 1000 });
+    if (!known) this.boot(nodes);
+    this.run(['create', 'namespace', namespace], '');
+    this.kernel.runUntil(this.kernel.nowUs + 20 * S);
+    this.run(['delete', 'pods,events', '--all'], '');
+    this.seenBefore = this.log.length;
+  }
+
+  private boot(nodes: readonly MachineSpec[]): void {
     const boot: Boot = { type: 'boot', components: ['apiserver', 'controller-manager', 'scheduler', 'nodes'], nodes, options: {} };
     this.kernel.input(CLUSTER, boot);
     this.kernel.runUntil(20 * S);
     this.kernel.input(RECORDER, { type: 'start' });
     for (const { name } of nodes) this.run(['apply', '-f', '-'], pulls(name));
-    this.run(['create', 'namespace', namespace], '');
-    this.kernel.runUntil(this.kernel.nowUs + 20 * S);
-    this.run(['delete', 'pods,events', '--all'], '');
-    this.seenBefore = this.log.length;
+    booted.set(nodes.length, this.kernel.copy());
   }
 
   private get log(): RecorderState['log'] {
