@@ -1,18 +1,24 @@
 /**
- * `npm test`: everything that a change has to pass, in order, each step under its own heading; one step's failure does not
- * hide the others'. The last line is "N passed, M failed": the tests of the test runners, and one for each other step.
+ * `npm test`: every check that a change has to pass. Independent steps run side by side, and one step's failure does not hide
+ * another's. The last line is "N passed, N failed, N skipped": the tests of the test runners, and one for each other step.
  */
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 
-/** For what hangs: the browser tests take half an hour on two slow cores. */
+/**
+ * @typedef {{passed: number, failed: number, skipped: number}} Counts
+ * @typedef {{title: string, command: string[], count?: () => Counts | undefined}} Step `count` reads the report of a test runner.
+ * @typedef {Counts & {title: string, seconds: number}} Result
+ */
+
+/** Stops a step that hangs. A busy machine must not reach it. */
 const STEP_LIMIT_MS = 60 * 60_000;
 /** The project's own tools first. */
 const PATH = [resolve('node_modules/.bin'), process.env['PATH']].join(delimiter);
 const REPORTS = { unit: '.cache/reports/unit.json', e2e: '.cache/reports/e2e.json' };
 
-/** A runner's report below .cache/, or undefined if it did not come so far as to write one. */
+/** A runner's report, or undefined if the runner ended before it wrote one. */
 function readReport(path) {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
@@ -21,82 +27,85 @@ function readReport(path) {
   }
 }
 
-const countVitest = () => {
+function countVitest() {
   const report = readReport(REPORTS.unit);
-  return report && { passed: report.numPassedTests, failed: report.numFailedTests };
-};
-const countPlaywright = () => {
+  return report && { passed: report.numPassedTests, failed: report.numFailedTests, skipped: report.numPendingTests + report.numTodoTests };
+}
+
+function countPlaywright() {
   const stats = readReport(REPORTS.e2e)?.stats;
-  return stats && { passed: stats.expected, failed: stats.unexpected + stats.flaky };
-};
+  return stats && { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped };
+}
 
-/** @type {{title: string, commands: string[][], count?: () => {passed: number, failed: number} | undefined, needs?: string}[]} */
-const STEPS = [
-  {
-    title: 'Types',
-    commands: [
-      ['tsc', '--noEmit'],
-      ['tsc', '--noEmit', '-p', 'tsconfig.sim.json'],
-    ],
-  },
-  {
-    title: 'Lint and format',
-    commands: [
-      ['oxlint', '--deny-warnings'],
-      ['oxfmt', '--check'],
-    ],
-  },
-  { title: 'Unused files, exports and dependencies', commands: [['knip']] },
-  {
-    title: 'Unit tests and parity with recorded Kubernetes',
-    commands: [['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${REPORTS.unit}`]],
-    count: countVitest,
-  },
-  { title: 'Production build', commands: [['vite', 'build', '--logLevel', 'warn']] },
-  { title: 'End to end in Chromium', commands: [['playwright', 'test']], count: countPlaywright, needs: 'Production build' },
+/** @type {Step[]} */
+const STATIC_CHECKS = [
+  { title: 'Types', command: ['tsc', '--noEmit'] },
+  { title: 'Types of the simulator', command: ['tsc', '--noEmit', '-p', 'tsconfig.sim.json'] },
+  { title: 'Lint', command: ['oxlint', '--deny-warnings'] },
+  { title: 'Format', command: ['oxfmt', '--check'] },
+  { title: 'Unused files, exports and dependencies', command: ['knip'] },
 ];
+const BUILD = { title: 'Production build', command: ['vite', 'build', '--logLevel', 'warn'] };
+const UNIT_TESTS = {
+  title: 'Unit tests and parity with recorded Kubernetes',
+  command: ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${REPORTS.unit}`],
+  count: countVitest,
+};
+const BROWSER_TESTS = { title: 'End to end in Chromium', command: ['playwright', 'test'], count: countPlaywright };
 
-function runCommand([name, ...args]) {
-  const shown = [name, ...args].join(' ');
-  console.log(`$ ${shown}`);
-  const run = spawnSync(name, args, {
-    stdio: ['ignore', 'inherit', 'inherit'],
+const heading = (title) => `\n── ${title} ${'─'.repeat(Math.max(2, 74 - title.length))}`;
+
+/**
+ * Runs a step. Test runners print as they go; the output of other steps is held back and printed in one piece.
+ * @param {Step} step
+ * @returns {Promise<Result>}
+ */
+async function run({ title, command, count }) {
+  const startedMs = Date.now();
+  let output = `${heading(title)}\n$ ${command.join(' ')}\n`;
+  const flush = () => {
+    process.stdout.write(output);
+    output = '';
+  };
+  if (count) flush();
+  const child = spawn(command[0], command.slice(1), {
+    stdio: ['ignore', 'pipe', 'pipe'],
     timeout: STEP_LIMIT_MS,
     env: { ...process.env, PATH },
     shell: process.platform === 'win32',
   });
-  if (run.error) console.log(`${shown}: ${run.error.message}`);
-  return run.status === 0;
-}
-
-/** Runs one step; a runner that fails without a failed test (a crash, no test at all) counts as one failure. */
-function runStep(step, index) {
-  console.log(`\n── ${index + 1}/${STEPS.length} ${step.title} ${'─'.repeat(Math.max(2, 70 - step.title.length))}`);
-  const startedMs = Date.now();
-  const ok = step.commands.map(runCommand).every(Boolean);
-  const tests = step.count?.() ?? { passed: step.count ? 0 : Number(ok), failed: Number(!ok) };
-  if (!ok && tests.failed === 0) tests.failed = 1;
-  return { title: step.title, ...tests, seconds: (Date.now() - startedMs) / 1000 };
+  const print = (text) => {
+    output += text;
+    if (count) flush();
+  };
+  child.stdout.setEncoding('utf8').on('data', print);
+  child.stderr.setEncoding('utf8').on('data', print);
+  child.on('error', (error) => print(`${error.message}\n`));
+  const ok = (await new Promise((done) => child.on('close', done))) === 0;
+  flush();
+  const counts = count?.() ?? { passed: Number(ok && !count), failed: 0, skipped: 0 };
+  // A step that fails without a failed test (a static check, a crash, no test at all) counts as one failure.
+  return { title, ...counts, failed: Math.max(counts.failed, Number(!ok)), seconds: (Date.now() - startedMs) / 1000 };
 }
 
 rmSync('.cache/reports', { recursive: true, force: true });
 mkdirSync('.cache/reports', { recursive: true });
 
-const results = [];
-for (const [index, step] of STEPS.entries()) {
-  const missing = results.find((r) => r.title === step.needs && r.failed > 0);
-  results.push(
-    missing
-      ? { title: `${step.title} (not run: no ${missing.title.toLowerCase()})`, passed: 0, failed: 1, seconds: 0 }
-      : runStep(step, index),
-  );
-}
+const [build, ...results] = await Promise.all([BUILD, ...STATIC_CHECKS, UNIT_TESTS].map(run));
+// The browser tests get the machine to themselves: a starved page behaves differently.
+results.push(
+  build,
+  build.failed > 0
+    ? { title: `${BROWSER_TESTS.title} (not run: no build)`, passed: 0, failed: 1, skipped: 0, seconds: 0 }
+    : await run(BROWSER_TESTS),
+);
 
-console.log(`\n── Summary ${'─'.repeat(66)}`);
-for (const { title, passed, failed, seconds } of results)
-  console.log(
-    `${failed ? '✗' : '✓'} ${title.padEnd(52)} ${String(passed).padStart(5)} passed ${String(failed).padStart(4)} failed ${seconds.toFixed(1).padStart(7)} s`,
-  );
-const total = (key) => results.reduce((sum, result) => sum + result[key], 0);
-console.log(`\n${total('passed')} passed, ${total('failed')} failed`);
+const KINDS = ['passed', 'failed', 'skipped'];
+console.log(heading('Summary'));
+for (const result of results) {
+  const counts = KINDS.map((kind) => `${String(result[kind]).padStart(5)} ${kind}`).join('');
+  console.log(`${result.failed ? '✗' : '✓'} ${result.title.padEnd(48)}${counts} ${result.seconds.toFixed(1).padStart(7)} s`);
+}
+const total = (kind) => results.reduce((sum, result) => sum + result[kind], 0);
+console.log(`\n${KINDS.map((kind) => `${total(kind)} ${kind}`).join(', ')}`);
 process.exitCode = total('failed') > 0 ? 1 : 0;
