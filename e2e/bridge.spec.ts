@@ -1,9 +1,12 @@
-/** Real kubectl in a terminal, and the world of the open page: over the development server's bridge. */
+/** Real kubectl against the cluster of the open page, over the bridge of the development server. */
 import type { Page } from '@playwright/test';
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { Kubectl } from '../src/server/testing/kubectl.ts';
 import { findKubectl } from '../tools/find-kubectl.mjs';
+import { steps } from './journey.ts';
 import { expect, test } from './support.ts';
-import { messageRows, openWorld, pause, pods, setSpeed } from './world.ts';
+import { messageRows, pause, pods, resetCluster, setSpeed } from './world.ts';
 
 const path = findKubectl();
 test.skip(!path, 'There is no real kubectl here and none can be had: KUBECTL_PATH may name one.');
@@ -21,79 +24,93 @@ spec:
 `;
 
 let kubectl: Kubectl;
+let server: ChildProcess;
 
-test.beforeEach(({ baseURL }) => {
-  kubectl = new Kubectl(path ?? '', `${baseURL ?? ''}cluster`);
+// The bridge is part of the development server, which no other test needs.
+test.beforeAll(async () => {
+  const baseURL = test.info().project.use.baseURL ?? '';
+  const { hostname, port } = new URL(baseURL);
+  server = spawn(process.execPath, ['node_modules/vite/bin/vite.js', '--host', hostname, '--port', port, '--strictPort'], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
+  kubectl = new Kubectl(path ?? '', `${baseURL}cluster`);
   kubectl.write('web.yaml', WEB);
+  await expect(() => fetch(baseURL)).toPass({ timeout: 120_000 });
 });
-test.afterEach(() => kubectl.remove());
+test.afterAll(() => {
+  server.kill();
+  kubectl.remove();
+});
 
 /** The development server bundles what the page needs when it is asked for the first time. */
 async function openDevelopment(page: Page): Promise<void> {
-  await page.goto('./');
+  await page.goto('./?level=messages');
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 });
-  await openWorld(page);
   // The page has said to the bridge that it is there.
-  await expect.poll(async () => (await kubectl.run(['version'])).stdout, { timeout: 30_000 }).toContain('Server Version: v1.36.2');
+  await expect.poll(async () => (await kubectl.run(['version'])).stdout).toContain('Server Version: v1.36.2');
 }
 
-test('what kubectl applies in a terminal travels through the page, and its answer comes back', async ({ page }) => {
-  await openDevelopment(page);
-  const narrator = page.getByTestId('narrator');
-  await setSpeed(page, 'beats 0.25');
-  expect(await kubectl.run(['apply', '-f', 'web.yaml'])).toEqual({ exitCode: 0, stdout: 'deployment.apps/web created\n', stderr: '' });
-  // The prompt is back long before the class has seen the request arrive.
-  expect((await kubectl.run(['get', 'deployment', 'web', '-o', 'name'])).stdout).toBe('deployment.apps/web\n');
-  await expect(page.getByTestId('stored-Deployment-web')).toHaveCount(0);
-  await expect(narrator).toContainText('terminal', { timeout: 60_000 });
-  await expect(page.getByTestId('play')).toContainText('Pause');
-  await setSpeed(page, 'beats 64');
-  await expect(pods(page, 'Running')).toHaveCount(2, { timeout: 60_000 });
+test(
+  'real kubectl and the cluster of the open page',
+  steps({
+    'an apply travels through the page, and its response comes back': async (page) => {
+      await openDevelopment(page);
+      const narrator = page.getByTestId('narrator');
+      await setSpeed(page, 'beats 0.25');
+      expect(await kubectl.run(['apply', '-f', 'web.yaml'])).toEqual({ exitCode: 0, stdout: 'deployment.apps/web created\n', stderr: '' });
+      // The prompt is back long before the class has seen the request arrive.
+      expect((await kubectl.run(['get', 'deployment', 'web', '-o', 'name'])).stdout).toBe('deployment.apps/web\n');
+      await expect(page.getByTestId('stored-Deployment-web')).toHaveCount(0);
+      await expect(narrator).toContainText('terminal', { timeout: 60_000 });
+      await expect(page.getByTestId('play')).toContainText('Pause');
+      await setSpeed(page, 'beats 64');
+      await expect(pods(page, 'Running')).toHaveCount(2, { timeout: 60_000 });
 
-  const listed = await kubectl.run(['get', 'pods']);
-  expect(listed.stdout).toMatch(/^NAME +READY +STATUS +RESTARTS +AGE\n(web-\S+ +1\/1 +Running +0 +\S+\n){2}$/);
-  const watched = await kubectl.run(['get', 'pods', '--watch'], { until: /(web-.*\n){2}/ });
-  expect(watched.stdout).toContain('Running');
-  const [name = ''] = (await kubectl.run(['get', 'pods', '-o', 'name'])).stdout.split('\n');
-  expect(await kubectl.run(['logs', name])).toEqual({ exitCode: 0, stdout: 'begun\n', stderr: '' });
-  expect(await kubectl.run(['exec', name, '--', 'echo', 'inside'])).toEqual({ exitCode: 0, stdout: 'inside\n', stderr: '' });
-  expect((await kubectl.run(['explain', 'pod.spec.nodeName'])).stdout).toContain('FIELD: nodeName <string>');
+      const listed = await kubectl.run(['get', 'pods']);
+      expect(listed.stdout).toMatch(/^NAME +READY +STATUS +RESTARTS +AGE\n(web-\S+ +1\/1 +Running +0 +\S+\n){2}$/);
+      const watched = await kubectl.run(['get', 'pods', '--watch'], { until: /(web-.*\n){2}/ });
+      expect(watched.stdout).toContain('Running');
+      const [name = ''] = (await kubectl.run(['get', 'pods', '-o', 'name'])).stdout.split('\n');
+      expect(await kubectl.run(['logs', name])).toEqual({ exitCode: 0, stdout: 'begun\n', stderr: '' });
+      expect(await kubectl.run(['exec', name, '--', 'echo', 'inside'])).toEqual({ exitCode: 0, stdout: 'inside\n', stderr: '' });
+      expect((await kubectl.run(['explain', 'pod.spec.nodeName'])).stdout).toContain('FIELD: nodeName <string>');
 
-  await pause(page);
-  const rows = await messageRows(page);
-  expect(rows).toContainEqual({ from: 'kubectl/terminal', to: 'kube-apiserver', label: 'POST deployments', kind: 'write' });
-  expect(rows).toContainEqual({ from: 'kube-apiserver', to: 'kubectl/terminal', label: '201', kind: 'write' });
-});
-
-test('while somebody holds the world, what kubectl did is seen when they go on; undo takes it back', async ({ page }) => {
-  await openDevelopment(page);
-  await setSpeed(page, 'beats 64');
-  await page.getByTestId('step').click();
-  expect(await kubectl.run(['create', 'configmap', 'held', '--from-literal=a=1'])).toEqual({
-    exitCode: 0,
-    stdout: 'configmap/held created\n',
-    stderr: '',
-  });
-  await expect(page.getByText('kubectl in the terminal has received a response')).toBeVisible();
-  await expect(page.getByTestId('play')).toContainText('Play');
-  await expect(async () => {
-    await page.getByTestId('step').click();
-    await expect(page.getByTestId('narrator')).toContainText('terminal', { timeout: 2_000 });
-  }).toPass();
-  await page.getByTestId('undo').click();
-  await page.getByTestId('play').click();
-  expect((await kubectl.run(['get', 'configmap', 'held'])).stderr).toContain('configmaps "held" not found');
-});
-
-test('without a page, and with two of them, kubectl is told why there is no answer', async ({ page, context }) => {
-  await openDevelopment(page);
-  const second = await context.newPage();
-  await second.goto('./');
-  await expect
-    .poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr, { timeout: 60_000 })
-    .toContain('several pages are open');
-  await second.close();
-  await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).exitCode).toBe(0);
-  await page.close();
-  await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr, { timeout: 60_000 }).toContain('no page is open');
-});
+      await pause(page);
+      const rows = await messageRows(page);
+      expect(rows).toContainEqual({ from: 'kubectl/terminal', to: 'kube-apiserver', label: 'POST deployments', kind: 'write' });
+      expect(rows).toContainEqual({ from: 'kube-apiserver', to: 'kubectl/terminal', label: '201', kind: 'write' });
+    },
+    'while playback is paused a change is shown on the next step, and undo removes it': async (page) => {
+      await resetCluster(page);
+      await setSpeed(page, 'beats 64');
+      await page.getByTestId('step').click();
+      expect(await kubectl.run(['create', 'configmap', 'held', '--from-literal=a=1'])).toEqual({
+        exitCode: 0,
+        stdout: 'configmap/held created\n',
+        stderr: '',
+      });
+      await expect(page.getByText('kubectl in the terminal has received a response')).toBeVisible();
+      await expect(page.getByTestId('play')).toContainText('Play');
+      await expect(async () => {
+        await page.getByTestId('step').click();
+        await expect(page.getByTestId('narrator')).toContainText('terminal', { timeout: 2_000 });
+      }).toPass();
+      await page.getByTestId('undo').click();
+      await page.getByTestId('play').click();
+      expect((await kubectl.run(['get', 'configmap', 'held'])).stderr).toContain('configmaps "held" not found');
+    },
+    'with two pages or none, kubectl is told why there is no response': async (page) => {
+      const second = await page.context().newPage();
+      await second.goto('./');
+      await expect
+        .poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr, { timeout: 60_000 })
+        .toContain('several pages are open');
+      await second.close();
+      await expect.poll(async () => (await kubectl.run(['get', '--raw', '/version'])).exitCode).toBe(0);
+      await page.close();
+      await expect
+        .poll(async () => (await kubectl.run(['get', '--raw', '/version'])).stderr, { timeout: 60_000 })
+        .toContain('no page is open');
+    },
+  }),
+);

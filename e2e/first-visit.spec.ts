@@ -1,51 +1,52 @@
-import { expect, expectAccessible, test } from './support.ts';
-import { applyAndRun, openWorld, pause, pods } from './world.ts';
+import { steps, test } from './journey.ts';
+import { expect, expectAccessible, settled } from './support.ts';
+import { openMessages, openWorld, pause, pods } from './world.ts';
 
-test('Tab begins at the way to the stage, and who is new is led to the first lesson', async ({ page }) => {
-  await openWorld(page);
-  await page.keyboard.press('Tab');
-  await expect(page.getByText('Skip to the stage')).toBeFocused();
-  await page.getByTestId('first-lesson').click();
-  await expect(page.getByTestId('lesson')).toContainText('Task 1 of', { timeout: 20_000 });
-  await expect(page.getByTestId('narrator')).toContainText('Your task is at the top');
-  await expect(page.getByTestId('first-lesson')).toHaveCount(0);
-});
+test(
+  'a first visit',
+  steps({
+    'Tab starts at the skip link': async (page) => {
+      await openWorld(page);
+      await page.keyboard.press('Tab');
+      await expect(page.getByText('Skip to the stage')).toBeFocused();
+    },
+    'objects are found by the short names of kubectl': async (page) => {
+      await page.keyboard.press('ControlOrMeta+K');
+      const kinds = page.getByTestId('search-row').locator('span:first-child');
+      for (const [typed, kind] of [
+        ['svc', 'Service'],
+        ['cm', 'ConfigMap'],
+        ['no', 'Node'],
+      ] as const) {
+        await page.getByTestId('search-input').fill(typed);
+        await expect(kinds.first()).toHaveText(kind);
+      }
+      await page.keyboard.press('Escape');
+    },
+    'a newcomer is led to the first lesson': async (page) => {
+      await page.getByTestId('first-lesson').click();
+      await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
+      await expect(page.getByTestId('narrator')).toContainText('Your task is at the top');
+      await expect(page.getByTestId('first-lesson')).toHaveCount(0);
+    },
+  }),
+);
 
-test('what kubectl said goes with the command that is taken back', async ({ page }) => {
-  await openWorld(page);
-  await applyAndRun(page, 3);
-  await expect(page.getByTestId('answer')).toContainText('deployment.apps/web created');
-  await page.getByTestId('undo').click();
-  await expect(page.getByTestId('answer')).toHaveCount(0);
-});
-
-test('objects are found by the short names of kubectl', async ({ page }) => {
-  await openWorld(page);
-  await page.keyboard.press('ControlOrMeta+K');
-  const kinds = page.getByTestId('search-row').locator('span:first-child');
-  for (const [typed, kind] of [
-    ['svc', 'Service'],
-    ['cm', 'ConfigMap'],
-    ['no', 'Node'],
-  ] as const) {
-    await page.getByTestId('search-input').fill(typed);
-    await expect(kinds.first()).toHaveText(kind);
-  }
-});
-
-test('before a class on a small screen the inspector covers nothing, and a lesson takes little room', async ({ page }) => {
+test('in presenter mode on a small screen the inspector covers nothing, and a lesson takes little room', async ({ page }) => {
+  // The small toolbar has no speed field; the tab remembers its speed.
+  await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
   await page.setViewportSize({ width: 1024, height: 768 });
-  await openWorld(page, '?presenter=on');
+  await openMessages(page, '?presenter=on');
   await page.getByTestId('node-node-3').getByRole('button').first().click();
   const inspector = page.getByTestId('inspector');
   await expect(inspector).toBeVisible();
-  await page.waitForTimeout(800);
+  await settled(page);
   const [tile, panel] = [await page.getByTestId('node-node-3').boundingBox(), await inspector.boundingBox()];
   expect((tile?.x ?? 0) + (tile?.width ?? 9_999)).toBeLessThanOrEqual(panel?.x ?? 0);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
   await page.getByTestId('first-lesson').click();
-  await expect(page.getByTestId('lesson')).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByTestId('lesson')).toBeVisible();
   expect((await page.getByTestId('lesson').boundingBox())?.height).toBeLessThan(110);
   await page.getByTestId('lesson-show').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible({ timeout: 120_000 });

@@ -1,11 +1,12 @@
-import { expect, expectAccessible, test } from './support.ts';
-import { openWorld, pods, setSpeed } from './world.ts';
+import { test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { openMessages, openWorld, pods, setSpeed } from './world.ts';
 
-test('a lesson notices what is done, and gives the cluster back that was there before', async ({ page }) => {
-  await openWorld(page);
+test('a lesson notices what is done, and restores the previous cluster afterwards', async ({ page }) => {
+  await openMessages(page);
   await setSpeed(page, 'beats 256');
   await page.getByTestId('apply').click();
-  await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 30_000 });
+  await expect(pods(page, 'Running')).toHaveCount(3);
 
   await page.getByTestId('lessons').click();
   await expectAccessible(page, '[data-testid=lesson-list]');
@@ -17,7 +18,7 @@ test('a lesson notices what is done, and gives the cluster back that was there b
 
   // The pupil applies the file that lies open.
   await page.getByTestId('apply').click();
-  await expect(page.getByTestId('lesson-learned')).toContainText('You sent one object', { timeout: 30_000 });
+  await expect(page.getByTestId('lesson-learned')).toContainText('You sent one object');
   await expectAccessible(page, '[data-testid=lesson]');
   await page.getByTestId('lesson-next').click();
 
@@ -31,7 +32,7 @@ test('a lesson notices what is done, and gives the cluster back that was there b
   // A reload comes back to the task.
   await expect(lesson).toContainText('Task 3 of 4');
   await page.reload();
-  await expect(lesson).toContainText('Task 3 of 4', { timeout: 20_000 });
+  await expect(lesson).toContainText('Task 3 of 4');
   await page.getByTestId('step-back').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible();
   await page.getByTestId('lesson-next').click();
@@ -39,23 +40,23 @@ test('a lesson notices what is done, and gives the cluster back that was there b
 
   await page.getByTestId('lesson-hint').click();
   await page.getByTestId('lesson-show').click();
-  await expect(page.getByTestId('lesson-learned')).toContainText('declared the desired state', { timeout: 30_000 });
+  await expect(page.getByTestId('lesson-learned')).toContainText('declared the desired state');
   await expect(pods(page, 'Running')).toHaveCount(5);
   await page.getByTestId('lesson-next').click();
   await expect(page.getByTestId('lesson-following')).toBeVisible();
 
   await page.getByTestId('lesson-leave').click();
   await expect(lesson).toHaveCount(0);
-  await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 20_000 });
+  await expect(pods(page, 'Running')).toHaveCount(3);
   await page.getByTestId('lessons').click();
   await expect(page.getByTestId('lesson-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
 });
 
-test('an address opens a lesson, and an unknown one is told', async ({ page }) => {
+test('a URL opens a lesson, and an unknown lesson is reported', async ({ page }) => {
   await openWorld(page, '?lesson=who-may-what&lang=zh-CN');
-  await expect(page.getByTestId('lesson')).toContainText('任务 1 / 4', { timeout: 20_000 });
+  await expect(page.getByTestId('lesson')).toContainText('任务 1 / 4');
   // What the lesson presupposes cannot be undone.
   await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
   await page.goto('./?lesson=nonsense&lang=en');
-  await expect(page.getByText('There is no lesson “nonsense”')).toBeVisible({ timeout: 20_000 });
+  await expect(page.getByText('There is no lesson “nonsense”')).toBeVisible();
 });

@@ -1,13 +1,14 @@
 import type { Page } from '@playwright/test';
 import { decodeSession, encodeSession } from '../src/state/share.ts';
 import type { SavedSession } from '../src/protocol/index.ts';
-import { expect, expectAccessible, test } from './support.ts';
-import { applyAndRun, openWorld, pause, pods } from './world.ts';
+import { test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { applyAndRun, openMessages, openWorld, pause, pods } from './world.ts';
 
 /** Opens a link in the same tab; a fragment alone would load nothing. */
 async function follow(page: Page, session: SavedSession): Promise<void> {
   await page.goto('about:blank');
-  await openWorld(page, `#s=${encodeSession(session)}`);
+  await openWorld(page, `?level=messages#s=${encodeSession(session)}`);
 }
 
 function sessionIn(address: string): SavedSession {
@@ -33,7 +34,7 @@ function store(page: Page, session: SavedSession): Promise<void> {
 }
 
 test('a session of another simulator says that it may differ, and one that cannot be replayed costs nothing', async ({ page, context }) => {
-  await openWorld(page);
+  await openMessages(page);
   await applyAndRun(page, 3);
   await pause(page);
   await page.getByTestId('share').click();
@@ -58,9 +59,9 @@ test('a session of another simulator says that it may differ, and one that canno
   await store(page, impossible);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const tab = await context.newPage();
-  await openWorld(tab);
-  // By now the new cluster would have been saved over it.
-  await tab.waitForTimeout(1500);
+  await openMessages(tab);
+  // A save that must not happen gives no signal, so this waits longer than the delay of a save.
+  await tab.waitForTimeout(1000);
   await tab.reload();
   await expect(tab.getByTestId('notice')).toContainText('cannot replay your saved session');
   await tab.getByRole('button', { name: 'Copy its link' }).click();

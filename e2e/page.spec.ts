@@ -1,51 +1,76 @@
-import { expect, expectAccessible, openPage, test } from './support.ts';
-import { applyAndRun, openWorld, pause } from './world.ts';
+import { steps, test } from './journey.ts';
+import { expect, expectAccessible, openPage, settled } from './support.ts';
+import { applyAndRun, openMessages, openWorld, pause, pods } from './world.ts';
 
-test('speaks English and Chinese', async ({ page }) => {
-  await openWorld(page);
-  await expect(page.getByTestId('play')).toHaveText('Play');
-  await page.getByTestId('language').click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
-  await expect(page.getByTestId('play')).toHaveText('播放');
-  await page.reload();
-  await expect(page.getByTestId('play')).toHaveText('播放');
-});
+test(
+  'languages and the keyboard',
+  steps({
+    'the keyboard steps, seeks and opens the shortcut sheet': async (page) => {
+      await openMessages(page);
+      await applyAndRun(page, 3);
+      await pause(page);
+      await page.keyboard.press('Escape');
+      const canvas = page.getByTestId('timeline-canvas');
+      const end = Number(await canvas.getAttribute('aria-valuenow'));
+      await page.keyboard.press('ArrowLeft');
+      await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeLessThan(end);
+      await page.keyboard.press('Home');
+      await expect(canvas).toHaveAttribute('aria-valuenow', '0');
+      await page.keyboard.press('End');
+      await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeGreaterThanOrEqual(end);
+      await page.keyboard.press('?');
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await page.keyboard.press('Escape');
+    },
+    'the page speaks English and Chinese, and remembers the choice': async (page) => {
+      await expect(page.getByTestId('play')).toHaveText('Play');
+      await page.getByTestId('language').click();
+      await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+      await expect(page.getByTestId('play')).toHaveText('播放');
+      await page.reload();
+      await expect(page.getByTestId('play')).toHaveText('播放');
+    },
+  }),
+);
 
 for (const [language, theme] of [
   ['en', 'light'],
   ['zh-CN', 'dark'],
 ] as const) {
-  test(`axe finds nothing at rest and busy, ${language} ${theme}`, async ({ page }) => {
-    await openWorld(page, `?lang=${language}&theme=${theme}`);
-    await expectAccessible(page);
-    await page.getByTestId('speed').selectOption('beats 256');
-    await page.getByTestId('apply').click();
-    await expect(page.locator('[data-testid^="pod-"][data-phase="Running"]')).toHaveCount(3, { timeout: 30_000 });
-    await page.locator('[data-testid^="pod-"]').first().click();
-    await expect(page.getByTestId('inspector')).toBeVisible();
-    await page.waitForTimeout(400);
-    await expectAccessible(page);
-  });
+  test(
+    `axe finds nothing in ${language}, ${theme}`,
+    steps({
+      'in an empty cluster': async (page) => {
+        await openPage(page, `?level=messages&lang=${language}&theme=${theme}&view=scheduling`);
+        await expect(page.getByTestId('scheduling')).toBeVisible();
+        await expect(page.getByTestId('clock')).not.toHaveText('0:00.000');
+        await expectAccessible(page);
+        await page.getByTestId('scheduling-close').click();
+        await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
+        await expectAccessible(page);
+      },
+      'with pods and the inspector': async (page) => {
+        await applyAndRun(page, 3);
+        await pods(page, 'Running').first().click();
+        await expect(page.getByTestId('inspector')).toBeVisible();
+        await settled(page);
+        await expectAccessible(page);
+      },
+      'in each part of the scheduling view': async (page) => {
+        await page.getByTestId('open-scheduling-card').click();
+        await expect(page.getByTestId('score-matrix')).toBeVisible();
+        await settled(page);
+        await expectAccessible(page);
+        for (const part of ['station-filter', 'scheduling-tab-whatIf', 'scheduling-tab-configuration']) {
+          await page.getByTestId(part).click();
+          await expectAccessible(page, '[data-testid=scheduling]');
+        }
+      },
+    }),
+  );
 }
 
-test('the keyboard steps, plays and gets back to the stage', async ({ page }) => {
-  await openWorld(page);
-  await applyAndRun(page, 3);
-  await pause(page);
-  await page.keyboard.press('Escape');
-  const canvas = page.getByTestId('timeline-canvas');
-  const end = Number(await canvas.getAttribute('aria-valuenow'));
-  await page.keyboard.press('ArrowLeft');
-  await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeLessThan(end);
-  await page.keyboard.press('Home');
-  await expect(canvas).toHaveAttribute('aria-valuenow', '0');
-  await page.keyboard.press('End');
-  await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeGreaterThanOrEqual(end);
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
-});
-
-test('a page without a session shows its frame at once and never goes blank', async ({ page }) => {
+test('an unreadable link is reported, and the page is not blank', async ({ page }) => {
   await openPage(page, '#s=thisisnotasession');
   await expect(page.getByTestId('notice')).toContainText('cannot be read');
   await expect(page.getByTestId('stage')).toBeVisible();

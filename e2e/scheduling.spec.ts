@@ -1,16 +1,17 @@
 import type { Page } from '@playwright/test';
 import { apply, node, openDecision, pod } from './decisions.ts';
-import { expect, expectAccessible, openPage, test } from './support.ts';
-import { applyAndRun, openWorld, pods, setSpeed } from './world.ts';
+import { steps, test } from './journey.ts';
+import { expect, settled } from './support.ts';
+import { openMessages, pods, setSpeed } from './world.ts';
 
 /** Five nodes: one tainted, one with another label, one that has a pod of the kind already, two that are free. */
 async function fiveNodes(page: Page): Promise<void> {
-  await openWorld(page);
+  await openMessages(page);
   await setSpeed(page, 'beats 256');
   for (const name of ['node-4', 'node-5']) {
     await page.getByTestId('faults').click();
     await page.getByTestId('fault-add-node').click();
-    await expect(page.getByTestId(`node-${name}`)).toHaveAttribute('data-state', 'ready', { timeout: 30_000 });
+    await expect(page.getByTestId(`node-${name}`)).toHaveAttribute('data-state', 'ready');
   }
   await apply(
     page,
@@ -31,7 +32,7 @@ async function fiveNodes(page: Page): Promise<void> {
     labelSelector: { matchLabels: { app: 'web' } },
   };
   const required = { nodeSelectorTerms: [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['ssd'] }] }] };
-  await expect(page.getByTestId('node-node-3').locator('[data-testid^=pod-]')).toHaveCount(1, { timeout: 20_000 });
+  await expect(page.getByTestId('node-node-3').locator('[data-testid^=pod-]')).toHaveCount(1);
   await apply(
     page,
     [
@@ -47,80 +48,89 @@ async function fiveNodes(page: Page): Promise<void> {
 
 const verdict = (page: Page, name: string, plugin: string) => page.getByTestId(`filter-row-${name}`).locator(`[data-plugin=${plugin}]`);
 
-test('a decision of five nodes with taints, affinity and spreading can be walked, forwards and backwards', async ({ page }) => {
-  await fiveNodes(page);
-  await page.getByTestId('station-filter').click();
-  await expect(verdict(page, 'node-1', 'TaintToleration')).toHaveAttribute('data-verdict', 'refused');
-  await expect(verdict(page, 'node-2', 'NodeAffinity')).toHaveAttribute('data-verdict', 'refused');
-  await expect(verdict(page, 'node-3', 'PodTopologySpread')).toHaveAttribute('data-verdict', 'refused');
-  await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(3);
-  await verdict(page, 'node-2', 'NodeAffinity').getByRole('button').click();
-  await expect(page.getByTestId('cell-detail')).toContainText('The pod requires disk In ssd; the node has hdd.');
-  await expect(page.getByTestId('excerpt-pod').locator('[data-marked]').first()).toContainText('disk');
-  await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toHaveText(/disk: hdd/);
-  await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toBeInViewport({ ratio: 1 });
-  // Columns have their places from the first step on.
-  const lastColumn = page.getByTestId('filter-matrix').locator('thead th').last();
-  const place = await lastColumn.boundingBox();
-  await page.getByTestId('walk-start').click();
-  await page.keyboard.press('Alt+ArrowRight');
-  await page.keyboard.press('Alt+ArrowRight');
-  await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(0);
-  expect(await lastColumn.boundingBox()).toEqual(place);
-  await page.getByTestId('walk-start').click();
-  await expect(page.getByTestId('walk-says')).toContainText('default/second is taken from the queue');
-  const progress = page.getByTestId('walk-progress');
-  await page.keyboard.press('ArrowRight');
-  await expect(progress).toHaveText(/^2 \//);
-  // A link leads to the very step.
-  await page.getByTestId('share').click();
-  const linked = await page.context().newPage();
-  await linked.goto(await page.getByTestId('share-address').inputValue());
-  await expect(linked.getByTestId('walk-progress')).toHaveText(/^2 \//);
-  await linked.close();
-  await page.getByRole('dialog').getByRole('button').first().click();
-  await page.keyboard.press('ArrowLeft');
-  await expect(progress).toHaveText(/^1 \//);
-  await expect(page.getByTestId('filter-matrix')).toHaveCount(0);
-  await page.getByTestId('station-normalise').click();
-  await expect(page.getByTestId('score-matrix').locator('tr[data-winner]')).toHaveCount(1);
-  await page.getByTestId('score-matrix').locator('[data-plugin=NodeResourcesFit] button').first().hover();
-  await expect(page.getByTestId('cell-detail')).toContainText('cpu: (4000 − 1500) × 100 / 4000 = 62');
-  // No plugin's points lie outside a small projector's picture.
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await page.keyboard.press('ControlOrMeta+Shift+P');
-  await expect
-    .poll(() => page.getByTestId('score-matrix').evaluate((table) => table.scrollWidth - (table.parentElement?.clientWidth ?? 0)))
-    .toBeLessThanOrEqual(0);
-  await page.keyboard.press('Escape');
-  await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
-  await expect(page).not.toHaveURL(/view=scheduling/);
-});
+test(
+  'a decision over five nodes with taints, affinity and spreading',
+  steps({
+    'it can be walked forwards and backwards': async (page) => {
+      await fiveNodes(page);
+      await page.getByTestId('station-filter').click();
+      await expect(verdict(page, 'node-1', 'TaintToleration')).toHaveAttribute('data-verdict', 'refused');
+      await expect(verdict(page, 'node-2', 'NodeAffinity')).toHaveAttribute('data-verdict', 'refused');
+      await expect(verdict(page, 'node-3', 'PodTopologySpread')).toHaveAttribute('data-verdict', 'refused');
+      await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(3);
+      await verdict(page, 'node-2', 'NodeAffinity').getByRole('button').click();
+      await expect(page.getByTestId('cell-detail')).toContainText('The pod requires disk In ssd; the node has hdd.');
+      await expect(page.getByTestId('excerpt-pod').locator('[data-marked]').first()).toContainText('disk');
+      await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toHaveText(/disk: hdd/);
+      await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toBeInViewport({ ratio: 1 });
+      // Columns have their places from the first step on.
+      const lastColumn = page.getByTestId('filter-matrix').locator('thead th').last();
+      const place = await lastColumn.boundingBox();
+      await page.getByTestId('walk-start').click();
+      await page.keyboard.press('Alt+ArrowRight');
+      await page.keyboard.press('Alt+ArrowRight');
+      await expect(page.locator('[data-testid^=filter-row][data-refused]')).toHaveCount(0);
+      expect(await lastColumn.boundingBox()).toEqual(place);
+      await page.getByTestId('walk-start').click();
+      await expect(page.getByTestId('walk-says')).toContainText('default/second is taken from the queue');
+      const progress = page.getByTestId('walk-progress');
+      await page.keyboard.press('ArrowRight');
+      await expect(progress).toHaveText(/^2 \//);
+      // A link leads to the very step.
+      await page.getByTestId('share').click();
+      const linked = await page.context().newPage();
+      await linked.goto(await page.getByTestId('share-address').inputValue());
+      await expect(linked.getByTestId('walk-progress')).toHaveText(/^2 \//);
+      await linked.close();
+      await page.getByRole('dialog').getByRole('button').first().click();
+      await page.keyboard.press('ArrowLeft');
+      await expect(progress).toHaveText(/^1 \//);
+      await expect(page.getByTestId('filter-matrix')).toHaveCount(0);
+      await page.getByTestId('station-normalise').click();
+      await expect(page.getByTestId('score-matrix').locator('tr[data-winner]')).toHaveCount(1);
+      await page.getByTestId('score-matrix').locator('[data-plugin=NodeResourcesFit] button').first().hover();
+      await expect(page.getByTestId('cell-detail')).toContainText('cpu: (4000 − 1500) × 100 / 4000 = 62');
+    },
+    'predictions are asked for before anything is shown, and counted': async (page) => {
+      await page.getByTestId('predict').click();
+      await expect(page.getByTestId('scheduling-outcome')).toHaveText('not shown yet');
+      const right: Readonly<Record<string, string>> = {
+        'node-1': 'TaintToleration',
+        'node-2': 'NodeAffinity',
+        'node-3': 'PodTopologySpread',
+      };
+      for (let asked = 0; asked < 3; asked++) {
+        await page.getByTestId('walk-end').click();
+        const question = await page.getByTestId('question').locator('legend').textContent();
+        const about = /node-\d/.exec(question ?? '')?.[0] ?? '';
+        // What the pod asks for and the nodes offer is all there is to reason from.
+        await expect(page.getByTestId('situation')).toContainText('disk in (ssd)');
+        await expect(page.getByTestId('situation').getByRole('row')).toHaveCount(6);
+        await page.locator(`[data-testid=question-choice][data-choice="${asked === 1 ? '' : right[about]}"]`).click();
+        await expect(page.getByTestId('question-answer')).toContainText(asked === 1 ? `The answer is ${right[about]}.` : 'Right.');
+        await page.getByTestId('question-go-on').click();
+      }
+      // The two nodes that are left are equal: nobody is asked to foresee a draw.
+      await expect(page.getByTestId('question')).toHaveCount(0);
+      await expect(page.getByTestId('scheduling-outcome')).toHaveText(/^to node-[45]$/);
+      await expect(page.getByTestId('predict-tally')).toHaveText('2 of 3 right');
+    },
+    'every score fits on a small projector': async (page) => {
+      await page.getByTestId('station-normalise').click();
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await page.keyboard.press('ControlOrMeta+Shift+P');
+      await expect
+        .poll(() => page.getByTestId('score-matrix').evaluate((table) => table.scrollWidth - (table.parentElement?.clientWidth ?? 0)))
+        .toBeLessThanOrEqual(0);
+      await page.keyboard.press('Escape');
+      await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
+      await expect(page).not.toHaveURL(/view=scheduling/);
+    },
+  }),
+);
 
-test('predictions are asked for before anything is shown, and counted', async ({ page }) => {
-  await fiveNodes(page);
-  await page.getByTestId('predict').click();
-  await expect(page.getByTestId('scheduling-outcome')).toHaveText('not shown yet');
-  const right: Readonly<Record<string, string>> = { 'node-1': 'TaintToleration', 'node-2': 'NodeAffinity', 'node-3': 'PodTopologySpread' };
-  for (let asked = 0; asked < 3; asked++) {
-    await page.getByTestId('walk-end').click();
-    const question = await page.getByTestId('question').locator('legend').textContent();
-    const about = /node-\d/.exec(question ?? '')?.[0] ?? '';
-    // What the pod asks for and the nodes offer is all there is to reason from.
-    await expect(page.getByTestId('situation')).toContainText('disk in (ssd)');
-    await expect(page.getByTestId('situation').getByRole('row')).toHaveCount(6);
-    await page.locator(`[data-testid=question-choice][data-choice="${asked === 1 ? '' : right[about]}"]`).click();
-    await expect(page.getByTestId('question-answer')).toContainText(asked === 1 ? `The answer is ${right[about]}.` : 'Right.');
-    await page.getByTestId('question-go-on').click();
-  }
-  // The two nodes that are left are equal: nobody is asked to foresee a draw.
-  await expect(page.getByTestId('question')).toHaveCount(0);
-  await expect(page.getByTestId('scheduling-outcome')).toHaveText(/^to node-[45]$/);
-  await expect(page.getByTestId('predict-tally')).toHaveText('2 of 3 right');
-});
-
-test('another weight makes another winner, and the session does not notice', async ({ page }) => {
-  await openWorld(page);
+test('another weight makes another winner, and the session does not change', async ({ page }) => {
+  await openMessages(page);
   await setSpeed(page, 'beats 256');
   const pinned = (name: string, on: string): object => pod(name, '3', { nodeSelector: { 'kubernetes.io/hostname': on } });
   await apply(
@@ -132,7 +142,7 @@ test('another weight makes another winner, and the session does not notice', asy
     ],
     'pod/full-3 created',
   );
-  await expect(page.getByTestId('stage').locator('[data-testid^=pod-][data-phase=Running]')).toHaveCount(2, { timeout: 30_000 });
+  await expect(page.getByTestId('stage').locator('[data-testid^=pod-][data-phase=Running]')).toHaveCount(2);
   await apply(page, [pod('choosy', '500m')], 'pod/choosy created');
   await openDecision(page, 'choosy');
   await expect(page.getByTestId('scheduling-outcome')).toHaveText(/^to node-[23]$/);
@@ -155,73 +165,91 @@ test('another weight makes another winner, and the session does not notice', asy
   await expect(page.getByTestId('scheduling-outcome')).toHaveText('to node-1');
 });
 
-test('a pending pod says why, and another node helps', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await apply(page, [pod('big', '6')], 'pod/big created');
-  await openDecision(page, 'big');
-  await page.getByTestId('scheduling-tab-pending').click();
-  await expect(page.getByTestId('pending-kind')).toHaveAttribute('data-kind', 'never');
-  await expect(page.getByTestId('pending-kind')).toContainText('no node can ever take it');
-  await expect(page.getByTestId('obstacle')).toContainText('The pod requests 6 cpu; the node has only 4 in total.');
-  await expectAccessible(page);
-  await page.getByTestId('try-request').click();
-  await expect(page.getByTestId('what-if-verdict')).toContainText('It fits');
-  await page.getByTestId('scheduling-tab-pending').click();
-  await page.getByTestId('add-node').click();
-  await expect(page.getByTestId('scheduling-newer')).toContainText('to node-4', { timeout: 40_000 });
-  await page.getByTestId('scheduling-newer').getByRole('button').click();
-  await expect(page.getByTestId('scheduling-outcome')).toHaveText('to node-4');
-  await page.getByTestId('scheduling-tab-history').click();
-  await expect(page.getByTestId('attempt-row').first()).toContainText('to node-4');
-  await expect(page.getByTestId('attempt-row').last()).toContainText('The pod was created');
-});
-
-test('the inspector and a decision make room for each other', async ({ page }) => {
-  await openWorld(page);
-  await applyAndRun(page, 3);
-  const [inspector, close] = [page.getByTestId('panel-inspector'), page.getByTestId('scheduling-close')];
-  const inspect = async (): Promise<void> => {
-    await pods(page, 'Running').first().click();
-    await expect(inspector).toBeInViewport();
-  };
-  await inspect();
-  await page.getByTestId('open-scheduling-card').click();
-  await expect(inspector).not.toBeInViewport();
-  await page.keyboard.press('ControlOrMeta+K');
-  await page.getByTestId('search-input').fill('node-2');
-  await page.keyboard.press('Enter');
-  await expect(inspector).toContainText('node-2');
-  // Nothing of the decision is covered.
-  await close.click({ trial: true });
-  // Beside the stage there is no room for three: the decision comes back when it is asked for.
-  await page.getByTestId('scheduling-beside').click();
-  await inspect();
-  await expect(close).toHaveCount(0);
-  await page.getByTestId('open-scheduling').click();
-  await close.click({ trial: true });
-  await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
-});
-
-for (const [language, theme] of [
-  ['en', 'light'],
-  ['zh-CN', 'dark'],
-] as const) {
-  test(`axe finds nothing in the scheduling view, ${language} ${theme}`, async ({ page }) => {
-    await openPage(page, `?lang=${language}&theme=${theme}&view=scheduling`);
-    await expect(page.getByTestId('scheduling')).toBeVisible({ timeout: 20_000 });
-    await expect(page.getByTestId('clock')).not.toHaveText('0:00.000', { timeout: 20_000 });
-    await expectAccessible(page);
-    await setSpeed(page, 'beats 256');
-    await page.getByTestId('apply').click();
-    await expect(page.getByTestId('score-matrix')).toBeVisible({ timeout: 30_000 });
-    await page.waitForTimeout(400);
-    await expectAccessible(page);
-    await page.getByTestId('station-filter').click();
-    await expectAccessible(page);
-    await page.getByTestId('scheduling-tab-whatIf').click();
-    await expectAccessible(page);
-    await page.getByTestId('scheduling-tab-configuration').click();
-    await expectAccessible(page);
-  });
-}
+test(
+  'the scheduling view beside the rest of the page',
+  steps({
+    'it steps node by node, and with reduced motion no bar grows': async (page) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await openMessages(page);
+      await setSpeed(page, 'beats 256');
+      await page.getByTestId('apply').click();
+      await expect(pods(page, 'Running')).toHaveCount(3);
+      await page.getByTestId('open-scheduling-card').click();
+      await expect(page.getByTestId('score-matrix')).toBeVisible();
+      const seconds = await page
+        .getByTestId('score-matrix')
+        .locator('td i')
+        .first()
+        .evaluate((bar) => Number.parseFloat(getComputedStyle(bar).transitionDuration));
+      expect(seconds).toBeLessThan(0.001);
+      await page.getByTestId('walk-start').click();
+      const progress = page.getByTestId('walk-progress');
+      const step = async (): Promise<number> => Number((await progress.textContent())?.split(' / ')[0]);
+      const now = page.locator('tr[data-now]');
+      await page.keyboard.press('Alt+ArrowRight');
+      await page.keyboard.press('Alt+ArrowRight');
+      const first = await now.getAttribute('data-testid');
+      const begin = await step();
+      await page.keyboard.press('Shift+ArrowRight');
+      await expect(now).not.toHaveAttribute('data-testid', first ?? '');
+      const second = await now.getAttribute('data-testid');
+      await page.getByTestId('walk-forward-node').click();
+      await expect(now).not.toHaveAttribute('data-testid', second ?? '');
+      await page.getByTestId('walk-back-node').click();
+      await expect(now).toHaveAttribute('data-testid', second ?? '');
+      await page.keyboard.press('Shift+ArrowLeft');
+      await expect(now).toHaveAttribute('data-testid', first ?? '');
+      expect(await step()).toBe(begin);
+      // Played to its end, it stops there.
+      await page.getByTestId('walk-play').click();
+      await expect(page.getByTestId('station-bind')).toHaveAttribute('aria-current', 'step', { timeout: 60_000 });
+      await expect(page.getByTestId('result')).toContainText('wins with');
+      await page.keyboard.press('Escape');
+    },
+    'the inspector and a decision make room for each other': async (page) => {
+      const [inspector, close] = [page.getByTestId('panel-inspector'), page.getByTestId('scheduling-close')];
+      const inspect = async (): Promise<void> => {
+        await pods(page, 'Running').first().click();
+        await expect(inspector).toBeInViewport();
+      };
+      await inspect();
+      await page.getByTestId('open-scheduling-card').click();
+      await expect(inspector).not.toBeInViewport();
+      await page.keyboard.press('ControlOrMeta+K');
+      await page.getByTestId('search-input').fill('node-2');
+      await page.keyboard.press('Enter');
+      await expect(inspector).toContainText('node-2');
+      // Nothing of the decision is covered.
+      await close.click({ trial: true });
+      // Beside the stage there is no room for three: the decision comes back when it is asked for.
+      await page.getByTestId('scheduling-beside').click();
+      await inspect();
+      await expect(close).toHaveCount(0);
+      await page.getByTestId('open-scheduling').click();
+      await close.click({ trial: true });
+      await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
+      await page.getByTestId('scheduling-beside').click();
+      await close.click();
+    },
+    'beside a decision the whole stage is visible, and the editor returns afterwards': async (page) => {
+      await page.getByTestId('open-scheduling-card').click();
+      await page.getByTestId('scheduling-beside').click();
+      await expect(page.getByTestId('unfold-editor')).toBeVisible();
+      await settled(page);
+      const [stage, tile, view] = [
+        await page.getByTestId('stage').boundingBox(),
+        await page.getByTestId('node-node-3').boundingBox(),
+        await page.getByTestId('scheduling').boundingBox(),
+      ];
+      expect((tile?.x ?? 0) + (tile?.width ?? 9_999)).toBeLessThanOrEqual((stage?.x ?? 0) + (stage?.width ?? 0));
+      expect(view?.width).toBeGreaterThan(600);
+      await expect(page.getByTestId('station-bind')).toBeInViewport();
+      await page.keyboard.press('Escape');
+      await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
+      // A window with no room for both says so.
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await page.getByTestId('open-scheduling-card').click();
+      await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
+    },
+  }),
+);

@@ -1,6 +1,7 @@
-import type { Page } from '@playwright/test';
-import { expect, expectAccessible, openPage, test } from './support.ts';
-import { applyAndPause, applyAndRun, openWorld, pause, pods, setSpeed, writeFile } from './world.ts';
+import type { Locator, Page } from '@playwright/test';
+import { steps, test } from './journey.ts';
+import { expect, expectAccessible, openPage, settled } from './support.ts';
+import { applyAndPause, applyAndRun, moved, openMessages, pause, pods, resetCluster, setSpeed, writeFile } from './world.ts';
 
 /** Text on the stage in px on the screen, the smallest first; only what is really shown. */
 async function smallestLetters(page: Page): Promise<number> {
@@ -29,90 +30,7 @@ async function coveredControls(page: Page): Promise<readonly string[]> {
     );
 }
 
-for (const [name, width, height, query, letters] of [
-  ['a small laptop', 1024, 768, '', 11.9],
-  ['a laptop', 1440, 900, '', 11.9],
-  ['a projector', 1920, 1080, '?presenter=on', 16.5],
-] as const) {
-  test(`on ${name} nothing is too small, cut or covered`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await openWorld(page, query);
-    expect(await smallestLetters(page)).toBeGreaterThanOrEqual(letters);
-    await expect.poll(() => coveredControls(page)).toEqual([]);
-    await page.getByTestId('component-kube-scheduler').getByRole('button').first().click();
-    await expect(page.getByTestId('inspector')).toBeVisible();
-    await expect.poll(() => coveredControls(page)).toEqual([]);
-    if (query === '') await expect(page.getByTestId('clock')).toBeVisible();
-    await expectAccessible(page);
-  });
-}
-
-for (const count of [30, 300]) {
-  test(`on a small laptop all of ${count} nodes are in view, and no letter is too small`, async ({ page }) => {
-    await page.setViewportSize({ width: 1024, height: 768 });
-    await openPage(page, `?nodes=${count}`);
-    const stage = page.getByTestId('stage');
-    await expect(stage).toContainText(`zone-c · ${count / 3}`, { timeout: 120_000 });
-    await expect(count === 30 ? page.getByTestId('node-node-30') : stage.getByRole('img', { name: /300/ })).toBeInViewport({ ratio: 1 });
-    await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
-  });
-}
-
-test('in a low window the timeline begins folded so that every node is seen, and stays open once opened', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await openWorld(page);
-  await expect(page.getByTestId('node-node-3')).toBeInViewport({ ratio: 1 });
-  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
-  await page.getByRole('button', { name: 'Expand the timeline' }).click();
-  await openWorld(page);
-  await expect(page.getByRole('button', { name: 'Collapse the timeline' })).toBeVisible();
-});
-
-const TWENTY_PODS = `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 20
-  selector: {matchLabels: {app: web}}
-  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: nginx}]}}
-`;
-
-test('the scheduler counts the waiting pods that its card has no room for', async ({ page }) => {
-  await openPage(page, '?nodes=0');
-  await writeFile(page, TWENTY_PODS);
-  await setSpeed(page, 'beats 256');
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await page.getByTestId('apply').click();
-  const tray = page.getByTestId('pending-pods');
-  await expect(tray).toHaveAccessibleName(/20/);
-  await expect(tray.getByText(`+${20 - (await tray.getByRole('button').count())}`)).toBeInViewport({ ratio: 1 });
-});
-
-test('beside a decision the whole stage is seen, and the editor comes back afterwards', async ({ page }) => {
-  await openWorld(page);
-  await applyAndRun(page, 3);
-  await pause(page);
-  await page.getByTestId('open-scheduling-card').click();
-  await page.getByTestId('scheduling-beside').click();
-  await expect(page.getByTestId('unfold-editor')).toBeVisible();
-  await page.waitForTimeout(600);
-  const [stage, tile, view] = [
-    await page.getByTestId('stage').boundingBox(),
-    await page.getByTestId('node-node-3').boundingBox(),
-    await page.getByTestId('scheduling').boundingBox(),
-  ];
-  expect((tile?.x ?? 0) + (tile?.width ?? 9_999)).toBeLessThanOrEqual((stage?.x ?? 0) + (stage?.width ?? 0));
-  expect(view?.width).toBeGreaterThan(600);
-  await expect(page.getByTestId('station-bind')).toBeInViewport();
-  await page.keyboard.press('Escape');
-  await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
-  // A window with no room for both says so.
-  await page.setViewportSize({ width: 1024, height: 768 });
-  await page.getByTestId('open-scheduling-card').click();
-  await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
-});
-
-/** What a parked message lies on that is written: text of cards whose letters it covers. */
+/** The text of cards that a parked message covers. */
 async function coveredText(page: Page): Promise<readonly string[]> {
   return page.getByTestId('parked-message').evaluateAll((capsules) =>
     capsules.flatMap((capsule) => {
@@ -135,155 +53,239 @@ async function coveredText(page: Page): Promise<readonly string[]> {
   );
 }
 
-for (const [width, height] of [
-  [1440, 900],
-  [1024, 768],
-] as const) {
-  test(`messages at rest cover nothing that is written, ${width} px`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await openWorld(page);
-    await applyAndPause(page);
-    for (let step = 0; step < 25; step++) {
-      await page.getByTestId('step').click();
-      await page.waitForTimeout(750);
-      expect(await coveredText(page), `step ${step}`).toEqual([]);
-    }
-  });
+async function expectLegible(page: Page, smallestPx: number): Promise<void> {
+  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(smallestPx);
+  await expect.poll(() => coveredControls(page)).toEqual([]);
+  await page.getByTestId('component-kube-scheduler').getByRole('button').first().click();
+  await expect(page.getByTestId('inspector')).toBeVisible();
+  await settled(page);
+  await expect.poll(() => coveredControls(page)).toEqual([]);
+  await expectAccessible(page);
 }
 
-test('the first apply is one keystroke away, and the keyboard finds and opens objects', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await page.getByTestId('stage').click({ position: { x: 5, y: 5 } });
-  await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 30_000 });
-  await page.keyboard.press('ControlOrMeta+K');
-  await expect(page.getByTestId('search-input')).toBeFocused();
-  await page.keyboard.type('deploy web');
-  await expect(page.getByTestId('search-row')).toHaveCount(1);
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('inspector')).toContainText('web');
-  await expect(page.getByTestId('search-dialog')).toHaveCount(0);
-  // What was asked for is where the keyboard is now.
-  await page.keyboard.press('Tab');
-  await expect(page.getByTestId('inspector').locator(':focus')).toHaveCount(1);
-});
+/** The inspector opens at once, covers no node, and leaves the node in place for the second click of a double click. */
+async function expectRoomForInspector(page: Page): Promise<void> {
+  await page.keyboard.press('Escape');
+  await settled(page);
+  const head = page.getByTestId('node-node-3').getByRole('button').first();
+  const box = await head.boundingBox();
+  await head.click({ position: { x: (box?.width ?? 0) - 20, y: 10 } });
+  await expect(page.getByTestId('inspector')).toContainText('node-3');
+  await settled(page);
+  const [node, inspector] = [await page.getByTestId('node-node-3').boundingBox(), await page.getByTestId('panel-inspector').boundingBox()];
+  expect((node?.x ?? 0) + (node?.width ?? 9_999)).toBeLessThanOrEqual(inspector?.x ?? 0);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
+  await settled(page);
+  await head.dblclick({ position: { x: (box?.width ?? 0) - 20, y: 10 }, delay: 60 });
+  await expect.poll(async () => (await page.getByTestId('node-node-3').boundingBox())?.height).toBeGreaterThan((node?.height ?? 0) * 1.3);
+  await expect(page.getByTestId('inspector')).toContainText('node-3');
+  await page.keyboard.press('Escape');
+  await page.getByTestId('zoom-fit').click();
+}
 
-test('from near a pod shows its sandbox, containers and volumes', async ({ page }) => {
-  await openWorld(page);
-  await applyAndRun(page, 3);
-  await pause(page);
-  await page.getByTestId('node-node-2').getByRole('button').first().dblclick();
-  const inside = page.getByTestId('node-node-2').locator('[data-testid^="pod-"]').first();
-  await expect(inside.getByTestId('sandbox')).toContainText(/pause\s*10\.244\./);
-  await expect(inside.getByTestId('sandbox-container')).toContainText('running');
-  await expect(inside.getByTestId('sandbox-volume').first()).toContainText('mounted');
-});
+test(
+  'nothing is too small, cut or covered',
+  steps({
+    'on a laptop': async (page) => {
+      await openMessages(page);
+      await expectLegible(page, 11.9);
+      await expect(page.getByTestId('clock')).toBeVisible();
+      await expectRoomForInspector(page);
+    },
+    'focus behind the inspector does not scroll the panels': async (page) => {
+      await page.getByTestId('node-node-1').getByRole('button').first().click();
+      await expect(page.getByTestId('inspector')).toBeVisible();
+      await page.getByTestId('open-scheduling-card').evaluate((button) => {
+        button.scrollIntoView();
+        button.focus();
+      });
+      expect(
+        await page.evaluate(
+          () =>
+            [...document.querySelectorAll('[data-group], [data-panel], [data-panel] > div')].filter(
+              (each) => each.scrollLeft !== 0 || each.scrollTop !== 0,
+            ).length,
+        ),
+      ).toBe(0);
+      await page.keyboard.press('Escape');
+    },
+    'on a small laptop': async (page) => {
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await expectLegible(page, 11.9);
+      await expect(page.getByTestId('clock')).toBeVisible();
+      await expectRoomForInspector(page);
+    },
+    'on a projector': async (page) => {
+      await page.setViewportSize({ width: 1920, height: 1080 });
+      await page.getByTestId('presenter').click();
+      await expectLegible(page, 16.5);
+    },
+  }),
+);
 
-test('pods that fit nowhere wait in front of the scheduler and say why', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await writeFile(
-    page,
-    'apiVersion: v1\nkind: Pod\nmetadata: {name: huge}\nspec:\n  containers:\n    - {name: c, image: nginx, resources: {requests: {cpu: "64"}}}\n',
-  );
-  await page.getByTestId('apply').click();
-  const pod = page.getByTestId('pending-pods').getByTestId('pod-huge');
-  await expect(pod).toBeVisible({ timeout: 20_000 });
-  await pause(page);
-  await pod.hover();
-  await expect(pod).toHaveAttribute('title', /3 Insufficient cpu/);
-});
-
-test('with reduced motion the ends of a hop light up, and stepping works as ever', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openWorld(page);
-  await applyAndPause(page);
-  await page.getByTestId('step').click();
-  await expect(page.getByTestId('parked-message').first()).toBeVisible();
-});
-
-test('presenter mode on a small screen keeps the room for the stage and the sentence, and gives it back', async ({ page }) => {
+async function expectAllInView(page: Page, count: number, last: Locator): Promise<void> {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await openWorld(page, '?presenter=on');
+  await openPage(page, `?level=messages&nodes=${count}`);
+  await expect(page.getByTestId('stage')).toContainText(`zone-c · ${count / 3}`, { timeout: 120_000 });
+  await expect(last).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
+}
+
+test(
+  '30 nodes',
+  steps({
+    'all are in view and legible on a small laptop': async (page) => {
+      await expectAllInView(page, 30, page.getByTestId('node-node-30'));
+    },
+    'zooming in shows the parts of a node, then the contents of its pods': async (page) => {
+      await page.setViewportSize({ width: 1440, height: 900 });
+      const tile = page.getByTestId('node-node-15');
+      await expect(tile).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
+      await expect(tile.getByTestId('part-kubelet/node-15')).toHaveCount(0);
+      await applyAndRun(page, 3);
+      await pause(page);
+      const full = page
+        .getByTestId('stage')
+        .locator('section[data-testid^="node-"]')
+        .filter({ has: page.locator('[data-phase=Running]') })
+        .first();
+      const name = await full.getAttribute('data-testid');
+      await page
+        .getByTestId(name ?? '')
+        .getByRole('button')
+        .first()
+        .dblclick();
+      await expect(page.getByTestId(name ?? '').locator('[data-testid^="part-kubelet"]')).toBeVisible();
+      await expect(page.getByTestId(name ?? '').getByTestId('sandbox-container')).toContainText('running');
+      await page.getByTestId('zoom-fit').click();
+      await expect(tile.getByTestId('part-kubelet/node-15')).toHaveCount(0);
+    },
+  }),
+);
+
+test('300 nodes are all in view and legible on a small laptop', async ({ page }) => {
+  await expectAllInView(page, 300, page.getByTestId('stage').getByRole('img', { name: /300/ }));
+});
+
+test('in a low window the timeline starts collapsed so that every node is visible, and stays open once opened', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openMessages(page);
+  await expect(page.getByTestId('node-node-3')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
+  await page.getByRole('button', { name: 'Expand the timeline' }).click();
+  await openMessages(page);
+  await expect(page.getByRole('button', { name: 'Collapse the timeline' })).toBeVisible();
+});
+
+const TWENTY_PODS = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 20
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: nginx}]}}
+`;
+
+test('the scheduler counts the pending pods that its card has no room for', async ({ page }) => {
+  await openPage(page, '?level=messages&nodes=0');
+  await writeFile(page, TWENTY_PODS);
+  await setSpeed(page, 'beats 256');
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.getByTestId('apply').click();
+  const tray = page.getByTestId('pending-pods');
+  await expect(tray).toHaveAccessibleName(/20/);
+  await expect(tray.getByText(`+${20 - (await tray.getByRole('button').count())}`)).toBeInViewport({ ratio: 1 });
+});
+
+async function expectTextUncovered(page: Page): Promise<void> {
+  for (let step = 0; step < 25; step++) {
+    await moved(page, () => page.getByTestId('step').click());
+    expect(await coveredText(page), `step ${step}`).toEqual([]);
+  }
+}
+
+test(
+  'parked messages cover no text',
+  steps({
+    'on a laptop': async (page) => {
+      await openMessages(page);
+      await applyAndPause(page);
+      await expectTextUncovered(page);
+    },
+    'with reduced motion they are shown too': async (page) => {
+      await resetCluster(page);
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await applyAndPause(page);
+      await page.getByTestId('step').click();
+      await expect(page.getByTestId('parked-message').first()).toBeVisible();
+    },
+    'on a small laptop': async (page) => {
+      await page.setViewportSize({ width: 1024, height: 768 });
+      await settled(page);
+      await expectTextUncovered(page);
+    },
+  }),
+);
+
+test(
+  'pods on the stage',
+  steps({
+    'the first apply is one keystroke away, and the keyboard finds and opens objects': async (page) => {
+      await openMessages(page);
+      await setSpeed(page, 'beats 256');
+      await page.getByTestId('stage').click({ position: { x: 5, y: 5 } });
+      await page.keyboard.press('ControlOrMeta+Enter');
+      await expect(pods(page, 'Running')).toHaveCount(3);
+      await page.keyboard.press('ControlOrMeta+K');
+      await expect(page.getByTestId('search-input')).toBeFocused();
+      await page.keyboard.type('deploy web');
+      await expect(page.getByTestId('search-row')).toHaveCount(1);
+      await page.keyboard.press('Enter');
+      await expect(page.getByTestId('inspector')).toContainText('web');
+      await expect(page.getByTestId('search-dialog')).toHaveCount(0);
+      // What was asked for is where the keyboard is now.
+      await page.keyboard.press('Tab');
+      await expect(page.getByTestId('inspector').locator(':focus')).toHaveCount(1);
+      await page.keyboard.press('Escape');
+    },
+    'an unschedulable pod waits at the scheduler and says why': async (page) => {
+      await writeFile(
+        page,
+        'apiVersion: v1\nkind: Pod\nmetadata: {name: huge}\nspec:\n  containers:\n    - {name: c, image: nginx, resources: {requests: {cpu: "64"}}}\n',
+      );
+      await page.getByTestId('apply').click();
+      const pod = page.getByTestId('pending-pods').getByTestId('pod-huge');
+      await expect(pod).toBeVisible();
+      await pause(page);
+      await pod.hover();
+      await expect(pod).toHaveAttribute('title', /3 Insufficient cpu/);
+    },
+    'zoomed in, a pod shows its sandbox, containers and volumes': async (page) => {
+      await page.getByTestId('node-node-2').getByRole('button').first().dblclick();
+      const inside = page.getByTestId('node-node-2').locator('[data-testid^="pod-"]').first();
+      await expect(inside.getByTestId('sandbox')).toContainText(/pause\s*10\.244\./);
+      await expect(inside.getByTestId('sandbox-container')).toContainText('running');
+      await expect(inside.getByTestId('sandbox-volume').first()).toContainText('mounted');
+    },
+  }),
+);
+
+test('presenter mode on a small screen gives the room to the stage and the narration, and returns it', async ({ page }) => {
+  // The small toolbar has no speed field; the tab remembers its speed.
+  await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 16'));
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await openMessages(page, '?presenter=on');
   await expect(page.getByTestId('unfold-editor')).toBeVisible();
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(pods(page, 'Pending').or(pods(page, 'Creating')).first()).toBeVisible({ timeout: 60_000 });
   await pause(page);
   await page.getByTestId('component-kube-apiserver').getByRole('button').first().click();
   await expect(page.getByTestId('recent-messages')).toContainText('POST pods');
-  await page.waitForTimeout(500);
+  await settled(page);
   expect((await page.getByTestId('narrator').boundingBox())?.width).toBeGreaterThan(200);
   expect(await coveredControls(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByTestId('presenter').click();
   await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
-});
-
-test('what is focused behind the inspector does not push the panels aside', async ({ page }) => {
-  await openWorld(page);
-  await page.getByTestId('node-node-1').getByRole('button').first().click();
-  await expect(page.getByTestId('inspector')).toBeVisible();
-  await page.getByTestId('open-scheduling-card').evaluate((button) => {
-    button.scrollIntoView();
-    button.focus();
-  });
-  expect(
-    await page.evaluate(
-      () =>
-        [...document.querySelectorAll('[data-group], [data-panel], [data-panel] > div')].filter(
-          (each) => each.scrollLeft !== 0 || each.scrollTop !== 0,
-        ).length,
-    ),
-  ).toBe(0);
-});
-
-for (const [width, height] of [
-  [1440, 900],
-  [1024, 768],
-] as const) {
-  test(`the inspector answers at once, covers no node, and leaves room for a second click, ${width} px`, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await openWorld(page);
-    const head = page.getByTestId('node-node-3').getByRole('button').first();
-    const box = await head.boundingBox();
-    await head.click({ position: { x: (box?.width ?? 0) - 20, y: 10 } });
-    await expect(page.getByTestId('inspector')).toContainText('node-3');
-    await page.waitForTimeout(800);
-    const [node, inspector] = [
-      await page.getByTestId('node-node-3').boundingBox(),
-      await page.getByTestId('panel-inspector').boundingBox(),
-    ];
-    expect((node?.x ?? 0) + (node?.width ?? 9_999)).toBeLessThanOrEqual(inspector?.x ?? 0);
-    await page.keyboard.press('Escape');
-    await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
-    await page.waitForTimeout(400);
-    await head.dblclick({ position: { x: (box?.width ?? 0) - 20, y: 10 }, delay: 60 });
-    await expect.poll(async () => (await page.getByTestId('node-node-3').boundingBox())?.height).toBeGreaterThan((node?.height ?? 0) * 1.3);
-    await expect(page.getByTestId('inspector')).toContainText('node-3');
-  });
-}
-
-test('coming nearer shows more of one of thirty nodes: its parts, then what its pods hold', async ({ page }) => {
-  await openPage(page, '?nodes=30');
-  const tile = page.getByTestId('node-node-15');
-  await expect(tile).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
-  await expect(tile.getByTestId('part-kubelet/node-15')).toHaveCount(0);
-  await applyAndRun(page, 3);
-  await pause(page);
-  const full = page
-    .getByTestId('stage')
-    .locator('section[data-testid^="node-"]')
-    .filter({ has: page.locator('[data-phase=Running]') })
-    .first();
-  const name = await full.getAttribute('data-testid');
-  await page
-    .getByTestId(name ?? '')
-    .getByRole('button')
-    .first()
-    .dblclick();
-  await expect(page.getByTestId(name ?? '').locator('[data-testid^="part-kubelet"]')).toBeVisible();
-  await expect(page.getByTestId(name ?? '').getByTestId('sandbox-container')).toContainText('running');
-  await page.getByTestId('zoom-fit').click();
-  await expect(tile.getByTestId('part-kubelet/node-15')).toHaveCount(0);
 });

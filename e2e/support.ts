@@ -1,4 +1,4 @@
-/** What the end-to-end tests share: a page whose errors fail the test, and an accessibility check. */
+/** Shared by the browser tests: a page whose errors fail the test, an accessibility check, and signals to wait for. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type Page } from '@playwright/test';
 
@@ -40,8 +40,49 @@ export async function openPage(page: Page, query = ''): Promise<void> {
 
 /** Expects that axe finds nothing wrong on the page, or in the part that `within` selects. */
 export async function expectAccessible(page: Page, within?: string): Promise<void> {
-  const builder = new AxeBuilder({ page });
+  // The page has no frames, so axe needs no second tab to merge results in. Details of passed rules are slow to collect.
+  const builder = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
   const { violations } = await (within ? builder.include(within) : builder).analyze();
   const lines = violations.map((v) => `${v.id}: ${v.help} — ${v.nodes.map((n) => n.target.join(' ')).join('; ')}`);
   expect(lines).toEqual([]);
+}
+
+/** Waits until the page has stopped moving: for several frames in a row the DOM has not changed and no transition has run. */
+export async function settled(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    let quietFrames = 0;
+    const observer = new MutationObserver(() => {
+      quietFrames = 0;
+    });
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    const isMoving = (animation: Animation): boolean =>
+      animation.playState === 'running' && animation.effect?.getComputedTiming().endTime !== Infinity;
+    while (quietFrames < 6) {
+      await new Promise(requestAnimationFrame);
+      quietFrames = document.getAnimations().some(isMoving) ? 0 : quietFrames + 1;
+    }
+    observer.disconnect();
+  });
+}
+
+/** Whether the JSON of any key or value in the page's IndexedDB databases contains the text. Runs in the page. */
+async function isStored(text: string): Promise<boolean> {
+  const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
+    new Promise((resolve, reject) => {
+      request.addEventListener('success', () => resolve(request.result));
+      request.addEventListener('error', () => reject(new Error(request.error?.message)));
+    });
+  for (const { name = '' } of await indexedDB.databases()) {
+    const database = await resultOf(indexedDB.open(name));
+    const stores = [...database.objectStoreNames].map((store) => database.transaction(store).objectStore(store));
+    const contents = await Promise.all(stores.flatMap((store) => [resultOf(store.getAllKeys()), resultOf(store.getAll())]));
+    database.close();
+    if (JSON.stringify(contents).includes(text)) return true;
+  }
+  return false;
+}
+
+/** Waits until the page has written the text to IndexedDB. */
+export async function expectStored(page: Page, text: string): Promise<void> {
+  await expect.poll(() => page.evaluate(isStored, text), `IndexedDB contains ${text.slice(0, 40)}`).toBe(true);
 }

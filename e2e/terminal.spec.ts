@@ -1,8 +1,9 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, test } from './support.ts';
-import { messageRows, openWorld, pods, setSpeed } from './world.ts';
+import { steps, test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { messageRows, moved, openMessages, playheadSaved, pods, setSpeed } from './world.ts';
 
-/** Types a line and answers what the terminal shows of it. */
+/** Types a line and returns its output. */
 async function run(page: Page, line: string): Promise<string> {
   const entries = page.getByTestId('terminal-entry');
   const before = await entries.count();
@@ -13,53 +14,79 @@ async function run(page: Page, line: string): Promise<string> {
   return (await entries.last().locator('pre').allTextContents()).join('');
 }
 
-/** The clock when it has come to the end of a step: it passes quiet times on the way. */
-async function settledClock(page: Page): Promise<string | null> {
-  let last: string | null = null;
-  await expect(async () => {
-    const before = last;
-    last = await page.getByTestId('clock').textContent();
-    expect(last).toBe(before);
-  }).toPass({ intervals: [500] });
-  return last;
-}
+test(
+  'commands in the terminal',
+  steps({
+    'kubectl prints its usual output, and its requests are shown': async (page) => {
+      await openMessages(page);
+      await setSpeed(page, 'beats 256');
+      await page.keyboard.press('Control+Backquote');
+      await expect(page.getByTestId('terminal-input')).toBeFocused();
+      await expectAccessible(page);
+      // One of the examples for a cluster that is still empty; it goes on while other commands run.
+      await page.getByTestId('terminal-example').filter({ hasText: 'get pods -w' }).click();
+      expect(await run(page, 'kubectl apply -f web.yaml')).toBe('deployment.apps/web created\n');
+      await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 60_000 });
+      const watch = page.getByTestId('terminal-entry').first();
+      await expect(watch).toContainText(/Pending[\s\S]*ContainerCreating[\s\S]*Running/);
+      await expect(watch).toHaveAttribute('data-state', 'running');
+      await page.keyboard.press('Control+C');
+      await expect(watch).toHaveAttribute('data-state', 'ended');
+      // A read does not wait for paused playback.
+      const atRest = await page.getByTestId('clock').textContent();
+      await moved(page, () => page.getByTestId('step').click());
+      await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '');
+      const clock = await page.getByTestId('clock').textContent();
+      expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
+      expect(await run(page, 'get pods | grep -c web')).toBe('3\n');
+      expect(await run(page, `kubectl get deployment web -o jsonpath='{.spec.replicas} of "web"'`)).toBe('3 of "web"');
+      expect(await run(page, 'get pod absent')).toBe('Error from server (NotFound): pods "absent" not found');
+      expect(await page.getByTestId('clock').textContent()).toBe(clock);
+      await expectAccessible(page, '[data-testid=terminal]');
+      await page.getByTestId('play').click();
+      await page.getByTestId('terminal-log').getByText('web-').first().click();
+      await expect(page.getByTestId('inspector')).toContainText(/web-.*pods · default/s);
+      await expect(async () => {
+        expect((await messageRows(page)).filter(({ from }) => from === 'kubectl').map(({ label }) => label)).toContain('GET pods');
+      }).toPass();
+      await page.getByTestId('inspector').press('Escape');
+    },
+    'curl comes in from outside through the load balancer': async (page) => {
+      await run(page, 'kubectl create deployment shop --image=nginx');
+      await run(page, 'kubectl expose deployment shop --port=80 --type=LoadBalancer');
+      await expect(async () => {
+        expect(await run(page, 'kubectl get service shop')).toMatch(/LoadBalancer .* 203\.0\.113\.2 /);
+        expect(await run(page, 'curl -s http://203.0.113.2 | grep -c title')).toBe('1\n');
+      }).toPass();
+      await expect(async () => {
+        const ways = (await messageRows(page)).filter(({ label }) => label === 'GET 203.0.113.2/').map(({ from, to }) => `${from} ${to}`);
+        expect(ways).toContain('kubectl load-balancer');
+        expect(ways).toContainEqual(expect.stringMatching(/^load-balancer cni\/node-\d$/));
+      }).toPass();
+      expect(await run(page, 'curl http://shop')).toMatch(/^curl: \(6\) Could not resolve host: shop/);
+    },
+    'a pod calls a Service, and its route is explained': async (page) => {
+      expect(await run(page, 'curl http://web')).toContain('reached from a pod');
+      await run(page, 'kubectl expose deployment web --port 80');
+      expect(await run(page, 'kubectl run box --image=busybox --rm -it --restart=Never -- wget -qO- http://web')).toContain(
+        'Welcome to nginx!',
+      );
+      await page.getByTestId('timeline-list').click();
+      await page
+        .getByTestId('message-row')
+        .filter({ hasText: /GET 10\./ })
+        .first()
+        .getByRole('button')
+        .click();
+      await expect(page.getByTestId('inspector')).toContainText(
+        /web resolves as web\.default\.svc\.cluster\.local to 10\.96\.[\s\S]*one of its 3 ready endpoints/,
+      );
+    },
+  }),
+);
 
-test('kubectl in the terminal answers as ever, and what it asks is seen', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await page.keyboard.press('Control+Backquote');
-  await expect(page.getByTestId('terminal-input')).toBeFocused();
-  await expectAccessible(page);
-  // One of the examples for a cluster that is still empty; it goes on while other commands run.
-  await page.getByTestId('terminal-example').filter({ hasText: 'get pods -w' }).click();
-  expect(await run(page, 'kubectl apply -f web.yaml')).toBe('deployment.apps/web created\n');
-  await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 60_000 });
-  const watch = page.getByTestId('terminal-entry').first();
-  await expect(watch).toContainText(/Pending[\s\S]*ContainerCreating[\s\S]*Running/);
-  await expect(watch).toHaveAttribute('data-state', 'running');
-  await page.keyboard.press('Control+C');
-  await expect(watch).toHaveAttribute('data-state', 'ended');
-  // Somebody holds the world: who only reads does not wait for it.
-  const atRest = await page.getByTestId('clock').textContent();
-  await page.getByTestId('step').click();
-  await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '');
-  const clock = await settledClock(page);
-  expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
-  expect(await run(page, 'get pods | grep -c web')).toBe('3\n');
-  expect(await run(page, `kubectl get deployment web -o jsonpath='{.spec.replicas} of "web"'`)).toBe('3 of "web"');
-  expect(await run(page, 'get pod absent')).toBe('Error from server (NotFound): pods "absent" not found');
-  expect(await page.getByTestId('clock').textContent()).toBe(clock);
-  await expectAccessible(page, '[data-testid=terminal]');
-  await page.getByTestId('play').click();
-  await page.getByTestId('terminal-log').getByText('web-').first().click();
-  await expect(page.getByTestId('inspector')).toContainText(/web-.*pods · default/s);
-  await expect(async () => {
-    expect((await messageRows(page)).filter(({ from }) => from === 'kubectl').map(({ label }) => label)).toContain('GET pods');
-  }).toPass();
-});
-
-test('what was typed changes the cluster, and is there again after a reload', async ({ page }) => {
-  await openWorld(page);
+test('typed commands change the cluster, and are there again after a reload', async ({ page }) => {
+  await openMessages(page);
   await setSpeed(page, 'beats 256');
   await page.getByTestId('terminal-toggle').click();
   expect(await run(page, 'kubectl create deployment shop --image=nginx --dry-run=client -o yaml > shop.yaml; ls')).toContain('shop.yaml');
@@ -70,7 +97,7 @@ test('what was typed changes the cluster, and is there again after a reload', as
   await page.getByTestId('undo').click();
   await expect(page.getByTestId('terminal-entry').last()).toContainText('undone');
   await page.getByTestId('terminal-input').fill('kubectl get half');
-  await page.waitForTimeout(1_500);
+  await playheadSaved(page);
   await page.reload();
   await expect(page.getByTestId('terminal-log')).toContainText('kubectl apply -f shop.yaml', { timeout: 60_000 });
   await expect(page.getByTestId('terminal-log')).toContainText('deployment.apps/shop created');
@@ -86,45 +113,4 @@ test('what was typed changes the cluster, and is there again after a reload', as
   await expect(input).toHaveValue('');
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('panel-stage')).toBeFocused();
-});
-
-test('a pod asks a Service, and the way there is explained', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await page.keyboard.press('Control+Backquote');
-  expect(await run(page, 'kubectl apply -f web.yaml')).toBe('deployment.apps/web created\n');
-  await expect(pods(page, 'Running')).toHaveCount(3, { timeout: 60_000 });
-  expect(await run(page, 'curl http://web')).toContain('reached from a pod');
-  await run(page, 'kubectl expose deployment web --port 80');
-  expect(await run(page, 'kubectl run box --image=busybox --rm -it --restart=Never -- wget -qO- http://web')).toContain(
-    'Welcome to nginx!',
-  );
-  await page.getByTestId('timeline-list').click();
-  await page
-    .getByTestId('message-row')
-    .filter({ hasText: /GET 10\./ })
-    .first()
-    .getByRole('button')
-    .click();
-  await expect(page.getByTestId('inspector')).toContainText(
-    /web resolves as web\.default\.svc\.cluster\.local to 10\.96\.[\s\S]*one of its 3 ready endpoints/,
-  );
-});
-
-test('curl comes in from outside, and the way of the connection is seen', async ({ page }) => {
-  await openWorld(page);
-  await setSpeed(page, 'beats 256');
-  await page.keyboard.press('Control+Backquote');
-  await run(page, 'kubectl create deployment shop --image=nginx');
-  await run(page, 'kubectl expose deployment shop --port=80 --type=LoadBalancer');
-  await expect(async () => {
-    expect(await run(page, 'kubectl get service shop')).toMatch(/LoadBalancer .* 203\.0\.113\.2 /);
-    expect(await run(page, 'curl -s http://203.0.113.2 | grep -c title')).toBe('1\n');
-  }).toPass({ timeout: 30_000 });
-  await expect(async () => {
-    const ways = (await messageRows(page)).filter(({ label }) => label === 'GET 203.0.113.2/').map(({ from, to }) => `${from} ${to}`);
-    expect(ways).toContain('kubectl load-balancer');
-    expect(ways).toContainEqual(expect.stringMatching(/^load-balancer cni\/node-\d$/));
-  }).toPass();
-  expect(await run(page, 'curl http://shop')).toMatch(/^curl: \(6\) Could not resolve host: shop/);
 });

@@ -1,12 +1,41 @@
-/** What a person does and sees, in a few words for the tests. */
+/** User actions and locators for the browser tests. */
 import type { Locator, Page, Worker } from '@playwright/test';
-import { expect, openPage } from './support.ts';
+import { expect, expectStored, openPage, settled } from './support.ts';
 
 /** Opens the page and waits until the cluster has come up. */
 export async function openWorld(page: Page, query = ''): Promise<void> {
   await openPage(page, query);
-  await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 20_000 });
+  await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 });
   await expect(page.getByTestId('clock')).not.toHaveText('0:00.000');
+}
+
+/** Opens the page at the level that plays message by message. */
+export async function openMessages(page: Page, query = ''): Promise<void> {
+  await openWorld(page, `?level=messages${query.replace('?', '&')}`);
+}
+
+/** Replaces the cluster with an empty one, which is quicker than loading the page again. */
+export async function resetCluster(page: Page): Promise<void> {
+  await page.getByTestId('reset').click();
+  await page.getByTestId('reset-confirm').click();
+  await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
+  await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready');
+}
+
+/** Does something that moves the playhead, and waits until the page shows the result. */
+export async function moved(page: Page, action: () => Promise<void>): Promise<void> {
+  const timeline = page.getByTestId('timeline-canvas');
+  const before = await timeline.getAttribute('aria-valuenow');
+  await action();
+  await expect(timeline).not.toHaveAttribute('aria-valuenow', before ?? '');
+  await settled(page);
+}
+
+/** Waits until the session is saved with the playhead where it is now. Playback must be paused. */
+export async function playheadSaved(page: Page): Promise<void> {
+  await settled(page);
+  const position = await page.getByTestId('timeline-canvas').getAttribute('aria-valuenow');
+  await expectStored(page, `"position":${position},"nowUs"`);
 }
 
 export function pods(page: Page, phase: string, node = ''): Locator {
@@ -70,6 +99,14 @@ export async function messageRows(page: Page): Promise<readonly Row[]> {
   );
   await list.click();
   return rows.reverse();
+}
+
+/** Opens the newest message with this label in the inspector, from the list of the timeline. */
+export async function openMessage(page: Page, label: string): Promise<void> {
+  const list = page.getByTestId('timeline-list');
+  if ((await list.getAttribute('aria-pressed')) !== 'true') await list.click();
+  await page.locator(`[data-testid="message-row"][data-label="${label}"] button`).first().click();
+  await expect(page.getByTestId('inspector')).toContainText(label);
 }
 
 /** Replaces the whole text of the open file, whichever editor holds it. */
