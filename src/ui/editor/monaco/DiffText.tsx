@@ -14,6 +14,14 @@ function nameText(text: monaco.editor.ICodeEditor, ariaLabel: string): void {
   text.onDidChangeConfiguration(name);
 }
 
+/**
+ * Monaco creates tooltips with the services of its newest editor, and those of a diff editor are disposed with it, after which
+ * the suggestion list fails to open. A throwaway plain editor points Monaco back to the global services.
+ */
+function restoreGlobalServices(): void {
+  monaco.editor.create(document.createElement('div'), { model: null }).dispose();
+}
+
 /** Two texts beside each other, or one above the other where there is little room. */
 export function DiffText({ live, proposed }: { readonly live: string; readonly proposed: string }): React.JSX.Element {
   const { t } = useTranslation('editor');
@@ -45,6 +53,7 @@ export function DiffText({ live, proposed }: { readonly live: string; readonly p
       renderMarginRevertIcon: false,
       scrollbar: { useShadows: false },
     });
+    restoreGlobalServices();
     editor.setModel({ original, modified });
     nameText(editor.getOriginalEditor(), t('diffView.live'));
     nameText(editor.getModifiedEditor(), t('diffView.proposed'));
