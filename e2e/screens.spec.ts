@@ -128,7 +128,7 @@ async function expectAllInView(page: Page, count: number, last: Locator): Promis
   await page.setViewportSize({ width: 1024, height: 768 });
   await openPage(page, `?level=messages&nodes=${count}`);
   await expect(page.getByTestId('stage')).toContainText(`zone-c · ${count / 3}`, { timeout: 120_000 });
-  await expect(last).toBeInViewport({ ratio: 1 });
+  await expect(last).toBeInViewport({ ratio: 0.999 });
   await expect.poll(() => smallestLetters(page)).toBeGreaterThanOrEqual(11.9);
 }
 

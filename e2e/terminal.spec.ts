@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
-import { messageRows, moved, openMessages, playheadSaved, pods, setSpeed } from './world.ts';
+import { expect, expectAccessible, settled } from './support.ts';
+import { messageRows, openMessages, playheadSaved, pods, setSpeed } from './world.ts';
 
 /** Types a line and returns its output. */
 async function run(page: Page, line: string): Promise<string> {
@@ -33,9 +33,11 @@ test(
       await page.keyboard.press('Control+C');
       await expect(watch).toHaveAttribute('data-state', 'ended');
       // A read does not wait for paused playback.
+      await expect(page.getByTestId('play')).toContainText('Play');
       const atRest = await page.getByTestId('clock').textContent();
-      await moved(page, () => page.getByTestId('step').click());
+      await page.getByTestId('step').click();
       await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '');
+      await settled(page);
       const clock = await page.getByTestId('clock').textContent();
       expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
       expect(await run(page, 'get pods | grep -c web')).toBe('3\n');
