@@ -24,6 +24,17 @@ export class Prng {
     return prng;
   }
 
+  /** Like `stream`, but hashes the key to 96 bits, so that even a million keys get distinct streams. */
+  static keyed(seed: number, key: string): Prng {
+    const prng = new Prng(seed | 0, 0x811c9dc5, 0x9e3779b9, 1);
+    for (let i = 0; i < key.length; i++) {
+      prng.a ^= key.charCodeAt(i);
+      prng.uint32();
+    }
+    for (let i = 0; i < WARM_UP; i++) prng.uint32();
+    return prng;
+  }
+
   /** An integer in [0, 2^32). */
   uint32(): number {
     const sum = (this.a + this.b + this.d) | 0;

@@ -6,6 +6,8 @@ import type { Sent } from '../sim/wire/streams.ts';
 
 /** What a world is made of before the first input. */
 export interface WorldConfig {
+  /** The session format; absent in format 1. In format 2, generated values derive from the seed and an object's identity. */
+  readonly format?: 2;
   readonly seed: number;
   readonly nodes: readonly MachineSpec[];
   /** Real flags by their real names: {'controller-manager.node-monitor-grace-period': '6s'}. */

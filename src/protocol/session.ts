@@ -1,38 +1,56 @@
-// What is saved and shared of a session. Links outlive releases: fields may be added here, but only optional ones.
+// A session as it is saved and shared (docs/formats.md). Links outlive releases, so only optional fields may be added.
 import type { UserInput, WorldConfig } from './inputs.ts';
 
-/** After `position` deliveries, at `atUs`. */
+/** Hashes of the user's pods and Services. */
+export interface WorkloadDigest {
+  /** Covers names, nodes and cluster IPs. */
+  readonly placement: number;
+  /** Also covers each pod's phase, readiness and termination. */
+  readonly status: number;
+}
+
+/** The moment after `position` deliveries, at `atUs`. */
 export interface SessionMoment {
   readonly position: number;
   readonly atUs: number;
-  /** Of what had happened until then; a replay that comes to another one has gone another way. */
+  /** A hash of the history so far. A replay that arrives at another one has sent other messages. */
   readonly fingerprint?: number;
+  /** Format 2: identifies the moment when the fingerprint no longer matches. */
+  readonly digest?: WorkloadDigest;
 }
 
 /** An input and the moment it was given. */
 export interface SessionInput extends SessionMoment {
   readonly input: UserInput;
-  /** It made no sense in a replay that went another way, and did nothing. */
+  /** The input did not apply in a replay that diverged, and did nothing. */
   readonly skipped?: true;
+  /** For `requestSend` and `requestEnd`: the index of the request among the inputs. */
+  readonly requestIndex?: number;
+  /** For each current resource version in the input: the etcd key of its object. */
+  readonly versionKeys?: Readonly<Record<string, string>>;
 }
 
-/** All that has to be saved or shared: replaying it gives the same world. */
+/** Everything that is saved or shared. Replaying it gives the same cluster. */
 export interface SavedSession {
-  /** Of this format, not of the simulator. */
-  readonly version: 1;
+  /** The session format, which is also in `config.format` from 2 on. */
+  readonly version: 1 | 2;
   readonly config: WorldConfig;
   readonly inputs: readonly SessionInput[];
-  /** Where the playhead was, and what its clock said. */
+  /** The indexes of the commands that failed. The first release did not record them. */
+  readonly failed?: readonly number[];
+  /** The playhead's position and clock. */
   readonly position: number;
   readonly nowUs: number;
-  /** The playhead when the worker was asked; a closing page can note a later one, but has no fingerprint for it. */
+  /** The playhead when the worker saved. A closing page can note a later one, but has no fingerprint for it. */
   readonly savedAt?: SessionMoment;
-  /** What clients outside have been told lies after the playhead and is still to be shown. */
+  /** External clients already have responses that lie after the playhead and are still to be shown. */
   readonly ahead?: true;
 }
 
-/** A replay did not do what the session had done when it was saved. */
+/** A replay differed from the session as it was saved. */
 export interface Divergence {
-  /** How many inputs could not be given any more. */
+  /** How many inputs could no longer be given. */
   readonly skipped: number;
+  /** How many commands ran but missed their target; absent if none did. */
+  readonly missed?: number;
 }

@@ -50,15 +50,18 @@ export interface WorldOptions {
   readonly extraActors?: readonly Actor[];
   readonly freeze?: boolean;
   readonly traceLimit?: number;
+  /** See KernelConfig. */
+  readonly stableRandom?: boolean;
 }
 
 /** A world in which nothing has happened yet: the first input is `boot` to the actor `cluster`. */
 export function createWorld(options: WorldOptions): Kernel {
-  const { seed, epochUs = EPOCH_US, latency, extraActors = [], freeze, traceLimit } = options;
+  const { seed, epochUs = EPOCH_US, latency, extraActors = [], freeze, traceLimit, stableRandom = false } = options;
   const replaced = new Set(extraActors.map((actor) => actor.kind));
   return new Kernel({
     seed,
     epochUs,
+    stableRandom,
     actors: [...ACTORS.filter((actor) => !replaced.has(actor.kind)), ...extraActors],
     ...(latency && { latency }),
     ...(freeze !== undefined && { freeze }),

@@ -28,6 +28,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     zone: `zone-${ZONES[i % ZONES.length]}`,
   });
   return {
+    format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
     options: {},
@@ -36,6 +37,11 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
 }
 
 export const DEFAULT_CONFIG = configOf(3);
+
+/** Keeps the seed, nodes and options of a cluster, and takes the format, add-ons and switches of this release. */
+export function withCurrentDefaults({ seed, nodes, options }: WorldConfig): WorldConfig {
+  return { ...DEFAULT_CONFIG, seed, nodes, options: { ...DEFAULT_CONFIG.options, ...options } };
+}
 
 /** `?nodes=30` asks for a cluster of that size, `?etcd.members=3` for three members of etcd. */
 export function configFromAddress(): WorldConfig | undefined {

@@ -1,12 +1,22 @@
 import { isObject } from '../base/is-object.ts';
 import type { SavedSession } from '../protocol/index.ts';
 
-/** Checks what came from outside before the world is built from it. */
+const NEWEST_FORMAT = 2;
+
+/** Validates a session from a link, file or storage. `version` means that a newer release saved it. */
 export function checkSession(value: unknown): SavedSession | 'broken' | 'version' {
   if (typeof value !== 'object' || value === null) return 'broken';
-  const { version, config, inputs, position, nowUs, savedAt } = value as Partial<Record<keyof SavedSession, unknown>>;
-  if (typeof version === 'number' && version > 1) return 'version';
-  const fits = version === 1 && isConfig(config) && Array.isArray(inputs) && inputs.every(isInput) && isCount(position) && isCount(nowUs);
+  const { version, config, inputs, position, nowUs, savedAt, failed } = value as Partial<Record<keyof SavedSession, unknown>>;
+  if (typeof version === 'number' && version > NEWEST_FORMAT) return 'version';
+  if (!isObject(config) || version !== (config['format'] ?? 1)) return 'broken';
+  if (failed !== undefined && !(Array.isArray(failed) && failed.every(isCount))) return 'broken';
+  const fits =
+    (version === 1 || version === 2) &&
+    isConfig(config) &&
+    Array.isArray(inputs) &&
+    inputs.every(isInput) &&
+    isCount(position) &&
+    isCount(nowUs);
   return fits && (savedAt === undefined || isMoment(savedAt)) ? (value as SavedSession) : 'broken';
 }
 

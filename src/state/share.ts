@@ -1,10 +1,13 @@
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { SavedSession } from '../protocol/index.ts';
 import { checkSession } from './saved-session.ts';
 
+/** The largest session that a link may inflate to (docs/limits.md). */
 const MAX_JSON_BYTES = 16 * 1024 * 1024;
+/** Deflate shrinks data by a factor of 1,032 at most, so one chunk inflates to about 4 MiB at most. */
+const CHUNK_BYTES = 4096;
 
-/** A session as the part of a link after `#s=`: deflated JSON in base64url. */
+/** Encodes a session as the part of a link after `#s=`: deflated JSON in base64url. */
 export function encodeSession(session: SavedSession): string {
   const bytes = deflateSync(strToU8(JSON.stringify(session)), { level: 9 });
   let binary = '';
@@ -12,16 +15,33 @@ export function encodeSession(session: SavedSession): string {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-/** The session in a link, or why it is none: `broken` (not ours, cut off) or `version` (made by a newer Wheelhouse). */
-export function decodeSession(text: string): SavedSession | 'broken' | 'version' {
+/** Inflates a binary string chunk by chunk, and returns undefined as soon as the result exceeds the limit. */
+function inflateWithinLimit(binary: string): Uint8Array | undefined {
+  const parts: Uint8Array[] = [];
+  let size = 0;
+  const inflate = new Inflate((part) => {
+    parts.push(part);
+    size += part.length;
+  });
+  for (let start = 0; start < binary.length; start += CHUNK_BYTES) {
+    const chunk = Uint8Array.from(binary.slice(start, start + CHUNK_BYTES), (character) => character.charCodeAt(0));
+    inflate.push(chunk, start + CHUNK_BYTES >= binary.length);
+    if (size > MAX_JSON_BYTES) return undefined;
+  }
+  const bytes = new Uint8Array(size);
+  let offset = 0;
+  for (const part of parts) {
+    bytes.set(part, offset);
+    offset += part.length;
+  }
+  return bytes;
+}
+
+/** Decodes a link's session, or says why it cannot: `broken` (damaged or cut off), `version` (from a newer release) or `tooLarge`. */
+export function decodeSession(text: string): SavedSession | 'broken' | 'version' | 'tooLarge' {
   try {
-    const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = inflateSync(
-      Uint8Array.from(binary, (c) => c.charCodeAt(0)),
-      { out: undefined },
-    );
-    if (bytes.length > MAX_JSON_BYTES) return 'broken';
-    return checkSession(JSON.parse(strFromU8(bytes)));
+    const bytes = inflateWithinLimit(atob(text.replaceAll('-', '+').replaceAll('_', '/')));
+    return bytes ? checkSession(JSON.parse(strFromU8(bytes))) : 'tooLarge';
   } catch {
     return 'broken';
   }

@@ -1,7 +1,7 @@
 // Opening, saving and changing the session. `world` is everything that the page can do to the cluster.
 import { isQuiet } from '../protocol/index.ts';
 import type { HttpRequest, Sent, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
-import { configFromAddress, isAlike, DEFAULT_CONFIG } from './config.ts';
+import { configFromAddress, isAlike, withCurrentDefaults, DEFAULT_CONFIG } from './config.ts';
 import { resetIdentities } from './identity.ts';
 import { browserSessionStore, forgetPlayhead, notePlayhead, withNotedPlayhead } from './persistence.ts';
 import { hold, playback, player, telling } from './playback.ts';
@@ -81,7 +81,7 @@ export const world = {
   /** A new world, empty or of another shape. */
   async reset(next: WorldConfig = config): Promise<void> {
     player.pause();
-    config = { ...next, ...(DEFAULT_CONFIG.addons && { addons: DEFAULT_CONFIG.addons }) };
+    config = withCurrentDefaults(next);
     useWorld.getState().marks.clear();
     if (await replay(undefined)) await persist(true);
     useWorld.setState({ restored: false });

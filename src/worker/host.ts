@@ -13,12 +13,14 @@ import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { answer } from './queries/index.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
+import { FailedCommands } from './failed-commands.ts';
+import { referencesOf, resolveReferences } from './input-references.ts';
 import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
 import { collectMarks } from './marks.ts';
 import { narrate } from './presenters/index.ts';
 import { Picture } from './picture.ts';
-import { Replay, fingerprintOf } from './replay.ts';
+import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
@@ -35,7 +37,6 @@ import type {
   Sent,
   SavedSession,
   SessionInput,
-  SessionMoment,
   Update,
   UserInput,
   WorldConfig,
@@ -65,6 +66,7 @@ export class WorldHost {
   private reportedPosition = 0;
   /** How late it was at the newest moment, the silence behind its last message included. */
   private endUs = 0;
+  private readonly failed = new FailedCommands();
   private readonly terminal = new Terminal();
   /** What clients outside have been told already happens after the playhead, which is on its way there; nobody has gone back. */
   private isAhead = false;
@@ -106,6 +108,7 @@ export class WorldHost {
 
   /** A person moves the playhead: from then on what clients have been told is the known future. */
   private goBack(move: () => void): Update {
+    this.collectFailures();
     move();
     this.isAhead = false;
     return this.jumped();
@@ -118,20 +121,23 @@ export class WorldHost {
   }
 
   save(): SavedSession {
+    this.collectFailures();
     return {
-      version: 1,
+      version: this.config.format ?? 1,
       config: this.config,
       inputs: this.inputs,
+      failed: this.failed.indexes,
       position: this.session.position,
       nowUs: this.session.kernel.nowUs,
-      savedAt: this.moment(),
+      savedAt: momentOf(this.session),
       ...(this.isAhead && { ahead: true }),
     };
   }
 
   /** A new world, run until its nodes are ready and it has come to rest. */
   private boot(): Session {
-    const session = new Session(createWorld({ seed: this.config.seed, extraActors: ACTORS, traceLimit: TRACE_LIMIT }));
+    const { seed, format } = this.config;
+    const session = new Session(createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit: TRACE_LIMIT }));
     const boot: Boot = {
       type: 'boot',
       components: ['apiserver', 'controller-manager', 'scheduler', 'nodes', ...(this.config.addons ?? [])],
@@ -144,9 +150,8 @@ export class WorldHost {
     return session;
   }
 
-  private moment(): SessionMoment {
-    const { position, kernel } = this.session;
-    return { position, atUs: kernel.nowUs, fingerprint: fingerprintOf(kernel) };
+  private collectFailures(): void {
+    this.failed.collect(this.session.kernel, this.inputMessages);
   }
 
   /** For a new world: gives saved inputs at the moments when they were given, then goes to the saved playhead. */
@@ -154,18 +159,22 @@ export class WorldHost {
     const replay = new Replay(this.session);
     let skipped = 0;
     for (const given of saved.inputs) {
-      replay.goTo(given);
-      const isRefused = this.giveNow(given.input) !== undefined;
+      replay.goToInput(given);
+      const isRefused = this.giveNow(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
       // It stays in the session: what somebody wrote is not lost, and later inputs name earlier ones by their index.
       if (isRefused) this.record(NO_INPUT, { input: given.input, skipped: true });
       if (isRefused) skipped++;
       replay.diverged ||= isRefused !== (given.skipped === true);
     }
     const { savedAt, position, nowUs } = saved;
-    if (savedAt) replay.goTo(savedAt);
-    if (savedAt?.position !== position || savedAt.atUs !== nowUs) replay.goTo({ position, atUs: nowUs });
+    this.collectFailures();
+    if (savedAt) replay.goToPlayhead(savedAt);
+    this.collectFailures();
+    const missed = replay.isExact ? 0 : this.failed.countMissed(saved);
+    this.failed.adopt(saved);
+    if (savedAt?.position !== position || savedAt.atUs !== nowUs) replay.goToPlayhead({ position, atUs: nowUs });
     this.isAhead = saved.ahead === true;
-    return replay.diverged ? { skipped } : undefined;
+    return replay.diverged || missed > 0 ? { skipped, ...(missed > 0 && { missed }) } : undefined;
   }
 
   private give(input: UserInput): Reply {
@@ -188,7 +197,9 @@ export class WorldHost {
   private record({ to, body }: { readonly to: ActorId; readonly body: Body }, what: Pick<SessionInput, 'input' | 'skipped'>): void {
     this.session.fork();
     this.dropForkedInputs();
-    this.inputs = [...this.inputs, { ...this.moment(), ...what }];
+    this.collectFailures();
+    const references = referencesOf(what.input, this.session.kernel, this.inputMessages);
+    this.inputs = [...this.inputs, { ...momentOf(this.session), ...references, ...what }];
     this.session.input(to, body);
     this.inputMessages.push(this.session.kernel.lastId);
   }
@@ -252,6 +263,7 @@ export class WorldHost {
       this.inputs = this.inputs.slice(0, -1);
       this.inputMessages.pop();
     }
+    this.failed.truncate(at);
     return this.cut();
   }
 
@@ -272,6 +284,7 @@ export class WorldHost {
   private dropForkedInputs(): void {
     this.inputs = this.inputs.slice(0, this.session.log.length - 1);
     this.inputMessages.length = this.inputs.length;
+    this.failed.truncate(this.inputs.length);
   }
 
   private seek(to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number }): void {

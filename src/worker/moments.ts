@@ -54,5 +54,14 @@ function findMoment(session: Session, messageId: MessageId): AttemptMoment | und
   if (nowUs > kernel.nowUs) session.runUntil(nowUs);
   const pod: Pod | undefined = state && nextPod(state, unixUs);
   if (!slot || !state || !pod) return undefined;
-  return { messageId, atUs: entry.deliverUs, explanation, state, pod, random: slot.random, unixUs };
+  return {
+    messageId,
+    atUs: entry.deliverUs,
+    explanation,
+    state,
+    pod,
+    random: slot.random,
+    tiesByIdentity: kernel.stable !== undefined,
+    unixUs,
+  };
 }

@@ -1,36 +1,100 @@
-// Finds the moments of a saved session again, and notices when this simulator does not do what the one that saved it did.
+// Finds the moments of a saved session again, and notices when this simulator behaves differently from the one that saved it.
 import { fnv1a } from '../base/prng.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';
-import type { SessionMoment } from '../protocol/index.ts';
+import { digestOf, visibleRevision } from './digest.ts';
+import type { SessionMoment, WorkloadDigest } from '../protocol/index.ts';
 
-/** A clock that a damaged session has set years ahead must end the replay, not occupy the worker for hours. */
+/** A damaged session whose clock is years ahead must end the replay, not occupy the worker for hours. */
 const EVENTS_GROWTH_MAX = 10;
 const EVENTS_MIN = 200_000;
+/** How far from its recorded time a moment is searched for. The kubelet reports changes once a second. */
+const SEARCH_US = 2_000_000;
 
 /**
- * What has happened so far, in 32 bits: the last message delivered, the writes to etcd, and who has drawn how many random
- * numbers, which latencies, names and ties all do. No actor's state goes into it, so a change of layout or wording leaves it alone.
+ * Hashes the history so far: the last message delivered, the etcd revision, and the position of every random stream. No
+ * actor's state goes into it, so a change of layout or wording leaves it alone.
  */
-export function fingerprintOf(kernel: Kernel): number {
+function fingerprintOf(kernel: Kernel): number {
   return fnv1a([kernel.trace.idAt(kernel.delivered), etcdIn(kernel)?.store.revision ?? 0, kernel.randomDigest()].join());
 }
 
+/** Describes the playhead for a later replay. */
+export function momentOf({ position, kernel }: Session): SessionMoment {
+  const moment = { position, atUs: kernel.nowUs, fingerprint: fingerprintOf(kernel) };
+  return kernel.config.stableRandom ? { ...moment, digest: digestOf(kernel) } : moment;
+}
+
 export class Replay {
+  /** Whether every moment so far had its recorded position and fingerprint. */
+  isExact = true;
+  /** Whether the user may see something else than when the session was saved. */
   diverged = false;
+  /** How much later than recorded the last moment was found. */
+  private offsetUs = 0;
   private readonly session: Session;
 
   constructor(session: Session) {
     this.session = session;
   }
 
-  /** By position as long as all is as it was. Afterwards positions count other messages, and only the clock still means the same. */
-  goTo({ position, atUs, fingerprint }: SessionMoment): void {
+  /** Goes to the moment of the next input, which is never before the previous input. */
+  goToInput(moment: SessionMoment): void {
+    this.goTo(moment, this.lastInputUs);
+  }
+
+  goToPlayhead(moment: SessionMoment): void {
+    this.goTo(moment, 0);
+    // A search runs past the moment, and the page would offer that as a known future.
+    if (!this.isExact && this.session.kernel.nowUs > this.lastInputUs) this.session.fork();
+  }
+
+  private get lastInputUs(): number {
+    return this.session.log.at(-1)?.atUs ?? 0;
+  }
+
+  /** Goes by position while the replay is exact. Afterwards positions count other messages, so it goes by the clock. */
+  private goTo({ position, atUs, fingerprint, digest }: SessionMoment, earliestUs: number): void {
     const { session } = this;
-    this.diverged ||= !session.reach(position, atUs) || (fingerprint !== undefined && fingerprint !== fingerprintOf(session.kernel));
-    if (!this.diverged) return;
-    if (atUs < session.kernel.nowUs) session.seekTime(atUs);
-    else session.runUntil(atUs, EVENTS_MIN + position * EVENTS_GROWTH_MAX);
+    const { kernel } = session;
+    this.isExact &&= session.reach(position, atUs) && (fingerprint === undefined || fingerprint === fingerprintOf(kernel));
+    if (this.isExact) return;
+    // In format 1, any difference may have renamed every pod.
+    this.diverged ||= !kernel.config.stableRandom;
+    const targetUs = Math.max(earliestUs, atUs + this.offsetUs);
+    if (targetUs < kernel.nowUs) session.seekTime(targetUs);
+    else session.runUntil(targetUs, EVENTS_MIN + position * EVENTS_GROWTH_MAX);
+    if (this.diverged || !digest || digestOf(kernel).status === digest.status) return;
+    this.diverged = !this.search(digest, Math.max(earliestUs, targetUs - SEARCH_US), targetUs);
+    this.offsetUs = kernel.nowUs - atUs;
+  }
+
+  /**
+   * Goes to the moment nearest to `targetUs` at which the workloads are as recorded. Pods that start at about the same time
+   * may do so in another order, so equal names and nodes are the second choice. Returns false if neither is found.
+   */
+  private search(wanted: WorkloadDigest, fromUs: number, targetUs: number): boolean {
+    const { session } = this;
+    const { kernel } = session;
+    const best: Partial<Record<keyof WorkloadDigest, SessionMoment>> = {};
+    session.seekTime(fromUs);
+    let seen: { readonly revision: number; readonly digest: WorkloadDigest } | undefined;
+    do {
+      const revision = visibleRevision(kernel);
+      if (!seen || seen.revision !== revision) seen = { revision, digest: digestOf(kernel) };
+      // The state lasts until the next event.
+      const atUs = Math.max(kernel.nowUs, Math.min(targetUs, session.nextTimeUs - 1));
+      for (const part of ['status', 'placement'] as const) {
+        const isNearer = Math.abs(atUs - targetUs) <= Math.abs((best[part]?.atUs ?? Infinity) - targetUs);
+        if (isNearer && seen.digest[part] === wanted[part]) best[part] = { position: session.position, atUs };
+      }
+    } while (session.nextTimeUs <= targetUs + SEARCH_US && session.step() !== 0);
+    const found = best.status ?? best.placement;
+    if (found) {
+      session.seek(found.position);
+      session.advanceTo(found.position, found.atUs);
+    } else session.seekTime(targetUs);
+    return found !== undefined;
   }
 }

@@ -36,12 +36,14 @@ export default {
       'The simulator has changed since this session was saved, so the replay may differ. Check it, then share a new link if needed.',
     skipped:
       'The simulator has changed since this session was saved, so the replay may differ. Steps skipped because they no longer apply: {{skipped}}. Check the result, then share a new link if needed.',
+    missed: 'Commands that no longer found their target: {{missed}}. The terminal shows their errors.',
     failed: 'This version cannot replay your saved session. Copy its link to keep it: your next change to this new cluster replaces it.',
     linkFailed: 'This version cannot replay the session in this link. Your own session is open instead. Ask the sender for a new link.',
     copy: 'Copy its link',
     copyFailed: 'The browser did not allow copying. Allow this page to use the clipboard, then try again.',
   },
   link: {
+    tooLarge: 'The session in this link is larger than 16 MiB, so it was not opened. Ask the sender for a shorter session.',
     broken: 'The session in this link cannot be read: it was truncated or altered. Your own session is open instead.',
     version:
       'The session in this link was created by a newer version of Wheelhouse. Reload the page to update. Your own session is open instead.',

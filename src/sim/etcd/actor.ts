@@ -133,7 +133,7 @@ function propose(state: EtcdState, proposal: Waiting['proposal'], ctx: Context):
 function sync(state: EtcdState, ctx: Context): void {
   state.syncing = state.queue;
   state.queue = [];
-  ctx.after(syncUs(ctx.random), SYNCED);
+  ctx.after(syncUs(ctx), SYNCED);
 }
 
 function commit(state: EtcdState, ctx: Context): void {

@@ -177,7 +177,7 @@ function carry(state: EtcdState, member: Member, ctx: Context): void {
     const sent: MemberMessage = message.type === 'raft-snapshot' ? { ...message, data: state.store.save() } : message;
     ctx.send(to, sent);
   }
-  if (begins) member.sync = ctx.after(syncUs(ctx.random), SYNCED);
+  if (begins) member.sync = ctx.after(syncUs(ctx), SYNCED);
 }
 
 function arm(member: Member, ctx: Context): void {

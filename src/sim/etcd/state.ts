@@ -1,4 +1,4 @@
-import type { Prng } from '../../base/prng.ts';
+import type { Context } from '../kernel/actor.ts';
 import type { ActorId, MessageId } from '../kernel/actor.ts';
 import type { Member } from './member-state.ts';
 import type { EtcdLeaseRevoke, EtcdTxn } from '../wire/etcd.ts';
@@ -29,6 +29,8 @@ const SYNC_MIN_US = 1_000;
 const SYNC_SPREAD_US = 1_000;
 
 /** How long a write of the log takes to reach the disk. */
-export function syncUs(random: Prng): number {
+export function syncUs(ctx: Context): number {
+  // With stable randomness a disk has one speed, so that an extra write does not change the timing of later ones.
+  const random = ctx.stable?.streamFor(ctx.self, 'disk') ?? ctx.random;
   return SYNC_MIN_US + random.below(SYNC_SPREAD_US);
 }

@@ -1,4 +1,5 @@
 import type { Prng } from '../../base/prng.ts';
+import type { StableRandom } from './stable-random.ts';
 
 /** `kube-apiserver`, `etcd`, `kubelet/node-1`: the component's kind, and after a slash whose it is. */
 export type ActorId = string;
@@ -36,6 +37,8 @@ export interface Context<Sent extends Body = RegisteredMessage> {
   /** Microseconds since 1970 at the virtual now, for timestamps in objects. */
   readonly unixUs: number;
   readonly random: Prng;
+  /** Use it, if the world has it, for every value that a user's command may name: names, UIDs, addresses. */
+  readonly stable?: StableRandom | undefined;
   /** The message being received, and who sent it. */
   readonly messageId: MessageId;
   readonly from: ActorId;

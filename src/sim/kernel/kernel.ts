@@ -8,6 +8,7 @@ import { DEFAULT_LATENCY, drawUs, faultedUs, latencyOf } from './latency.ts';
 import type { KindLatency, LatencyTable } from './latency.ts';
 import { EventQueue } from './queue.ts';
 import type { PendingSnapshot } from './queue.ts';
+import { StableRandom } from './stable-random.ts';
 import { FATE_DELIVERED, FATE_LOST, Trace } from './trace.ts';
 
 export interface KernelConfig {
@@ -19,6 +20,11 @@ export interface KernelConfig {
   readonly traceLimit?: number;
   /** Freezes every message in depth (development and tests): whoever writes to shared data is caught in the act. */
   readonly freeze?: boolean;
+  /**
+   * Keeps unrelated messages from changing random values: actors get `Context.stable` and one stream for each message type,
+   * and every link has a fixed latency.
+   */
+  readonly stableRandom?: boolean;
 }
 
 interface Slot {
@@ -30,6 +36,8 @@ interface Slot {
   epoch: number;
   random: Prng;
   jitter: Prng;
+  /** With `stableRandom`, these replace `random`. */
+  readonly randomByType: Map<string, Prng>;
   readonly arrivals: Arrivals;
   /** How far it is to the actors of a kind. */
   readonly latencies: Map<string, KindLatency>;
@@ -44,6 +52,7 @@ interface SlotSnapshot {
   readonly epoch: number;
   readonly random: Prng;
   readonly jitter: Prng;
+  readonly randomByType: ReadonlyMap<string, Prng> | undefined;
   readonly arrivals: ReadonlyMap<number, number>;
 }
 
@@ -56,6 +65,7 @@ export interface Checkpoint {
   readonly slots: readonly SlotSnapshot[];
   readonly faults: ReadonlyMap<string, LinkFault>;
   readonly held: readonly Held[];
+  readonly stable: StableRandom | undefined;
 }
 
 /** A message that waits at a cut link. */
@@ -90,6 +100,7 @@ export class Kernel {
   delivered = 0;
   /** Ask actors for explanations that are too large to be made always; never changes state. */
   detail = false;
+  stable: StableRandom | undefined;
   private lastMessageId = 0;
   private queue = new EventQueue();
   private slots: Slot[] = [];
@@ -102,6 +113,7 @@ export class Kernel {
   constructor(config: KernelConfig) {
     this.config = config;
     this.trace = new Trace(config.traceLimit);
+    this.stable = config.stableRandom ? new StableRandom(config.seed) : undefined;
     this.definitions = new Map(config.actors.map((actor) => [actor.kind, actor]));
     this.context = new KernelContext(this);
   }
@@ -153,8 +165,23 @@ export class Kernel {
   /** Stands for all that was drawn so far, whatever the order of the actors and however many have drawn nothing. */
   randomDigest(): number {
     let digest = 0;
-    for (const { random, jitter } of this.slots) digest = (digest + random.digest() + jitter.digest()) | 0;
+    for (const { random, jitter, randomByType } of this.slots) {
+      digest = (digest + random.digest() + jitter.digest()) | 0;
+      for (const stream of randomByType.values()) digest = (digest + stream.digest()) | 0;
+    }
     return digest;
+  }
+
+  /** The stream from which an actor draws while it handles a message of this type. */
+  randomFor(index: number, type: string): Prng {
+    const slot = this.slots[index] as Slot;
+    if (!this.stable) return slot.random;
+    let stream = slot.randomByType.get(type);
+    if (!stream) {
+      stream = Prng.stream(this.config.seed, `${slot.id} ${type}`);
+      slot.randomByType.set(type, stream);
+    }
+    return stream;
   }
 
   linkFaults(): ReadonlyMap<string, LinkFault> {
@@ -197,6 +224,7 @@ export class Kernel {
       slots: this.slots.map((slot) => this.saveSlot(slot)),
       faults: new Map(this.faults),
       held: this.held,
+      stable: this.stable?.clone(),
     };
   }
 
@@ -215,6 +243,7 @@ export class Kernel {
     this.queue = EventQueue.restore(checkpoint.pending);
     this.faults = new Map(checkpoint.faults);
     this.held = checkpoint.held;
+    this.stable = checkpoint.stable?.clone();
     this.slots = checkpoint.slots.map((saved) => {
       const actor = this.definitionOf(saved.id);
       return {
@@ -225,6 +254,7 @@ export class Kernel {
         epoch: saved.epoch,
         random: saved.random.clone(),
         jitter: saved.jitter.clone(),
+        randomByType: cloneStreams(saved.randomByType),
         arrivals: arrivalsOf(saved),
         latencies: new Map(),
         saved: saved.arrivals.size === 0 ? saved : undefined,
@@ -300,6 +330,7 @@ export class Kernel {
       saved: undefined,
       random: Prng.stream(this.config.seed, id),
       jitter: Prng.stream(this.config.seed, `${id} latency`),
+      randomByType: new Map(),
     });
     this.indexById.set(id, this.slots.length - 1);
     return this.slots.length - 1;
@@ -317,6 +348,7 @@ export class Kernel {
       epoch,
       random: random.clone(),
       jitter: jitter.clone(),
+      randomByType: slot.randomByType.size > 0 ? cloneStreams(slot.randomByType) : undefined,
       arrivals,
     };
     // What is still on its way then will have arrived at the next one.
@@ -333,7 +365,7 @@ export class Kernel {
     trace.delivered(++this.delivered, queue.id, isLost ? FATE_LOST : FATE_DELIVERED);
     if (isLost) return;
     slot.saved = undefined;
-    this.context.begin(slot.id, queue.to, queue.from, queue.id, slot.random);
+    this.context.begin(slot.id, queue.to, queue.from, queue.id, (queue.body as Body).type);
     slot.actor.receive(slot.state, queue.body as Body, this.context);
   }
 
@@ -370,7 +402,8 @@ export class Kernel {
     let latency = slot.latencies.get(kind);
     if (!latency) {
       const { baseUs, jitterUs } = latencyOf(this.config.latency ?? DEFAULT_LATENCY, slot.actor.kind, kind);
-      latency = { baseUs, jitterUs, drawnFor: 0, drawnUs: 0 };
+      const fixedUs = this.stable?.streamFor(`${slot.id}>${kind}`, 'latency').below(jitterUs);
+      latency = { baseUs: baseUs + (fixedUs ?? 0), jitterUs: fixedUs === undefined ? jitterUs : 0, drawnFor: 0, drawnUs: 0 };
       slot.latencies.set(kind, latency);
     }
     return latency;
@@ -407,6 +440,12 @@ function arrivalsOf(saved: SlotSnapshot): Arrivals {
   return arrivals;
 }
 
+function cloneStreams(streams: ReadonlyMap<string, Prng> | undefined): Map<string, Prng> {
+  const copy = new Map<string, Prng>();
+  for (const [type, stream] of streams ?? []) copy.set(type, stream.clone());
+  return copy;
+}
+
 function linkKey(a: ActorId, b: ActorId): string {
   return a < b ? `${a}|${b}` : `${b}|${a}`;
 }
@@ -417,7 +456,7 @@ class KernelContext implements Context {
   messageId: MessageId = 0;
   from: ActorId = '';
   cause: MessageId = 0;
-  random: Prng = Prng.stream(0, '');
+  private messageType = '';
   private index = 0;
   private explained = false;
   private hasRestarted = false;
@@ -439,13 +478,21 @@ class KernelContext implements Context {
     return this.kernel.detail;
   }
 
-  begin(self: ActorId, index: number, from: number, id: MessageId, random: Prng): void {
+  get random(): Prng {
+    return this.kernel.randomFor(this.index, this.messageType);
+  }
+
+  get stable(): StableRandom | undefined {
+    return this.kernel.stable;
+  }
+
+  begin(self: ActorId, index: number, from: number, id: MessageId, messageType: string): void {
     this.self = self;
     this.index = index;
     this.from = from === index ? self : this.kernel.actorId(from);
     this.messageId = id;
     this.cause = id;
-    this.random = random;
+    this.messageType = messageType;
     this.explained = false;
     this.hasRestarted = false;
   }

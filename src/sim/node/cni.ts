@@ -34,9 +34,11 @@ export interface CniState {
   agent: NetworkAgent | undefined;
 }
 
-function reserve(state: CniState, range: Range, sandboxId: string): number | undefined {
+function reserve(state: CniState, range: Range, sandboxId: string, ctx: Context): number | undefined {
   const count = range.last - range.first + 1;
-  const begin = state.lastReserved >= range.first && state.lastReserved < range.last ? state.lastReserved + 1 : range.first;
+  const next = state.lastReserved >= range.first && state.lastReserved < range.last ? state.lastReserved + 1 : range.first;
+  // Real host-local counts upwards, which would make a pod's address depend on every pod that started before it.
+  const begin = ctx.stable ? range.first + ctx.stable.streamFor(sandboxId, 'address').below(count) : next;
   for (let i = 0; i < count; i++) {
     const address = range.first + ((begin - range.first + i) % count);
     if (state.reserved.has(address)) continue;
@@ -63,7 +65,7 @@ function macOf(address: number): string {
 function setUp(state: CniState, request: CniAddRequest, ctx: Context): CniResult | string {
   const range = state.range;
   if (!range) return 'failed to find plugin "bridge" in path [/opt/cni/bin]';
-  const address = reserve(state, range, request.containerId);
+  const address = reserve(state, range, request.containerId, ctx);
   if (address === undefined)
     return `failed to allocate for range 0: no IP addresses available in range set: ${formatAddress(range.gateway)}-${formatAddress(range.last)}`;
   const gateway = formatAddress(range.gateway);

@@ -256,6 +256,7 @@ function cycle(state: SchedulerState, ctx: Context): void {
     handle: state.handle(ctx),
     pod: podInfoOf(item.pod),
     random: ctx.random,
+    tiesByIdentity: ctx.stable !== undefined,
     startNodeIndex: state.startNodeIndex,
     percentageOfNodesToScore: state.configuration.percentageOfNodesToScore,
     detail: ctx.detail,

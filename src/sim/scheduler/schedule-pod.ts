@@ -11,6 +11,7 @@ import type { Status } from './framework/status.ts';
 import { isRejected, messageOf, status, unresolvable } from './framework/status.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
+import { identityTieBreaker, randomTieBreaker } from './framework/tie-breaker.ts';
 
 const MIN_FEASIBLE_NODES = 100;
 const MIN_FEASIBLE_PERCENTAGE = 5;
@@ -21,6 +22,8 @@ export interface ScheduleInput {
   readonly handle: Handle;
   readonly pod: PodInfo;
   readonly random: Prng;
+  /** Breaks ties by the pod's UID and the node's name instead of `random`. */
+  readonly tiesByIdentity?: boolean;
   /** Where the search starts among the nodes; goes on from one attempt to the next. */
   readonly startNodeIndex: number;
   /** 0: adapt to the size of the cluster. */
@@ -72,7 +75,8 @@ export function schedulePod(input: ScheduleInput): Attempt {
     unschedulablePlugins: [],
   };
   if (handle.cache.nodeCount === 0) return { ...attempt, outcome: 'noNodes', message: NO_NODES_MESSAGE };
-  const cycle = new Cycle(input.framework, handle, pod, input.random, input.detail);
+  const tieBreaker = input.tiesByIdentity ? identityTieBreaker(pod.uid) : randomTieBreaker(input.random);
+  const cycle = new Cycle(input.framework, handle, pod, tieBreaker, input.detail);
   const search = findFeasibleNodes(cycle, input);
   const { nextStartNodeIndex } = search;
   const broken = (error: Status): Attempt => ({
@@ -194,7 +198,7 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   const totals = new Float64Array(feasible.length);
   const columns = scoreColumns(cycle, active, feasible, totals);
   const { best, second } = leadersOf(totals);
-  const winner = best[best.length === 1 ? 0 : cycle.random.below(best.length)] ?? 0;
+  const winner = best[cycle.tieBreaker.pick(best.length, (index) => nodeAt(best[index] ?? 0).name)] ?? 0;
   const next = best.length === 1 ? second : best[0] === winner ? best[1] : best[0];
   const runnerUp = next === undefined ? undefined : { node: nodeAt(next).name, total: totals[next] ?? 0 };
   const choice = { node: nodeAt(winner), best, total: totals[winner] ?? 0, runnerUp };

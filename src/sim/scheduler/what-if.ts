@@ -29,6 +29,7 @@ export interface Moment {
   readonly state: SchedulerState;
   readonly pod: Pod;
   readonly random: Prng;
+  readonly tiesByIdentity?: boolean;
   readonly unixUs: number;
 }
 
@@ -57,6 +58,7 @@ export function decideAgain(moment: Moment, edits: Edits): Attempt | NotTried {
     handle: state.handle({ unixUs }),
     pod: podInfoOf(pod),
     random: moment.random.clone(),
+    tiesByIdentity: moment.tiesByIdentity ?? false,
     startNodeIndex: state.startNodeIndex,
     percentageOfNodesToScore: state.configuration.percentageOfNodesToScore,
     detail: true,

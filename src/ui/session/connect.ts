@@ -103,7 +103,7 @@ const shellPort: ShellPort = {
 };
 
 /** The session in the address, taken out of it once read; else what is wrong with it, which stays. */
-async function sessionFromAddress(): Promise<SavedSession | 'broken' | 'version' | undefined> {
+async function sessionFromAddress(): Promise<SavedSession | 'broken' | 'version' | 'tooLarge' | undefined> {
   const { hash, href } = globalThis.location;
   if (!hash.startsWith(LINK_PREFIX)) return undefined;
   const { decodeSession } = await links();

@@ -3,6 +3,7 @@ import { mapped } from '../../../base/mapped.ts';
 import type { Container, Pod, PodSpec, ServiceAccount, Volume, VolumeMount } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { randomSuffix } from '../../api/names.ts';
+import { randomForNew } from '../identity.ts';
 import { RetryLater, forbidden } from '../status.ts';
 import { forbid, lookUp } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
@@ -31,7 +32,7 @@ export const serviceAccount: AdmissionPlugin = {
     const account = accountOf(pod, name, attributes);
     const secrets = (account.imagePullSecrets ?? []).map((secret) => ({ name: secret.name }));
     let spec: PodSpec = extend(pod.spec as PodSpec, { serviceAccountName: name, serviceAccount: name });
-    if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) spec = withToken(spec, attributes);
+    if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) spec = withToken(pod, spec, attributes);
     if ((spec.imagePullSecrets ?? []).length === 0 && secrets.length > 0) spec = { ...spec, imagePullSecrets: secrets };
     const admitted = { ...pod, spec };
     if (enforces(account)) checkSecrets(admitted, account, attributes);
@@ -62,9 +63,9 @@ function nameOf({ metadata }: ApiObject): string {
   return metadata.name || metadata.generateName || 'Unknown';
 }
 
-function withToken(spec: PodSpec, { ctx, server }: Attributes): PodSpec {
+function withToken(pod: Pod, spec: PodSpec, { ctx, server }: Attributes): PodSpec {
   const existing = (spec.volumes ?? []).find(({ name }) => name.startsWith(VOLUME_PREFIX));
-  const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(ctx.random);
+  const name = existing?.name ?? VOLUME_PREFIX + randomSuffix(randomForNew(pod, 'token volume', ctx));
   const mount: VolumeMount = { name, readOnly: true, mountPath: MOUNT_PATH };
   let mounted = false;
   const mountInto = <C extends Container>(container: C): C => {

@@ -5,6 +5,7 @@ import type { Service, ServicePort, ServiceSpec } from '../../api/generated/type
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
+import { randomForUid } from '../identity.ts';
 import type { Resource } from '../scheme.ts';
 import type { Server } from '../server.ts';
 import { withFamilies } from './families.ts';
@@ -125,8 +126,9 @@ function needsNodePorts(spec: ServiceSpec | undefined): boolean {
 export function allocateForCreate(server: Server, resource: Resource, object: ApiObject, dryRun: boolean, ctx: Context): ApiObject {
   if (resource.name !== 'services') return object;
   const service = withFamilies(normalised(object as Service, undefined), undefined);
+  const random = randomForUid(service, 'addresses', ctx);
   return allocating(server, undefined, dryRun, (allocator) =>
-    allocatePorts(allocator, allocateIp(allocator, service, dryRun, ctx.random), undefined, dryRun, ctx.random),
+    allocatePorts(allocator, allocateIp(allocator, service, dryRun, random), undefined, dryRun, random),
   );
 }
 
@@ -159,8 +161,9 @@ export function allocateForUpdate(
   const old = existing as Service;
   const kept = withFamilies(normalised(keepAllocated(next as Service, old), old), old);
   const wasExternal = old.spec?.type === 'ExternalName' && kept.spec?.type !== 'ExternalName';
+  const random = randomForUid(old, 'later addresses', ctx);
   return allocating(server, old, dryRun, (allocator) =>
-    allocatePorts(allocator, wasExternal ? allocateIp(allocator, kept, dryRun, ctx.random) : kept, old, dryRun, ctx.random),
+    allocatePorts(allocator, wasExternal ? allocateIp(allocator, kept, dryRun, random) : kept, old, dryRun, random),
   );
 }
 

@@ -13,6 +13,7 @@ import { again, resourceOf, resumed, subjectOf, warn } from '../call.ts';
 import type { Call } from '../call.ts';
 import { checkCreation } from '../definitions/serve.ts';
 import { checkEscalation } from '../escalation.ts';
+import { identityOf, randomForNew } from '../identity.ts';
 import { trackCreate } from '../managed-fields/manager.ts';
 import { withOwnersOnce } from '../owner-references.ts';
 import type { CreatePending, UpdatePending } from '../pending.ts';
@@ -74,6 +75,9 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
     const attempts = admitted.metadata.name ? MAX_NAME_ATTEMPTS : attempt;
     const object = resource.kind.asRead?.(prepared) ?? prepared;
     chargeQuota(server, { step: 'create', call, key, object, attempt: attempts }, attributes, ctx, writeCreate);
+    // Dry runs and rejected requests must not change the name or UID of the next object.
+    if (ctx.stable && !dryRun && !(admitted.metadata.name && cacheOf(server, resource).getByKey(key)))
+      ctx.stable.advance(identityOf(admitted));
   } catch (error) {
     if (allocated !== named && !dryRun) releaseFor(server, allocated, undefined);
     throw error;
@@ -179,9 +183,9 @@ function withSystemFields(call: Call, object: ApiObject, ctx: Context): ApiObjec
   const { metadata } = object;
   const name =
     metadata.name ||
-    (metadata.generateName ? generateName(metadata.generateName, randomSuffix(ctx.random)) : call.request.name) ||
-    (resourceOf(call).kind.namesItself ? randomUuid(ctx.random) : '');
-  const uid = randomUuid(ctx.random);
+    (metadata.generateName ? generateName(metadata.generateName, randomSuffix(randomForNew(object, 'name', ctx))) : call.request.name) ||
+    (resourceOf(call).kind.namesItself ? randomUuid(randomForNew(object, 'name', ctx)) : '');
+  const uid = randomUuid(randomForNew(object, 'uid', ctx));
   const creationTimestamp = formatTime(ctx.unixUs);
   return withMeta(object, name === '' ? { uid, creationTimestamp } : { name, uid, creationTimestamp });
 }

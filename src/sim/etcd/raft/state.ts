@@ -1,5 +1,6 @@
 // What one member of a Raft group knows, and how it changes its role.
 import type { Prng } from '../../../base/prng.ts';
+import type { StableRandom } from '../../kernel/stable-random.ts';
 import { RaftLog } from './log.ts';
 import type { RaftMessage } from '../../wire/raft.ts';
 
@@ -14,6 +15,7 @@ export const ELECTION_US = 1_000_000;
 export interface Moment {
   readonly nowUs: number;
   readonly random: Prng;
+  readonly stable?: StableRandom | undefined;
 }
 
 /** What a leader knows of another member (etcd-io/raft's tracker.Progress). */
@@ -145,8 +147,9 @@ export function send<T, S>(raft: Raft<T, S>, to: MemberId, message: RaftMessage<
 }
 
 /** Between one and two election timeouts from now, so that members seldom stand for election together. */
-export function waitForLeader(raft: Raft<unknown, unknown>, { nowUs, random }: Moment): void {
-  raft.electionUs = nowUs + ELECTION_US + random.below(ELECTION_US);
+export function waitForLeader(raft: Raft<unknown, unknown>, moment: Moment): void {
+  const random = moment.stable?.streamFor(`${raft.id} ${raft.term}`, 'election') ?? moment.random;
+  raft.electionUs = moment.nowUs + ELECTION_US + random.below(ELECTION_US);
 }
 
 export function becomeFollower(raft: Raft<unknown, unknown>, term: number, lead: MemberId, moment: Moment): void {

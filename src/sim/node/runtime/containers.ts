@@ -1,5 +1,5 @@
 // Containers and their processes: create, start, stop, the end of a process, and connections of the kubelet.
-import { randomId } from '../../../base/hex.ts';
+import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resolveImage } from '../images/registry.ts';
 import type { KillContainer } from '../../wire/machine.ts';
@@ -65,7 +65,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     answer(state, ctx, failure);
     return;
   }
-  const id = randomId(ctx.random);
+  const id = newId(`container/${sandbox.podUid}/${config.name}`, ctx);
   const container: RuntimeContainer = {
     id,
     sandboxId,

@@ -1,5 +1,5 @@
 // Pod sandboxes: namespaces held open by a pause container, connected to the network by the CNI plugin.
-import { randomId } from '../../../base/hex.ts';
+import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST_NETWORK_NAMESPACE, netnsPath, newNamespaces } from '../linux.ts';
 import { cniId } from '../../wire/actors.ts';
@@ -38,7 +38,7 @@ function refusalOf({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig, id
 }
 
 export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPodSandboxRequest, ctx: Context): void {
-  const id = randomId(ctx.random);
+  const id = newId(`sandbox/${config.podUid}`, ctx);
   const problem = refusalOf(config, id);
   if (problem !== undefined) {
     answer(state, ctx, {

@@ -1,6 +1,6 @@
 // One scheduling cycle in the making: the pod, what PreFilter computed, which node was refused and why. It runs the
 // profile's plugins the way frameworkImpl does.
-import type { Prng } from '../../../base/prng.ts';
+import type { TieBreaker } from './tie-breaker.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodMemo } from '../node-memo.ts';
 import { PASSED, ScoreMemo } from '../node-memo.ts';
@@ -26,7 +26,7 @@ export class Cycle implements PostFilterContext {
   readonly framework: Framework;
   readonly handle: Handle;
   readonly pod: PodInfo;
-  readonly random: Prng;
+  readonly tieBreaker: TieBreaker;
   readonly detail: boolean;
   readonly preFilterRows: PreFilterRow[] = [];
   readonly preScoreRows: PluginVerdict[] = [];
@@ -53,11 +53,11 @@ export class Cycle implements PostFilterContext {
   private filters: readonly ActiveFilter[] = [];
   private readonly extensions: { readonly plugin: Plugin; readonly state: unknown }[] = [];
 
-  constructor(framework: Framework, handle: Handle, pod: PodInfo, random: Prng, detail: boolean) {
+  constructor(framework: Framework, handle: Handle, pod: PodInfo, tieBreaker: TieBreaker, detail: boolean) {
     this.framework = framework;
     this.handle = handle;
     this.pod = pod;
-    this.random = random;
+    this.tieBreaker = tieBreaker;
     this.detail = detail;
   }
 

@@ -7,7 +7,7 @@ import type { AssumedClaims } from '../devices/assumed-claims.ts';
 import type { Listers } from '../listers.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
-import type { Prng } from '../../../base/prng.ts';
+import type { TieBreaker } from './tie-breaker.ts';
 import type { Collision, Normalization, PreemptionDetail, ScoreTerm } from './attempt.ts';
 import type { EventRegistration } from './events.ts';
 import type { Code, Status } from './status.ts';
@@ -81,7 +81,7 @@ export interface PostFilterResult {
 export interface PostFilterContext {
   readonly handle: Handle;
   readonly pod: PodInfo;
-  readonly random: Prng;
+  readonly tieBreaker: TieBreaker;
   /** Whether the whole comparison is wanted, not only the answer. */
   readonly detail: boolean;
   /** Whether that plugin's PreFilter got its turn. */

@@ -56,7 +56,7 @@ function victimsOn(
 /** DryRunPreemption: nodes from a random start until there are enough candidates, one of them within the budgets. */
 function dryRun(context: PostFilterContext, nodes: readonly NodeInfo[], enough: number): DryRun {
   const budgets = context.handle.listers.list('poddisruptionbudgets');
-  const offset = context.random.below(nodes.length);
+  const offset = context.tieBreaker.startOffset(nodes.length);
   const scratch = new NodeInfo('', 0, { owner: true });
   const withinBudgets: Candidate[] = [];
   const violating: Candidate[] = [];
@@ -107,7 +107,7 @@ function postFilter(context: PostFilterContext, args: DefaultPreemptionArgs): Po
   const run = dryRun(context, nodes, enough);
   if (run.candidates.length === 0) return failed(context, run);
   const { best, rules } = selectCandidate(run.candidates, context.handle.unixUs, context.detail);
-  const chosen = best[best.length === 1 ? 0 : context.random.below(best.length)];
+  const chosen = best[context.tieBreaker.pick(best.length, (index) => best[index]?.node ?? '')];
   if (!context.detail) return { nominated: chosen, tied: best.length };
   const detail = { candidates: run.candidates.map(candidateDetail), notHelped: notHelped(run), rules };
   return { nominated: chosen, tied: best.length, detail };

@@ -1,0 +1,28 @@
+// The source of an object's generated values: its name suffix, UID, cluster IP and node ports.
+import type { Prng } from '../../base/prng.ts';
+import type { Pod } from '../api/generated/types.ts';
+import type { ApiObject } from '../api/meta.ts';
+import type { Context } from '../kernel/actor.ts';
+
+/** Identifies an object before it has a generated name: `Pod/default/web-0`, or `Pod/default/web-6b54f9ff4f-*` for any replica. */
+export function identityOf(object: ApiObject): string {
+  const { namespace = '', name, generateName = '' } = object.metadata;
+  return `${object.apiVersion}/${object.kind}/${namespace}/${name || `${generateName}*${pinnedNodeOf(object)}`}`;
+}
+
+/** A DaemonSet's pods differ by their node, and may be created in any order. */
+function pinnedNodeOf(object: ApiObject): string {
+  if (object.kind !== 'Pod') return '';
+  const required = (object as Pod).spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return required?.nodeSelectorTerms?.[0]?.matchFields?.[0]?.values?.[0] ?? '';
+}
+
+/** For an object that is being created. Worlds without stable randomness share the API server's stream. */
+export function randomForNew(object: ApiObject, purpose: string, ctx: Context): Prng {
+  return ctx.stable?.streamFor(identityOf(object), purpose) ?? ctx.random;
+}
+
+/** For an object that has its UID. */
+export function randomForUid({ metadata }: ApiObject, purpose: string, ctx: Context): Prng {
+  return ctx.stable?.streamFor(metadata.uid ?? '', purpose) ?? ctx.random;
+}

@@ -1,0 +1,29 @@
+import { Prng, fnv1a } from '../../../base/prng.ts';
+
+/** The scheduler's arbitrary choices. */
+export interface TieBreaker {
+  /** Returns the index of one of several equally good nodes. */
+  pick(count: number, nodeNameAt: (index: number) => string): number;
+  /** Returns the index at which a search through `count` nodes starts. */
+  startOffset(count: number): number;
+}
+
+export function randomTieBreaker(random: Prng): TieBreaker {
+  return { pick: (count) => (count === 1 ? 0 : random.below(count)), startOffset: (count) => random.below(count) };
+}
+
+/** Ranks nodes by a hash of the pod's UID and the node's name, so that neither their order nor earlier cycles matter. */
+export function identityTieBreaker(podUid: string): TieBreaker {
+  const salt = fnv1a(podUid);
+  return {
+    pick(count, nodeNameAt) {
+      let [winner, highest] = [0, -1];
+      for (let index = 0; index < count; index++) {
+        const rank = Prng.stream(salt, nodeNameAt(index)).uint32();
+        if (rank > highest) [winner, highest] = [index, rank];
+      }
+      return winner;
+    },
+    startOffset: (count) => salt % count,
+  };
+}
