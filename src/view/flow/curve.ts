@@ -22,6 +22,8 @@ export interface Curve {
   readonly pieces: readonly [Piece, ...Piece[]];
 }
 
+export const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
+
 export const startOf = ({ pieces }: Curve): Point => pieces[0].start;
 export const endOf = ({ pieces }: Curve): Point => (pieces.at(-1) ?? pieces[0]).end;
 

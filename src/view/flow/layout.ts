@@ -1,6 +1,7 @@
 // Divides the available space into the two zones and a slot for each role. The result does not depend on the number of nodes, so the
 // components stay where they are. Units are scene px, in which the smallest text is 12 px.
 import type { ComponentRole } from '../../protocol/index.ts';
+import { clamp } from './curve.ts';
 import type { Box } from './curve.ts';
 
 /**
@@ -35,7 +36,7 @@ export interface Layout {
 const VARIANTS = [
   { variant: 'wide', width: 820, height: 440 },
   { variant: 'narrow', width: 590, height: 450 },
-  { variant: 'low', width: 720, height: 200 },
+  { variant: 'low', width: 590, height: 200 },
 ] as const;
 /** A space larger than this is filled by zooming in. */
 const USUAL = { width: 1010, height: 620 } as const;
@@ -60,8 +61,6 @@ export function frameFor(width: number, height: number, presenter: boolean): Fra
   const margin = (space: number, used: number): number => Math.max(0, Math.floor((space - used * zoom) / 2));
   return { variant: best.variant, ...size, viewport: { x: margin(width, size.width), y: margin(height, size.height), zoom } };
 }
-
-const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
 
 export function layoutFor(frame: Frame): Layout {
   return frame.variant === 'low' ? lowLayout(frame) : tallLayout(frame);
@@ -90,7 +89,7 @@ function tallLayout({ variant, width, height }: Frame): Layout {
   const [padding, titleHeight, gap] = [isNarrow ? 8 : 12, isTight ? 26 : 32, isTight ? 34 : 44];
   const inner = inside(zones.controlPlane, padding, titleHeight);
   const control = { ...inner, height: inner.width < 400 ? 98 : 84 };
-  const api = { ...inner, y: control.y + control.height + gap, height: isTight ? 64 : 86 };
+  const api = { ...inner, y: control.y + control.height + gap, height: isTight ? 64 : 92 };
   const storeTop = api.y + api.height + gap;
   const chipTop = storeTop - CHIP.height - 6;
   const client = isNarrow
@@ -117,15 +116,15 @@ function tallLayout({ variant, width, height }: Frame): Layout {
 }
 
 function lowLayout({ width, height }: Frame): Layout {
-  const isRoomy = height >= 280;
+  const isRoomy = height >= 280 && width >= 720;
   const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
-  const clientWidth = width < 900 ? 62 : 84;
+  const clientWidth = width < 900 ? 60 : 84;
   const left = edge + clientWidth + 14;
-  const zones = zonesIn({ x: left, y: edge, width: width - edge - left, height: height - 2 * edge }, width < 900 ? 26 : 44, 0.585);
+  const zones = zonesIn({ x: left, y: edge, width: width - edge - left, height: height - 2 * edge }, clamp(Math.round((width - 400) / 14), 18, 44), 0.59);
   const inner = inside(zones.controlPlane, padding, titleHeight);
   const api = { ...inner, height: isRoomy ? 54 : 48 };
   const row = { y: api.y + api.height + gap, height: inner.height - api.height - gap };
-  const controlWidth = Math.round(inner.width * 0.5);
+  const controlWidth = Math.max(160, Math.round(inner.width * 0.49));
   const client = { ...api, x: edge, width: clientWidth };
   const chip = { y: edge + 1, height: 17 };
   return {

@@ -63,7 +63,7 @@ function besides({ curve, width, height }: Capsule): readonly Point[] {
     { x, y: y - up },
     { x, y: y + up },
   ];
-  if (a.y === b.y && Math.abs(b.x - a.x) > width) return [{ x, y }, ...aside];
+  if (a.y === b.y && Math.abs(b.x - a.x) > 1.5 * width) return [{ x, y }, ...aside];
   // Between the parts of a node there is room only before and behind them.
   return a.y === b.y ? [...aside, { x: Math.max(a.x, b.x) + across, y }, { x: Math.min(a.x, b.x) - across, y }] : aside;
 }

@@ -1,5 +1,5 @@
 // The routes that messages take through the scene.
-import { arc, between, centreOf, reversed, sideways, through, vertical } from './curve.ts';
+import { arc, between, centreOf, clamp, reversed, sideways, through, vertical } from './curve.ts';
 import type { Box, Curve, Point } from './curve.ts';
 import { anchorOf } from './scene.ts';
 import type { Anchor, Scene } from './scene.ts';
@@ -26,8 +26,7 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
     case 'control':
       return vertical(api, to.box);
     case 'store':
-      // A route to a member ends at the edge of the etcd card.
-      return vertical(api, { ...to.box, y: scene.slots.store.y });
+      return toStore(scene, api, to.box);
     case 'addon':
     case 'occasional':
       return toChip(api, to.box);
@@ -39,6 +38,13 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
 }
 
 const ELBOW = 24;
+
+/** A route to a member of etcd ends at the edge of the card, and keeps clear of the add-ons' chips. */
+function toStore({ slots: { store, addon }, variant }: Scene, api: Box, member: Box): Curve {
+  const clear = variant === 'low' ? 0 : addon.x + addon.width + ELBOW + 12;
+  const x = clamp(clear, centreOf(member).x, member.x + member.width - 8);
+  return vertical(api, { ...store, x: x - 1, width: 2 });
+}
 
 /** A chip is too close for a straight line, so its route bends into the side that faces the middle. */
 function toChip(api: Box, chip: Box): Curve {
@@ -54,7 +60,7 @@ function toNode(scene: Scene, start: Point, to: Anchor): Curve {
 
 /** The points from the edge of the workers' zone to an actor on a node. Tiles behind the first column are reached along the gaps. */
 function entryOf({ nodeArea, gap, tile: { parts, style }, nearness }: Scene, { box, tile = box }: Anchor): readonly Point[] {
-  const isFirstPart = style === 'stacked' && box.x <= tile.x + (parts[0]?.box.x ?? 0) / nearness;
+  const isFirstPart = style !== 'inline' && box.x <= tile.x + (parts[0]?.box.x ?? 0) / nearness;
   const end = { x: isFirstPart ? box.x : tile.x, y: centreOf(box).y };
   if (tile.x === nodeArea.x) return [end];
   const turn = { x: tile.x - gap / 2, y: tile.y - gap / 2 };

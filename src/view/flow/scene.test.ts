@@ -27,6 +27,7 @@ const SCREENS = [
   ['a small laptop', frameFor(716, 471, false), 12],
   ['a low window', frameFor(956, 380, false), 12],
   ['a projector', frameFor(1344, 700, true), 18],
+  ['a small projector beside the editor', frameFor(895, 425, true), 18],
   ['a small projector with a lesson', frameFor(1220, 330, true), 18],
 ] as const;
 const [[, LAPTOP]] = SCREENS;

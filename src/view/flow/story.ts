@@ -66,8 +66,11 @@ export function labelsOf(
   arrows: readonly Arrow[],
   podCount: (node: string) => number,
 ): readonly (Point & { readonly arrow: Arrow })[] {
+  // In the low variant the gutter is too narrow for a label.
+  const hasRoom = ({ from, to }: Hop): boolean => scene.variant !== 'low' || anchorOf(scene, from)?.tile === anchorOf(scene, to)?.tile;
   const labelled = arrows
-    .filter(({ hop }, i) => hop.label !== '' && arrows.findIndex((other) => other.hop.label === hop.label) === i)
+    .filter(({ hop }) => hop.label !== '' && hasRoom(hop))
+    .filter(({ hop }, i, all) => all.findIndex((other) => other.hop.label === hop.label) === i)
     .slice(0, LABELS_MAX);
   const capsules = labelled.map(({ hop, curve }) => ({
     curve,

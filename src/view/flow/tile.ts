@@ -1,9 +1,13 @@
 // The inside of a node's tile, in tile px. From near, a tile is drawn with more px than it has in the scene and scaled down.
+import { clamp } from './curve.ts';
 import type { Box } from './curve.ts';
 
 export interface TileLayout {
-  /** `stacked`: a header, a row of components, then pods. `inline`: the components share the header. `bare`: no components. */
-  readonly style: 'stacked' | 'inline' | 'bare';
+  /**
+   * `stacked`: a header, a row of components, then pods. `inline`: the components share the header. `squeezed`: three low rows.
+   * `bare`: no components.
+   */
+  readonly style: 'stacked' | 'inline' | 'squeezed' | 'bare';
   readonly width: number;
   readonly height: number;
   /** Everything above the pods. */
@@ -13,14 +17,16 @@ export interface TileLayout {
 }
 
 const STACKED_FROM = { width: 186, height: 104 } as const;
-const INLINE_FROM = { width: 272, height: 56 } as const;
+const INLINE_FROM = { width: 272, height: 58 } as const;
 const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
 
 export const partName = (kind: string): string => PART_NAMES[kind] ?? kind;
 
 function styleFor(width: number, height: number): TileLayout['style'] {
   if (width >= STACKED_FROM.width && height >= STACKED_FROM.height) return 'stacked';
-  return width >= INLINE_FROM.width && height >= INLINE_FROM.height ? 'inline' : 'bare';
+  if (height < INLINE_FROM.height) return 'bare';
+  if (width >= INLINE_FROM.width) return 'inline';
+  return width >= STACKED_FROM.width ? 'squeezed' : 'bare';
 }
 
 export const hasRoomForParts = (width: number, height: number): boolean => styleFor(width, height) !== 'bare';
@@ -35,6 +41,8 @@ export function tileLayoutFor(width: number, height: number, kinds: readonly str
     pods: { x: edge, y: podsTop, width: width - 2 * edge, height: height - podsTop - Math.min(edge, height < 70 ? 2 : 6) },
   });
   if (style === 'bare') return { ...frame(19, 19, 4), parts: [] };
+  if (style === 'squeezed')
+    return { ...frame(36, clamp(height - 38, 38, 48), 4), parts: partsIn({ x: 4, y: 20, width: width - 8, height: 16 }, kinds) };
   if (style === 'inline') {
     const nameWidth = Math.max(60, width - 270);
     const row = { x: nameWidth, y: 4, width: width - nameWidth - 44, height: 18 };
@@ -42,7 +50,7 @@ export function tileLayoutFor(width: number, height: number, kinds: readonly str
   }
   const edge = width < 240 ? 6 : 10;
   // The gap above the pods is the lane for calls between the components.
-  return { ...frame(54, height < 116 ? 66 : 70, edge), parts: partsIn({ x: edge, y: 32, width: width - 2 * edge, height: 22 }, kinds) };
+  return { ...frame(54, clamp(height - 48, 66, 74), edge), parts: partsIn({ x: edge, y: 32, width: width - 2 * edge, height: 22 }, kinds) };
 }
 
 /** Shares a row among components by the length of their names. */

@@ -41,7 +41,7 @@ function ClientCard({ actor }: CardData): React.JSX.Element {
   });
   const running = (
     <span className={styles['command']} title={`${command}\n${t('client.busy')}`}>
-      {command}
+      {command.split(' ')[0]}
     </span>
   );
   return <Card actor={actor} title={t('client.title')} hint={t('client.hint')} purpose={command === '' ? t('purpose.kubectl') : running} />;

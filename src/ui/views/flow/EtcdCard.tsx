@@ -29,7 +29,7 @@ export function EtcdCard({ actor, box, scene }: CardData): React.JSX.Element {
       aside={(isDetailed || hasMembers) && <Counters withRevision={isDetailed} />}
     >
       {hasMembers && <Members />}
-      <ObjectTree height={box.height - taken} isNarrow={box.width < 340} />
+      <ObjectTree height={box.height - taken} width={box.width} />
     </Card>
   );
 }

@@ -18,13 +18,14 @@ import styles from './ObjectTree.module.css';
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
-export function ObjectTree({ height, isNarrow }: { readonly height: number; readonly isNarrow: boolean }): React.JSX.Element {
+export function ObjectTree({ width, height }: { readonly width: number; readonly height: number }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const objects = useWorld((state) => state.model.objects);
   const pods = useWorld((state) => state.model.pods);
   const showSystem = useViews((state) => state.showSystem);
   const recent = useFocus((state) => state.recent);
   const focus = useFocus((state) => state.objects);
+  const isNarrow = width < 340;
   const least = height < 130 ? PITCH.least : PITCH.comfortable;
   const room = Math.floor(height / least);
   const rows = useMemo(() => objectTree({ objects, pods }, { showSystem, room, focus: recent }), [objects, pods, showSystem, room, recent]);
@@ -84,6 +85,7 @@ function Row({
       <button
         type="button"
         className={styles['row']}
+        data-type={row.type}
         data-focus={isFocused || undefined}
         data-older={row.isOlder || undefined}
         data-testid={`stored-${row.kind}-${fullName}`}
@@ -100,6 +102,9 @@ function Row({
   );
 }
 
+/** First cells that mean nothing without their column's name: counts, `<none>`, timestamps, address families. */
+const UNINFORMATIVE = /^\d+$|^<.*>$|^\d{4}-\d\d-|^IPv\d$/;
+
 function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: boolean }): string {
   const { t } = useTranslation('stage');
   const ready = (count: number, desired: number): string => (isNarrow ? `${count}/${desired}` : t('tree.ready', { ready: count, desired }));
@@ -110,7 +115,7 @@ function Detail({ row, isNarrow }: { readonly row: TreeRow; readonly isNarrow: b
     return node === '' ? t('tree.noNode') : `nodeName: ${node}`;
   }
   const { replicas, image = '', owner, brief } = row.object;
-  if (!replicas) return /^\d+$|^<.*>$/.test(brief) ? '' : brief;
+  if (!replicas) return UNINFORMATIVE.test(brief) ? '' : brief;
   if (owner === '' || row.kind !== 'ReplicaSet') return ready(replicas.ready, replicas.desired);
   return image.slice(Math.max(image.lastIndexOf('/'), isNarrow ? image.lastIndexOf(':') : -1) + 1);
 }
