@@ -4,9 +4,11 @@ import type { Sent } from '../sim/wire/streams.ts';
 import type { UserInput, WorldConfig } from './inputs.ts';
 import type { Answer, Query } from './queries.ts';
 import type { SavedSession } from './session.ts';
+import type { StoryMove } from './story.ts';
 import type { Update } from './update.ts';
 
-export type Granularity = 'message' | 'request' | 'phase' | 'quiet';
+/** `request` ends with the API server's response. `call` ends with the next request or call on a node, and is a step of the Requests level. */
+export type Granularity = 'message' | 'call' | 'request' | 'phase' | 'quiet';
 
 export type Command =
   | { readonly type: 'open'; readonly config: WorldConfig; readonly session: SavedSession | undefined }
@@ -21,6 +23,8 @@ export type Command =
   /** One step; `background` counts heartbeats too. Gives up after `horizonUs` without anything shown (`quiet`). */
   | { readonly type: 'step'; readonly granularity: Granularity; readonly background: boolean; readonly horizonUs: number }
   | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
+  /** Moves by story steps. While `playing`, commands in the terminal run ahead of the playhead. */
+  | { readonly type: 'story'; readonly move: StoryMove; readonly playing: boolean }
   /** Real-time playing: lets this much virtual time pass, but stops after `maxMessages` foreground messages. */
   | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
   | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }

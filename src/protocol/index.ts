@@ -14,5 +14,5 @@ export type * from './picture.ts';
 export type * from './queries.ts';
 export type * from './scheduling.ts';
 export type * from './session.ts';
-export type * from './story.ts';
+export * from './story.ts';
 export * from './update.ts';

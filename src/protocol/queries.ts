@@ -5,8 +5,11 @@ import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
+import type { StoryStepAnswer } from './story.ts';
 
 export type Query =
+  /** The story step that the playhead is in. */
+  | { readonly type: 'storyStep' }
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'objectHistory'; readonly key: string }
   /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
@@ -129,9 +132,12 @@ export interface LookAnswer {
   readonly follows: boolean;
   /** It does, or may do, something to the cluster or to the kubeconfig. */
   readonly changes: boolean;
+  /** It was answered from a later moment than the playhead, because the story is still playing. */
+  readonly ahead?: true;
 }
 
 export type Answer =
+  | StoryStepAnswer
   | ObjectAnswer
   | HistoryAnswer
   | ExplainAnswer

@@ -1,4 +1,5 @@
 // The Story level of playback: a chapter (one user action and all that it caused) told in a few steps.
+import type { CaptionCode } from './caption-codes.ts';
 import type { MessageKind } from './marks.ts';
 
 /** The views of the page. A step names the one in which it is best seen. */
@@ -16,7 +17,17 @@ export interface Hop {
   readonly failed: boolean;
 }
 
-export type WaitReason = 'nodeGrace' | 'toleration' | 'crashBackOff' | 'pullBackOff' | 'probe' | 'termination' | 'schedule' | 'timeout';
+export type WaitReason =
+  | 'nodeGrace'
+  | 'toleration'
+  | 'crashBackOff'
+  | 'pullBackOff'
+  | 'probe'
+  | 'termination'
+  | 'schedule'
+  | 'metrics'
+  | 'stabilization'
+  | 'timeout';
 
 /** A period in which a component deliberately does nothing. Times are virtual. */
 export interface Wait {
@@ -36,4 +47,52 @@ export interface StoryStep {
   /** Set if the step is a wait; its countdown belongs on the objects in focus. */
   readonly wait: Wait | undefined;
   readonly view: ViewId;
+}
+
+export type { CaptionCode } from './caption-codes.ts';
+export type CaptionParams = Readonly<Record<string, string | number>>;
+
+export interface Caption {
+  readonly code: CaptionCode;
+  readonly params: CaptionParams;
+  /** The workloads that the sentence is about, as `namespace/name`. */
+  readonly workloads: readonly string[];
+}
+
+/** The seven documented steps of a deployment, with the controllers between the second and the third. */
+export const RAIL_STAGES = ['submit', 'store', 'controllers', 'notice', 'schedule', 'bind', 'run', 'plugins'] as const;
+export type RailStage = (typeof RAIL_STAGES)[number];
+/** `open`: the stage has begun and waits for the one inside it. */
+export type RailState = 'todo' | 'active' | 'open' | 'done' | 'failed';
+
+export interface Rail {
+  /** In the order of RAIL_STAGES. */
+  readonly states: readonly RailState[];
+  /** `reason` is a status as kubectl prints it, or a code below `failure` in the story texts. */
+  readonly failure: { readonly stage: RailStage; readonly reason: string } | undefined;
+}
+
+/** A step with everything that the page shows around it. */
+export interface StoryFrame {
+  readonly step: StoryStep;
+  readonly caption: Caption;
+  readonly rail: Rail;
+  /** The input that began the story; -1 for the boot. */
+  readonly inputIndex: number;
+  /** Counts from 1. The count is unknown while a large rollout is under way. */
+  readonly number: number;
+  readonly count: number | undefined;
+  /** Set on the last step, which states the outcome. */
+  readonly result?: 'done' | 'problem';
+  /** The message that "Why?" explains; 0 if there is none. */
+  readonly messageId: number;
+}
+
+/** `result` goes to the outcome, `snap` to the end of the step that the playhead is in, and `stay` does not move. */
+export type StoryMove = 'next' | 'back' | 'result' | 'snap' | 'stay';
+
+export interface StoryStepAnswer {
+  readonly type: 'storyStep';
+  readonly position: number;
+  readonly frame: StoryFrame | undefined;
 }

@@ -5,6 +5,7 @@ import type { StreamChunk } from '../sim/wire/streams.ts';
 import type { Marks } from './marks.ts';
 import type { ComponentFacts, PictureChange } from './picture.ts';
 import type { Divergence, SessionInput } from './session.ts';
+import type { StoryFrame } from './story.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -47,6 +48,8 @@ export interface Update extends PictureChange {
   readonly beat: readonly number[];
   readonly beatCount: number;
   readonly narration: Narration | undefined;
+  /** Only in the reply to a `story` command. */
+  readonly story?: StoryFrame | undefined;
   readonly facts: ComponentFacts;
   /** All of them; undefined while they are those of the last report, because files may be long. */
   readonly inputs: readonly SessionInput[] | undefined;

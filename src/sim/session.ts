@@ -28,6 +28,10 @@ export class Session {
   private given = 0;
   private checkpoints: { readonly checkpoint: Checkpoint; readonly given: number }[] = [];
   private spacing = CHECKPOINT_EVERY;
+  /** The furthest position that the playhead had before it last went back. The trace may know more, from `lookAhead`. */
+  private reached = 0;
+  /** The state at the end of the trace, where the last `lookAhead` stopped. */
+  private frontier: { readonly checkpoint: Checkpoint; readonly given: number } | undefined;
 
   /** `kernel` is a fresh one; give it its first input through `input`. */
   constructor(kernel: Kernel) {
@@ -40,7 +44,7 @@ export class Session {
   }
 
   get endPosition(): number {
-    return this.kernel.trace.lastPosition;
+    return Math.max(this.reached, this.position);
   }
 
   get log(): readonly LoggedInput[] {
@@ -67,7 +71,9 @@ export class Session {
 
   /** Cuts the known future off at the playhead; true if there was one. */
   fork(): boolean {
-    const lost = this.given < this.inputs.length || this.kernel.trace.lastPosition > this.kernel.delivered;
+    const lost = this.given < this.inputs.length || this.endPosition > this.kernel.delivered;
+    this.reached = this.position;
+    this.frontier = undefined;
     this.inputs.length = this.given;
     this.checkpoints = this.checkpoints.filter((saved) => saved.checkpoint.delivered <= this.kernel.delivered);
     this.kernel.trace.truncate(this.kernel.lastId, this.kernel.delivered);
@@ -101,6 +107,32 @@ export class Session {
     if (target < this.position || saved.checkpoint.delivered > this.position) this.load(saved);
     while (this.position < target && this.advance(Infinity, target));
     this.deliverInputs();
+  }
+
+  /**
+   * Runs `work` at a later position, by default the end of the trace, where it may step further. Afterwards the playhead and
+   * `endPosition` are as before, and only the trace knows what is to come.
+   */
+  lookAhead<T>(work: () => T, position = this.kernel.trace.lastPosition): T {
+    const reached = this.endPosition;
+    const here = { checkpoint: this.kernel.checkpoint(), given: this.given };
+    try {
+      this.skipTo(position);
+      return work();
+    } finally {
+      if (this.position === this.kernel.trace.lastPosition && this.position > here.checkpoint.delivered)
+        this.frontier = { checkpoint: this.kernel.checkpoint(), given: this.given };
+      this.load(here);
+      this.reached = reached;
+    }
+  }
+
+  /** Like `seek`, but also to a position that only `lookAhead` has been at. */
+  skipTo(position: number): void {
+    if (position === this.position) return;
+    this.reached = Math.max(this.endPosition, Math.min(position, this.kernel.trace.lastPosition));
+    if (this.frontier?.checkpoint.delivered === position) this.load(this.frontier);
+    else this.seek(position);
   }
 
   /** Puts the playhead after everything that happened up to `timeUs`. */
@@ -180,6 +212,7 @@ export class Session {
   }
 
   private load(saved: { readonly checkpoint: Checkpoint; readonly given: number }): void {
+    this.reached = this.endPosition;
     this.kernel.restore(saved.checkpoint);
     this.given = saved.given;
   }

@@ -1,26 +1,54 @@
-// Playing, stepping and seeking.
-import type { Granularity, Update } from '../protocol/index.ts';
-import { isAutoscaled, restHorizonUs } from '../view/rest.ts';
+// Playing, stepping and seeking, at the chosen level of detail.
+import i18next from 'i18next';
+import type { Granularity, StoryFrame, StoryMove, Update } from '../protocol/index.ts';
+import { isAutoscaled, restHorizonUs } from '../protocol/rest.ts';
+import { captionParts, readingMs } from '../view/story/caption.ts';
 import { Telling } from '../view/telling.ts';
 import type { Weight } from '../view/telling.ts';
-import { Player } from './player.ts';
+import { rememberLevel } from './level.ts';
+import type { Level } from './level.ts';
+import { Player, beatMs } from './player.ts';
 import type { Pace, Told } from './player.ts';
 import { writeStored } from './storage.ts';
 import { PACE, STEP_SHOW_MS, hooks, run, take, useWorld, worker } from './world.ts';
+import type { ShownStep } from './world.ts';
 
 const STEP_HORIZON_US = 600_000_000;
+/** How long one wave of arrows travels, and the largest share of a step's time that all of them take. */
+const WAVE_MS = 700;
+const TRAVEL_SHARE = 0.7;
 
 export const telling = new Telling();
 
-/** Puts what playing has brought before the viewer; a single beat for as long as what it says needs. */
+const isStory = (): boolean => useWorld.getState().level === 'story';
+
+/** Shows an update of message playback. A beat stays for as long as its sentence needs. */
 function tell(update: Update, { isTold, beats }: Weight = { isTold: true, beats: 1 }): Told {
   take(update, showMsOf(), !isTold);
   return { quiet: update.quiet, beats: update.beatCount > 0 ? beats : 0 };
 }
 
+/** @param durationMs how long the step is on screen; 0 while paused */
+function shownStepOf({ step, result }: StoryFrame, durationMs: number, animate: boolean): ShownStep | undefined {
+  if (result || !isStory()) return undefined;
+  const travelMs = animate ? Math.min(step.waves.length * WAVE_MS, durationMs > 0 ? durationMs * TRAVEL_SHARE : Infinity) : 0;
+  return { step, startedMs: performance.now(), travelMs, durationMs };
+}
+
+async function playStoryStep(): Promise<Told> {
+  const update = await worker().update({ type: 'story', move: 'next', playing: true });
+  const frame = update.story;
+  const beats = frame ? readingMs(captionParts(frame.caption, i18next)) / beatMs(1) : 0;
+  const { playing, pace } = useWorld.getState();
+  take(update, 0, false, frame && shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true));
+  return { quiet: update.quiet, beats };
+}
+
 export const player = new Player(
   {
-    async step(granularity, horizonUs) {
+    async step(horizonUs) {
+      if (isStory()) return playStoryStep();
+      const granularity = useWorld.getState().level === 'requests' ? 'call' : 'message';
       const update = await worker().update({ type: 'step', granularity, background: false, horizonUs });
       return tell(update, update.narration && telling.weigh(update.narration));
     },
@@ -37,13 +65,21 @@ export const player = new Player(
     isAtRest: () => useWorld.getState().model.quiet,
     restHorizonUs() {
       const { model } = useWorld.getState();
-      return model.quiet ? STEP_HORIZON_US : restHorizonUs(model.inputs, model.nowUs, isAutoscaled(model.objects));
+      return model.quiet ? STEP_HORIZON_US : restHorizonUs(model.inputs, model.nowUs, isAutoscaled(model.objects.keys()));
     },
-    // Where playing stops, the playhead's own message is what is told.
-    onPlaying: (playing, stopped) =>
-      useWorld.setState(({ passing, flight, model }) =>
-        playing ? { playing, held: false } : { playing, stopped, flight: passing ?? flight, passing: undefined, told: model.narration },
-      ),
+    onPlaying(playing, stopped) {
+      if (playing) return useWorld.setState({ playing, held: false });
+      // Where playing stops, the playhead's own message is narrated and a countdown stands still.
+      useWorld.setState(({ passing, flight, model, story }) => ({
+        playing,
+        stopped,
+        flight: passing ?? flight,
+        passing: undefined,
+        told: model.narration,
+        story: story && { ...story, durationMs: 0 },
+      }));
+      if (stopped === 'quiet' ? !useWorld.getState().frame : stopped === 'asked' && isStory()) describePlayhead();
+    },
   },
   () => useWorld.getState().pace,
 );
@@ -55,32 +91,113 @@ function showMsOf(): number {
   return mode === 'beats' ? Math.min(STEP_SHOW_MS, STEP_SHOW_MS / speed) : 120;
 }
 
+/** Fetches the story step that the playhead is in, without moving. It also tells the worker that the story is paused. */
+function describePlayhead(): void {
+  const { model, status } = useWorld.getState();
+  if (model.inputs.length === 0 || status !== 'ready') return;
+  worker()
+    .query({ type: 'storyStep' })
+    .then(({ frame, position }) => {
+      const state = useWorld.getState();
+      if (state.playing || state.frame || state.model.position !== position || !frame) return;
+      if (isStory() || frame.result) useWorld.setState({ frame, story: shownStepOf(frame, 0, false), flight: undefined });
+    })
+    // The next command reports a worker that has died.
+    .catch(() => undefined);
+}
+
 hooks.onDeath = () => player.pause('failed');
+hooks.onJumped = () => {
+  if (isStory() && !player.isPlaying) describePlayhead();
+};
+hooks.onInput = () => {
+  if (isStory()) player.skipWait();
+};
+
+/** Identifies the running "Skip to result", which any other interaction cancels. */
+let skipping: symbol | undefined;
 
 /** Pauses on user interaction. */
 export function hold(): void {
+  skipping = undefined;
   player.pause();
   useWorld.setState({ held: true });
 }
 
+function moveStory(move: StoryMove): Promise<boolean> {
+  return run(
+    () => worker().update({ type: 'story', move, playing: false }),
+    0,
+    ({ story }) => story && shownStepOf(story, 0, move === 'next'),
+  );
+}
+
+function setLevel(level: Level): void {
+  rememberLevel(level);
+  useWorld.setState(({ frame }) => ({ level, story: undefined, frame: frame?.result && frame, returnPosition: undefined }));
+}
+
+/** The size of a step when the caller names none. */
+function defaultGranularity(): Granularity | 'story' {
+  const { level, granularity } = useWorld.getState();
+  return level === 'story' ? 'story' : level === 'requests' && granularity === 'message' ? 'call' : granularity;
+}
+
 export const playback = {
-  async step(granularity: Granularity = useWorld.getState().granularity): Promise<void> {
+  async step(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
     hold();
     // After a leap to rest nothing travels any more, and the stage is as quiet as the cluster.
-    await run(
-      () => worker().update({ type: 'step', granularity, background: false, horizonUs: STEP_HORIZON_US }),
-      granularity === 'quiet' ? 0 : STEP_SHOW_MS,
-    );
+    await (granularity === 'story'
+      ? moveStory('next')
+      : run(
+          () => worker().update({ type: 'step', granularity, background: false, horizonUs: STEP_HORIZON_US }),
+          granularity === 'quiet' ? 0 : STEP_SHOW_MS,
+        ));
   },
-  async stepBack(granularity: Granularity = useWorld.getState().granularity): Promise<void> {
+  async stepBack(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
     hold();
-    await run(() => worker().update({ type: 'stepBack', granularity, background: false }));
+    await (granularity === 'story' ? moveStory('back') : run(() => worker().update({ type: 'stepBack', granularity, background: false })));
   },
   async seek(to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number }): Promise<void> {
     hold();
     await run(() => worker().update({ type: 'seek', to }));
   },
+  /** Goes to the outcome of the current chapter. A large rollout gets there in several moves. */
+  async skipToResult(): Promise<void> {
+    hold();
+    const mine = (skipping = Symbol('skip'));
+    while ((await moveStory('result')) && skipping === mine && useWorld.getState().frame?.result === undefined);
+    if (skipping === mine) useWorld.setState({ held: false, stopped: 'quiet' });
+  },
+  /** Goes to the first step of the chapter that begins at a position. */
+  async openChapter(position: number): Promise<void> {
+    await playback.seek({ position });
+    await playback.step();
+  },
+  /** Opens the current story step at the Messages level, at its first message. */
+  async showEveryMessage(): Promise<void> {
+    const step = useWorld.getState().frame?.step;
+    if (!step) return;
+    hold();
+    setLevel('messages');
+    useWorld.setState({ returnPosition: step.toPosition });
+    await playback.seek({ position: step.fromPosition });
+    if (!step.wait) await playback.step('message');
+  },
+  async backToStory(): Promise<void> {
+    const position = useWorld.getState().returnPosition;
+    hold();
+    if (position !== undefined) await playback.seek({ position });
+    setLevel('story');
+    await moveStory('snap');
+  },
+  setLevel(level: Level): void {
+    setLevel(level);
+    if (player.isPlaying) player.skipWait();
+    else if (level === 'story') describePlayhead();
+  },
   play(): void {
+    skipping = undefined;
     player.play();
   },
   /** Plays as fast as it goes until all is at rest. */
@@ -92,13 +209,17 @@ export const playback = {
   },
   toggle(): void {
     if (player.isPlaying) hold();
-    else player.play();
+    else playback.play();
   },
   setPace(pace: Pace): void {
     writeStored(PACE, `${pace.mode} ${pace.speed}`, 'tab');
+    const isFaster = pace.speed > useWorld.getState().pace.speed;
     useWorld.setState({ pace });
+    if (isFaster && isStory()) player.skipWait();
   },
+  /** Choosing the size of a step leaves the Story level, whose steps have no such choice. */
   setGranularity(granularity: Granularity): void {
+    if (isStory()) playback.setLevel('messages');
     useWorld.setState({ granularity });
   },
 };

@@ -7,7 +7,7 @@ export interface Pace {
   readonly speed: number;
 }
 
-export const GRANULARITIES: readonly Granularity[] = ['message', 'request', 'phase', 'quiet'];
+export const GRANULARITIES = ['message', 'request', 'phase', 'quiet'] as const satisfies readonly Granularity[];
 export const BEAT_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16, 64, 256];
 export const REALTIME_SPEEDS: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 60];
 
@@ -26,7 +26,8 @@ export interface Told {
 
 /** What the player needs from the page; tests give their own clock. */
 export interface PlayerPort {
-  step(granularity: Granularity, horizonUs: number): Promise<Told>;
+  /** Shows the next step of the chosen level. */
+  step(horizonUs: number): Promise<Told>;
   advance(us: number, maxMessages: number): Promise<Told>;
   /** Calls back after at least `ms` (0: at the next frame) and returns a way to forget it. */
   schedule(callback: () => void, ms: number): () => void;
@@ -57,6 +58,8 @@ export class Player {
   private playing = false;
   private generation = 0;
   private forget: () => void = () => undefined;
+  /** Set between two turns, while a step is on screen. */
+  private isWaiting = false;
   private lastMs = 0;
   private hurried = false;
   /** Since when a blur of messages has gone on. */
@@ -83,6 +86,13 @@ export class Player {
     void this.turn(this.generation);
   }
 
+  /** Goes on to the next step now, because there is something new to show. */
+  skipWait(): void {
+    if (!this.playing || !this.isWaiting) return;
+    this.forget();
+    void this.turn(this.generation);
+  }
+
   get isHurried(): boolean {
     return this.hurried;
   }
@@ -90,6 +100,7 @@ export class Player {
   /** Plays as fast as it goes until the cluster has come to rest; after that the pace is as before. */
   hurry(): void {
     this.hurried = true;
+    this.skipWait();
     this.play();
   }
 
@@ -103,6 +114,7 @@ export class Player {
   }
 
   private async turn(generation: number): Promise<void> {
+    this.isWaiting = false;
     const { mode, speed } = this.hurried ? FASTEST : this.pace();
     const startedMs = this.port.nowMs();
     try {
@@ -110,6 +122,7 @@ export class Player {
       if (generation !== this.generation) return;
       if (mode === 'beats' && told.quiet) return this.pause('quiet');
       const showMs = mode === 'beats' && told.beats > 0 ? Math.max(0, told.beats * beatMs(speed) - (this.port.nowMs() - startedMs)) : 0;
+      this.isWaiting = true;
       this.forget = this.port.schedule(() => void this.turn(generation), showMs < FRAME_MS ? 0 : showMs);
     } catch {
       if (generation === this.generation) this.pause('failed');
@@ -121,7 +134,7 @@ export class Player {
     const perFrame = Math.floor(FRAME_MS / beatMs(speed));
     if (perFrame <= 1 || this.port.isAtRest()) {
       this.blurredMs = undefined;
-      return this.port.step('message', this.port.restHorizonUs());
+      return this.port.step(this.port.restHorizonUs());
     }
     const nowMs = this.port.nowMs();
     this.blurredMs ??= nowMs;

@@ -1,9 +1,11 @@
 // The page's copy of the cluster at the playhead, and the connection to the worker that updates it.
 import { create } from 'zustand';
-import type { Divergence, Granularity, Narration, SavedSession, StoryStep, TerminalAnswer, Update } from '../protocol/index.ts';
+import type { Divergence, Granularity, Narration, SavedSession, StoryFrame, StoryStep, TerminalAnswer, Update } from '../protocol/index.ts';
 import { MarkStore } from '../view/mark-store.ts';
 import { EMPTY_MODEL, applyUpdate } from '../view/model.ts';
 import type { Model } from '../view/model.ts';
+import { levelFromAddress } from './level.ts';
+import type { Level } from './level.ts';
 import { paceOf } from './player.ts';
 import type { Pace } from './player.ts';
 import { readStored } from './storage.ts';
@@ -50,6 +52,11 @@ export interface WorldState {
   readonly told: Narration | undefined;
   /** Set at the Story level, where `flight` is not; undefined once playback rests. */
   readonly story: ShownStep | undefined;
+  /** The story step at the playhead, with its caption and rail. At the deeper levels only the outcome is set. */
+  readonly frame: StoryFrame | undefined;
+  readonly level: Level;
+  /** The end of the step that "Every message" opened. */
+  readonly returnPosition: number | undefined;
   readonly playing: boolean;
   /** Somebody has stopped or stepped the world: requests from outside wait until it is moved. */
   readonly held: boolean;
@@ -82,6 +89,9 @@ export const useWorld = create<WorldState>(() => ({
   passing: undefined,
   told: undefined,
   story: undefined,
+  frame: undefined,
+  level: levelFromAddress(),
+  returnPosition: undefined,
   playing: false,
   held: false,
   stopped: 'asked',
@@ -109,15 +119,17 @@ export function worker(): WorldClient {
 }
 
 /** Callbacks into the modules that build on this one. */
-export const hooks: { onDeath(): void; onMoved(): void; onAnswers(answers: readonly TerminalAnswer[]): void } = {
-  onDeath: () => undefined,
-  onMoved: () => undefined,
-  onAnswers: () => undefined,
-};
+export const hooks: {
+  onDeath(): void;
+  onMoved(): void;
+  onJumped(): void;
+  onInput(): void;
+  onAnswers(answers: readonly TerminalAnswer[]): void;
+} = { onDeath: () => undefined, onMoved: () => undefined, onJumped: () => undefined, onInput: () => undefined, onAnswers: () => undefined };
 
 /** Takes an update over into the page's state; `showMs` is how long its messages are seen travelling, `passes`: beside what is told. */
-export function take(update: Update, showMs: number, passes = false): Update {
-  const { model, marks, flight, told } = useWorld.getState();
+export function take(update: Update, showMs: number, passes = false, shown?: ShownStep): Update {
+  const { model, marks, flight, told, frame, story } = useWorld.getState();
   if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
   marks.append(update.marks, update.actors);
   // Behind a jump the messages of the moment have arrived already.
@@ -125,25 +137,32 @@ export function take(update: Update, showMs: number, passes = false): Update {
   const began = update.beat.length > 0 && durationMs > 0 ? { ids: update.beat, count: update.beatCount, startedMs, durationMs } : undefined;
   // What a client outside asks meanwhile does not cut short what is being shown.
   const isKept = passes || (update.position === model.position && !update.full);
+  // A story step stays on screen until the playhead moves.
+  const staysPut = !('story' in update) && update.position === model.position && !update.full;
   useWorld.setState({
+    frame: staysPut ? frame : update.story,
+    story: staysPut ? story : shown,
     model: applyUpdate(model, update),
     marksVersion: marks.version,
-    flight: (passes ? undefined : began) ?? (isKept ? flight : undefined),
+    flight: (passes ? undefined : began) ?? (isKept && !update.story ? flight : undefined),
     passing: passes ? began : undefined,
     told: passes ? told : update.narration,
     status: 'ready',
     skippedUs: update.full ? 0 : update.nowUs - model.nowUs,
   });
   hooks.onMoved();
+  if (update.full && !('story' in update)) hooks.onJumped();
+  else if ((update.inputs?.length ?? 0) > model.inputs.length) hooks.onInput();
   if (update.answers) hooks.onAnswers(update.answers);
   return update;
 }
 
 /** Runs one command; failures become `failure` in the state and end playing, never an exception in the page. */
-export async function run(work: () => Promise<Update>, showMs = 0): Promise<boolean> {
+export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (update: Update) => ShownStep | undefined): Promise<boolean> {
   useWorld.setState({ busy: true });
   try {
-    take(await work(), showMs);
+    const update = await work();
+    take(update, showMs, false, shownOf?.(update));
     useWorld.setState({ busy: false });
     return true;
   } catch (error) {

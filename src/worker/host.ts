@@ -24,6 +24,7 @@ import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
+import { LiveStory } from './story/live-story.ts';
 import { IN_THE_PAST, Terminal, askCopy, refused, translateHttp } from './terminal.ts';
 import { PROTOCOL_VERSION, isQuiet } from '../protocol/index.ts';
 import type {
@@ -37,6 +38,7 @@ import type {
   Sent,
   SavedSession,
   SessionInput,
+  StoryMove,
   Update,
   UserInput,
   WorldConfig,
@@ -48,6 +50,7 @@ const BOOT_QUIET_US = 12_000_000;
 const MEASURING_US = 9_000_000;
 /** A cluster that is left playing for hours must not fill the tab's memory: older messages come back by a replay. */
 const TRACE_LIMIT = 1_000_000;
+const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
 const NOTHING_MOVED: Moved = { beat: [], count: 0, quiet: false };
 
 const ACTORS = [kubectlActor, apiServerActor(allKinds, { openApi })] as readonly Actor[];
@@ -70,15 +73,25 @@ export class WorldHost {
   private readonly terminal = new Terminal();
   /** What clients outside have been told already happens after the playhead, which is on its way there; nobody has gone back. */
   private isAhead = false;
+  private readonly story: LiveStory;
 
   constructor(config: WorldConfig, saved?: SavedSession) {
     this.config = config;
     this.session = this.boot();
+    this.story = new LiveStory({
+      session: this.session,
+      inputs: () => this.inputs,
+      outputOf: (inputIndex) => this.outputOf(inputIndex),
+      objectKeys: () => this.picture.keys(),
+    });
     if (saved) this.restore(saved);
   }
 
   handle(command: Exclude<Command, { readonly type: 'open' }>): Reply {
+    if (MOVES_PLAYHEAD.has(command.type)) this.story.interrupt();
     switch (command.type) {
+      case 'story':
+        return this.moveStory(command.move, command.playing);
       case 'input':
         return this.give(command.input);
       case 'request':
@@ -102,8 +115,21 @@ export class WorldHost {
       case 'save':
         return { type: 'saved', session: this.save() };
       case 'query':
+        if (command.query.type === 'storyStep') return this.story.describe();
+        if (command.query.type === 'look') return this.story.look(command.query);
         return answer(this.session, this.picture, command.query);
     }
+  }
+
+  private moveStory(move: StoryMove, playing: boolean): Update {
+    this.collectFailures();
+    const before = this.session.position;
+    const story = this.story.move(move, playing);
+    if (this.session.position < before) {
+      this.isAhead = false;
+      this.picture.reset();
+    }
+    return { ...this.update({ ...NOTHING_MOVED, quiet: story?.result !== undefined }), story };
   }
 
   /** A person moves the playhead: from then on what clients have been told is the known future. */
@@ -179,6 +205,7 @@ export class WorldHost {
 
   private give(input: UserInput): Reply {
     if (this.isAhead) this.session.seek(this.session.endPosition);
+    this.story.catchUp(input);
     const problem = this.giveNow(input);
     // What was last told belongs to the time before.
     return problem === undefined
@@ -275,6 +302,7 @@ export class WorldHost {
 
   /** After a cut everything known beyond the playhead is void. */
   private cut(): Update {
+    this.story.reset();
     this.picture.reset();
     this.reportedPosition = Math.min(this.reportedPosition, this.session.position);
     return { ...this.update(arrived(this.session)), truncateAfter: this.session.position };
@@ -353,14 +381,17 @@ export class WorldHost {
     return this.inputs;
   }
 
+  private outputOf(inputIndex: number): RunOutput | undefined {
+    const state = this.session.kernel.stateOf(KUBECTL) as KubectlState | undefined;
+    return state && outputOf(state, this.inputMessages[inputIndex] ?? 0);
+  }
+
   /** A command that has ended says nothing more, so that a long session costs no more than a short one. */
   private outputs(all: boolean): readonly CommandOutput[] {
     if (all) this.toldOutputs = [];
-    const state = this.session.kernel.stateOf(KUBECTL) as KubectlState | undefined;
-    if (!state) return [];
-    return this.inputMessages.flatMap((messageId, inputIndex) => {
+    return this.inputs.flatMap((given, inputIndex) => {
       const told = this.toldOutputs[inputIndex];
-      const output = told?.exitCode === undefined ? outputOf(state, messageId) : undefined;
+      const output = told?.exitCode === undefined ? this.story.output(given, this.outputOf(inputIndex)) : undefined;
       if (!output || (told && isSame(output, told))) return [];
       const next = { inputIndex, ...output };
       this.toldOutputs[inputIndex] = next;

@@ -57,7 +57,7 @@ function rowOf(session: Session, entry: TraceEntry, position: number, labels: Ma
 }
 
 /** Draws traffic that the cluster actor relays from outside as coming from the client. */
-function senderOf(kernel: Kernel, { from, body }: TraceEntry): number {
+export function senderOf(kernel: Kernel, { from, body }: TraceEntry): number {
   const isRelayed = body.type === 'net-dial' || body.type === 'login' || body.type === 'login-input';
   return isRelayed && kernel.actorId(from) === CLUSTER ? kernel.actorIds().indexOf(KUBECTL) : from;
 }

@@ -47,7 +47,7 @@ export function stepForward(session: Session, granularity: Granularity, backgrou
     const limitUs = lastShownUs + (granularity === 'quiet' || count > 0 ? Math.min(QUIET_US, horizonUs) : horizonUs);
     if (session.nextTimeUs > limitUs) {
       session.runUntil(limitUs);
-      if (!isStopping(session) && !isAwaited(session)) return { beat, count, quiet: true };
+      if (!isWaiting(session)) return { beat, count, quiet: true };
       lastShownUs = limitUs;
     }
     if (granularity === 'quiet' && session.nextTimeUs > startUs + RESTLESS_US) break;
@@ -57,11 +57,17 @@ export function stepForward(session: Session, granularity: Granularity, backgrou
     lastShownUs = entry.deliverUs;
     if (beat.length < BEAT_MAX) beat.push(entry.id);
     if (endsStep(session, entry, granularity)) {
+      if (granularity === 'call') return { beat: [entry.id], count: 1, quiet: false };
       if (granularity === 'message') count += restOfBeat(session, entry, beat);
       return { beat, count, quiet: false };
     }
   }
   return { beat, count, quiet: false };
+}
+
+/** Whether the cluster is silent only because a container or a command is waiting for a deadline. */
+export function isWaiting(session: Session): boolean {
+  return isStopping(session) || isAwaited(session);
 }
 
 /** Whether a container was told to stop and has not yet done so: it may be silent for as long as its grace period, and the cluster waits for it. */
@@ -92,7 +98,7 @@ export function advance(session: Session, us: number, maxMessages: number): Move
     if (++count >= maxMessages) return { beat, count, quiet: false };
   }
   session.runUntil(untilUs);
-  return { beat, count, quiet: count === 0 && !isStopping(session) && !isAwaited(session) };
+  return { beat, count, quiet: count === 0 && !isWaiting(session) };
 }
 
 /** Goes back to just before the last beat (request, phase …) at or before the playhead. */
@@ -173,10 +179,17 @@ function restOfBeat(session: Session, entry: TraceEntry, beat: MessageId[]): num
   return count;
 }
 
+function isNodeCall({ kernel }: Session, entry: TraceEntry): boolean {
+  const { kind, response } = describe(kernel, entry);
+  return kind === 'node' && !response;
+}
+
 function endsStep(session: Session, entry: TraceEntry, granularity: Granularity): boolean {
   switch (granularity) {
     case 'message':
       return true;
+    case 'call':
+      return entry.body.type === 'api-request' || isNodeCall(session, entry);
     case 'request':
       return entry.body.type === 'api-response';
     case 'phase':

@@ -5,6 +5,7 @@ import { useLesson } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
 import { useWorld } from '../../state/store.ts';
 import { useCurrentView, useViews } from '../../state/views.ts';
+import { Rail } from '../story/Rail.tsx';
 import { VIEWS } from '../views/registry.ts';
 import { VIEW_PANEL_ID, ViewTabs } from '../views/ViewTabs.tsx';
 import { usePorts } from '../ports.ts';
@@ -73,14 +74,16 @@ function Region({ panel, className, inert, children }: RegionProps): React.JSX.E
 function useFold(
   folded: boolean,
   onFold: (folded: boolean) => void,
+  size?: string,
 ): { readonly ref: ReturnType<typeof usePanelRef>; readonly onResize: () => void } {
   const ref = usePanelRef();
   useEffect(() => {
     const panel = ref.current;
     if (panel === null || panel.isCollapsed() === folded) return;
     if (folded) panel.collapse();
+    else if (size) panel.resize(size);
     else panel.expand();
-  }, [folded, ref]);
+  }, [folded, ref, size]);
   const onResize = (): void => {
     const collapsed = ref.current?.isCollapsed() ?? folded;
     if (collapsed !== folded) onFold(collapsed);
@@ -154,7 +157,10 @@ function usePresenterSize(ref: ReturnType<typeof usePanelRef>): void {
 function Right({ places }: { readonly places: Places }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const folded = useLayout((state) => state.timelineFolded);
-  const fold = useFold(folded, foldTimeline);
+  const isStory = useWorld((state) => state.level === 'story');
+  const view = useCurrentView();
+  // The Story level keeps the lanes closed without changing what the user chose for the other levels.
+  const fold = useFold(folded || isStory, isStory ? () => undefined : foldTimeline, TIMELINE_SIZE);
   const layout = useDefaultLayout({ id: 'rows', storage: layoutStorage });
   usePresenterSize(fold.ref);
   const { narrator: Narrator, timeline: Timeline } = places;
@@ -166,6 +172,7 @@ function Right({ places }: { readonly places: Places }): React.JSX.Element {
       <Panel id="upper" minSize="12rem" className={styles['upper']}>
         <Region panel="stage" className={styles['stage']}>
           <ViewTabs />
+          {view === 'flow' && <Rail />}
           <StageArea />
         </Region>
         {!silent && (
@@ -174,12 +181,12 @@ function Right({ places }: { readonly places: Places }): React.JSX.Element {
           </Region>
         )}
       </Panel>
-      <SplitHandle id="resize-timeline" label={t('panels.resizeTimeline')} />
+      <SplitHandle id="resize-timeline" label={t('panels.resizeTimeline')} disabled={isStory} />
       <Panel
         id="timeline"
         panelRef={fold.ref}
         onResize={fold.onResize}
-        defaultSize={TIMELINE_SIZE}
+        defaultSize={isStory ? '3rem' : TIMELINE_SIZE}
         minSize="7rem"
         maxSize="60%"
         collapsible

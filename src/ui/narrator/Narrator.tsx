@@ -2,9 +2,11 @@ import { useTranslation } from 'react-i18next';
 import { hasFinishedLessons, useLesson } from '../../lessons/state.ts';
 import { useWorld, world } from '../../state/store.ts';
 import type { WorldState } from '../../state/store.ts';
-import type { Narration } from '../../protocol/index.ts';
+import type { Narration, StoryFrame } from '../../protocol/index.ts';
 import { Button } from '../shared/Button.tsx';
 import { inspectMessage } from '../views/flow/inspect.ts';
+import { BackToStory, CaptionSign, CaptionText, StoryActions } from '../story/StoryCaption.tsx';
+import { useFrame } from '../story/useFrame.ts';
 import { useSentence } from './sentence.ts';
 import styles from './Narrator.module.css';
 
@@ -35,15 +37,34 @@ function useSaid(): Said {
   return { text: t(model.inputs.length > 0 && (playing || !model.quiet) ? 'given' : 'idle') };
 }
 
+/** Outcomes that would give away what a troubleshooting lesson asks the learner to find. */
+const SPOILERS: ReadonlySet<string> = new Set(['noScheduler', 'noControllers']);
+
+function useToldFrame(): StoryFrame | undefined {
+  const frame = useFrame();
+  const inLesson = useLesson((state) => state.lesson !== undefined);
+  const isWell = useWorld((state) => state.status === 'ready' && !state.slow);
+  return isWell && !(inLesson && SPOILERS.has(frame?.caption.code ?? '')) ? frame : undefined;
+}
+
 /** One sentence for this beat, the way to its reason, and the way back along its causes. */
 export function Narrator(): React.JSX.Element {
   const { t } = useTranslation('narrator');
   const { text, message } = useSaid();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
+  const frame = useToldFrame();
   return (
     <div className={styles['narrator']}>
-      <p className={styles['sentence']} aria-live="polite" title={text} data-testid="narrator">
-        {text}
+      {frame && <CaptionSign frame={frame} />}
+      <p
+        className={styles['sentence']}
+        aria-live="polite"
+        title={frame ? undefined : text}
+        data-testid="narrator"
+        data-step={frame?.caption.code}
+        data-result={frame?.result}
+      >
+        {frame ? <CaptionText frame={frame} /> : text}
       </p>
       {slow && (
         <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.restart()}>
@@ -51,7 +72,8 @@ export function Narrator(): React.JSX.Element {
         </Button>
       )}
       <FirstLesson />
-      {message && (
+      {frame && <StoryActions frame={frame} />}
+      {message && !frame && (
         <div className={styles['ways']}>
           <Button small look="outlined" onClick={() => inspectMessage(message.messageId)} data-testid="why">
             {t('why')}
@@ -61,6 +83,7 @@ export function Narrator(): React.JSX.Element {
           </Button>
         </div>
       )}
+      <BackToStory />
     </div>
   );
 }

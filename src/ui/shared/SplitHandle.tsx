@@ -7,10 +7,14 @@ export function SplitHandle({
   label,
   upright,
   id,
+  disabled,
 }: {
   readonly label: string;
   readonly upright?: boolean;
   readonly id: string;
+  readonly disabled?: boolean;
 }): React.JSX.Element {
-  return <Separator id={id} aria-label={label} className={cx(styles['handle'], styles[upright ? 'upright' : 'level'])} />;
+  return (
+    <Separator id={id} disabled={disabled} aria-label={label} className={cx(styles['handle'], styles[upright ? 'upright' : 'level'])} />
+  );
 }

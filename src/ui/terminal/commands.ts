@@ -131,14 +131,14 @@ const interrupted = (signal: AbortSignal): Promise<undefined> =>
 
 /**
  * What only reads is answered at once from a copy of the world, and is given nevertheless, so that it is seen; but not at an
- * earlier moment, where it would cut the known future off. Everything else takes as long as it is shown.
+ * earlier moment, where it would cut the known future off. Nor while the story is still on its way to the moment that answered.
  */
 export async function kubectl(entry: number, line: CommandLine, hear: (said: Said) => void, signal: AbortSignal): Promise<Said> {
-  const { output, follows, changes } = await world.query({ ...line, type: 'look' });
+  const { output, follows, changes, ahead } = await world.query({ ...line, type: 'look' });
   const before = useWorld.getState();
   const input: Kubectl = { ...line, type: 'kubectl', ...(!changes && { looks: true }) };
   if (output) {
-    if (!isInThePast(before)) void give(input, entry, false).catch(() => undefined);
+    if (!isInThePast(before) && (!ahead || line.program)) void give(input, entry, false).catch(() => undefined);
     return output;
   }
   if (follows && isInThePast(before)) throw new Error(i18next.t('past', { ns: 'terminal' }));

@@ -1,13 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../state/player.ts';
 import { useWorld, world } from '../../state/store.ts';
+import { LEVELS } from '../../state/level.ts';
 import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { Menu, MenuChoices, MenuHeading, MenuLine } from '../shared/Menu.tsx';
 
-/** Where there is no room for two fields: how far a step goes and how fast playing is, in one menu. */
+/** The level, the size of a step and the speed in one menu, for a narrow transport. */
 export function PaceMenu(): React.JSX.Element {
-  const { t } = useTranslation('timeline');
+  const { t } = useTranslation(['timeline', 'story']);
+  const level = useWorld((state) => state.level);
   const granularity = useWorld((state) => state.granularity);
   const { mode, speed } = useWorld((state) => state.pace);
   const shown = t(mode === 'beats' ? 'beats' : 'realtime', { speed });
@@ -24,6 +26,13 @@ export function PaceMenu(): React.JSX.Element {
         </Button>
       }
     >
+      <MenuHeading>{t('story:levels')}</MenuHeading>
+      <MenuChoices
+        value={level}
+        options={LEVELS.map((value) => ({ value, label: t(`story:level.${value}`) }))}
+        onChoose={(value) => world.setLevel(value)}
+      />
+      <MenuLine />
       <MenuHeading>{t('by')}</MenuHeading>
       <MenuChoices
         value={granularity}

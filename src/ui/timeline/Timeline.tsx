@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useWorld } from '../../state/store.ts';
 import { useLayout } from '../frame/layout.ts';
 import { Lanes } from './Lanes.tsx';
 import { MessageList } from './MessageList.tsx';
@@ -7,16 +8,17 @@ import styles from './Timeline.module.css';
 import { Transport } from './Transport.tsx';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
 
-/** What happened and when: the transport, and a lane for each component. Folded, only the transport stays. */
+/** What happened and when: the transport, and a lane for each component. Folded, and at the Story level, only the transport stays. */
 export function Timeline(): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const folded = useLayout((state) => state.timelineFolded);
+  const isStory = useWorld((state) => state.level === 'story');
   const [asList, setAsList] = useState(false);
   usePlaybackKeys();
   return (
     <div className={styles['timeline']}>
       <Transport asList={asList} onList={setAsList} />
-      {!folded && (asList ? <MessageList /> : <Lanes label={t('lanes')} nodesLabel={t('nodes')} />)}
+      {!folded && !isStory && (asList ? <MessageList /> : <Lanes label={t('lanes')} nodesLabel={t('nodes')} />)}
     </div>
   );
 }

@@ -9,11 +9,15 @@ import { useSize } from '../shared/useSize.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { foldTimeline, useLayout } from '../frame/layout.ts';
 import { formatVirtualTime } from '../frame/virtualTime.ts';
+import { ChapterBar } from '../story/ChapterBar.tsx';
+import { LevelSwitch } from '../story/LevelSwitch.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import styles from './Timeline.module.css';
 
 /** Narrower than this the two fields become one menu. */
-const FIELDS_FROM_PX = 800;
+const FIELDS_FROM_PX = 840;
+/** Narrower than this the levels are only in that menu. */
+const LEVELS_FROM_PX = 680;
 const BARE_PX = 460;
 /** What the rest needs with the clock. */
 const CLOCK_PX = 320;
@@ -27,6 +31,7 @@ interface Room {
   readonly told: boolean;
   /** There is room for fields with their names. */
   readonly roomy: boolean;
+  readonly levels: boolean;
 }
 
 function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
@@ -35,20 +40,66 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   const scale = useUiScale();
   // Before the first measure nothing is known; the fields are what most visitors will have.
   const isWider = (px: number): boolean => width === 0 || width >= px;
-  return { tight: !isWider(BARE_PX * scale), told: isWider(CLOCK_PX * scale), roomy: !presenter && isWider(FIELDS_FROM_PX) };
+  return {
+    tight: !isWider(BARE_PX * scale),
+    told: isWider(CLOCK_PX * scale),
+    roomy: !presenter && isWider(FIELDS_FROM_PX),
+    levels: isWider(LEVELS_FROM_PX * scale),
+  };
 }
 
 /** Play, step, step back; how far a step goes and how fast playing is; the clock. */
 export function Transport({ asList, onList }: { readonly asList: boolean; readonly onList: (asList: boolean) => void }): React.JSX.Element {
   const { t } = useTranslation('timeline');
-  const ready = useWorld((state) => state.status === 'ready');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
-  const folded = useLayout((state) => state.timelineFolded);
+  const isStory = useWorld((state) => state.level === 'story');
+  const folded = useLayout((state) => state.timelineFolded) || isStory;
   const presenter = usePreferences((state) => state.presenter);
   const bar = useRef<HTMLDivElement>(null);
-  const { tight, told, roomy } = useRoom(bar);
+  const { tight, told, roomy, levels } = useRoom(bar);
+  /** The lanes and the list show messages, so asking for them leaves the Story level. */
+  const unfold = (): void => {
+    if (isStory) world.setLevel('messages');
+    foldTimeline(false);
+  };
   return (
     <div ref={bar} className={styles['transport']} role="toolbar" aria-label={t('transport')}>
+      <Moves tight={tight} />
+      {isStory && !tight && <ChapterBar />}
+      {roomy && !isStory && <StepBy />}
+      {roomy ? <Speed /> : <PaceMenu />}
+      {told && <Clock brief={tight || isStory || !roomy} />}
+      {(!isStory || tight) && <span className={styles['room']} />}
+      {past && <Fork />}
+      {levels && <LevelSwitch />}
+      {!presenter && !tight && (
+        <IconButton
+          icon="list"
+          label={asList && !isStory ? t('asLanes') : t('asList')}
+          aria-pressed={asList && !isStory}
+          onClick={() => {
+            onList(isStory || !asList);
+            if (isStory) unfold();
+          }}
+          data-testid="timeline-list"
+        />
+      )}
+      <IconButton
+        icon={folded ? 'unfoldUp' : 'foldDown'}
+        label={folded ? t('unfold') : t('fold')}
+        onClick={() => (folded ? unfold() : foldTimeline(true))}
+        data-testid="fold-timeline"
+      />
+    </div>
+  );
+}
+
+function Moves({ tight }: { readonly tight: boolean }): React.JSX.Element {
+  const { t } = useTranslation('timeline');
+  const ready = useWorld((state) => state.status === 'ready');
+  const past = useWorld((state) => state.model.position < state.model.endPosition);
+  return (
+    <>
       {!tight && (
         <IconButton
           icon="toStart"
@@ -76,33 +127,7 @@ export function Transport({ asList, onList }: { readonly asList: boolean; readon
           data-testid="to-end"
         />
       )}
-      {roomy ? (
-        <>
-          <StepBy />
-          <Speed />
-        </>
-      ) : (
-        <PaceMenu />
-      )}
-      {told && <Clock brief={tight} />}
-      <span className={styles['room']} />
-      {past && <Fork roomy={roomy} />}
-      {!presenter && !tight && (
-        <IconButton
-          icon="list"
-          label={asList ? t('asLanes') : t('asList')}
-          aria-pressed={asList}
-          onClick={() => onList(!asList)}
-          data-testid="timeline-list"
-        />
-      )}
-      <IconButton
-        icon={folded ? 'unfoldUp' : 'foldDown'}
-        label={folded ? t('unfold') : t('fold')}
-        onClick={() => foldTimeline(!folded)}
-        data-testid="fold-timeline"
-      />
-    </div>
+    </>
   );
 }
 
@@ -128,16 +153,9 @@ function Play({ tight }: { readonly tight: boolean }): React.JSX.Element {
 }
 
 /** From a moment in the past another future can begin. */
-function Fork({ roomy }: { readonly roomy: boolean }): React.JSX.Element {
+function Fork(): React.JSX.Element {
   const { t } = useTranslation('timeline');
-  const common = { icon: 'fork', hint: t('forkHint'), onClick: () => void world.fork(), 'data-testid': 'fork' } as const;
-  return roomy ? (
-    <Button {...common} small>
-      {t('fork')}
-    </Button>
-  ) : (
-    <IconButton {...common} label={t('fork')} />
-  );
+  return <IconButton icon="fork" label={t('fork')} hint={t('forkHint')} onClick={() => void world.fork()} data-testid="fork" />;
 }
 
 function StepBy(): React.JSX.Element {
@@ -162,8 +180,14 @@ function Speed(): React.JSX.Element {
   const { mode, speed } = useWorld((state) => state.pace);
   return (
     <label className={styles['field']}>
-      <span>{t('speed')}</span>
-      <select value={`${mode} ${speed}`} data-testid="speed" onChange={(event) => world.setPace(paceOf(event.target.value))}>
+      <span className={styles['hidden']}>{t('speed')}</span>
+      <select
+        value={`${mode} ${speed}`}
+        title={t('speed')}
+        className={mode === 'beats' ? styles['short'] : undefined}
+        data-testid="speed"
+        onChange={(event) => world.setPace(paceOf(event.target.value))}
+      >
         <optgroup label={t('byBeat')}>
           {BEAT_SPEEDS.map((each) => (
             <option key={each} value={`beats ${each}`}>

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import type { Granularity } from '../../protocol/index.ts';
 import { useWorld, world } from '../../state/store.ts';
 import { isTyping, listShortcuts } from '../shared/shortcuts.ts';
 
@@ -24,16 +25,22 @@ function belongsToControl(event: KeyboardEvent): boolean {
   return event.key === ' ' && target.closest('button,a,summary,[role=button]') !== null;
 }
 
+const PLAIN_STEPS = { story: 'story', requests: 'call', messages: 'message' } as const;
+
+function granularityOf({ shiftKey, altKey }: KeyboardEvent): Granularity | 'story' {
+  return shiftKey ? 'request' : altKey ? 'phase' : PLAIN_STEPS[useWorld.getState().level];
+}
+
 function handle(event: KeyboardEvent): boolean {
   switch (event.key) {
     case ' ':
       world.toggle();
       return true;
     case 'ArrowRight':
-      void world.step(event.shiftKey ? 'request' : event.altKey ? 'phase' : 'message');
+      void world.step(granularityOf(event));
       return true;
     case 'ArrowLeft':
-      void world.stepBack(event.shiftKey ? 'request' : event.altKey ? 'phase' : 'message');
+      void world.stepBack(granularityOf(event));
       return true;
     case 'Home':
       void world.seek({ position: 0 });
@@ -43,7 +50,8 @@ function handle(event: KeyboardEvent): boolean {
       return true;
     case 'q':
     case 'Q':
-      void (event.shiftKey ? world.stepBack('quiet') : world.step('quiet'));
+      if (event.shiftKey) void world.stepBack('quiet');
+      else void (useWorld.getState().level === 'story' ? world.skipToResult() : world.step('quiet'));
       return true;
     default:
       return false;

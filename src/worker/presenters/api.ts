@@ -10,6 +10,7 @@ import { isForegroundChange, isForegroundRequest, isRead } from './background.ts
 import { internal } from './calls.ts';
 import { receiverKind } from './presenter.ts';
 import type { Presenters } from './presenter.ts';
+import { requestFindings, responseFindings, watchEventFindings } from '../story/message-milestones.ts';
 
 const HTTP_VERBS: Readonly<Record<RequestVerb, string>> = {
   get: 'GET',
@@ -28,6 +29,7 @@ export const API_PRESENTERS = {
     label: requestLabel,
     foreground: isForegroundRequest,
     caption: requestCaption,
+    story: requestFindings,
   },
   'api-response': {
     kind: (_, entry, kernel) => {
@@ -36,6 +38,7 @@ export const API_PRESENTERS = {
     },
     label: ({ code }) => (code === 0 ? 'refused' : `${code}`),
     foreground: followsForegroundRequest,
+    story: responseFindings,
     response: true,
     // A 404 for a GET is an answer, not a refusal.
     refused: ({ code }, entry, kernel) =>
@@ -48,6 +51,7 @@ export const API_PRESENTERS = {
     foreground: (event, entry, kernel) =>
       event.event !== 'BOOKMARK' && actsOn(receiverKind(kernel, entry), event) && isForegroundChange(event.resource, entry, kernel),
     caption: ({ event, resource, object }) => [`watch_${event}`, { resource, kind: object.kind, name: object.metadata.name ?? '' }],
+    story: watchEventFindings,
   },
   'watch-end': internal('watch-end'),
   'watch-stop': internal('watch-stop'),

@@ -5,6 +5,7 @@ import type { PodTimer } from '../../sim/node/kubelet/state.ts';
 import { requestBehind } from '../request-behind.ts';
 import { backgroundCall, call, callCaption, internal, responseTo } from './calls.ts';
 import type { Presenters } from './presenter.ts';
+import { sandboxFindings, stopFindings } from '../story/message-milestones.ts';
 
 export const CRI_PRESENTERS = {
   'cri-status': backgroundCall('Status'),
@@ -16,7 +17,7 @@ export const CRI_PRESENTERS = {
   'cri-update-runtime-config': backgroundCall('UpdateRuntimeConfig'),
   'cri-update-runtime-config-response': responseTo(backgroundCall('UpdateRuntimeConfig')),
 
-  'cri-run-pod-sandbox': call('RunPodSandbox'),
+  'cri-run-pod-sandbox': { ...call('RunPodSandbox'), story: sandboxFindings },
   'cri-run-pod-sandbox-response': responseTo(call('RunPodSandbox')),
   'cri-stop-pod-sandbox': call('StopPodSandbox'),
   'cri-stop-pod-sandbox-response': responseTo(call('StopPodSandbox')),
@@ -43,7 +44,7 @@ export const CRI_PRESENTERS = {
   'cri-create-container-response': responseTo(call('CreateContainer')),
   'cri-start-container': call('StartContainer'),
   'cri-start-container-response': responseTo(call('StartContainer')),
-  'cri-stop-container': call('StopContainer'),
+  'cri-stop-container': { ...call('StopContainer'), story: stopFindings },
   'cri-stop-container-response': responseTo(call('StopContainer')),
   'cri-remove-container': call('RemoveContainer'),
   'cri-remove-container-response': responseTo(call('RemoveContainer')),

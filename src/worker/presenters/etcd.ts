@@ -10,6 +10,7 @@ import { isForegroundChange, isForegroundTxn, mainOperation, resourceOf } from '
 import { internal } from './calls.ts';
 import { instanceAt } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
+import { etcdEventFindings } from '../story/object-milestones.ts';
 
 export const ETCD_PRESENTERS = {
   'etcd-txn': {
@@ -47,6 +48,7 @@ export const ETCD_PRESENTERS = {
     label: ({ events: [first] }) => `${first?.type ?? 'event'} ${resourceOf(first?.kv.key ?? '')}`,
     foreground: ({ events: [first] }, entry, kernel) => first !== undefined && isForegroundChange(resourceOf(first.kv.key), entry, kernel),
     caption: watchEventCaption,
+    story: etcdEventFindings,
   },
   'etcd-watch': internal('etcd-watch'),
   'etcd-cancel-watch': internal('etcd-cancel-watch'),

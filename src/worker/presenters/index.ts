@@ -16,6 +16,8 @@ import type { Column, Presenter, PresenterTable } from './presenter.ts';
 import { RAFT_PRESENTERS } from './raft.ts';
 import { STORAGE_PRESENTERS } from './storage.ts';
 import { STREAM_PRESENTERS } from './streams.ts';
+import { NO_FINDINGS } from '../story/milestone.ts';
+import type { Finding } from '../story/milestone.ts';
 
 const TABLE: PresenterTable = {
   ...API_PRESENTERS,
@@ -69,4 +71,9 @@ export function narrate(kernel: Kernel, entry: TraceEntry): Narration {
   const [from, to] = [kernel.actorId(entry.from), kernel.actorId(entry.to)];
   const common = { from, to, fromKind: kindOf(from), toKind: kindOf(to), node: instanceAt(kernel, entry) };
   return { messageId: entry.id, code, params: { ...common, ...params } };
+}
+
+/** Returns what a message means for the story. */
+export function findingsOf(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  return presenterOf(entry).story?.(kernel, entry) ?? NO_FINDINGS;
 }

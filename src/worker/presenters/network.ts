@@ -8,12 +8,13 @@ import { requestBehind } from '../request-behind.ts';
 import { backgroundCall, call, responseTo, scalarFields } from './calls.ts';
 import { receiverKind, senderKind } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
+import { networkFindings } from '../story/message-milestones.ts';
 
 export const NETWORK_PRESENTERS = {
   'cni-config': backgroundCall('CONFIG'),
   'cni-config-response': responseTo(backgroundCall('CONFIG')),
   'cni-add': call('ADD'),
-  'cni-add-response': responseTo(call('ADD')),
+  'cni-add-response': { ...responseTo(call('ADD')), story: networkFindings },
   'cni-del': call('DEL'),
   'cni-del-response': responseTo(call('DEL')),
 

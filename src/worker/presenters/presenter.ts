@@ -3,6 +3,7 @@ import type { MessageKind, Narration } from '../../protocol/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { MessageOf, MessageType } from '../../sim/wire/message.ts';
+import type { Finding } from '../story/milestone.ts';
 
 /** A constant, or a function of the message and its place in the trace. */
 export type Column<M, T> = T | ((message: M, entry: TraceEntry, kernel: Kernel) => T);
@@ -21,6 +22,8 @@ export interface Presenter<M> {
   readonly response?: true;
   readonly refused?: Column<M, boolean>;
   readonly caption: Column<M, Caption>;
+  /** Reads the milestones that story steps are made of. A message without any folds into the step around it. */
+  readonly story?: (kernel: Kernel, entry: TraceEntry) => readonly Finding[];
 }
 
 export type PresenterTable = { readonly [T in MessageType]: Presenter<MessageOf<T>> };

@@ -23,7 +23,7 @@ import { requestStory, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
 import { cellsOf, kindAt } from '../picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling.ts';
-import { look, tryOut } from './dry-run.ts';
+import { tryOut } from './dry-run.ts';
 import type {
   Answer,
   CauseStep,
@@ -40,7 +40,7 @@ const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
 
 /** Answers a question about the world at the playhead; never moves it (except for whole attempt tables, see explain). */
-export function answer(session: Session, picture: Picture, query: Query): Answer {
+export function answer(session: Session, picture: Picture, query: Exclude<Query, { readonly type: 'look' | 'storyStep' }>): Answer {
   const etcd = etcdIn(session.kernel);
   switch (query.type) {
     case 'object':
@@ -63,8 +63,6 @@ export function answer(session: Session, picture: Picture, query: Query): Answer
       return find(picture, query.text, query.limit);
     case 'tryOut':
       return { type: 'tryOut', ...tryOut(session.kernel, query.args, query.files) };
-    case 'look':
-      return { type: 'look', ...look(session.kernel, query) };
     case 'attempts':
       return attemptsAnswer(session, query.pod, query.limit);
     case 'attempt':

@@ -38,9 +38,16 @@ import type {
 /** The attempts of a pod (of all pods when `pod` is empty), the newest first. */
 export function attemptsAnswer(session: Session, pod: string, limit: number): AttemptsAnswer {
   const found: { readonly id: MessageId; readonly explanation: AttemptExplanation }[] = [];
-  session.kernel.trace.eachExplained((id, explanations) => {
+  const { trace } = session.kernel;
+  // The trace also holds attempts that the story has only looked ahead to.
+  const endUs = trace.get(trace.idAt(session.endPosition))?.deliverUs ?? Infinity;
+  trace.eachExplained((id, explanations) => {
     for (const each of explanations) {
-      if (each.about === 'attempt' && (pod === '' || (each as AttemptExplanation).attempt.pod === pod))
+      if (
+        each.about === 'attempt' &&
+        (pod === '' || (each as AttemptExplanation).attempt.pod === pod) &&
+        (trace.get(id)?.deliverUs ?? 0) <= endUs
+      )
         found.push({ id, explanation: each as AttemptExplanation });
     }
   });

@@ -1,5 +1,5 @@
-import { isQuiet } from '../protocol/index.ts';
-import type { SessionInput } from '../protocol/index.ts';
+import { isQuiet } from './inputs.ts';
+import type { SessionInput } from './session.ts';
 
 /** While playing, this much silence means that the cluster has come to rest. */
 const QUIET_US = 12_000_000;
@@ -36,8 +36,8 @@ function noticedWithinUs(input: SessionInput['input']): number {
 }
 
 /** Whether something in the cluster acts on what is measured. */
-export function isAutoscaled(objects: ReadonlyMap<string, unknown>): boolean {
-  for (const key of objects.keys()) if (key.startsWith('horizontalpodautoscalers.')) return true;
+export function isAutoscaled(objectKeys: Iterable<string>): boolean {
+  for (const key of objectKeys) if (key.startsWith('horizontalpodautoscalers.')) return true;
   return false;
 }
 

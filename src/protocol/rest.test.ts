@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SessionInput, UserInput } from '../protocol/index.ts';
+import type { SessionInput, UserInput } from './index.ts';
 import { isAutoscaled, restHorizonUs } from './rest.ts';
 
 const at = (seconds: number, input: UserInput): SessionInput => ({ position: 0, atUs: seconds * 1e6, input });
@@ -17,7 +17,7 @@ describe('the silence that means rest', () => {
       ['pods/default/web', 1],
       ['horizontalpodautoscalers.autoscaling/default/web', 1],
     ]);
-    expect(restHorizonUs([], 0, isAutoscaled(objects))).toBeGreaterThan(30e6);
+    expect(restHorizonUs([], 0, isAutoscaled(objects.keys()))).toBeGreaterThan(30e6);
   });
 
   it('outlasts the five minutes after which an autoscaler removes pods', () => {

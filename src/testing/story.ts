@@ -1,0 +1,73 @@
+// Plays stories on a worker host, as the page does.
+import { createInstance } from 'i18next';
+import * as en from '../i18n/en/index.ts';
+import * as zhCN from '../i18n/zh-CN/index.ts';
+import type { Language } from '../i18n/index.ts';
+import type { Command, StoryFrame, StoryMove, Update, UserInput, WorldConfig } from '../protocol/index.ts';
+import { DEFAULT_CONFIG } from '../state/config.ts';
+import { EMPTY_MODEL, applyUpdate } from '../view/model.ts';
+import type { Model } from '../view/model.ts';
+import { captionParts, readingMs } from '../view/story/caption.ts';
+import type { CaptionPart } from '../view/story/caption.ts';
+import { WorldHost } from '../worker/host.ts';
+
+const i18n = createInstance();
+void i18n.init({ resources: { en, 'zh-CN': zhCN }, lng: 'en', initAsync: false, interpolation: { escapeValue: false } });
+
+function partsOf({ caption }: StoryFrame, language: Language): readonly CaptionPart[] {
+  void i18n.changeLanguage(language);
+  return captionParts(caption, i18n);
+}
+
+export const captionText = (frame: StoryFrame, language: Language = 'en'): string =>
+  partsOf(frame, language)
+    .map(({ text }) => text)
+    .join('');
+
+/** The time that the player schedules for these steps at the default speed. */
+export const scheduledMs = (frames: readonly StoryFrame[], language: Language): number =>
+  frames.reduce((sum, frame) => sum + readingMs(partsOf(frame, language)), 0);
+
+export const command = (line: string): UserInput => ({ type: 'kubectl', args: line.split(' '), files: [] });
+export const apply = (text: string): UserInput => ({
+  type: 'kubectl',
+  args: ['apply', '-f', 'app.yaml'],
+  files: [{ name: 'app.yaml', text }],
+});
+
+const MAX_STEPS = 60;
+
+export class StoryPlayer {
+  readonly host: WorldHost;
+  model: Model;
+
+  constructor(config: WorldConfig = DEFAULT_CONFIG) {
+    this.host = new WorldHost(config);
+    this.model = applyUpdate(EMPTY_MODEL, this.host.jumped());
+  }
+
+  send(message: Exclude<Command, { readonly type: 'open' }>): Update {
+    const reply = this.host.handle(message);
+    if (reply.type !== 'update') throw new Error(`${message.type} was answered with ${JSON.stringify(reply)}`);
+    this.model = applyUpdate(this.model, reply);
+    return reply;
+  }
+
+  give(input: UserInput | string): void {
+    this.send({ type: 'input', input: typeof input === 'string' ? command(input) : input });
+  }
+
+  move(move: StoryMove, playing = true): StoryFrame {
+    const { story } = this.send({ type: 'story', move, playing });
+    if (!story) throw new Error('there is no story step here');
+    return story;
+  }
+
+  /** Gives an input and plays until its outcome. */
+  tell(input: UserInput | string): readonly StoryFrame[] {
+    this.give(input);
+    const frames = [this.move('next')];
+    while (!frames.at(-1)?.result && frames.length < MAX_STEPS) frames.push(this.move('next'));
+    return frames;
+  }
+}

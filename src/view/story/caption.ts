@@ -1,0 +1,81 @@
+// Words a story caption, and works out how long it takes to read.
+import type { i18n as I18n } from 'i18next';
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import type en from '../../i18n/en/story.ts';
+import type { Caption, CaptionCode } from '../../protocol/index.ts';
+
+/** A run of text. One that names a workload is drawn in its identity colour. */
+export interface CaptionPart {
+  readonly text: string;
+  readonly workload?: string;
+}
+
+type Key = keyof typeof en.say;
+/** Does not compile if a code has no English sentence. */
+type Worded<Code extends string> = Code extends Key ? Code : `${Code}_other` extends Key ? Code : never;
+const worded = (code: CaptionCode): Worded<CaptionCode> => code;
+
+/** Surround the index of a workload in the translated text. Names of objects cannot contain them. */
+const [OPEN, CLOSE] = ['\uE000', '\uE001'];
+const MARKED = /\uE000(\d+)\uE001/;
+const NAMED_WORKLOADS = 2;
+const WORKLOAD_KIND = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob|Pod)$/;
+const ACTOR_PARAMS = ['component', 'part', 'a', 'b'];
+
+const nameOf = (workload: string): string => workload.slice(workload.indexOf('/') + 1);
+const mark = (index: number): string => `${OPEN}${index}${CLOSE}`;
+
+export function captionParts({ code, params, workloads }: Caption, i18n: I18n): readonly CaptionPart[] {
+  const t = i18n.t as unknown as (key: string, values?: object) => string;
+  const values: Record<string, string | number> = { ...params };
+  const names = workloads.slice(0, NAMED_WORKLOADS).map((_, index) => mark(index));
+  const others = workloads.length - names.length;
+  const list = names.join(i18n.language === 'en' ? (others > 0 ? ', ' : ' and ') : '、');
+  values['app'] = others > 0 ? t('story:andMore', { names: list, others }) : list;
+  const named = workloads.findIndex((workload) => nameOf(workload) === params['name']);
+  if (named >= 0 && WORKLOAD_KIND.test(String(params['kind'])) && !/service|endpoints/i.test(code)) values['name'] = mark(named);
+  if (params['why']) values['why'] = t(`story:why.${params['why']}`);
+  if (typeof params['seconds'] === 'number') {
+    const seconds = params['seconds'];
+    values['time'] = seconds >= 120 ? t('story:minutes', { minutes: Math.round(seconds / 60) }) : t('story:seconds', { seconds });
+  }
+  for (const name of ACTOR_PARAMS) if (params[name]) values[name] = actorName(String(params[name]), t);
+  const text = t(`story:say.${keyOf(worded(code), params['count'], i18n)}`, { replace: values });
+  return tidy(text)
+    .split(MARKED)
+    .map((piece, index): CaptionPart => {
+      const workload = index % 2 === 1 ? workloads[Number(piece)] : undefined;
+      return workload === undefined ? { text: piece } : { text: nameOf(workload), workload };
+    })
+    .filter((part) => part.text !== '');
+}
+
+/** Chinese has no plural, but a sentence about one object can name it, so both languages choose their form here. */
+function keyOf(code: string, count: string | number | undefined, i18n: I18n): string {
+  const has = (key: string): boolean => i18n.getResource(i18n.language, 'story', `say.${key}`) !== undefined;
+  return [...(count === 1 ? [`${code}_one`] : []), `${code}_other`].find(has) ?? code;
+}
+
+function actorName(actor: string, t: (key: string, values?: object) => string): string {
+  const [kind, node] = [kindOf(actor), instanceOf(actor)];
+  return kind === 'etcd' && node !== '' ? node : t(`narrator:who.${kind}`, { node, defaultValue: actor });
+}
+
+/** Capitalises an article that begins a sentence, and removes spaces between Chinese characters. */
+function tidy(text: string): string {
+  return text.replace(/(^|\. )the /g, '$1The ').replace(/(?<=[\p{Script=Han}，。：]) (?=[\p{Script=Han}，。：])/gu, '');
+}
+
+/** 200 words a minute. */
+const WORD_MS = 300;
+/** 400 Chinese characters a minute. */
+const CHARACTER_MS = 150;
+const MIN_MS = 2_400;
+const MAX_MS = 8_000;
+
+export function readingMs(parts: readonly CaptionPart[]): number {
+  const text = parts.map((part) => part.text).join('');
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  const words = text.match(/[A-Za-z0-9][^\s\p{Script=Han}，。：（）]*/gu)?.length ?? 0;
+  return Math.min(MAX_MS, Math.max(MIN_MS, words * WORD_MS + characters * CHARACTER_MS));
+}

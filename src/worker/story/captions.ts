@@ -1,0 +1,198 @@
+// Chooses the sentence for a step, as a code with parameters that the page words.
+import type { ApiRequest } from '../../sim/wire/api.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import type { Caption, CaptionCode, CaptionParams } from '../../protocol/index.ts';
+import type { Group } from './groups.ts';
+import type { Milestone, MilestoneType } from './milestone.ts';
+import { unblocksController } from './phases.ts';
+
+type Choice = readonly [code: CaptionCode, params?: CaptionParams];
+
+const distinct = (values: readonly (string | number | undefined)[]): readonly string[] => [...new Set(values.filter(Boolean).map(String))];
+const ofType = (members: readonly Milestone[], ...types: readonly MilestoneType[]): readonly Milestone[] =>
+  members.filter(({ type }) => types.includes(type));
+const countKeys = (members: readonly Milestone[]): number => distinct(members.map(({ key }) => key)).length;
+
+/** The kinds that say most about an application come first. */
+const LEADING_KINDS = ['Node', 'Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'ReplicaSet', 'ReplicationController', 'Pod'];
+
+export function leadingObject(members: readonly Milestone[]): Milestone | undefined {
+  return LEADING_KINDS.map((kind) => members.find(({ params }) => params['kind'] === kind)).find(Boolean) ?? members[0];
+}
+
+export function captionOf(group: Group, episode: readonly Milestone[]): Caption {
+  const { members } = group;
+  const [code, params] = choose(group, episode);
+  const pods = members.filter(({ key }) => key.startsWith('pods/'));
+  return {
+    code,
+    params: { ...members.at(-1)?.params, count: countKeys(pods.length > 0 ? pods : members), ...params },
+    workloads: distinct((pods.length > 0 ? pods : members).map(({ workload }) => workload)),
+  };
+}
+
+const FAULTS: Readonly<Record<string, CaptionCode>> = {
+  'node-stop': 'nodeStop',
+  'node-start': 'nodeStart',
+  'node-add': 'nodeAdd',
+  'node-remove': 'nodeRemove',
+  'kubelet-stop': 'kubeletStop',
+  'kubelet-start': 'kubeletStart',
+  'component-stop': 'componentStop',
+  'component-start': 'componentStart',
+  'container-kill': 'containerKill',
+  'link-cut': 'linkCut',
+  link: 'linkSlow',
+  'link-restore': 'linkRestore',
+  'scheduler-configure': 'schedulerConfigure',
+  boot: 'boot',
+};
+
+const WARNINGS: Readonly<Record<string, CaptionCode>> = {
+  Unhealthy: 'probeFails',
+  PodFailed: 'podFails',
+  ProvisioningFailed: 'provisionFails',
+};
+
+function choose(group: Group, episode: readonly Milestone[]): Choice {
+  const { kind, members, wait } = group;
+  const first = members[0]?.params ?? {};
+  const last = members.at(-1)?.params ?? {};
+  switch (kind) {
+    case 'wait':
+      return wait ? [`wait_${wait.reason}`, { ...first, seconds: Math.round((wait.untilUs - wait.fromUs) / 1e6) }] : ['setting'];
+    case 'fault':
+      return [FAULTS[String(last['type'])] ?? 'setting'];
+    case 'submit':
+    case 'store':
+      return objectChoice(kind, members, episode);
+    case 'refused':
+      return [first['code'] === 0 ? 'unreachable' : Number(first['code']) >= 500 ? 'notStored' : 'refused', first];
+    case 'controllers':
+      return controllerChoice(members, episode);
+    case 'round':
+      return roundChoice(group);
+    case 'repeat':
+      return [members[0]?.type === 'cron' ? 'cronAgain' : 'autoscale', { ...first, times: group.total ?? 0 }];
+    case 'start':
+    case 'run':
+      return startChoice(kind, members);
+    case 'crash':
+      return [
+        last['ending'] === 'OOMKilled' ? 'outOfMemory' : last['restarts'] === 0 ? 'crashFinal' : last['exitCode'] === 0 ? 'exit' : 'crash',
+      ];
+    case 'crashAgain':
+      return [kind, { times: Math.max(...members.map(({ params }) => Number(params['times']))) }];
+    case 'pullFailedAgain':
+      return [kind, { times: members.filter(({ key }) => key === members[0]?.key).length + 1 }];
+    case 'warning':
+      return [WARNINGS[String(first['reason'])] ?? 'cannotStart', first];
+    case 'endpoints':
+      return endpointsChoice(members);
+    case 'nodeLost':
+      return [
+        first['silent'] === 0 ? 'nodeUnhealthy' : kind,
+        { ...first, node: distinct(ofType(members, kind).map(({ params }) => params['node'])).join(', ') },
+      ];
+    case 'stop':
+      return [kind, { count: distinct(members.map(({ params }) => params['node'])).length }];
+    case 'blocked':
+    case 'balancer':
+    case 'provision':
+    case 'nodeReady':
+    case 'notice':
+    case 'schedule':
+    case 'unschedulable':
+    case 'preempt':
+    case 'bind':
+    case 'place':
+    case 'volume':
+    case 'sandbox':
+    case 'network':
+    case 'init':
+    case 'ready':
+    case 'notReady':
+    case 'pullFailed':
+    case 'restart':
+    case 'complete':
+    case 'gone':
+      return [kind];
+    default:
+      // The other milestones of controllers are merged into their group.
+      return controllerChoice(members, episode);
+  }
+}
+
+function objectChoice(kind: 'submit' | 'store', members: readonly Milestone[], episode: readonly Milestone[]): Choice {
+  // A request names its resource; the stored object has the kind.
+  const stored = ofType(episode, 'store');
+  const objects = stored.length > 0 ? stored : members;
+  const params = leadingObject(objects)?.params ?? {};
+  const count = Math.max(1, countKeys(stored));
+  const verb = params['verb'];
+  const isRemoval = verb === 'delete' || verb === 'terminate';
+  if (kind === 'submit') return [isRemoval ? 'submitDelete' : verb === 'create' ? 'submit' : 'submitChange', { ...params, count }];
+  return [verb === 'terminate' ? 'storeTerminate' : isRemoval ? 'storeDelete' : 'store', { ...params, count }];
+}
+
+function controllerChoice(members: readonly Milestone[], episode: readonly Milestone[]): Choice {
+  const [created, deleted] = [ofType(members, 'create'), ofType(members, 'delete', 'evict')];
+  const objects = ofType(members, 'createObject');
+  const [trigger] = ofType(members, 'evict', 'autoscale', 'cron');
+  const counted = { ...created[0]?.params, count: created.length };
+  if (trigger?.type === 'evict') return [created.length > 0 ? 'evictAndReplace' : 'evict', { ...trigger.params, count: deleted.length }];
+  if (trigger) return [trigger.type === 'cron' ? 'cron' : 'autoscale', trigger.params];
+  if (created.length === 0) {
+    const collected =
+      ofType(members, 'deleteObject').length > 0 || episode.some(({ type, params }) => type === 'store' && params['verb'] === 'delete');
+    if (deleted.length > 0) return [collected ? 'collectPods' : 'deletePods', { count: deleted.length }];
+    if (ofType(members, 'adopt').length > 0) return ['adopt'];
+    const params = {
+      ...leadingObject(objects.length > 0 ? objects : members)?.params,
+      count: countKeys(objects.length > 0 ? objects : members),
+    };
+    return [objects.length > 0 ? 'createObjects' : collected ? 'collectObjects' : 'scaleObject', params];
+  }
+  if (deleted.length > 0) return ['replace', { ...counted, old: deleted.length }];
+  const workloads = new Set(created.map(({ workload }) => workload));
+  if (workloads.size > 1) return ['createForMany', counted];
+  const isReplacement = episode.some(
+    ({ type, params, workload }) => type === 'store' && params['verb'] === 'terminate' && workloads.has(workload),
+  );
+  if (isReplacement) return ['recreate', counted];
+  return [objects.some(({ params }) => params['kind'] === 'ReplicaSet') ? 'createReplicaSet' : 'createPods', counted];
+}
+
+function roundChoice({ members, total = 0, isLast }: Group): Choice {
+  const unblocking = members.findLast(unblocksController);
+  const params = { ...unblocking?.params, count: total };
+  const goesOn = members.some(({ type }) => type === 'create');
+  if (unblocking?.type === 'crash') return [goesOn ? 'roundRetry' : 'roundFailed', params];
+  if (unblocking?.type === 'complete') return [goesOn ? 'roundJob' : 'roundJobLast', params];
+  if (members.some(({ type }) => type === 'delete') && (!isLast || total === 1)) return ['roundReplace', params];
+  if (isLast && members.at(-1)?.type !== 'create') return ['roundLast', params];
+  return [goesOn ? 'roundNext' : 'roundLast', params];
+}
+
+function startChoice(kind: 'start' | 'run', members: readonly Milestone[]): Choice {
+  const images = distinct(ofType(members, 'start').map(({ params }) => params['image']));
+  if (kind === 'run') return [images.length > 0 ? 'run' : 'prepare'];
+  return images.length === 1 ? ['start', { image: images[0] ?? '' }] : ['startMany'];
+}
+
+function endpointsChoice(members: readonly Milestone[]): Choice {
+  const latest = [...new Map(members.map(({ key, params }) => [key, params])).values()];
+  const empty = latest.find((params) => params['ready'] === 0);
+  if (empty) return ['endpointsNone', empty];
+  return latest.length > 1 ? ['endpointsMany', { count: latest.length }] : ['endpoints', { count: latest[0]?.['ready'] ?? 0 }];
+}
+
+/** Describes an action that stores nothing by its messages. */
+export function exchangeCaption(messages: readonly TraceEntry[]): Caption {
+  const requests = messages.filter(({ body }) => body.type === 'api-request').map(({ body }) => body as ApiRequest);
+  const say = (code: CaptionCode): Caption => ({ code, params: { resource: requests.at(-1)?.resource ?? '' }, workloads: [] });
+  if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return say('stream');
+  if (requests.length > 0) return say('read');
+  if (messages.some(({ body }) => body.type.startsWith('login'))) return say('login');
+  return say(messages.some(({ body }) => body.type.startsWith('net-')) ? 'connect' : 'exchange');
+}

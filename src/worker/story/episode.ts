@@ -1,0 +1,110 @@
+// Turns a scanned episode into steps that cover it without a gap.
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { Caption, Rail, RailStage, StoryStep, ViewId } from '../../protocol/index.ts';
+import { captionOf, exchangeCaption } from './captions.ts';
+import { groupMilestones } from './groups.ts';
+import type { Group, GroupKind } from './groups.ts';
+import { exchangeWaves, wavesOf } from './hops.ts';
+import type { Milestone } from './milestone.ts';
+import { failureOf, stagesOf } from './rail.ts';
+import type { Scan } from './scan.ts';
+
+export interface PlannedStep {
+  readonly step: StoryStep;
+  /** `outcome` and `progress` describe the cluster at the end of the step, so they are worded when the playhead is there. */
+  readonly caption: Caption | 'outcome' | 'progress';
+  readonly stages: readonly RailStage[];
+  readonly failure: Rail['failure'];
+  /** The message that "Why?" explains; 0 if there is none. */
+  readonly messageId: number;
+}
+
+/** The time from a user's action, or from the previous rest, until the cluster rests. */
+export interface Episode {
+  readonly scan: Scan;
+  readonly steps: readonly PlannedStep[];
+}
+
+const BEST_VIEW: Partial<Readonly<Record<GroupKind, ViewId>>> = {
+  schedule: 'scheduling',
+  unschedulable: 'scheduling',
+  preempt: 'scheduling',
+  controllers: 'apps',
+  round: 'apps',
+  repeat: 'apps',
+  endpoints: 'apps',
+  provision: 'apps',
+};
+const MAX_FOCUS = 200;
+
+type Draft = Omit<PlannedStep, 'step'> & Omit<StoryStep, 'fromPosition'>;
+
+const PLAIN = { waves: [], focus: [], wait: undefined, view: 'flow', stages: [], failure: undefined, messageId: 0 } as const;
+
+function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[]): Draft {
+  const { kind, members, toPosition, wait } = group;
+  const waves = wavesOf(kernel, group);
+  const request = waves.flat().find((hop) => hop.kind === 'write' || hop.kind === 'node') ?? waves[0]?.[0];
+  const stages = stagesOf(members);
+  return {
+    toPosition,
+    waves,
+    wait,
+    focus: [...new Set(members.map(({ key }) => key).filter(Boolean))].slice(0, MAX_FOCUS),
+    view: BEST_VIEW[kind] ?? 'flow',
+    caption: captionOf(group, milestones),
+    // A long wait of the control plane is at none of the stages.
+    stages: wait && !stages.includes('run') ? [] : stages,
+    failure: failureOf(group),
+    messageId: request?.messageId ?? 0,
+  };
+}
+
+/** Tells the start of a large rollout step by step, and the bulk of it as one count. */
+function bulkDrafts(
+  kernel: Kernel,
+  { milestones, fromPosition, toPosition, lastMessagePosition, ending }: Scan,
+  isFirst: boolean,
+): readonly Draft[] {
+  const firstPod = milestones.findIndex(({ type, key }) => type !== 'store' && key.startsWith('pods/'));
+  const opening = isFirst ? milestones.slice(0, firstPod < 0 ? undefined : firstPod) : [];
+  const rest = milestones.slice(opening.length);
+  const end = ending === 'rest' ? lastMessagePosition : toPosition;
+  const drafts = groupMilestones(opening, fromPosition)
+    .filter((group) => group.toPosition < end)
+    .map((group) => draftOf(kernel, { ...group, toPosition: Math.min(group.toPosition, (rest[0]?.position ?? Infinity) - 1) }, opening));
+  if (end <= fromPosition) return drafts;
+  const waves = wavesOf(kernel, { kind: 'place', members: rest, toPosition });
+  return [...drafts, { ...PLAIN, toPosition: end, caption: 'progress', waves, stages: stagesOf(rest) }];
+}
+
+function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly Draft[] {
+  const { milestones, firstMessages, fromPosition, lastMessagePosition } = scan;
+  const [first] = milestones;
+  if (first?.params['type'] === 'boot') {
+    const group: Group = { kind: 'fault', members: [first], toPosition: Math.max(first.position, lastMessagePosition) };
+    return [{ ...draftOf(kernel, group, milestones), waves: exchangeWaves(kernel, firstMessages) }];
+  }
+  if (scan.ending === 'limit' || followsLimit) return bulkDrafts(kernel, scan, !followsLimit);
+  const groups = groupMilestones(milestones, fromPosition);
+  if (groups.length > 0 || firstMessages.length === 0) return groups.map((group) => draftOf(kernel, group, milestones));
+  const waves = exchangeWaves(kernel, firstMessages);
+  return [
+    { ...PLAIN, toPosition: lastMessagePosition, waves, caption: exchangeCaption(firstMessages), messageId: firstMessages[0]?.id ?? 0 },
+  ];
+}
+
+/** @param followsLimit whether the scan continues one that had too many messages */
+export function episodeOf(kernel: Kernel, scan: Scan, followsLimit: boolean): Episode {
+  const told = draftsOf(kernel, scan, followsLimit);
+  const hasOutcome = scan.ending === 'rest' || told.length === 0;
+  const drafts: readonly Draft[] = hasOutcome ? [...told, { ...PLAIN, toPosition: scan.toPosition, caption: 'outcome' }] : told;
+  const steps = drafts.map(({ waves, focus, wait, view, toPosition, ...rest }, index): PlannedStep => {
+    const range = {
+      fromPosition: drafts[index - 1]?.toPosition ?? scan.fromPosition,
+      toPosition: index === drafts.length - 1 ? scan.toPosition : toPosition,
+    };
+    return { ...rest, step: { ...range, waves, focus, wait, view } };
+  });
+  return { scan, steps };
+}

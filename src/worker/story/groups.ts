@@ -1,0 +1,219 @@
+// Groups milestones into the steps of a story: parallel pods share a step, and repeats fold into one.
+import type { Wait, WaitReason } from '../../protocol/index.ts';
+import type { Milestone, MilestoneType } from './milestone.ts';
+import { splitPhases, splitRounds, unblocksController } from './phases.ts';
+
+/** Most groups are named after their milestones. `place` and `run` each stand for several stages that are told at once. */
+export type GroupKind = MilestoneType | 'controllers' | 'place' | 'run' | 'round' | 'wait' | 'repeat';
+
+export interface Group {
+  readonly kind: GroupKind;
+  readonly members: readonly Milestone[];
+  readonly toPosition: number;
+  readonly wait?: Wait;
+  /** For a round, how many pods have unblocked the controller so far. For a repeat, how often the trigger has fired. */
+  readonly total?: number;
+  readonly isLast?: boolean;
+}
+
+type Merges = Partial<Readonly<Record<MilestoneType, GroupKind>>>;
+
+const DETAILED: Merges = {
+  createObject: 'controllers',
+  deleteObject: 'controllers',
+  scale: 'controllers',
+  autoscale: 'controllers',
+  cron: 'controllers',
+  create: 'controllers',
+  delete: 'controllers',
+  evict: 'controllers',
+  adopt: 'controllers',
+};
+const CONDENSED: Merges = {
+  ...DETAILED,
+  notice: 'place',
+  schedule: 'place',
+  bind: 'place',
+  volume: 'run',
+  sandbox: 'run',
+  network: 'run',
+  init: 'run',
+  start: 'run',
+};
+
+/** The stages that every pod passes in this order. Pods overlap, so a step of the pipeline ends with the last pod that passes it. */
+const PIPELINE: readonly GroupKind[] = [
+  'submit',
+  'store',
+  'controllers',
+  'notice',
+  'schedule',
+  'bind',
+  'place',
+  'volume',
+  'sandbox',
+  'network',
+  'init',
+  'start',
+  'run',
+  'ready',
+];
+
+/** Milestones that end a deliberate wait. */
+const WAITS: Partial<Readonly<Record<MilestoneType, WaitReason>>> = {
+  nodeLost: 'nodeGrace',
+  evict: 'toleration',
+  restart: 'crashBackOff',
+  pullFailedAgain: 'pullBackOff',
+  ready: 'probe',
+  gone: 'termination',
+  cron: 'schedule',
+  autoscale: 'metrics',
+  refused: 'timeout',
+};
+/** A shorter wait is not worth a step. */
+const MIN_WAIT_US = 3_000_000;
+const MAX_REPEATS = 2;
+
+const lastPosition = (members: readonly Milestone[]): number => members.at(-1)?.position ?? 0;
+
+function waitReasonOf(milestone: Milestone): WaitReason | undefined {
+  const { type, params, entry, sinceUs } = milestone;
+  if (entry.deliverUs - sinceUs < MIN_WAIT_US || params['probed'] === 0 || params['silent'] === 0) return undefined;
+  return type === 'autoscale' && Number(params['to']) < Number(params['from']) ? 'stabilization' : WAITS[type];
+}
+
+/** Makes one step for each kind of wait, at its first occurrence. It ends just before the activity that ends the wait. */
+function waitGroups(milestones: readonly Milestone[]): readonly Group[] {
+  const byReason = groupBy(milestones, waitReasonOf);
+  return [...byReason].flatMap(([reason, members]) => {
+    const [first] = members;
+    if (!first) return [];
+    const wait = { reason, fromUs: first.sinceUs, untilUs: first.entry.deliverUs };
+    return [
+      {
+        kind: 'wait' as const,
+        members: members.filter(({ sinceUs }) => sinceUs < wait.untilUs),
+        toPosition: first.burst.firstPosition - 1,
+        wait,
+      },
+    ];
+  });
+}
+
+function groupBy<K>(milestones: readonly Milestone[], keyOf: (milestone: Milestone) => K | undefined): Map<K, Milestone[]> {
+  const groups = new Map<K, Milestone[]>();
+  for (const milestone of milestones) {
+    const key = keyOf(milestone);
+    if (key === undefined) continue;
+    const group = groups.get(key);
+    if (group) group.push(milestone);
+    else groups.set(key, [milestone]);
+  }
+  return groups;
+}
+
+/** Decides which step tells a milestone; undefined if another step already implies it. */
+function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milestone: Milestone) => GroupKind | undefined {
+  const keysOf = (...types: readonly MilestoneType[]): ReadonlySet<string> =>
+    new Set(phase.filter(({ type }) => types.includes(type)).map(({ key }) => key));
+  const [crashed, looping, started, ready] = [keysOf('crash', 'crashAgain'), keysOf('crashAgain'), keysOf('start'), keysOf('ready')];
+  const ended = keysOf('crash', 'crashAgain', 'complete');
+  const restarted = keysOf('restart');
+  const firstStart = phase.find(({ type }) => type === 'start')?.position ?? 0;
+  const placed = keysOf('schedule');
+  const has = (type: MilestoneType): boolean => phase.some((each) => each.type === type);
+  const [creates, losesNode, stops] = [has('create'), has('nodeLost'), has('gone')];
+  const merges = isCondensed ? CONDENSED : DETAILED;
+  return (milestone) => {
+    const { type, key, params } = milestone;
+    switch (type) {
+      case 'ready':
+        if (crashed.has(key)) return looping.has(key) || !restarted.has(key) ? undefined : 'restart';
+        return started.has(key) && !waitReasonOf(milestone) ? (merges.start ?? 'start') : type;
+      case 'notReady':
+        return losesNode ? 'nodeLost' : ended.has(key) || ready.has(key) ? undefined : type;
+      case 'restart':
+        return looping.has(key) ? undefined : type;
+      case 'warning':
+        // A probe often fails once or twice while a program starts.
+        return ready.has(key) && !crashed.has(key) && params['reason'] === 'Unhealthy' ? undefined : type;
+      case 'unschedulable':
+        return placed.has(key) && params['why'] === 'claim' ? undefined : type;
+      case 'stop':
+        return creates || !stops ? undefined : type;
+      case 'gone':
+        return creates && !waitReasonOf(milestone) ? undefined : type;
+      case 'endpoints':
+        // A Service is told once its pods have had a chance to start.
+        return isCondensed || milestone.position < firstStart ? undefined : type;
+      default:
+        return merges[type] ?? type;
+    }
+  };
+}
+
+/** Ends each stage of the pipeline before the next one ends, even if a slower object passes it later. */
+function inPipelineOrder(byKind: ReadonlyMap<GroupKind, readonly Milestone[]>): readonly Group[] {
+  const ends = new Map<GroupKind, number>();
+  let next = Infinity;
+  for (const kind of PIPELINE.toReversed()) {
+    const end = byKind.get(kind)?.findLast(({ position }) => position < next)?.position;
+    if (end !== undefined) ends.set(kind, (next = end));
+  }
+  // Failures that only repeat are told when they first happen.
+  const endOf = (kind: GroupKind, members: readonly Milestone[]): number =>
+    kind === 'warning' || kind === 'blocked' || kind === 'refused' ? (members[0]?.position ?? 0) : lastPosition(members);
+  return [...byKind].map(([kind, members]) => ({ kind, members, toPosition: ends.get(kind) ?? endOf(kind, members) }));
+}
+
+function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Group[] {
+  const { head, rounds, gone } = splitRounds(phase);
+  const removesPods = phase.some(
+    ({ type, params }) => type === 'delete' || type === 'fault' || (type === 'store' && params['verb'] === 'terminate'),
+  );
+  // The stages are told one by one when the user asks for new pods, and in short when pods are replaced.
+  const isCondensed = !isFirst || removesPods;
+  const groups = inPipelineOrder(groupBy([...head, ...gone], kindChooser(phase, isCondensed)));
+  let total = 0;
+  const roundGroups = rounds.map((members, index): Group => {
+    total += members.filter(unblocksController).length;
+    return { kind: 'round', members, toPosition: lastPosition(members), total, isLast: index === rounds.length - 1 };
+  });
+  return [...groups, ...roundGroups];
+}
+
+/** Returns the steps for an episode's milestones, in the order of their ends. No two end at the same position. */
+export function groupMilestones(milestones: readonly Milestone[], fromPosition: number): readonly Group[] {
+  const groups = [...waitGroups(milestones)];
+  const fired = new Map<MilestoneType, number>();
+  for (const [index, phase] of splitPhases(milestones).entries()) {
+    const trigger = phase[0]?.type ?? 'fault';
+    const total = (fired.get(trigger) ?? 0) + 1;
+    fired.set(trigger, total);
+    if (total === 1 || (trigger !== 'autoscale' && trigger !== 'cron'))
+      groups.push(...phaseGroups(phase, index === 0 && trigger !== 'cron' && trigger !== 'autoscale'));
+    else {
+      if (total > MAX_REPEATS + 1)
+        groups.splice(
+          groups.findLastIndex(({ kind }) => kind === 'repeat'),
+          1,
+        );
+      groups.push({ kind: 'repeat', members: phase, toPosition: lastPosition(phase), total });
+    }
+  }
+  const sorted = groups.toSorted((a, b) => a.toPosition - b.toPosition);
+  // Where one message is two milestones, such as a start and an exit, the later one is told.
+  const distinct = sorted.filter(({ toPosition }, index) => toPosition > fromPosition && toPosition !== sorted[index + 1]?.toPosition);
+  return distinct.map((group, index) => withAftermath(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
+}
+
+/** Extends a step over the status writes that follow it, unless something new begins among them. */
+function withAftermath(group: Group, milestones: readonly Milestone[], nextEnd: number): Group {
+  const index = milestones.findLastIndex(({ position }) => position <= group.toPosition);
+  const burst = milestones[index]?.burst;
+  if (group.wait || !burst || burst.lastPosition >= nextEnd) return group;
+  const isNews = ({ type, position }: Milestone): boolean => position <= burst.lastPosition && type !== 'endpoints' && type !== 'notReady';
+  const next = milestones.slice(index + 1, index + 50).some(isNews);
+  return next ? group : { ...group, toPosition: Math.max(group.toPosition, burst.lastPosition) };
+}

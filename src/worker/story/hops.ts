@@ -1,0 +1,123 @@
+// Chooses the real messages that are drawn for a step.
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import type { Hop } from '../../protocol/index.ts';
+import { describe } from '../presenters/index.ts';
+import { senderOf } from '../marks.ts';
+import { nearestCause } from './causes.ts';
+import type { Group, GroupKind } from './groups.ts';
+import type { Milestone, MilestoneType } from './milestone.ts';
+import { isPodChange, unblocksController } from './phases.ts';
+
+/** A wave shows, for each milestone of one of these types, its nearest cause of one message type. */
+type Wave = readonly [of: readonly MilestoneType[] | 'all', message: string];
+
+const REQUEST: Wave = ['all', 'api-request'];
+const WRITE: Wave = ['all', 'etcd-txn'];
+const CONTROLLER_LOOP: readonly Wave[] = [['all', 'watch-event'], REQUEST, WRITE];
+const START: Wave = [['start', 'init', 'restart'], 'cri-start-container'];
+const NETWORK: Wave = [['network'], 'cni-add'];
+const SANDBOX: Wave = [['sandbox'], 'cri-run-pod-sandbox'];
+const PULL: readonly Wave[] = [['all', 'cri-pull-image-response'], REQUEST];
+const REFUSAL: readonly Wave[] = [REQUEST, ['all', 'api-response']];
+
+/** Kinds that are not listed show the request that reported them, and its write to etcd. */
+const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
+  fault: [],
+  wait: [],
+  submit: [REQUEST],
+  store: [WRITE],
+  refused: REFUSAL,
+  blocked: REFUSAL,
+  controllers: CONTROLLER_LOOP,
+  endpoints: CONTROLLER_LOOP,
+  notice: [['all', 'watch-event']],
+  schedule: [REQUEST],
+  bind: [WRITE, ['all', 'watch-event']],
+  place: [
+    [['notice'], 'watch-event'],
+    [['schedule'], 'api-request'],
+    [['bind'], 'watch-event'],
+  ],
+  volume: [['all', 'csi-node-publish-volume']],
+  sandbox: [SANDBOX],
+  network: [NETWORK],
+  init: [START],
+  start: [START, REQUEST],
+  restart: [START, REQUEST],
+  run: [SANDBOX, NETWORK, [['start', 'ready'], 'api-request']],
+  pullFailed: PULL,
+  pullFailedAgain: PULL,
+  stop: [['all', 'cri-stop-container']],
+};
+
+const FAILURES: ReadonlySet<GroupKind> = new Set([
+  'unschedulable',
+  'pullFailed',
+  'pullFailedAgain',
+  'warning',
+  'crash',
+  'crashAgain',
+  'notReady',
+]);
+const MAX_HOPS = 12;
+/** Enough milestones to find that many different arrows. */
+const MAX_SAMPLES = 60;
+
+function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean): Hop {
+  const { kind, refused } = describe(kernel, entry);
+  return {
+    messageId: entry.id,
+    from: kernel.actorId(senderOf(kernel, entry)),
+    to: kernel.actorId(entry.to),
+    kind,
+    label,
+    failed: failed || refused,
+  };
+}
+
+/** Labels what travels: the kind of an object, or for a call on a node nothing, since its two ends say enough. */
+function labelOf(kernel: Kernel, { type, params }: Milestone, entry: TraceEntry): string {
+  const isOnNode = [entry.from, entry.to].every(
+    (actor) => instanceOf(kernel.actorId(actor)) !== '' && kindOf(kernel.actorId(actor)) !== 'etcd',
+  );
+  if (isOnNode) return '';
+  if (type === 'schedule') return 'Binding';
+  if (type === 'ready' || type === 'start') return type === 'ready' ? 'Ready' : 'Running';
+  return String(params['kind'] ?? (params['pod'] ? 'Pod' : ''));
+}
+
+function waveOf(kernel: Kernel, members: readonly Milestone[], message: string, failed: boolean): readonly Hop[] {
+  const hops = new Map<string, Hop>();
+  for (const milestone of members.slice(0, MAX_SAMPLES)) {
+    const entry = nearestCause(kernel, milestone.entry, message);
+    const route = `${entry?.from}>${entry?.to}`;
+    if (entry && hops.size < MAX_HOPS && !hops.has(route)) hops.set(route, hopOf(kernel, entry, labelOf(kernel, milestone, entry), failed));
+  }
+  return [...hops.values()];
+}
+
+export function wavesOf(kernel: Kernel, { kind, members: all, toPosition }: Group): readonly (readonly Hop[])[] {
+  const members = all.filter(({ position }) => position <= toPosition);
+  const failed = FAILURES.has(kind);
+  const waves =
+    kind === 'round' || kind === 'repeat'
+      ? [members.filter(unblocksController), members.filter(isPodChange)].map((some) => waveOf(kernel, some, 'api-request', false))
+      : (WAVES[kind] ?? [REQUEST, WRITE]).map(([of, message]) => {
+          const some = of === 'all' ? members : members.filter(({ type }) => of.includes(type));
+          return waveOf(kernel, some, message, failed && message !== 'etcd-txn');
+        });
+  return waves.filter((wave) => wave.length > 0);
+}
+
+const MAX_EXCHANGE = 4;
+
+/** Draws a read or a connection, which has no milestones, by its first messages. */
+export function exchangeWaves(kernel: Kernel, messages: readonly TraceEntry[]): readonly (readonly Hop[])[] {
+  const routes = new Map(messages.toReversed().map((entry) => [`${entry.from}>${entry.to}`, entry]));
+  return messages
+    .filter((entry) => routes.get(`${entry.from}>${entry.to}`) === entry)
+    .slice(0, MAX_EXCHANGE)
+    .map((entry) => [hopOf(kernel, entry, describe(kernel, entry).label, false)]);
+}

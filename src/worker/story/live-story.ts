@@ -1,0 +1,78 @@
+// Lets the terminal run ahead of the story. The story is slow motion, and a command must never wait for it.
+import type { Session } from '../../sim/session.ts';
+import type { CommandLine, RunOutput } from '../../kubectl/messages.ts';
+import { isQuiet } from '../../protocol/index.ts';
+import type { LookAnswer, SessionInput, StoryFrame, StoryMove, StoryStepAnswer, UserInput } from '../../protocol/index.ts';
+import { look } from '../queries/dry-run.ts';
+import { Storyteller } from './storyteller.ts';
+import type { StorySource } from './storyteller.ts';
+
+export class LiveStory {
+  private readonly source: StorySource;
+  private readonly teller: Storyteller;
+  private isPlaying = false;
+  /** What commands will have printed once the story reaches their end. */
+  private readonly previews = new WeakMap<SessionInput, RunOutput>();
+
+  constructor(source: StorySource) {
+    this.source = source;
+    this.teller = new Storyteller(source);
+  }
+
+  private get session(): Session {
+    return this.source.session;
+  }
+
+  /** Whether the story is playing at the newest moment, as opposed to being paused or replaying the past. */
+  private get isLive(): boolean {
+    return this.isPlaying && this.session.position === this.session.endPosition;
+  }
+
+  move(move: StoryMove, playing: boolean): StoryFrame | undefined {
+    const frame = this.teller.move(move);
+    this.isPlaying = playing && frame?.result === undefined;
+    const inputs = this.source.inputs();
+    const given = inputs.at(-1);
+    const output = this.isLive && given && frame?.inputIndex === inputs.length - 1 ? this.teller.previewOutput() : undefined;
+    // A command that follows the cluster, such as `get -w`, prints in step with the picture.
+    if (given && output && (output.exitCode !== undefined || !isQuiet(given.input))) this.previews.set(given, output);
+    return frame;
+  }
+
+  /** Describes the step that the playhead is in. The page asks when playback has stopped. */
+  describe(): StoryStepAnswer {
+    this.isPlaying = false;
+    return { type: 'storyStep', frame: this.teller.move('stay'), position: this.session.position };
+  }
+
+  /** The playhead is being moved by other means. */
+  interrupt(): void {
+    this.isPlaying = false;
+  }
+
+  /** The known future was discarded. */
+  reset(): void {
+    this.teller.reset();
+  }
+
+  /** Before a command, skips to where the earlier commands have taken effect. A fault strikes at the moment on screen. */
+  catchUp(input: UserInput): void {
+    if (this.isLive && (input.type === 'kubectl' || input.type === 'kubectlType')) this.session.skipTo(this.teller.presentPosition());
+  }
+
+  /** Answers a read-only command from where the earlier commands have taken effect, and lets the story play on. */
+  look(line: CommandLine): LookAnswer {
+    const { session } = this;
+    const position = this.isLive ? this.teller.presentPosition() : session.position;
+    if (position === session.position) return { type: 'look', ...look(session.kernel, line) };
+    return { type: 'look', ...session.lookAhead(() => look(session.kernel, line), position), ahead: true };
+  }
+
+  /** Returns a command's output at the playhead, or its preview while that says more. */
+  output(given: SessionInput | undefined, actual: RunOutput | undefined): RunOutput | undefined {
+    const preview = given && this.previews.get(given);
+    if (!preview || actual?.exitCode !== undefined) return actual;
+    const length = ({ stdout, stderr }: RunOutput): number => stdout.length + stderr.length;
+    return !actual || preview.exitCode !== undefined || length(preview) > length(actual) ? preview : actual;
+  }
+}

@@ -1,0 +1,112 @@
+// Reads milestones from requests, watch events and calls on a node.
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
+import type { Pod } from '../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import { objectIn } from '../../sim/apiserver/body.ts';
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts';
+import type { RequestExplanation } from '../../sim/apiserver/explanations.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import type { CniAddRequest } from '../../sim/wire/cni.ts';
+import type { RunPodSandboxRequest } from '../../sim/wire/cri.ts';
+import { KUBECTL } from '../../kubectl/messages.ts';
+import { nearestCause } from './causes.ts';
+import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
+import type { Finding } from './milestone.ts';
+import { podFinding } from './pod-milestones.ts';
+
+const READ_VERBS = new Set(['get', 'list', 'watch']);
+/** Created like an object, but nothing is stored. */
+const UNSTORED = /^(?:exec|attach|portforward|proxy|token)$|reviews$/;
+const SCHEDULER = 'kube-scheduler';
+
+const isWrite = ({ verb, resource, subresource, options }: ApiRequest): boolean =>
+  !READ_VERBS.has(verb) && !options.dryRun && !UNSTORED.test(subresource || resource);
+
+export function requestFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const request = entry.body as ApiRequest;
+  const sender = kindOf(kernel.actorId(entry.from));
+  if (sender === SCHEDULER && request.subresource === 'binding') {
+    const node = (request.body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
+    return [finding('schedule', podKey(request.namespace, request.name), { pod: request.name, node })];
+  }
+  if (sender !== KUBECTL || !isWrite(request)) return NO_FINDINGS;
+  const object = objectIn(request.body) as Partial<ApiObject> | undefined;
+  const kind = request.verb === 'create' && request.subresource === '' ? object?.kind : undefined;
+  return [
+    finding('submit', '', { verb: request.verb, kind: kind ?? request.resource, name: request.name || (object?.metadata?.name ?? '') }),
+  ];
+}
+
+/** The API server's stages as the Flow view names them. */
+const STAGES: Readonly<Record<string, string>> = {
+  authentication: 'Authenticate',
+  impersonation: 'Authorize',
+  authorization: 'Authorize',
+  decode: 'Admit',
+  mutatingAdmission: 'Admit',
+  validation: 'Admit',
+  validatingAdmission: 'Admit',
+};
+
+export function responseFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const { code, body } = entry.body as ApiResponse;
+  if (code > 0 && code < 400) return NO_FINDINGS;
+  const asked = nearestCause(kernel, entry, 'api-request');
+  const request = asked?.body as ApiRequest | undefined;
+  if (!asked || !request) return NO_FINDINGS;
+  const { message, reason } = body as { readonly message?: string; readonly reason?: string };
+  const receiver = kindOf(kernel.actorId(entry.to));
+  if (receiver !== KUBECTL) {
+    const isBlocked = request.verb === 'create' && request.resource === 'pods' && !request.subresource && (code === 403 || code === 422);
+    return isBlocked ? [finding('blocked', '', { message: brief(message?.replace(/^pods "[^"]*" is forbidden: /, '')) })] : NO_FINDINGS;
+  }
+  // kubectl looks for an object before it creates it, and retries after a conflict.
+  if ((code === 404 && !isWrite(request)) || reason === 'Conflict') return NO_FINDINGS;
+  const explanation = asked.explanations.find(({ about }) => about === 'request') as RequestExplanation | undefined;
+  const stage = STAGES[explanation?.stages.find(({ outcome }) => outcome === 'refused')?.stage ?? ''] ?? 'Store';
+  return [finding('refused', '', { code, stage, message: brief(message) })];
+}
+
+export function watchEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const { event, resource, object } = entry.body as WatchEvent;
+  if (resource !== 'pods' || event !== 'ADDED') return NO_FINDINGS;
+  const pod = object as Pod;
+  const receiver = kindOf(kernel.actorId(entry.to));
+  if (receiver === 'kubelet') return [podFinding(pod, 'bind')];
+  return receiver === SCHEDULER && !pod.spec?.nodeName ? [podFinding(pod, 'notice')] : NO_FINDINGS;
+}
+
+export function sandboxFindings(_kernel: Kernel, { body }: TraceEntry): readonly Finding[] {
+  const { namespace, name } = (body as RunPodSandboxRequest).config;
+  return [finding('sandbox', podKey(namespace, name), { pod: name })];
+}
+
+export function networkFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const request = nearestCause(kernel, entry, 'cni-add')?.body as CniAddRequest | undefined;
+  if (!request || hasError(entry)) return NO_FINDINGS;
+  return [finding('network', podKey(request.podNamespace, request.podName), { pod: request.podName })];
+}
+
+export function mountFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  return hasError(entry) ? NO_FINDINGS : [finding('volume', nodeKey(instanceOf(kernel.actorId(entry.to))))];
+}
+
+export function stopFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  return [finding('stop', '', { node: instanceOf(kernel.actorId(entry.to)) })];
+}
+
+const hasError = ({ body }: TraceEntry): boolean => 'error' in body && body.error !== undefined;
+
+/** Inputs that are commands or requests; the messages that they cause tell their story. */
+const COMMAND_INPUT = /^(?:kubectl|terminal)-/;
+
+/** Reads a fault or another change that the user made directly. */
+export function inputFindings({ body }: TraceEntry): readonly Finding[] {
+  if (COMMAND_INPUT.test(body.type)) return NO_FINDINGS;
+  const fields = body as unknown as Readonly<Record<string, unknown>>;
+  const params = Object.fromEntries(Object.entries(fields).filter(([, value]) => typeof value === 'string')) as Record<string, string>;
+  const node = params['node'] ?? (fields['node'] as { readonly name?: string } | undefined)?.name ?? '';
+  const key = params['pod'] ? podKey(params['namespace'], params['pod']) : node && nodeKey(node);
+  return [finding('fault', key, { ...params, node, type: body.type === 'link' && fields['cut'] === true ? 'link-cut' : body.type })];
+}

@@ -1,0 +1,90 @@
+// Milestones are the few messages of a trace that a beginner needs to know about. Story steps are groups of them.
+import type { CaptionParams } from '../../protocol/index.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+
+export type MilestoneType =
+  // The user's action.
+  | 'fault'
+  | 'submit'
+  | 'store'
+  | 'refused'
+  // Controllers.
+  | 'createObject'
+  | 'deleteObject'
+  | 'scale'
+  | 'autoscale'
+  | 'cron'
+  | 'create'
+  | 'delete'
+  | 'evict'
+  | 'adopt'
+  | 'blocked'
+  | 'endpoints'
+  | 'balancer'
+  | 'provision'
+  | 'nodeLost'
+  | 'nodeReady'
+  // The scheduler.
+  | 'notice'
+  | 'schedule'
+  | 'unschedulable'
+  | 'preempt'
+  | 'bind'
+  // Nodes.
+  | 'volume'
+  | 'sandbox'
+  | 'network'
+  | 'init'
+  | 'start'
+  | 'ready'
+  | 'notReady'
+  | 'pullFailed'
+  | 'pullFailedAgain'
+  | 'warning'
+  | 'crash'
+  | 'crashAgain'
+  | 'restart'
+  | 'complete'
+  | 'stop'
+  | 'gone';
+
+/** What a message means for the story. */
+export interface Finding {
+  readonly type: MilestoneType;
+  /** The object concerned, such as `pods/default/web-1`; empty if there is none. */
+  readonly key: string;
+  /** From `workloadOf`; empty if the message does not tell. */
+  readonly workload: string;
+  readonly params: CaptionParams;
+}
+
+/** Foreground messages that follow each other without a noticeable pause. */
+export interface Burst {
+  readonly firstPosition: number;
+  lastPosition: number;
+}
+
+export interface Milestone extends Finding {
+  readonly entry: TraceEntry;
+  readonly position: number;
+  readonly burst: Burst;
+  /** When the previous milestone of the same object happened, or else when the episode began. */
+  readonly sinceUs: number;
+}
+
+export const NO_FINDINGS: readonly Finding[] = [];
+
+export function finding(type: MilestoneType, key: string, params: CaptionParams = {}, workload = ''): Finding {
+  return { type, key, workload, params };
+}
+
+export const podKey = (namespace = '', name = ''): string => `pods/${namespace}/${name}`;
+export const nodeKey = (name: string): string => `nodes//${name}`;
+
+const MESSAGE_LENGTH = 130;
+
+/** Shortens an error message to what fits in a caption. */
+export function brief(message = ''): string {
+  const line = message.trim().split('\n')[0] ?? '';
+  return (line.length > MESSAGE_LENGTH ? `${line.slice(0, MESSAGE_LENGTH)}…` : line).replace(/\.$/, '');
+}

@@ -1,0 +1,124 @@
+// Reads milestones from the changes that etcd reports. Any kind works, because only metadata and the writer are needed.
+import { kindOf } from '../../base/actor-id.ts';
+import { workloadOf } from '../../base/workload.ts';
+import { findCondition } from '../../sim/api/conditions.ts';
+import type { EndpointSlice, Node, PersistentVolumeClaim, Pod, Service } from '../../sim/api/generated/types.ts';
+import { byKind } from '../../sim/api/kinds/index.ts';
+import { controllerOf } from '../../sim/api/meta.ts';
+import type { ApiObject } from '../../sim/api/meta.ts';
+import type { ApiRequest } from '../../sim/wire/api.ts';
+import type { EtcdEvent, EtcdWatchEvent, KeyValue } from '../../sim/wire/etcd.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import { KUBECTL } from '../../kubectl/messages.ts';
+import type { CaptionParams } from '../../protocol/index.ts';
+import { nearestCause } from './causes.ts';
+import { NO_FINDINGS, brief, finding, nodeKey, podKey } from './milestone.ts';
+import type { Finding, MilestoneType } from './milestone.ts';
+import { podFinding, podUpdateFindings } from './pod-milestones.ts';
+
+/** Bookkeeping that only experts look at. */
+const UNTOLD_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'VolumeAttachment', 'CSINode', 'PersistentVolume', 'Lease']);
+/** Warning events that report a failure which no object's status shows. */
+const TOLD_WARNINGS = new Set(['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'Unhealthy', 'ProvisioningFailed']);
+
+interface Writer {
+  /** The kind of actor. */
+  readonly component: string;
+  readonly request: ApiRequest | undefined;
+}
+
+export function etcdEventFindings(kernel: Kernel, entry: TraceEntry): readonly Finding[] {
+  const { events } = entry.body as EtcdWatchEvent;
+  if (events[0] === undefined || events[0].kv.key.startsWith('/registry/leases/')) return NO_FINDINGS;
+  if (events[0].kv.key.startsWith('/registry/events/')) return events.flatMap(warningFindings);
+  const request = nearestCause(kernel, entry, 'api-request');
+  const writer = { component: request ? kindOf(kernel.actorId(request.from)) : '', request: request?.body as ApiRequest | undefined };
+  return events.flatMap((event) => changeFindings(event, writer));
+}
+
+/** Returns the page's key of a stored object. Custom resources have their group and plural in the etcd key. */
+function keyOf({ key, value }: KeyValue): string {
+  const [, , customGroup = '', customPlural = ''] = key.split('/');
+  const { group, plural } = byKind(value.apiVersion, value.kind) ?? { group: customGroup, plural: customPlural };
+  return `${group ? `${plural}.${group}` : plural}/${value.metadata.namespace ?? ''}/${value.metadata.name ?? ''}`;
+}
+
+function objectFinding(type: MilestoneType, stored: KeyValue, params: CaptionParams = {}): Finding {
+  const { value } = stored;
+  return finding(type, keyOf(stored), { kind: value.kind, name: value.metadata.name ?? '', ...params }, workloadOf(value));
+}
+
+function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): readonly Finding[] {
+  const stored = type === 'DELETE' ? previous : kv;
+  if (!stored?.value.kind) return NO_FINDINGS;
+  const before = previous?.value;
+  const after = type === 'DELETE' ? undefined : kv.value;
+  const isDeleted = before !== undefined && !before.metadata.deletionTimestamp && (!after || Boolean(after.metadata.deletionTimestamp));
+  if (writer.component === KUBECTL && !(UNTOLD_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
+    const verb = !before ? 'create' : !after ? 'delete' : isDeleted ? 'terminate' : 'update';
+    return [objectFinding('store', stored, { verb, custom: byKind(stored.value.apiVersion, stored.value.kind) ? 0 : 1 })];
+  }
+  if (stored.value.kind === 'Pod') return podFindings(before as Pod | undefined, after as Pod | undefined, isDeleted, writer);
+  if (UNTOLD_KINDS.has(stored.value.kind)) return NO_FINDINGS;
+  if (stored.value.kind === 'EndpointSlice') return after ? endpointFindings(before as EndpointSlice, after as EndpointSlice) : NO_FINDINGS;
+  if (stored.value.kind === 'Node') return after ? nodeFindings(before as Node | undefined, after as Node) : NO_FINDINGS;
+  if (isDeleted) return [objectFinding('deleteObject', stored)];
+  if (!after) return NO_FINDINGS;
+  if (!before) return [objectFinding(controllerOf(after)?.kind === 'CronJob' ? 'cron' : 'createObject', stored)];
+  return updateFindings(before, stored, writer);
+}
+
+function podFindings(before: Pod | undefined, after: Pod | undefined, isDeleted: boolean, writer: Writer): readonly Finding[] {
+  if (!before) return after ? [podFinding(after, 'create')] : NO_FINDINGS;
+  if (!isDeleted) return after ? podUpdateFindings(before, after) : [podFinding(before, 'gone')];
+  if (writer.component === 'kube-scheduler') return [podFinding(before, 'preempt')];
+  const disruption = findCondition(before.status?.conditions, 'DisruptionTarget');
+  return [podFinding(before, disruption?.reason === 'DeletionByTaintManager' ? 'evict' : 'delete')];
+}
+
+const replicasOf = (object: ApiObject): number | undefined => (object as { readonly spec?: { readonly replicas?: number } }).spec?.replicas;
+const addressOf = (service: Service): string => service.status?.loadBalancer?.ingress?.[0]?.ip ?? '';
+
+function updateFindings(before: ApiObject, stored: KeyValue, { request }: Writer): readonly Finding[] {
+  const after = stored.value;
+  const [from, to] = [replicasOf(before), replicasOf(after)];
+  if (from !== to)
+    return [objectFinding(request?.subresource === 'scale' ? 'autoscale' : 'scale', stored, { from: from ?? 0, to: to ?? 0 })];
+  if (after.kind === 'PersistentVolumeClaim') {
+    const isBound = (claim: ApiObject): boolean => (claim as PersistentVolumeClaim).status?.phase === 'Bound';
+    return isBound(after) && !isBound(before) ? [objectFinding('provision', stored)] : NO_FINDINGS;
+  }
+  const address = after.kind === 'Service' ? addressOf(after as Service) : '';
+  return address && address !== addressOf(before as Service) ? [objectFinding('balancer', stored, { address })] : NO_FINDINGS;
+}
+
+const readyEndpoints = (slice: EndpointSlice): number => slice.endpoints?.filter(({ conditions }) => conditions?.ready).length ?? 0;
+
+function endpointFindings(before: EndpointSlice | undefined, after: EndpointSlice): readonly Finding[] {
+  const { namespace = '', labels } = after.metadata;
+  const name = labels?.['kubernetes.io/service-name'] ?? '';
+  const ready = readyEndpoints(after);
+  if (before && readyEndpoints(before) === ready) return NO_FINDINGS;
+  return [finding('endpoints', `services/${namespace}/${name}`, { name, ready })];
+}
+
+function nodeFindings(before: Node | undefined, after: Node): readonly Finding[] {
+  const [was, is] = [before, after].map((node) => findCondition(node?.status?.conditions, 'Ready')?.status);
+  const node = after.metadata.name ?? '';
+  if (was === is || (is !== 'True' && was !== 'True')) return NO_FINDINGS;
+  return [finding(is === 'True' ? 'nodeReady' : 'nodeLost', nodeKey(node), { node, silent: is === 'Unknown' ? 1 : 0 })];
+}
+
+interface WarningEvent {
+  readonly reason?: string;
+  readonly message?: string;
+  readonly involvedObject?: { readonly kind?: string; readonly namespace?: string; readonly name?: string };
+}
+
+function warningFindings({ type, kv }: EtcdEvent): readonly Finding[] {
+  const { reason = '', message, involvedObject: { kind, namespace = '', name = '' } = {} } = (kv.value ?? {}) as WarningEvent;
+  if (type === 'DELETE' || !TOLD_WARNINGS.has(reason)) return NO_FINDINGS;
+  const key = kind === 'Pod' ? podKey(namespace, name) : `persistentvolumeclaims/${namespace}/${name}`;
+  return [finding('warning', key, { reason, pod: name, message: brief(message) })];
+}

@@ -1,0 +1,106 @@
+// Splits the milestones of an episode where the same lifecycle begins again, so that each part can be grouped on its own.
+import type { Milestone, MilestoneType } from './milestone.ts';
+
+/** A component decides by itself to act, long after the user did. */
+const TRIGGERS: ReadonlySet<MilestoneType> = new Set(['nodeLost', 'evict', 'autoscale', 'cron']);
+const CREATIONS: ReadonlySet<MilestoneType> = new Set(['createObject', 'scale', 'create']);
+/** Failures are always told on their own. */
+const NEVER_FOLDED: ReadonlySet<MilestoneType> = new Set([
+  'unschedulable',
+  'pullFailed',
+  'pullFailedAgain',
+  'crashAgain',
+  'blocked',
+  'refused',
+  'preempt',
+]);
+const MAX_ROUNDS = 3;
+/** Triggers this close together belong to one decision. */
+const SAME_TRIGGER_US = 6_000_000;
+
+/** Starts a new phase at each trigger, and where pods are created only after their predecessors are gone. */
+export function splitPhases(milestones: readonly Milestone[]): readonly (readonly Milestone[])[] {
+  const phases: Milestone[][] = [];
+  let emptied = new Set<string>();
+  let hasCreated = false;
+  for (const milestone of milestones) {
+    const { type, workload, entry } = milestone;
+    const first = phases.at(-1)?.[0];
+    const isTrigger = TRIGGERS.has(type) && (first?.type !== type || entry.deliverUs - first.entry.deliverUs > SAME_TRIGGER_US);
+    if (!first || isTrigger || (CREATIONS.has(type) && !hasCreated && emptied.has(workload))) {
+      phases.push([]);
+      emptied = new Set();
+      hasCreated = false;
+    }
+    phases.at(-1)?.push(milestone);
+    if (type === 'gone') emptied.add(workload);
+    hasCreated ||= type === 'create';
+  }
+  return phases;
+}
+
+/** Whether a controller may be waiting for this before it touches the next pod. */
+export function unblocksController({ type, params }: Milestone): boolean {
+  return params['owner'] === 'Job' ? type === 'complete' || type === 'crash' : type === 'ready';
+}
+
+export const isPodChange = ({ type }: Milestone): boolean => type === 'create' || type === 'delete';
+
+export interface Rounds {
+  /** The milestones that are told stage by stage. */
+  readonly head: readonly Milestone[];
+  /** The repetitions that follow, a few to a round. Each begins with a pod that unblocks its controller. */
+  readonly rounds: readonly (readonly Milestone[])[];
+  /** Pods that finish terminating during or after the rounds. */
+  readonly gone: readonly Milestone[];
+}
+
+/**
+ * Separates the first pass through the pod lifecycle from its repetitions, as in a rolling update, a StatefulSet or a Job.
+ * For `create a, ready a, create b, ready b` the head is `create a`, and the rounds are `ready a, create b` and `ready b`.
+ */
+export function splitRounds(phase: readonly Milestone[]): Rounds {
+  const lastChange = new Map<string, number>();
+  for (const milestone of phase) if (isPodChange(milestone)) lastChange.set(milestone.workload, milestone.position);
+  const repeating = new Set<string>();
+  const head: Milestone[] = [];
+  const tail: Milestone[] = [];
+  for (const milestone of phase) {
+    const { type, workload, position } = milestone;
+    if (unblocksController(milestone) && position < (lastChange.get(workload) ?? 0)) repeating.add(workload);
+    // Volumes and claims do not name their workload.
+    const repeats =
+      repeating.has(workload) || (repeating.size > 0 && (type === 'volume' || type === 'provision' || type === 'createObject'));
+    (repeats && !NEVER_FOLDED.has(type) ? tail : head).push(milestone);
+  }
+  const total = tail.filter(unblocksController).length;
+  const rounds: Milestone[][] = Array.from({ length: Math.min(MAX_ROUNDS, total) }, () => []);
+  let seen = 0;
+  for (const milestone of tail) {
+    if (unblocksController(milestone)) seen++;
+    else if (!isPodChange(milestone)) continue;
+    rounds[Math.floor(((seen - 1) * rounds.length) / total)]?.push(milestone);
+  }
+  return { head, rounds, gone: tail.filter(({ type }) => type === 'gone') };
+}
+
+/** Milestones with which an old problem or schedule comes round again. */
+const RECURRING: ReadonlySet<MilestoneType> = new Set(['restart', 'crashAgain', 'pullFailed', 'pullFailedAgain', 'warning', 'cron']);
+
+/** Leaves out the workloads that merely go on failing or repeating while the user does something else. */
+export function withoutBystanders(milestones: readonly Milestone[]): readonly Milestone[] {
+  const first = new Map<string, Milestone>();
+  const recovered = new Set<string>();
+  const subjectOf = ({ workload, key }: Milestone): string => workload || key;
+  for (const milestone of milestones) {
+    const subject = subjectOf(milestone);
+    if (!first.has(subject)) first.set(subject, milestone);
+    if (milestone.type === 'ready' && milestone.params['owner'] !== 'Job') recovered.add(subject);
+    else if (milestone.type === 'notReady') recovered.delete(subject);
+  }
+  return milestones.filter((milestone) => {
+    const subject = subjectOf(milestone);
+    const { type, params } = first.get(subject) ?? milestone;
+    return recovered.has(subject) || !(RECURRING.has(type) || (type === 'create' && params['owner'] === 'Job'));
+  });
+}

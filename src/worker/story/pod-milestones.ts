@@ -1,0 +1,115 @@
+// Reads milestones from the difference between two stored versions of a pod.
+import { workloadOf } from '../../base/workload.ts';
+import { findCondition, isConditionTrue } from '../../sim/api/conditions.ts';
+import type { ContainerStatus, Pod } from '../../sim/api/generated/types.ts';
+import { controllerOf } from '../../sim/api/meta.ts';
+import type { CaptionParams } from '../../protocol/index.ts';
+import { brief, finding, podKey } from './milestone.ts';
+import type { Finding, MilestoneType } from './milestone.ts';
+
+type Change = readonly [type: MilestoneType, params?: CaptionParams];
+
+export const PULL_FAILURES: ReadonlySet<string> = new Set(['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']);
+
+/** The scheduler's reasons that have a plain wording; the first that matches is told. */
+const REJECTIONS: readonly (readonly [why: string, pattern: RegExp])[] = [
+  ['claim', /persistentvolume|volume node affinity/i],
+  ['cpu', /Insufficient cpu/],
+  ['memory', /Insufficient memory/],
+  ['room', /Insufficient |Too many pods/],
+  ['ports', /free ports/],
+  ['podAffinity', /pod (?:anti-)?affinity|pods anti-affinity/],
+  ['spread', /topology spread/],
+  ['labelsOrTaint', /node affinity.*taint|taint.*node affinity/],
+  ['labels', /node affinity/],
+  ['cordoned', /were unschedulable/],
+  ['taint', /taint/],
+  ['noNodes', /no nodes available/],
+];
+
+/** Returns why the scheduler found no node, as a code; undefined if it has not given up on the pod. */
+export function rejectionOf(pod: Pod | undefined): string | undefined {
+  const condition = findCondition(pod?.status?.conditions, 'PodScheduled');
+  if (condition?.status !== 'False') return undefined;
+  if (condition.reason === 'SchedulingGated') return 'gated';
+  const [reasons = ''] = (condition.message ?? '').split('preemption:');
+  return REJECTIONS.find(([, pattern]) => pattern.test(reasons))?.[0] ?? 'other';
+}
+
+export function containerStatusesOf(pod: Pod | undefined): readonly ContainerStatus[] {
+  return [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])];
+}
+
+/** Describes a pod for a caption. */
+export function podFinding(pod: Pod, type: MilestoneType, params: CaptionParams = {}): Finding {
+  const { namespace, name = '' } = pod.metadata;
+  const common = {
+    pod: name,
+    node: pod.spec?.nodeName ?? '',
+    image: pod.spec?.containers[0]?.image ?? '',
+    owner: controllerOf(pod)?.kind ?? '',
+  };
+  return finding(type, podKey(namespace, name), { ...common, ...params }, workloadOf(pod));
+}
+
+/** Returns the milestones in an update of a pod that neither starts nor ends its deletion. */
+export function podUpdateFindings(before: Pod, after: Pod): readonly Finding[] {
+  if (after.metadata.deletionTimestamp) return [];
+  const earlier = containerStatusesOf(before);
+  const changes = [
+    ...placementChanges(before, after),
+    ...containerStatusesOf(after).flatMap((status) =>
+      containerChanges(
+        after,
+        earlier.find(({ name }) => name === status.name),
+        status,
+      ),
+    ),
+    ...phaseChanges(before, after),
+  ];
+  return changes.map(([type, params]) => podFinding(after, type, params));
+}
+
+function placementChanges(before: Pod, after: Pod): readonly Change[] {
+  const why = rejectionOf(after);
+  if (why && why !== rejectionOf(before)) return [['unschedulable', { why }]];
+  const owner = controllerOf(after);
+  return owner && !controllerOf(before) ? [['adopt']] : [];
+}
+
+function phaseChanges(before: Pod, after: Pod): readonly Change[] {
+  const { phase, reason, message, conditions } = after.status ?? {};
+  if (phase !== before.status?.phase) {
+    if (phase === 'Succeeded') return [['complete']];
+    if (phase === 'Failed') return reason ? [['warning', { reason: 'PodFailed', message: brief(message ?? reason) }]] : [];
+  }
+  const isReady = isConditionTrue(conditions, 'Ready');
+  if (isReady === isConditionTrue(before.status?.conditions, 'Ready')) return [];
+  const probed = after.spec?.containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe) ? 1 : 0;
+  return [[isReady ? 'ready' : 'notReady', { probed }]];
+}
+
+/** Counts the runs of a container that have ended. */
+const endedRuns = (status: ContainerStatus | undefined): number =>
+  status ? status.restartCount + (status.state?.terminated || (status.state?.waiting && status.lastState?.terminated) ? 1 : 0) : 0;
+
+/** Counts the runs of a container that have begun. */
+const begunRuns = (status: ContainerStatus | undefined): number => endedRuns(status) + (status?.state?.running ? 1 : 0);
+
+function containerChanges(pod: Pod, before: ContainerStatus | undefined, after: ContainerStatus): readonly Change[] {
+  const container = after.name;
+  const { reason = '', message } = after.state?.waiting ?? {};
+  const isNewReason = reason !== before?.state?.waiting?.reason;
+  if (PULL_FAILURES.has(reason)) return isNewReason && reason !== 'ImagePullBackOff' ? [['pullFailed', { image: after.image }]] : [];
+  if (reason === 'CreateContainerConfigError') return isNewReason ? [['warning', { reason, message: brief(message) }]] : [];
+  const isInit = pod.spec?.initContainers?.some(({ name }) => name === container) ?? false;
+  const changes: Change[] = [];
+  if (begunRuns(after) > begunRuns(before)) changes.push([after.restartCount > 0 ? 'restart' : isInit ? 'init' : 'start', { container }]);
+  if (endedRuns(after) > endedRuns(before)) {
+    const { exitCode = 0, reason: ending = '' } = after.state?.terminated ?? after.lastState?.terminated ?? {};
+    const isExpected = exitCode === 0 && (isInit || pod.spec?.restartPolicy !== 'Always');
+    const params = { container, exitCode, ending, times: endedRuns(after), restarts: pod.spec?.restartPolicy === 'Never' ? 0 : 1 };
+    if (!isExpected) changes.push([endedRuns(after) > 1 ? 'crashAgain' : 'crash', params]);
+  }
+  return changes;
+}

@@ -1,0 +1,83 @@
+// The seven documented steps of a deployment, and how far a story has come along them.
+import { RAIL_STAGES } from '../../protocol/index.ts';
+import type { Rail, RailStage, RailState } from '../../protocol/index.ts';
+import type { Group } from './groups.ts';
+import type { Milestone, MilestoneType } from './milestone.ts';
+
+const MILESTONES: Readonly<Record<RailStage, readonly MilestoneType[]>> = {
+  submit: ['submit'],
+  store: ['store', 'refused'],
+  controllers: [
+    'createObject',
+    'deleteObject',
+    'scale',
+    'autoscale',
+    'cron',
+    'create',
+    'delete',
+    'evict',
+    'adopt',
+    'blocked',
+    'endpoints',
+    'balancer',
+    'provision',
+    'nodeLost',
+  ],
+  notice: ['notice'],
+  schedule: ['schedule', 'unschedulable', 'preempt'],
+  bind: ['bind'],
+  run: [
+    'sandbox',
+    'init',
+    'start',
+    'ready',
+    'pullFailed',
+    'pullFailedAgain',
+    'warning',
+    'crash',
+    'crashAgain',
+    'restart',
+    'complete',
+    'stop',
+    'gone',
+  ],
+  plugins: ['volume', 'network'],
+};
+
+const STAGE_OF = new Map(RAIL_STAGES.flatMap((stage) => MILESTONES[stage].map((type) => [type, stage] as const)));
+
+/** The reasons that the rail shows for a step that fails. */
+const FAILURES: Partial<Readonly<Record<MilestoneType, string>>> = {
+  refused: 'refused',
+  blocked: 'refused',
+  unschedulable: 'Pending',
+  pullFailed: 'ErrImagePull',
+  pullFailedAgain: 'ImagePullBackOff',
+  crash: 'Error',
+  crashAgain: 'CrashLoopBackOff',
+};
+
+export function stagesOf(milestones: readonly Milestone[]): readonly RailStage[] {
+  const types = new Set(milestones.map(({ type }) => STAGE_OF.get(type)));
+  return RAIL_STAGES.filter((stage) => types.has(stage));
+}
+
+export function failureOf({ kind, members, wait }: Group): Rail['failure'] {
+  const [first] = members;
+  const stage = first && STAGE_OF.get(first.type);
+  const backOff = wait?.reason === 'crashBackOff' ? 'CrashLoopBackOff' : wait?.reason === 'pullBackOff' ? 'ImagePullBackOff' : undefined;
+  const reason = kind === 'warning' ? String(first?.params['reason']) : (backOff ?? FAILURES[kind as MilestoneType]);
+  return stage && reason ? { stage, reason } : undefined;
+}
+
+/** @param passed the stages of the earlier steps */
+export function railOf(passed: readonly RailStage[], active: readonly RailStage[], failure: Rail['failure']): Rail {
+  const stateOf = (stage: RailStage): RailState => {
+    if (stage === failure?.stage) return 'failed';
+    if (active.includes(stage)) return 'active';
+    // The plugins are called while the kubelet sets the pod up.
+    if (stage === 'run' && (active.includes('plugins') || failure?.stage === 'plugins')) return 'open';
+    return passed.includes(stage) ? 'done' : 'todo';
+  };
+  return { states: RAIL_STAGES.map(stateOf), failure };
+}

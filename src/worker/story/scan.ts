@@ -1,0 +1,170 @@
+// Reads the trace from a position until the cluster rests, running the simulation where the trace ends.
+import { kindOf } from '../../base/actor-id.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { TraceEntry } from '../../sim/kernel/trace.ts';
+import type { Session } from '../../sim/session.ts';
+import { KUBECTL } from '../../kubectl/messages.ts';
+import { findingsOf, isForeground } from '../presenters/index.ts';
+import { isWaiting } from '../stepper.ts';
+import { inputFindings } from './message-milestones.ts';
+import type { Burst, Finding, Milestone } from './milestone.ts';
+
+export interface ScanLimits {
+  readonly fromPosition: number;
+  /** The position of the next input; Infinity if there is none. */
+  readonly untilPosition: number;
+  readonly fromUs: number;
+  /** Silence before this time is not yet rest, because a consequence may still come. */
+  readonly patientUntilUs: number;
+  /** Silence of this length after a foreground message is rest. */
+  readonly quietUs: number;
+  /** How long to wait for the first foreground message. */
+  readonly firstMessageUs: number;
+  readonly maxMessages: number;
+}
+
+export interface Scan {
+  readonly fromPosition: number;
+  readonly toPosition: number;
+  readonly toUs: number;
+  /** `rest`: nothing more happens. `input`: the user acted again first. `limit`: too much happens to read it all at once. */
+  readonly ending: 'rest' | 'input' | 'limit';
+  readonly milestones: readonly Milestone[];
+  /** The first few foreground messages, for actions that have no milestone, and where the last foreground message is. */
+  readonly firstMessages: readonly TraceEntry[];
+  readonly lastMessagePosition: number;
+  /** The last delivery to kubectl; a command that ends has ended by then. */
+  readonly lastKubectlPosition: number;
+}
+
+const BURST_GAP_US = 50_000;
+const FIRST_MESSAGES = 8;
+/** Keeps one scan well inside the part of the trace that is retained. */
+const MAX_DELIVERIES = 300_000;
+/** A cluster that never rests, as under a CronJob, is left after this much more time. */
+const RESTLESS_US = 180_000_000;
+/** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
+const JOB_US = 125_000_000;
+const CRON_US = 610_000_000;
+/** The user may leave after so much silence and still be told the outcome. */
+const RESTED_US = 10_000_000;
+/** A command or a container that is still waiting after this long is left waiting. */
+const WAITING_US = 3_600_000_000;
+const WAITING_CHECK_US = 1_000_000;
+
+class Scanner {
+  readonly milestones: Milestone[] = [];
+  readonly firstMessages: TraceEntry[] = [];
+  messages = 0;
+  lastMessageUs: number;
+  lastKubectlPosition = 0;
+  burst: Burst = { firstPosition: 0, lastPosition: 0 };
+  /** Job pods that have not finished and CronJobs that have not run yet, and how long to wait for them. */
+  private readonly expected = new Set<string>();
+  private expectedUs = 0;
+  private readonly last = new Map<string, Milestone>();
+  private readonly kernel: Kernel;
+  private readonly limits: ScanLimits;
+
+  constructor(kernel: Kernel, limits: ScanLimits) {
+    this.kernel = kernel;
+    this.limits = limits;
+    this.lastMessageUs = limits.fromUs;
+  }
+
+  /** The time after which the scan ends unless a foreground message comes first. */
+  get restUs(): number {
+    const { fromUs, patientUntilUs, quietUs, firstMessageUs } = this.limits;
+    const patientUs = Math.max(patientUntilUs, this.expectedUs, fromUs + (this.messages === 0 ? firstMessageUs : 0));
+    const startUs = Math.max(patientUs, this.firstMessages[0]?.deliverUs ?? fromUs);
+    return Math.min(Math.max(patientUs, this.lastMessageUs + quietUs), startUs + RESTLESS_US);
+  }
+
+  read(entry: TraceEntry, position: number): void {
+    const { kernel } = this;
+    if (kernel.actorId(entry.to) === KUBECTL) this.lastKubectlPosition = position;
+    if (entry.from === entry.to) return entry.cause === 0 ? this.add(inputFindings(entry), entry, position) : undefined;
+    if (isForeground(kernel, entry)) this.count(entry, position);
+    // Warning events are background, and the only report of some failures.
+    else if (entry.body.type !== 'etcd-watch-event') return;
+    this.add(findingsOf(kernel, entry), entry, position);
+  }
+
+  private count(entry: TraceEntry, position: number): void {
+    if (this.messages++ === 0 || entry.deliverUs - this.lastMessageUs > BURST_GAP_US)
+      this.burst = { firstPosition: position, lastPosition: position };
+    this.burst.lastPosition = position;
+    this.lastMessageUs = entry.deliverUs;
+    const isStorage = kindOf(this.kernel.actorId(entry.from)) === 'etcd' && kindOf(this.kernel.actorId(entry.to)) === 'etcd';
+    if (this.firstMessages.length < FIRST_MESSAGES && !isStorage) this.firstMessages.push(entry);
+  }
+
+  private add(findings: readonly Finding[], entry: TraceEntry, position: number): void {
+    for (const { type, key, workload, params } of findings) {
+      const previous = key === '' ? undefined : this.last.get(key);
+      const milestone: Milestone = {
+        type: type === 'pullFailed' && previous?.type.startsWith('pullFailed') ? 'pullFailedAgain' : type,
+        key,
+        workload: workload || (previous?.workload ?? ''),
+        params,
+        entry,
+        position,
+        burst: this.burst.lastPosition === position ? this.burst : { firstPosition: position, lastPosition: position },
+        sinceUs: previous?.entry.deliverUs ?? this.limits.fromUs,
+      };
+      this.milestones.push(milestone);
+      // A warning repeats during a wait without ending it.
+      if (key !== '' && type !== 'warning') this.last.set(key, milestone);
+      this.expect(milestone);
+    }
+  }
+
+  private expect({ type, key, workload, params, entry }: Milestone): void {
+    const isJobPod = type === 'start' && params['owner'] === 'Job';
+    if (isJobPod || (type === 'store' && params['kind'] === 'CronJob' && params['verb'] === 'create')) {
+      this.expected.add(isJobPod ? key : workload);
+      this.expectedUs = Math.max(this.expectedUs, entry.deliverUs + (isJobPod ? JOB_US : CRON_US));
+    } else if (type === 'complete' || type === 'crash' || type === 'gone' || type === 'cron') {
+      this.expected.delete(type === 'cron' ? workload : key);
+      if (this.expected.size === 0) this.expectedUs = 0;
+    }
+  }
+}
+
+/** Scans one episode. The session must stand at the end of its trace, inside `lookAhead`. */
+export function scan(session: Session, limits: ScanLimits): Scan {
+  const { trace } = session.kernel;
+  const scanner = new Scanner(session.kernel, limits);
+  let position = limits.fromPosition;
+  let nowUs = limits.fromUs;
+  const end = (ending: Scan['ending']): Scan => ({
+    fromPosition: limits.fromPosition,
+    toPosition: position,
+    toUs: nowUs,
+    ending,
+    milestones: scanner.milestones,
+    firstMessages: scanner.firstMessages,
+    lastMessagePosition: scanner.burst.lastPosition,
+    lastKubectlPosition: scanner.lastKubectlPosition,
+  });
+  let waitingUntilUs = 0;
+  while (position < limits.untilPosition) {
+    if (scanner.messages >= limits.maxMessages || position - limits.fromPosition >= MAX_DELIVERIES) return end('limit');
+    if (position === session.position) {
+      if (session.nextTimeUs > Math.max(scanner.restUs, waitingUntilUs)) {
+        if (session.nextTimeUs > limits.fromUs + WAITING_US || !isWaiting(session)) return end('rest');
+        waitingUntilUs = session.nextTimeUs + WAITING_CHECK_US;
+      }
+      session.step();
+      if (session.position === position) return end('rest');
+    }
+    const entry = trace.get(trace.idAt(position + 1));
+    if (entry && entry.deliverUs > Math.max(scanner.restUs, waitingUntilUs)) return end('rest');
+    position++;
+    // The trace may have forgotten an old message.
+    if (!entry) continue;
+    nowUs = entry.deliverUs;
+    scanner.read(entry, position);
+  }
+  return end(nowUs - scanner.lastMessageUs >= RESTED_US ? 'rest' : 'input');
+}

@@ -1,0 +1,225 @@
+// Moves the playhead by story steps. Steps are planned by looking ahead, because a step ends with the last of several parallel pods.
+import type { Session } from '../../sim/session.ts';
+import type { RunOutput } from '../../kubectl/messages.ts';
+import { isAutoscaled, restHorizonUs } from '../../protocol/rest.ts';
+import type { SessionInput, StoryFrame, StoryMove } from '../../protocol/index.ts';
+import { componentFacts } from '../component-facts.ts';
+import { episodeOf } from './episode.ts';
+import type { Episode, PlannedStep } from './episode.ts';
+import { lostQuorum, outcomeOf, progressCaption } from './outcome.ts';
+import { withoutBystanders } from './phases.ts';
+import { railOf } from './rail.ts';
+import { scan } from './scan.ts';
+
+export interface StorySource {
+  readonly session: Session;
+  inputs(): readonly SessionInput[];
+  /** Returns what the command with this index has printed at the session's current position. */
+  outputOf(inputIndex: number): RunOutput | undefined;
+  objectKeys(): Iterable<string>;
+}
+
+/** The episodes between one input and the next. Index -1 is the boot. */
+interface Segment {
+  readonly inputIndex: number;
+  readonly episodes: Episode[];
+  /** What the command had printed at the end of the first episode. */
+  output?: RunOutput | undefined;
+}
+
+interface Place {
+  readonly segment: Segment;
+  readonly episode: Episode;
+  readonly index: number;
+}
+
+/** About 100 replicas. A larger rollout is told as counts, in windows that double in size. */
+const MAX_MESSAGES = 8_000;
+const MAX_WINDOW = 128_000;
+/** At rest, playing on leaps this far to whatever happens next. */
+const LEAP_US = 600_000_000;
+/** A command that is typed during the story does not skip a wait of this length. */
+const LONG_WAIT_US = 45_000_000;
+
+const plannedAt = ({ episode, index }: Place): PlannedStep => episode.steps[index] as PlannedStep;
+
+export class Storyteller {
+  private readonly source: StorySource;
+  private readonly segments = new Map<number, Segment>();
+  private plannedFor: readonly SessionInput[] | undefined;
+  /** The step shown last. An outcome may end where the step before it does, so the position alone does not identify it. */
+  private shown: Place | undefined;
+
+  constructor(source: StorySource) {
+    this.source = source;
+  }
+
+  /** Drops all plans, because the future has changed. */
+  reset(): void {
+    this.segments.clear();
+    this.shown = undefined;
+  }
+
+  /** Moves the playhead to the end of a step and describes that step. Undefined at the very start. */
+  move(move: StoryMove): StoryFrame | undefined {
+    const { session } = this.source;
+    this.validate();
+    const place = this.target(move);
+    this.shown = place;
+    if (move !== 'stay') session.skipTo(place ? plannedAt(place).step.toPosition : 0);
+    return place && this.frameOf(place);
+  }
+
+  /** Returns what the newest command will have printed when the cluster rests. */
+  previewOutput(): RunOutput | undefined {
+    this.validate();
+    const segment = this.segment(this.source.inputs().length - 1);
+    if (segment.episodes.length === 0) this.extend(segment);
+    return segment.output;
+  }
+
+  /** Returns the position that a real cluster would have reached by the time the user types again. */
+  presentPosition(): number {
+    const { session } = this.source;
+    this.validate();
+    const current = this.current();
+    if (current && plannedAt(current).caption === 'outcome') return session.position;
+    const { segment, episode, index } = this.following(session.position);
+    if (segment.inputIndex !== this.source.inputs().length - 1) return session.position;
+    const isLongWait = ({ step: { wait } }: PlannedStep): boolean => wait !== undefined && wait.untilUs - wait.fromUs > LONG_WAIT_US;
+    const stop = episode.steps.slice(index).find((each) => each.caption === 'outcome' || isLongWait(each));
+    const commandEnd = segment.output?.exitCode === undefined ? 0 : episode.scan.lastKubectlPosition;
+    return Math.max(session.position, stop?.step.fromPosition ?? episode.scan.toPosition, commandEnd);
+  }
+
+  private validate(): void {
+    if (this.plannedFor !== this.source.inputs()) this.reset();
+    this.plannedFor = this.source.inputs();
+  }
+
+  /** The step shown last, if the playhead has not moved since. */
+  private current(): Place | undefined {
+    return this.shown && plannedAt(this.shown).step.toPosition === this.source.session.position ? this.shown : undefined;
+  }
+
+  private target(move: StoryMove): Place | undefined {
+    const { position } = this.source.session;
+    const current = this.current();
+    switch (move) {
+      case 'next':
+        return current && current.index + 1 < current.episode.steps.length
+          ? { ...current, index: current.index + 1 }
+          : this.following(position);
+      case 'result':
+        return this.result();
+      case 'stay':
+      case 'snap':
+        return current ?? this.containing(position);
+      case 'back': {
+        const here = current ?? this.containing(position);
+        return here && (here.index > 0 ? { ...here, index: here.index - 1 } : this.containing(plannedAt(here).step.fromPosition));
+      }
+    }
+  }
+
+  /** The last step of the running episode, or of the next one at rest. A large rollout stops after each window, so it can be interrupted. */
+  private result(): Place {
+    const next = this.target('next') as Place;
+    return { ...next, index: next.episode.steps.length - 1 };
+  }
+
+  private containing(position: number): Place | undefined {
+    if (position === 0) return undefined;
+    const place = this.following(position - 1);
+    const after = place.episode.steps[place.index + 1]?.step;
+    return after?.toPosition === position ? { ...place, index: place.index + 1 } : place;
+  }
+
+  /** The step that holds the delivery after a position. */
+  private following(position: number): Place {
+    const segment = this.segment(this.source.inputs().findLastIndex((input) => input.position <= position));
+    for (let at = 0; ; at++) {
+      const episode = segment.episodes[at] ?? this.extend(segment);
+      const index = episode.steps.findIndex(({ step }) => step.toPosition > position);
+      if (index >= 0) return { segment, episode, index };
+      // Nothing at all is left to deliver.
+      if (episode.scan.toPosition === episode.scan.fromPosition) return { segment, episode, index: episode.steps.length - 1 };
+    }
+  }
+
+  private segment(inputIndex: number): Segment {
+    const segment = this.segments.get(inputIndex) ?? { inputIndex, episodes: [] };
+    this.segments.set(inputIndex, segment);
+    return segment;
+  }
+
+  private extend(segment: Segment): Episode {
+    const { session } = this.source;
+    const inputs = this.source.inputs();
+    const { inputIndex, episodes } = segment;
+    const previous = episodes.at(-1)?.scan;
+    const fromUs = previous?.toUs ?? inputs[inputIndex]?.atUs ?? 0;
+    const windows = episodes.length - 1 - episodes.findLastIndex((each) => each.scan.ending !== 'limit');
+    const autoscaled = isAutoscaled(this.source.objectKeys()) || mentionsAutoscaler(inputs[inputIndex]);
+    const episode = session.lookAhead(() => {
+      const scanned = scan(session, {
+        fromPosition: previous?.toPosition ?? inputs[inputIndex]?.position ?? 0,
+        untilPosition: inputs[inputIndex + 1]?.position ?? Infinity,
+        fromUs,
+        patientUntilUs: fromUs + restHorizonUs(inputs.slice(0, inputIndex + 1), fromUs, autoscaled),
+        quietUs: restHorizonUs([], fromUs, autoscaled),
+        firstMessageUs: previous?.ending === 'rest' ? LEAP_US : 0,
+        maxMessages: Math.min(MAX_WINDOW, MAX_MESSAGES * 2 ** windows),
+      });
+      if (!previous) segment.output = this.source.outputOf(inputIndex);
+      // Playing on at rest is a request to see what recurs.
+      const milestones = previous ? scanned.milestones : withoutBystanders(scanned.milestones);
+      return episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
+    });
+    episodes.push(episode);
+    return episode;
+  }
+
+  private frameOf(place: Place): StoryFrame {
+    const { segment, episode, index } = place;
+    const { kernel } = this.source.session;
+    const { step, caption, stages, failure, messageId } = plannedAt(place);
+    // The windows of a large rollout are one story.
+    const at = segment.episodes.indexOf(episode);
+    const from = segment.episodes.findLastIndex((each, i) => i < at && each.scan.ending !== 'limit') + 1;
+    const earlier = segment.episodes.slice(from, at);
+    const passed = [...earlier.flatMap(({ steps }) => steps), ...episode.steps.slice(0, index)];
+    const passedStages = passed.flatMap((each) => each.stages);
+    const milestones = (): Episode['scan']['milestones'] => [...earlier, episode].flatMap((each) => each.scan.milestones);
+    const common = {
+      step,
+      messageId,
+      inputIndex: segment.inputIndex,
+      number: passed.length + 1,
+      count: episode.scan.ending === 'limit' ? undefined : passed.length - index + episode.steps.length,
+    };
+    if (caption === 'outcome') {
+      const outcome = outcomeOf(kernel, milestones(), from === 0 ? this.source.outputOf(segment.inputIndex) : undefined);
+      const why = passed.findLast((each) => each.failure)?.messageId ?? 0;
+      const result = outcome.isProblem ? 'problem' : 'done';
+      return {
+        ...common,
+        caption: outcome.caption,
+        rail: railOf(passedStages, [], outcome.failure),
+        result,
+        messageId: outcome.failure ? why : 0,
+      };
+    }
+    const rail = railOf(passedStages, stages, failure);
+    if (caption === 'progress') return { ...common, rail, caption: progressCaption(kernel, milestones()) };
+    const quorum = caption.code === 'notStored' ? lostQuorum(componentFacts(kernel)) : undefined;
+    return { ...common, rail, caption: quorum ? { ...caption, code: 'notStoredNoQuorum', params: quorum } : caption };
+  }
+}
+
+/** An autoscaler that the input itself creates is not in the picture yet. */
+function mentionsAutoscaler(given: SessionInput | undefined): boolean {
+  if (given?.input.type !== 'kubectl') return false;
+  const { args, files } = given.input;
+  return args[0] === 'autoscale' || files.some(({ text }) => text.includes('HorizontalPodAutoscaler'));
+}
