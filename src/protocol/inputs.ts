@@ -36,6 +36,8 @@ export type UserInput =
       readonly factor: number;
       readonly extraUs: number;
     }
+  /** Treats an image as missing from every registry and node, or undoes that. */
+  | { readonly type: 'imageRemove' | 'imageRestore'; readonly image: string }
   | { readonly type: 'linkRestore'; readonly a: string; readonly b: string }
   /** A KubeSchedulerConfiguration that takes effect with the next attempt; an invalid one is refused and changes nothing. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }

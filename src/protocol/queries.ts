@@ -4,6 +4,7 @@ import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
+import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
 
@@ -14,6 +15,7 @@ export type Query =
   | { readonly type: 'objectHistory'; readonly key: string }
   /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
+  | DiagnosisQuery
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
@@ -140,6 +142,8 @@ export type Answer =
   | StoryStepAnswer
   | ObjectAnswer
   | HistoryAnswer
+  | DiagnosisAnswer
+  | LogsAnswer
   | ExplainAnswer
   | ComponentAnswer
   | NodeAnswer

@@ -22,6 +22,10 @@ function noticedWithinUs(input: SessionInput['input']): number {
       return 360_000_000;
     case 'link':
       return input.cut ? 360_000_000 : 0;
+    // The kubelet's back-off between pulls and restarts grows to 300 s.
+    case 'imageRestore':
+      return 360_000_000;
+    case 'imageRemove':
     case 'linkRestore':
     case 'componentStart':
     case 'nodeStart':

@@ -11,6 +11,7 @@ import { commandName, readFlagFile, reportError } from './cli-errors.ts';
 import { type Asked, KubectlCluster } from './kubectl-cluster.ts';
 import { readTokens, tokenUsers } from './people.ts';
 import { readState } from './state-file.ts';
+import { unknownImagesOptions } from './unknown-images.ts';
 
 const FILE_FLAG = /^(?:-f|--(?:filename|from-file|from-env-file|patch-file|cert|key))(?:=?(.*))$/;
 
@@ -53,22 +54,29 @@ const OWN = {
   state: { type: 'string' },
   kubeconfig: { type: 'string' },
   token: { type: 'string', multiple: true },
+  'unknown-images': { type: 'string' },
   'stdio-json': { type: 'boolean' },
 } as const;
 
 /** Counts the leading arguments that are our options and not kubectl's. All but --stdio-json take a value. */
 function ownLength(argv: readonly string[]): number {
   let length = 0;
-  while ((argv[length] ?? '').slice(2) in OWN && argv[length] !== '--stdio-json') length += 2;
+  for (let arg = argv[0]; arg !== undefined && arg !== '--stdio-json'; arg = argv[length]) {
+    // The other options are kubectl's own when they are written with `=`.
+    if (arg.startsWith('--unknown-images=')) length += 1;
+    else if (arg.slice(2) in OWN) length += 2;
+    else break;
+  }
   return argv[length] === '--stdio-json' ? length + 1 : length;
 }
 
 function main(argv: readonly string[]): Promise<void> | void {
   const length = ownLength(argv);
   const {
-    values: { state, kubeconfig, token, 'stdio-json': isStream },
+    values: { state, kubeconfig, token, 'unknown-images': unknownImages, 'stdio-json': isStream },
   } = parseArgs({ args: argv.slice(0, length), options: OWN });
   const cluster = new KubectlCluster({
+    options: unknownImagesOptions(unknownImages),
     ...(state !== undefined && { state: readFlagFile('--state', state, readState) }),
     ...(kubeconfig !== undefined && {
       config: readFlagFile('--kubeconfig', kubeconfig, (file) => configOf(parse(readFileSync(file, 'utf8')))),

@@ -24,6 +24,8 @@ export interface KubectlOptions {
   readonly state?: State | undefined;
   /** Contexts and users; absent: the administrator's. `reset` puts it back. */
   readonly config?: KubeConfig | undefined;
+  /** Cluster options, in addition to those of the state. */
+  readonly options?: WorldServerOptions['options'];
   /** Who shows which token. */
   readonly tokens?: WorldServerOptions['tokens'];
 }
@@ -52,8 +54,8 @@ export class KubectlCluster {
 
   private start(unixUs: number): WorldServer {
     const nodes = ['node-1', 'node-2', 'node-3'].map((name) => ({ name, cpu: '4', memory: '8Gi', pods: 110, zone: '' }));
-    const { state, config, tokens } = this.options;
-    const common = { seed: 1, options: state?.options ?? {}, ...(tokens && { tokens }) };
+    const { state, config, tokens, options } = this.options;
+    const common = { seed: 1, options: { ...state?.options, ...options }, ...(tokens && { tokens }) };
     const world = new WorldServer(
       state
         ? { ...common, components: ['apiserver'], nodes: [], state: { ...state, unixUs } }

@@ -19,6 +19,7 @@ import { Authority } from './pki.ts';
 import type { Person } from './pki.ts';
 import { signRequests } from './signer.ts';
 import { readState } from './state-file.ts';
+import { unknownImagesOptions } from './unknown-images.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
 
@@ -38,6 +39,7 @@ const USAGE = `${commandName('serve')} [OPTIONS]
   --state FILE                    start with the objects in a JSON file
   --clock real|manual             manual: time passes only for requests
   --seed 1                        random seed for names and timings
+  --unknown-images fail|stand-in  stand-in: run a small web server for an unknown image
   --tls                           serve HTTPS with certificates, like a real cluster
   --user NAME[=GROUP,...]         with --tls: a client certificate (repeatable)
   --token TOKEN=NAME[=GROUP,...]  a bearer token (repeatable)
@@ -157,6 +159,7 @@ async function main(): Promise<void> {
       clock: { type: 'string', default: 'real' },
       seed: { type: 'string', default: '1' },
       nodes: { type: 'string', default: '3' },
+      'unknown-images': { type: 'string' },
       set: { type: 'string', multiple: true, default: [] },
     },
   });
@@ -170,7 +173,7 @@ async function main(): Promise<void> {
   const components = values.components === undefined ? (state ? OWN_COMPONENTS : DEFAULT_COMPONENTS) : readComponents(values.components);
   const { files, options: given } = splitFiles(readSettings(values.set));
   const tokens = [...readTokenFile(files.tokens ?? ''), ...readTokens(values.token)];
-  const options = { ...addressFlags(values), ...state?.options, ...given };
+  const options = { ...addressFlags(values), ...state?.options, ...unknownImagesOptions(values['unknown-images']), ...given };
   const ownAddress = ownServiceAddress(withFlags(DEFAULT_CONFIG, { flags: flagsFor(API_SERVER, options) }));
   const access = values.tls
     ? await makeAccess([values.host, ownAddress], [ADMIN, ...values.user.map((text) => readPerson(text, 'user'))], files)

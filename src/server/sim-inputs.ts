@@ -15,7 +15,7 @@ import type { Kernel } from '../sim/kernel/kernel.ts';
 import { boolean, byType, integer, listOf, mapOf, number, object, oneOf, optional, text } from './sim-shapes.ts';
 import type { Check, Fields } from './sim-shapes.ts';
 
-type Fault = Exclude<ClusterInput, { readonly type: 'boot' }>;
+type Fault = Exclude<ClusterInput, { readonly type: 'boot' | 'image-remove' | 'image-restore' }>;
 
 /** A link keeps its messages in order, so what is sent after it is restored still waits behind those that were delayed. */
 const FACTOR_MAX = 1_000_000;

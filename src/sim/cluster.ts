@@ -75,6 +75,8 @@ export type ClusterInput =
       readonly factor: number;
       readonly extraUs: number;
     }
+  /** `image` is a full name, such as `docker.io/library/nginx:latest`. */
+  | { readonly type: 'image-remove' | 'image-restore'; readonly image: string }
   | { readonly type: 'link-restore'; readonly a: ActorId; readonly b: ActorId }
   /** One of `partsOfPlane`: its process ends, or starts. */
   | { readonly type: 'component-stop' | 'component-start'; readonly component: ActorId };
@@ -93,6 +95,8 @@ export interface ClusterState {
   boot: Boot | undefined;
   machines: Map<string, Machine>;
   lastIndex: number;
+  /** Full names of the images that the user treats as missing. */
+  missingImages: readonly string[];
   client: ApiClient<'node-removed' | Install>;
 }
 
@@ -117,7 +121,7 @@ export const clusterActor: Actor<
   ClusterInput | BootStep | Install | NetDial | LoginMessage | ClientMessage | { readonly type: 'start' }
 > = {
   kind: CLUSTER,
-  init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, client: new ApiClient(IDENTITY) }),
+  init: () => ({ boot: undefined, machines: new Map(), lastIndex: 0, missingImages: [], client: new ApiClient(IDENTITY) }),
   receive(state, message, ctx) {
     switch (message.type) {
       case 'start':
@@ -149,6 +153,9 @@ export const clusterActor: Actor<
           pod: message.pod,
           container: message.container,
         });
+      case 'image-remove':
+      case 'image-restore':
+        return switchImage(state, message.image, message.type === 'image-remove', ctx);
       case 'link':
         return changeLinks(state, message, { cut: message.cut, factor: message.factor, extraUs: message.extraUs }, ctx);
       case 'link-restore':
@@ -169,7 +176,7 @@ export const clusterActor: Actor<
           if (event.kind === 'response' && event.tag !== 'node-removed') afterInstall(event.tag, event.response.code, ctx);
     }
   },
-  clone: (state) => ({ boot: state.boot, machines: new Map(state.machines), lastIndex: state.lastIndex, client: state.client.clone() }),
+  clone: (state) => ({ ...state, machines: new Map(state.machines), client: state.client.clone() }),
 };
 
 /** What of the control plane can be stopped. */
@@ -219,6 +226,13 @@ function addMachine(state: ClusterState, spec: MachineSpec, options: Readonly<Re
   const index = ++state.lastIndex;
   state.machines.set(spec.name, { spec, index, up: true });
   for (const id of partsOf(spec.name)) ctx.spawn(id, { machine: spec, index, options });
+  if (state.missingImages.length > 0) send(ctx, runtimeId(spec.name), { type: 'set-missing-images', images: state.missingImages });
+}
+
+function switchImage(state: ClusterState, image: string, isMissing: boolean, ctx: Context): void {
+  const others = state.missingImages.filter((each) => each !== image);
+  state.missingImages = isMissing ? [...others, image] : others;
+  for (const node of state.machines.keys()) send(ctx, runtimeId(node), { type: 'set-missing-images', images: state.missingImages });
 }
 
 /**

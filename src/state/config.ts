@@ -1,4 +1,5 @@
 // What a new world is made of, and what the page's address asks for. Nothing else is imported here: the page needs it first.
+import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 
 const ZONES = ['a', 'b', 'c'];
@@ -31,7 +32,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     format: 2,
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
-    options: {},
+    options: STAND_IN_OPTIONS,
     addons: ['metrics-server', 'cloud-controller-manager'],
   };
 }

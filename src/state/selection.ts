@@ -5,7 +5,7 @@ export type Selection =
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'component'; readonly actor: string }
   | { readonly type: 'message'; readonly id: number };
-export type InspectorTab = 'what' | 'why' | 'history' | 'yaml' | 'events' | 'rules';
+export type InspectorTab = 'what' | 'logs' | 'why' | 'history' | 'yaml' | 'events' | 'rules';
 
 interface SelectionState {
   readonly selection: Selection | undefined;

@@ -1,3 +1,4 @@
+import { fullName } from '../catalog/images/reference.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { partsOfPlane } from '../sim/cluster.ts';
 import { CLUSTER } from '../sim/wire/actors.ts';
@@ -48,6 +49,9 @@ export function translate(input: UserInput, session: Session, given: readonly Me
         : { problem: 'noSuchComponent' };
     case 'containerKill':
       return killed(session, input.namespace, input.pod, input.container);
+    case 'imageRemove':
+    case 'imageRestore':
+      return give(CLUSTER, { type: input.type === 'imageRemove' ? 'image-remove' : 'image-restore', image: fullName(input.image) });
     case 'link':
       return give(CLUSTER, { ...input });
     case 'linkRestore':

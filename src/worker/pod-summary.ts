@@ -1,4 +1,5 @@
 import { workloadOf } from '../base/workload.ts';
+import { versionOf } from '../catalog/images/reference.ts';
 import { isConditionTrue } from '../sim/api/conditions.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
@@ -63,12 +64,6 @@ export function summarisePod(pod: Pod, nowMs: number, standIn = false): PodSumma
     awaitsResize: status?.conditions?.some(({ type }) => type.startsWith('PodResize')) ?? false,
     standIn,
   };
-}
-
-/** Returns the tag of an image reference, or the start of its digest if it has only that. */
-function versionOf(image: string): string {
-  const [name = '', digest] = image.split('@');
-  return /:([^:/]+)$/.exec(name)?.[1] ?? digest?.split(':')[1]?.slice(0, 7) ?? 'latest';
 }
 
 function revisionNameOf(pod: Pod): string {

@@ -1,12 +1,26 @@
+// Tells which images run as stand-ins, for labels in the views and the inspector.
+import { fullName } from '../catalog/images/reference.ts';
+import type { ImageUse } from '../protocol/diagnosis.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import { resolveImage } from '../sim/node/images/registry.ts';
 
+/** Lists the images of a pod's containers as its spec names them. */
+export function imagesOf({ spec }: Pod): readonly string[] {
+  const { initContainers = [], containers = [], ephemeralContainers = [] } = spec ?? {};
+  return [...initContainers, ...containers, ...ephemeralContainers].flatMap(({ image }) => image ?? []);
+}
+
+export function imageUse(kernel: Kernel, image: string): ImageUse {
+  const { boot, missingImages } = kernel.stateOf(CLUSTER) as ClusterState;
+  const missing = missingImages.includes(fullName(image));
+  const found = resolveImage(image, boot?.options);
+  return { image, missing, standIn: !missing && 'image' in found && found.image.isStandIn === true };
+}
+
 /** Reports whether a container of the pod runs a stand-in because the catalogue does not know its image. */
 export function runsStandIn(kernel: Kernel, pod: Pod): boolean {
-  if ((kernel.stateOf(CLUSTER) as ClusterState).boot?.options['images.unknown'] !== 'stand-in') return false;
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
-  return statuses.some(({ image, imageID }) => imageID !== '' && 'code' in resolveImage(image));
+  return imagesOf(pod).some((image) => imageUse(kernel, image).standIn);
 }

@@ -1,7 +1,7 @@
 /**
  * The layers of src/, as data. Imports point left only:
  *
- *     base ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
+ *     base ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
  *
  * `values` may be imported freely, of `types` only the types. i18n sits beside view (it words what the simulator explains);
  * testing may import everything, and only tests and testing itself may import it.
@@ -11,17 +11,18 @@ const LEFT_OF_VIEW = ['sim', 'kubectl'];
 /** @type {Record<string, {values: string[], types: string[]}>} */
 const LAYERS = {
   base: { values: [], types: [] },
-  sim: { values: ['base'], types: [] },
-  kubectl: { values: ['base', 'sim'], types: [] },
+  catalog: { values: ['base'], types: [] },
+  sim: { values: ['base', 'catalog'], types: [] },
+  kubectl: { values: ['base', 'catalog', 'sim'], types: [] },
   protocol: { values: ['base'], types: LEFT_OF_VIEW },
-  worker: { values: ['base', 'sim', 'kubectl', 'protocol'], types: [] },
-  server: { values: ['base', 'sim', 'kubectl', 'protocol', 'worker'], types: [] },
+  worker: { values: ['base', 'catalog', 'sim', 'kubectl', 'protocol'], types: [] },
+  server: { values: ['base', 'catalog', 'sim', 'kubectl', 'protocol', 'worker'], types: [] },
   i18n: { values: ['base'], types: [...LEFT_OF_VIEW, 'protocol'] },
-  view: { values: ['base', 'protocol', 'i18n'], types: LEFT_OF_VIEW },
-  state: { values: ['base', 'protocol', 'view', 'i18n'], types: LEFT_OF_VIEW },
-  lessons: { values: ['base', 'protocol', 'view', 'state', 'i18n'], types: LEFT_OF_VIEW },
-  ui: { values: ['base', 'protocol', 'view', 'state', 'lessons', 'i18n'], types: LEFT_OF_VIEW },
-  main: { values: ['base', 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n'], types: LEFT_OF_VIEW },
+  view: { values: ['base', 'catalog', 'protocol', 'i18n'], types: LEFT_OF_VIEW },
+  state: { values: ['base', 'catalog', 'protocol', 'view', 'i18n'], types: LEFT_OF_VIEW },
+  lessons: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'i18n'], types: LEFT_OF_VIEW },
+  ui: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'lessons', 'i18n'], types: LEFT_OF_VIEW },
+  main: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n'], types: LEFT_OF_VIEW },
 };
 
 /** The layer of a path below the project's root: its folder in src/, "main" for files directly in src/, else undefined. */

@@ -44,6 +44,8 @@ export default {
     addNode: 'A node is starting',
     stopNode: '{{name}} stopped',
     startNode: '{{name}} started',
+    removeImage: 'The image {{name}} is treated as missing',
+    restoreImage: 'The image {{name}} is no longer treated as missing',
     stopKubelet: 'The kubelet on {{name}} stopped; its containers keep running',
     startKubelet: 'The kubelet on {{name}} started',
     stopComponent: '{{name}} stopped',

@@ -5,7 +5,7 @@ export default {
   component: 'component',
   message: 'Message',
   tabs: 'About this object',
-  tab: { what: 'What', why: 'Why', history: 'History', yaml: 'YAML', events: 'Events', rules: 'Rules' },
+  tab: { what: 'What', why: 'Why', history: 'History', logs: 'Logs', yaml: 'YAML', events: 'Events', rules: 'Rules' },
   loading: 'Querying the control plane',
   gone: 'There is no such object at this moment. Step back to a time when it existed.',
   stopped: 'This component is not running at this moment.',
@@ -18,6 +18,173 @@ export default {
     created: 'Created',
     deleted: 'Deletion requested',
     labels: 'Labels',
+  },
+  likelyName: 'You probably meant',
+  nearestLabels: 'The nearest labels on a pod are',
+  lastLogLines: 'Last lines of its log',
+  openLogs: 'Open Logs',
+  affectedPods_one: 'This affects the pod',
+  affectedPods_other: 'This affects {{count}} pods, such as',
+  reported: 'What Kubernetes reports',
+  images: 'Images',
+  treatAsMissing: 'Treat this image as missing',
+  treatAsMissingHint: 'The switch stops the image’s containers and makes every pull of it fail.',
+  standIn: {
+    label: 'stand-in',
+    what: 'A stand-in runs in place of {{images}}.',
+    how: 'Wheelhouse cannot download images and does not know this one. The stand-in answers HTTP with the pod’s name and the tag, runs your command if you give one, and completes in a Job. A real cluster would run the real program, if the image exists.',
+  },
+  logs: {
+    container: 'Container',
+    previous: 'Previous instance',
+    empty: 'The container has printed nothing up to this moment.',
+    truncated: 'Showing the last {{lines}} lines.',
+    noPod: 'There is no pod at this moment.',
+    notStarted: 'The container has not started, so it has no log yet.',
+    nodeOff: 'Logs are kept on the pod’s node, which is off.',
+    removed: 'The node has removed this container and its log.',
+  },
+  problem: {
+    imageTypo: { what: 'The image {{image}} does not exist: its name looks misspelt.', fix: 'Correct the name and apply again.' },
+    imageOfficial: {
+      what: 'Docker Hub has no official image called {{image}}.',
+      fix: 'Check the spelling. For an image of your own, put your account or registry first, as in account/{{image}}.',
+    },
+    imageName: { what: 'The registry has no image called {{image}}.', fix: 'Use the name of an image that exists, and apply again.' },
+    imageTag: {
+      what: 'The tag of {{image}} does not exist.',
+      fix: 'Correct the part after the colon and apply again. For a Deployment, kubectl rollout undo returns to the previous version.',
+    },
+    imageFormat: { what: '{{image}} is not a valid image name.', fix: 'Write it as name:tag, with the name in lower case and no spaces.' },
+    imageMarkedMissing: {
+      what: 'The image {{image}} cannot be pulled, because it is being treated as missing.',
+      fix: 'Turn off its switch under Images below. The kubelet pulls it at its next retry.',
+    },
+    imageNotSimulated: {
+      what: 'The last pull of {{image}} failed in the simulator, although its name looks right.',
+      fix: 'If you have just restored the image, wait for the next retry. Otherwise this cluster has no stand-ins for unknown images: reset it and apply again.',
+    },
+    imageNeverPull: {
+      what: 'The image {{image}} is not on the node, and the pod forbids pulling it.',
+      fix: 'Set imagePullPolicy to IfNotPresent.',
+    },
+    crash: {
+      what: 'Container {{container}} failed with exit code {{exitCode}}.',
+      fix: 'Read its log, then fix its command, arguments or environment.',
+    },
+    killed: {
+      what: 'Container {{container}} was killed (exit code {{exitCode}}).',
+      fix: 'It received SIGKILL. Look at the pod’s events to see what stopped it.',
+    },
+    exitsAtOnce: {
+      what: 'Container {{container}} keeps finishing, so the kubelet keeps restarting it.',
+      fix: 'Give it a command that keeps running, such as sleep 3600. For work that ends, use a Job.',
+    },
+    startError: {
+      what: 'The process of container {{container}} could not be started.',
+      fix: 'Check that its command exists in the image, and that its mounts are right.',
+    },
+    outOfMemory: {
+      what: 'Container {{container}} was killed for using more than its memory limit of {{limit}}.',
+      fix: 'Raise resources.limits.memory, or make the program use less.',
+    },
+    livenessProbe: {
+      what: 'Container {{container}} fails its liveness probe, which makes the kubelet restart it.',
+      fix: 'Check the probe’s port, path or command. If the program starts slowly, add a startup probe.',
+    },
+    startupProbe: {
+      what: 'Container {{container}} has not passed its startup probe.',
+      fix: 'Check the probe’s port, path or command, or raise its failureThreshold.',
+    },
+    readinessProbe: {
+      what: 'Container {{container}} fails its readiness probe, so the pod gets no traffic.',
+      fix: 'If it is still starting, wait. Otherwise check the probe’s port, path or command.',
+    },
+    missingObject: {
+      what: 'The pod needs the {{kind}} {{name}}, which was not found.',
+      fix: 'Create it in the same namespace, or correct the name. The pod then starts by itself.',
+    },
+    missingKey: { what: 'The {{kind}} {{name}} has no key {{entry}}.', fix: 'Add the key, or correct the reference in the pod.' },
+    containerConfig: {
+      what: 'The kubelet cannot set up container {{container}}.',
+      fix: 'Change the setting that the message names, and apply again.',
+    },
+    mount: { what: 'A volume of the pod cannot be mounted, so no container starts.', fix: 'Check the volume that the message names.' },
+    noRoom: {
+      what: 'No node has enough room for the pod (not enough {{resource}}).',
+      fix: 'Lower its requests, remove other pods, or add a node.',
+    },
+    noMatchingNode: {
+      what: 'No available node has the labels that the pod asks for.',
+      fix: 'Label a node, or change the pod’s nodeSelector or node affinity.',
+    },
+    taint: {
+      what: 'Every node has a taint that the pod does not tolerate.',
+      fix: 'Add a toleration to the pod, or remove the taint from a node.',
+    },
+    waitsForClaim: {
+      what: 'The pod cannot be scheduled until its PersistentVolumeClaim is usable.',
+      fix: 'Check that the claim exists, and select it to see why it is not bound.',
+    },
+    unschedulable: {
+      what: 'The scheduler found no node for the pod.',
+      fix: 'Open the pod’s scheduling decision to see why each node was rejected.',
+    },
+    gated: { what: 'A scheduling gate holds the pod back.', fix: 'Remove its spec.schedulingGates to let it be scheduled.' },
+    podFailed: {
+      what: 'The pod was stopped for good ({{reason}}).',
+      fix: 'Fix the cause below. A workload replaces the pod; a bare pod must be created again.',
+    },
+    nodeNotReady: {
+      what: 'Node {{node}} is not ready.',
+      fix: 'Start the node or its kubelet, or restore its link. Otherwise its pods are evicted, by default after five minutes.',
+    },
+    quota: {
+      what: 'New pods are refused, because they would exceed the ResourceQuota {{quota}}.',
+      fix: 'Ask for fewer replicas or smaller requests, or raise the quota.',
+    },
+    quotaNeedsResources: {
+      what: 'New pods are refused, because the ResourceQuota {{quota}} requires requests or limits.',
+      fix: 'Set the resources that the message names on every container, or add a LimitRange with defaults.',
+    },
+    createRefused: {
+      what: 'The API server refuses to create the pods.',
+      fix: 'Change the pod template as the message asks, and apply again.',
+    },
+    jobFailed: {
+      what: 'The Job has failed and will not try again ({{reason}}).',
+      fix: 'Fix the cause, delete the Job, and apply it again.',
+    },
+    selectsNothing: {
+      what: 'The Service has no endpoints, because no pod has the labels {{selector}}.',
+      fix: 'Make the selector match the labels of pods in the same namespace.',
+    },
+    noReadyPods: {
+      what: 'The Service has no ready endpoints, because none of its pods is ready.',
+      fix: 'It sends traffic to a pod as soon as that pod is ready.',
+    },
+    portName: { what: 'No selected pod has a port named {{port}}.', fix: 'Give a containerPort that name, or set targetPort to a number.' },
+    missingService: {
+      what: 'The Ingress sends requests to the Service {{name}}, which does not exist.',
+      fix: 'Create the Service in the same namespace, or correct the name.',
+    },
+    claimWaitsForPod: {
+      what: 'The claim stays Pending until a pod that uses it is scheduled.',
+      fix: 'This is normal for its StorageClass. Create a pod that mounts the claim.',
+    },
+    claimNoClass: {
+      what: 'The claim is Pending: there is no StorageClass {{name}}, and no volume matches.',
+      fix: 'Use a class that kubectl get storageclass lists, or create a matching PersistentVolume.',
+    },
+    claimNoVolume: {
+      what: 'The claim is Pending, because it has no volume yet.',
+      fix: 'If this lasts, create a PersistentVolume with the same class and access modes and enough capacity, or use a class that provisions volumes.',
+    },
+    finalizers: {
+      what: 'Deletion is waiting for finalizers: {{finalizers}}.',
+      fix: 'A controller removes each finalizer when its clean-up is done. Check what still uses this object.',
+    },
+    condition: { what: 'Its condition {{type}} is False.', fix: 'Its controller gives the reason below. The Events tab may say more.' },
   },
   conditions: 'Conditions',
   containers: 'Containers',

@@ -44,6 +44,8 @@ export default {
     addNode: '新节点正在启动',
     stopNode: '节点 {{name}} 已停止',
     startNode: '节点 {{name}} 已启动',
+    removeImage: '已将镜像 {{name}} 视为不存在',
+    restoreImage: '不再将镜像 {{name}} 视为不存在',
     stopKubelet: '{{name}} 的 kubelet 已停止，其容器继续运行',
     startKubelet: '{{name}} 的 kubelet 已启动',
     stopComponent: '{{name}} 已停止',

@@ -55,7 +55,12 @@ export interface SwitchService {
   readonly service: ServiceName;
   readonly verb: 'stop' | 'start';
 }
-export type MachineMessage = PowerOff | PowerOn | KillContainer | JournalEntry | SwitchService;
+/** The full names of all images that the user treats as missing. */
+export interface SetMissingImages {
+  readonly type: 'set-missing-images';
+  readonly images: readonly string[];
+}
+export type MachineMessage = PowerOff | PowerOn | KillContainer | SetMissingImages | JournalEntry | SwitchService;
 
 export type ServiceName = 'containerd' | 'kubelet';
 

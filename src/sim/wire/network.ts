@@ -83,6 +83,8 @@ export interface NetConnect extends Request<'net-connect'> {
   /** It speaks TLS. */
   readonly secure?: boolean;
   readonly isTyped: boolean;
+  /** The pod runs a stand-in, and one of its Services targets this port. */
+  readonly isServicePort?: boolean;
 }
 export interface NetConnectResponse extends Request<'net-connect-response'> {
   readonly outcome: 'answered' | 'refused';

@@ -37,6 +37,7 @@ export interface FaultTargets {
 export type Fault =
   | { readonly kind: 'stopNode' | 'startNode' | 'stopKubelet' | 'startKubelet'; readonly name: string }
   | { readonly kind: 'stopComponent' | 'startComponent'; readonly name: string }
+  | { readonly kind: 'removeImage' | 'restoreImage'; readonly name: string }
   | { readonly kind: 'killContainer'; readonly namespace: string; readonly pod: string; readonly container: string }
   | { readonly kind: 'cutLink' | 'mendLink'; readonly from: string; readonly to: string }
   | { readonly kind: 'slowEtcd'; readonly delayMs: number }

@@ -14,6 +14,8 @@ function useDoneText(): (fault: Fault) => string {
       case 'startNode':
       case 'stopKubelet':
       case 'startKubelet':
+      case 'removeImage':
+      case 'restoreImage':
         return t(`done.${fault.kind}`, { name: fault.name });
       case 'stopComponent':
       case 'startComponent':

@@ -11,6 +11,7 @@ import { later } from '../shared/later.tsx';
 import { ComponentView } from './ComponentView.tsx';
 import { EventsTab } from './EventsTab.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
+import { LogsTab } from './LogsTab.tsx';
 import { MessageView } from './MessageView.tsx';
 import { ObjectWhat } from './ObjectWhat.tsx';
 import { ObjectWhy } from './ObjectWhy.tsx';
@@ -21,10 +22,15 @@ import styles from './Inspector.module.css';
 const RulesTab = later(async () => (await import('./RulesTab.tsx')).RulesTab);
 
 const TABS: readonly InspectorTab[] = ['what', 'why', 'history', 'yaml', 'events'];
-/** kube-proxy writes rules for each Service on each node. */
-const tabsOf = (key: string): readonly InspectorTab[] => (/^(?:nodes|services)\//.test(key) ? [...TABS, 'rules'] : TABS);
+const HAS_LOGS = /^(?:pods|replicationcontrollers|(?:deployments|replicasets|statefulsets|daemonsets)\.apps|(?:cron)?jobs\.batch)\//;
 
-/** What was selected: an object with its past, a component with what it knows, or a message with its reason. */
+function tabsOf(key: string): readonly InspectorTab[] {
+  if (HAS_LOGS.test(key)) return TABS.toSpliced(1, 0, 'logs');
+  // kube-proxy writes rules for each Service on each node.
+  return /^(?:nodes|services)\//.test(key) ? [...TABS, 'rules'] : TABS;
+}
+
+/** Shows the selected object, component or message. */
 export function Inspector(): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const { selection, past } = useSelection();
@@ -77,7 +83,7 @@ function Title({ selection }: { readonly selection: Selection }): React.JSX.Elem
   }
 }
 
-/** What the message's capsule says, and its two ends. */
+/** Shows the message's label, sender and receiver. */
 function MessageTitle({ id }: { readonly id: number }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const marks = useWorld((state) => state.marks);
@@ -130,7 +136,10 @@ function ObjectTabs({ objectKey }: { readonly objectKey: string }): React.JSX.El
         ))}
       </Tabs.List>
       <Tabs.Content className={styles['scroll']} value="what">
-        <ObjectWhat objectKey={objectKey} />
+        <ObjectWhat objectKey={objectKey} hasLogs={tabs.includes('logs')} />
+      </Tabs.Content>
+      <Tabs.Content className={styles['scroll']} value="logs">
+        <LogsTab objectKey={objectKey} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="why">
         <ObjectWhy objectKey={objectKey} />

@@ -5,7 +5,9 @@ import { useWorld } from '../../state/store.ts';
 import { PhaseGlyph } from '../shared/PhaseGlyph.tsx';
 import { formatVirtualSecond } from '../frame/virtualTime.ts';
 import { KillContainer, NodeFaults } from './FaultActions.tsx';
+import { Images, StandInNote } from './Images.tsx';
 import { ObjectLink, Section } from './links.tsx';
+import { Problems } from './Problems.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 
@@ -33,17 +35,21 @@ interface Status {
   readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
 }
 
-/** What the object is now: its state, its conditions, what it belongs to and what belongs to it. */
-export function ObjectWhat({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
+/** Shows an object's problems first, then its state, conditions, owners and dependents. */
+export function ObjectWhat({ objectKey, hasLogs }: { readonly objectKey: string; readonly hasLogs: boolean }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const answer = useAnswer({ type: 'object', key: objectKey });
-  if (!answer) return <p className={styles['quiet']}>{t('loading')}</p>;
+  const diagnosis = useAnswer({ type: 'diagnosis', key: objectKey });
+  if (!answer || !diagnosis) return <p className={styles['quiet']}>{t('loading')}</p>;
   if (!answer.object) return <p className={styles['quiet']}>{t('gone')}</p>;
   const status = statusOf(answer.object);
   return (
     <>
+      <Problems problems={diagnosis.problems} hasLogs={hasLogs} />
+      <StandInNote images={diagnosis.images} />
       {objectKey.startsWith('nodes//') && <NodeFaults node={objectKey.slice('nodes//'.length)} />}
       <Facts objectKey={objectKey} object={answer.object} cells={answer.cells} status={status} />
+      <Images images={diagnosis.images} />
       {status.conditions && <Conditions conditions={status.conditions} />}
       {status.containerStatuses && (
         <Containers
@@ -132,7 +138,7 @@ function Facts({
           ] as const,
         ]
       : []),
-    // A pod's status stands above in its phase, in the visitor's language.
+    // A pod's status is already shown above, translated.
     ...cells.filter(({ name }) => pod === undefined || name !== 'Status').map(({ name, value }) => [name, value] as const),
     ...(pod?.node
       ? [
@@ -163,7 +169,7 @@ function Facts({
   );
 }
 
-/** On the clock of the page; the timestamp as the object has it is in its title and its YAML. */
+/** Shows a timestamp on the page's clock, with the original as a tooltip. */
 function Moment({ at }: { readonly at: string }): React.JSX.Element {
   const epochUs = useWorld((state) => state.model.epochUs);
   return (
@@ -173,7 +179,7 @@ function Moment({ at }: { readonly at: string }): React.JSX.Element {
   );
 }
 
-/** One in a line; where there is no room the value goes below its name as a whole. */
+/** Lists one label per line. A value that does not fit wraps as a whole. */
 function Labels({ labels }: { readonly labels: Readonly<Record<string, string>> }): React.JSX.Element {
   return (
     <ul className={styles['labels']}>
@@ -187,7 +193,7 @@ function Labels({ labels }: { readonly labels: Readonly<Record<string, string>> 
   );
 }
 
-/** To a pod that is in trouble kubectl's word does more justice than our colour's: its phase may still be Pending, or Running. */
+/** Uses kubectl's status for a failing pod, whose API phase may still be Pending or Running. */
 function statusText({ phase, status }: PodSummary, name: string): string {
   if (status === phase) return name;
   return phase === 'Failed' ? status : `${name} · ${status}`;

@@ -38,6 +38,10 @@ function inputOf(fault: Fault): UserInput {
       return { type: 'componentStart', component: fault.name };
     case 'killContainer':
       return { type: 'containerKill', namespace: fault.namespace, pod: fault.pod, container: fault.container };
+    case 'removeImage':
+      return { type: 'imageRemove', image: fault.name };
+    case 'restoreImage':
+      return { type: 'imageRestore', image: fault.name };
     case 'cutLink':
       return { type: 'link', a: fault.from, b: fault.to, cut: true, factor: 1, extraUs: 0 };
     case 'mendLink':

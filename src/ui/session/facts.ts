@@ -61,6 +61,9 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
       return input.node.name;
     case 'containerKill':
       return `${input.pod} · ${input.container}`;
+    case 'imageRemove':
+    case 'imageRestore':
+      return input.image;
     case 'componentStop':
     case 'componentStart':
       return instanceOf(input.component) || input.component;

@@ -7,6 +7,7 @@ export const MACHINE_PRESENTERS = {
   'power-off': internal('power-off'),
   'power-on': internal('power-on'),
   'kill-container': internal('kill-container'),
+  'set-missing-images': internal('set-missing-images'),
   'switch-service': internal('switch-service'),
   'journal-entry': internal('journal-entry'),
   'runtime-lost': internal('runtime-lost'),

@@ -18,6 +18,8 @@ import { describe, narrate } from '../presenters/index.ts';
 import { decidedDuring, requestBehind } from '../request-behind.ts';
 import { rolloutAnswer } from './apps-rollout.ts';
 import { appsAnswer } from './apps.ts';
+import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
+import { logsAnswer } from './diagnosis/logs.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { requestStory, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -47,6 +49,10 @@ export function answer(session: Session, picture: Picture, query: Exclude<Query,
       return objectAnswer(session.kernel, etcd, picture, query.key);
     case 'objectHistory':
       return historyAnswer(session.kernel, etcd, picture, query.key);
+    case 'diagnosis':
+      return diagnosisAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '');
+    case 'logs':
+      return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'explain':
       return explain(session, query.messageId, query.detail ?? false);
     case 'component':

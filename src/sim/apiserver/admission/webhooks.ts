@@ -11,7 +11,8 @@ import type {
 } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseIp } from '../../api/validation/ip.ts';
-import { resolveImage } from '../../node/images/registry.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { pulledImage, resolveImage } from '../../node/images/registry.ts';
 import { Refusal, internalError } from '../status.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 import { forbid, lookUp, lookUpAll } from './plugin.ts';
@@ -70,11 +71,16 @@ function isAnswered({ clientConfig: { service } }: Webhook, attributes: Attribut
   const ready = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
   return ready.some(({ targetRef }) => {
     const pod = lookUp(attributes, 'pods', namespace, targetRef?.name ?? '') as Pod | undefined;
+    if (pod?.status?.containerStatuses?.some(({ image, state }) => state?.running && answersWebhooks(pulledImage(image)))) return true;
     return pod?.spec?.containers.some(({ image = '' }) => {
       const found = resolveImage(image);
-      return 'image' in found && (found.image.bringsPrograms === true || found.image.actor?.kind === 'ingress-nginx');
+      return 'image' in found && answersWebhooks(found.image);
     });
   });
+}
+
+function answersWebhooks({ bringsPrograms, actor }: CatalogueImage): boolean {
+  return bringsPrograms === true || actor?.kind === 'ingress-nginx';
 }
 
 function isCalled(webhook: Webhook, object: ApiObject | undefined, attributes: Attributes): boolean {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { CATALOGUE } from './catalogue.ts';
-import { parseImage } from './reference.ts';
+import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
+import { parseImage } from '../../../catalog/images/reference.ts';
 import { resolveImage } from './registry.ts';
 import { NodeWorld } from '../testing.ts';
 

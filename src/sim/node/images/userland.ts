@@ -1,5 +1,5 @@
 // Which programs an image has, and what runc says of one that it cannot execute.
-import type { CatalogueImage } from './catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';

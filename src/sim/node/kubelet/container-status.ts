@@ -3,7 +3,7 @@
 import { mapped } from '../../../base/mapped.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Container, ContainerState, ContainerStatus, ContainerUser, Pod, VolumeMountStatus } from '../../api/generated/types.ts';
-import { parseImage } from '../images/reference.ts';
+import { fullName } from '../../../catalog/images/reference.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
 import { isExited, isRunning, resultOf, shouldBeRestarted, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
@@ -18,11 +18,6 @@ const NO_STATE: ContainerState = {};
 type MutableStatus = { -readonly [K in keyof ContainerStatus]: ContainerStatus[K] };
 const CREATING: ContainerState = { waiting: { reason: 'ContainerCreating' } };
 const INITIALIZING: ContainerState = { waiting: { reason: 'PodInitializing' } };
-
-function familiarName(image: string): string {
-  const reference = parseImage(image);
-  return typeof reference === 'string' ? image : reference.familiar;
-}
 
 export function stateOf(container: RuntimeContainer): ContainerState {
   switch (container.state) {
@@ -91,7 +86,7 @@ function known(pod: Pod, view: ContainerView, current: RuntimeContainer, spec: C
     ready: false,
     started: false,
     restartCount: Math.max(current.attempt, old?.restartCount ?? 0),
-    image: familiarName(current.image),
+    image: fullName(current.image),
     imageID: current.imageRef,
     containerID: `containerd://${current.id}`,
     resources: actualResources(view, spec),

@@ -3,7 +3,7 @@
 import type { Container } from '../../api/generated/types.ts';
 import { SECRETS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { parseImage } from '../images/reference.ts';
+import { parseImage } from '../../../catalog/images/reference.ts';
 import type { RuntimeImage } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { formatDuration, nextBackoff } from './backoff.ts';

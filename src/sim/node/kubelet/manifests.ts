@@ -10,7 +10,7 @@ import { apiReferenceOf } from '../../api/pod-references.ts';
 import { isRegistered, schemeOf } from '../../api/scheme.ts';
 import { schemaOf } from '../../api/schema.ts';
 import { readYaml } from '../../api/yaml.ts';
-import { digestOf } from '../images/reference.ts';
+import { digestOf } from '../../../catalog/images/reference.ts';
 import type { Manifest } from './state.ts';
 
 const CONFIG_HASH = 'kubernetes.io/config.hash';

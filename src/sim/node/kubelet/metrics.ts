@@ -5,7 +5,7 @@ import type { Sample } from '../../../base/prometheus.ts';
 import { value } from '../../api/quantity.ts';
 import { buildInfo } from '../../apiserver/version.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { parseImage } from '../images/reference.ts';
+import { parseImage } from '../../../catalog/images/reference.ts';
 import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import { qosClassOf } from './qos.ts';
 import type { KubeletState } from './state.ts';

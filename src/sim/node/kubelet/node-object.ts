@@ -11,7 +11,7 @@ import {
   value,
 } from '../../api/quantity.ts';
 import { isExtendedResource } from '../../api/validation/resources.ts';
-import { digestOf } from '../images/reference.ts';
+import { digestOf } from '../../../catalog/images/reference.ts';
 import { DISK_BYTES, EVICTION_MEMORY_BYTES, internalIpOf, podCidrOf } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import { KUBELET_PORT } from '../../wire/ports.ts';

@@ -1,5 +1,7 @@
 import type { Container, Pod } from '../../api/generated/types.ts';
-import { parseImage } from '../images/reference.ts';
+import { parseImage } from '../../../catalog/images/reference.ts';
+import { findRepository } from '../../../catalog/images/aliases.ts';
+import { pulledImage } from '../images/registry.ts';
 import { formatPod } from './containers.ts';
 
 /** Official images whose own user has a name and no number; the others run as root. */
@@ -15,8 +17,11 @@ export function rootProblem(pod: Pod, { name, image = '', securityContext }: Con
   const where = `(pod: ${JSON.stringify(formatPod(pod))}, container: ${name})`;
   if (runAsUser !== undefined) return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${where}` : undefined;
   const reference = parseImage(image);
-  if (typeof reference === 'string' || !reference.repository.startsWith('docker.io/library/')) return undefined;
-  const user = NAMED_USERS[reference.repository];
+  if (typeof reference === 'string') return undefined;
+  // An image from a mirror runs as the same user as its original.
+  const { repository } = findRepository(reference.repository) ? reference : pulledImage(image);
+  if (!repository.startsWith('docker.io/library/')) return undefined;
+  const user = NAMED_USERS[repository];
   if (user !== undefined)
     return `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${where}`;
   return `container has runAsNonRoot and image will run as root ${where}`;

@@ -8,7 +8,7 @@ import { logOptions } from '../../apiserver/http/query-options.ts';
 import { parseQuery } from '../../apiserver/routes.ts';
 import { Refusal } from '../../apiserver/status.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { digestOf } from '../images/reference.ts';
+import { digestOf } from '../../../catalog/images/reference.ts';
 import type { ListContainerStatsResponse } from '../../wire/cri.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import type { KubeletHttpRequest, KubeletStream, ResourceMetrics } from '../../wire/streams.ts';

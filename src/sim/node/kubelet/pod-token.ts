@@ -41,7 +41,7 @@ export function tokenOf({ tokens }: PodWorker, projection?: ServiceAccountTokenP
 
 /** Whether all that a container's volumes need is there; if not, the pod is taken up again when it comes. */
 export function hasTokens(state: KubeletState, worker: PodWorker, spec: Container, ctx: Context): boolean {
-  const wanted = wantedBy(worker, spec);
+  const wanted = hasReaders(state, spec) ? wantedBy(worker, spec) : NONE;
   for (const each of wanted) if (worker.tokens[keyOf(each)] === undefined) ask(state, worker, each, ctx);
   return !wanted.some((each) => worker.tokens[keyOf(each)] === 'asked');
 }
@@ -49,13 +49,12 @@ export function hasTokens(state: KubeletState, worker: PodWorker, spec: Containe
 const NONE: readonly Asked[] = [];
 
 /** Of an image without any programs nobody can read a file, unless what acts for it does. */
-function hasReaders(image: string): boolean {
-  const found = resolveImage(image);
+function hasReaders({ args }: KubeletState, { image = '' }: Container): boolean {
+  const found = resolveImage(image, args.options);
   return 'image' in found && (found.image.bare !== true || found.image.actor !== undefined);
 }
 
-function wantedBy({ pod }: PodWorker, { image = '', volumeMounts = [] }: Container): readonly Asked[] {
-  if (!hasReaders(image)) return NONE;
+function wantedBy({ pod }: PodWorker, { volumeMounts = [] }: Container): readonly Asked[] {
   const volumes = pod.spec?.volumes?.filter(({ name, projected }) => projected && volumeMounts.some((mount) => mount.name === name)) ?? [];
   return volumes.flatMap(({ name, projected }) =>
     name.startsWith(TOKEN_VOLUME)

@@ -5,6 +5,7 @@ import type { Container, Pod, PodSpec } from '../../api/generated/types.ts';
 import { goQuote } from '../../api/go-format.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { internalIpOf } from '../args.ts';
+import { pulledImage } from '../images/registry.ts';
 import { behaviorOf } from '../process/behavior.ts';
 import { CLUSTER_DOMAIN, podNames } from '../etc-files.ts';
 import type { PodNames } from '../etc-files.ts';
@@ -27,7 +28,7 @@ import { userOf } from './container-status.ts';
 import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './containers.ts';
 import { environmentOf, missingVariable, withVariables } from './environment.ts';
 import { containerEvent } from './events.ts';
-import { hookFailure, hookSucceeded, runHook } from './hooks.ts';
+import { hookFailure, hookSucceeded, portOf, runHook } from './hooks.ts';
 import { ensureImage, nextPull, onImageStatus, onPulled, rememberImage } from './image-manager.ts';
 import type { ImageOutcome } from './image-manager.ts';
 import { areKilled, killContainer } from './kill.ts';
@@ -207,7 +208,7 @@ function containerConfig(
     args: expanded(spec.args),
     env,
     ...(spec.env?.some(({ valueFrom }) => valueFrom?.fileKeyRef) && { fileVariables: fileVariablesOf(state, worker, spec) }),
-    containerPorts: spec.ports?.map(({ containerPort }) => containerPort) ?? [],
+    containerPorts: namedPorts(spec),
     mounts: mountsOf(state, worker, spec, valueOfName),
     readOnlyRoot: spec.securityContext?.readOnlyRootFilesystem === true,
     stdin: spec.stdin === true,
@@ -225,6 +226,15 @@ function containerConfig(
     ...(spec.resources?.claims && { devices: devicesOf(state, worker, spec) }),
     ...(isTask(worker.pod, view, spec) && { isTask: true }),
   };
+}
+
+/** Lists the container's declared ports. A stand-in also listens where its probes look. */
+function namedPorts(spec: Container): readonly number[] {
+  const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? [];
+  if (!pulledImage(spec.image ?? '').isStandIn) return declared;
+  const probes = [spec.startupProbe, spec.readinessProbe, spec.livenessProbe];
+  const probed = probes.map((probe) => portOf(spec, probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port));
+  return [...new Set([...declared, ...probed])].filter((port) => port > 0);
 }
 
 function isTask({ metadata: { ownerReferences } }: Pod, { kind }: ContainerView, { restartPolicy }: Container): boolean {

@@ -4,7 +4,7 @@ import type { Args } from '../../../base/programs/args.ts';
 import { alignCells } from '../../../base/tab-writer.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { parseDurationUs } from '../process/behavior.ts';
-import { parseImage } from '../images/reference.ts';
+import { parseImage } from '../../../catalog/images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from './files.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
 import type { Dialled, Order } from '../../wire/network.ts';

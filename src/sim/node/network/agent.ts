@@ -24,6 +24,7 @@ import { LOOPBACK } from './reach.ts';
 import { DNS_PORT } from './resolver.ts';
 import { routeOf } from './routes.ts';
 import type { Aim, KnownName, NetworkSource, Origin, Route, Step, Way } from './routes.ts';
+import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from './sites.ts';
 
 const RESOLVE_US = 300;
@@ -232,7 +233,19 @@ export class NetworkAgent {
   ): void {
     const isTyped = this.open.get(id)?.request.isTyped ?? false;
     const pod = this.source().end(address).name;
-    const message: NetConnect = { type: 'net-connect', requestId: id, address, port, pod, client, isTyped, ...what };
+    const [target] = this.client.informer('pods').byIndex('address', address) as readonly Pod[];
+    const isServicePort = isStandInServicePort(target, port, () => this.client.informer('services').objects.values() as Iterable<Service>);
+    const message: NetConnect = {
+      type: 'net-connect',
+      requestId: id,
+      address,
+      port,
+      pod,
+      client,
+      isTyped,
+      ...what,
+      ...(isServicePort && { isServicePort }),
+    };
     const process = this.isKubelet(node, address, port) && ctx.exists(kubeletId(node)) ? kubeletId(node) : runtimeId(node);
     if (ctx.exists(process)) ctx.send(process, message, RESOLVE_US);
   }

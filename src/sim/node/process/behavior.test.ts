@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { BEHAVIOR_WORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
-import { CATALOGUE } from '../images/catalogue.ts';
+import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { memoryAt } from './memory.ts';
 import { answerOf, cpuTimeNs, execIn, planProcess } from './process.ts';

@@ -3,7 +3,7 @@
 import { parseBehavior } from './behavior.ts';
 import type { Behavior } from './behavior.ts';
 import { etcFiles } from '../etc-files.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { filesOfImage, knownImage } from '../images/files.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { runCommand, signalShell } from '../shell/shell.ts';
@@ -33,6 +33,10 @@ export interface ProcessPlan {
   readonly unhealthyFromUs: number;
   readonly neverReady: boolean;
   readonly ports: readonly number[];
+  /** It is a stand-in's server, which also takes the ports that its Services name. */
+  readonly isStandInServer?: boolean;
+  /** It is a stand-in that completes without doing anything. */
+  readonly isStandInTask?: boolean;
   /** The folder whose files it serves. */
   readonly root: string | undefined;
   readonly httpPaths: readonly string[] | undefined;
@@ -115,12 +119,12 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   const first = config.command[0];
   if (first !== undefined) {
     const name = first.slice(first.lastIndexOf('/') + 1);
-    const isOwn = SERVER_PROGRAMS.has(name) || (!config.isTask && image.repository.endsWith(`/${name}`));
+    const isOwn = SERVER_PROGRAMS.has(name) || (!config.isTask && !image.isStandIn && image.repository.endsWith(`/${name}`));
     return image.kind === 'server' && isOwn && !config.args.includes('-s') ? undefined : [...config.command, ...config.args];
   }
   if (image.program !== undefined) return [image.program, ...config.args];
   const argument = config.args[0];
-  if (argument === undefined && config.stdin) return ownShell(image);
+  if (argument === undefined && config.stdin) return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : ownShell(image);
   if (argument === undefined || image.entrypoint || argument.startsWith('-')) return undefined;
   return image.kind === 'server' && SERVER_PROGRAMS.has(argument) ? undefined : config.args;
 }
@@ -163,9 +167,12 @@ export function lacksVariable(image: CatalogueImage, config: ContainerConfig): b
 
 function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
   // Of an image that brings its programs, what is told to do something while others wait does it and ends.
-  const isErrand = image.bringsPrograms && config.isTask && config.args.length > 0;
+  const isErrand = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
   if (image.kind === 'once' || isErrand)
-    return planOf(image, config, { exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' } });
+    return planOf(image, config, {
+      exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' },
+      ...(image.isStandIn && { isStandInTask: true }),
+    });
   if (image.kind === 'shell') {
     // Without input it reads nothing and ends.
     return config.stdin
@@ -179,6 +186,7 @@ function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan
     listensFromUs: image.startMs * 1000,
     ports: portsOf(image, config),
     httpPaths: servedPaths(image, config),
+    ...(image.isStandIn && { isStandInServer: true }),
     stop: image.stop ? { exitCode: image.stop.exitCode, afterUs: image.stop.afterMs * 1000 } : undefined,
     unhealthyFromUs: config.args[0] === 'liveness' ? 10_000_000 : NEVER_US,
   });
@@ -258,6 +266,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
       listensFromUs: run.serving.atUs + (image.kind === 'server' ? image.startMs * 1000 : 0),
       ports: run.serving.ports.length > 0 ? run.serving.ports : portsOf(image, config),
       root: run.serving.root,
+      ...(image.isStandIn && (run.guessedArgs !== undefined || run.serving.ports.length === 0) && { isStandInServer: true }),
     });
   }
   if (run.end === undefined) return planOf(image, config, shared);

@@ -3,8 +3,8 @@
 import { readArgs } from '../../../base/programs/args.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { encodeBytes } from '../../../base/base64.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
-import { digestOf } from '../images/reference.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { digestOf } from '../../../catalog/images/reference.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 
 const API = 'https://kubernetes.default.svc';

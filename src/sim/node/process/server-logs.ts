@@ -1,8 +1,9 @@
 // What the servers of the catalogue write into their logs: when they are ready, what they were asked, and why they cannot start.
 import { formatTime } from '../../../base/time.ts';
 import { dateParts } from '../network/http-text.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
+import type { ProcessPlan } from './process.ts';
 import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
 
@@ -68,6 +69,12 @@ export function readyLines(image: CatalogueImage, config: ContainerConfig, unixU
     default:
       return [];
   }
+}
+
+/** Returns the line with which a stand-in introduces itself. */
+export function standInLines({ image }: ContainerConfig, { ports, isStandInTask }: ProcessPlan): readonly string[] {
+  const where = ports.length === 0 ? 'any port' : `port ${[...new Set(ports)].join(', ')}`;
+  return [`Wheelhouse stand-in for ${image}: ${isStandInTask ? 'completing without doing any work' : `serving HTTP on ${where}`}`];
 }
 
 /** What a server says when its stop signal ends it. */

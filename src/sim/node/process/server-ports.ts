@@ -1,5 +1,5 @@
 // Where a server listens. That a pod names a port does not open it: the program decides, as its flags, a variable or its files say.
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 
 const PORT_FLAG = /^--?(?:web\.)?(?:http-)?(?:port|listen)(?:-address)?$/;

@@ -3,9 +3,9 @@
 import { formatTime } from '../../../base/time.ts';
 import { dateParts, headerOf, nginxPage } from '../network/http-text.ts';
 import type { HttpAnswer, HttpAsked } from '../network/http-text.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from '../images/files.ts';
-import { digestOf } from '../images/reference.ts';
+import { digestOf, versionOf } from '../../../catalog/images/reference.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { flagValue } from './server-ports.ts';
 import { absolute } from '../shell/files.ts';
@@ -39,13 +39,13 @@ const OTHER_PROTOCOLS = /\/(?:redis|memcached|postgres|mysql|mariadb|mongo|rabbi
 const page = (title: string, more = ''): string =>
   `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n${more}</body>\n</html>\n`;
 
-export function speaksHttp({ repository }: CatalogueImage, port: number): boolean {
-  return !OTHER_PROTOCOLS.test(repository) || port === 15_672;
+export function speaksHttp({ repository, isStandIn }: CatalogueImage, port: number): boolean {
+  return isStandIn === true || !OTHER_PROTOCOLS.test(repository) || port === 15_672;
 }
 
-/** The text after the last `/` of a repository. */
-export function programOf({ repository }: CatalogueImage): string {
-  return repository.slice(repository.lastIndexOf('/') + 1);
+/** Returns the last part of the repository. A stand-in runs no known program, whatever it is called. */
+export function programOf({ repository, isStandIn }: CatalogueImage): string {
+  return isStandIn ? '' : repository.slice(repository.lastIndexOf('/') + 1);
 }
 
 /** What a request itself tells a server to do: those that are made for trying things out obey. */
@@ -167,6 +167,8 @@ function failureOf(status: number, { image, config }: ServedFrom): string {
 
 function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> {
   const { image, config } = from;
+  if (image.isStandIn)
+    return { type: TEXT, body: `Hello from ${config.hostname}, version ${versionOf(config.image)} (a stand-in for ${config.image})\n` };
   switch (programOf(image)) {
     case 'nginx':
     case 'nginx-unprivileged':

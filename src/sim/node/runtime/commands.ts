@@ -1,8 +1,7 @@
 // Commands that somebody runs in a container, and somebody at the streams of the container's own process. Both are worked out
 // anew when more was typed or something more is due.
 import type { Context } from '../../kernel/actor.ts';
-import { resolveImage } from '../images/registry.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { AttachRequest, ExecRequest, StreamInput } from '../../wire/streams.ts';
 import type { NetDialResponse } from '../../wire/network.ts';
 import { execIn, planProcess } from '../process/process.ts';
@@ -28,11 +27,6 @@ import { commandName, keepFiles, keepProcessFiles } from './volumes.ts';
 const EXEC_US = 25_000;
 /** How far ahead it is looked for what comes next. */
 const LOOK_AHEAD_US = 60_000_000;
-
-function imageOf({ config }: ContainerRecord): CatalogueImage | undefined {
-  const found = resolveImage(config.image);
-  return 'code' in found ? undefined : found.image;
-}
 
 /** A container whose streams can be had; else the client is refused. */
 function runningOf(
@@ -221,8 +215,8 @@ export function attach(state: RuntimeState, request: AttachRequest, ctx: Context
 /** What the process has printed since the last time. */
 export function continueAttach(state: RuntimeState, requestId: number, stream: AttachStream, ctx: Context): void {
   const record = state.containers.get(stream.containerId);
-  const image = record && imageOf(record);
-  if (!record || !image) return;
+  if (!record) return;
+  const image = pulledImage(record.config.image);
   const nowUs = runSinceUs(record, ctx);
   const all = printedBy(state, record, image, nowUs);
   sendPrinted(
@@ -253,8 +247,7 @@ export function leaveProcess(state: RuntimeState, { containerId, stdin }: Attach
 
 /** The container's own process has read or heard more, or has other limits: what it will do is planned anew. */
 export function goOnWith(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
-  const image = imageOf(record);
-  if (!image) return;
+  const image = pulledImage(record.config.image);
   const { container, config } = record;
   const nowUs = runSinceUs(record, ctx);
   state.containers.set(container.id, record);

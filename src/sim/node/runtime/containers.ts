@@ -1,8 +1,8 @@
 // Containers and their processes: create, start, stop, the end of a process, and connections of the kubelet.
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { resolveImage } from '../images/registry.ts';
-import type { KillContainer } from '../../wire/machine.ts';
+import { pulledImage } from '../images/registry.ts';
+import type { KillContainer, SetMissingImages } from '../../wire/machine.ts';
 import type {
   ConnectRequest,
   ConnectResponse,
@@ -19,7 +19,7 @@ import { inputOf, NOT_STARTED, planProcess } from '../process/process.ts';
 import { NO_PAST } from '../shell/past.ts';
 import { withFileVariables } from './env-files.ts';
 import { execDone } from './exec-sync.ts';
-import { storedImage } from './image-store.ts';
+import { isTreatedAsMissing, storedImage } from './image-store.ts';
 import { driverStopped, variablesOf } from './device-drivers.ts';
 import { NOTHING_SERVED, answer } from './state.ts';
 import { lastWordsOf } from './last-words.ts';
@@ -49,10 +49,9 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     return;
   }
   const image = storedImage(state, config.image);
-  const found = resolveImage(config.image);
   const sandbox = state.sandboxes.get(sandboxId);
   const profileProblem = missingProfile(state, config, ctx);
-  if (!image || 'code' in found || sandbox?.state !== 'SANDBOX_READY' || profileProblem !== undefined) {
+  if (!image || sandbox?.state !== 'SANDBOX_READY' || profileProblem !== undefined) {
     const message = !image
       ? `failed to resolve image "${config.image}": not found`
       : (profileProblem ?? `sandbox container "${sandboxId}" is not running`);
@@ -111,15 +110,15 @@ function missingProfile(state: RuntimeState, { seccompProfile = '', appArmorProf
 export function startContainer(state: RuntimeState, { requestId, containerId }: StartContainerRequest, ctx: Context): void {
   const record = state.containers.get(containerId);
   const processingUs = START_US + ctx.random.below(START_JITTER_US);
-  const found = record && resolveImage(record.config.image);
-  if (!found || 'code' in found) return startFailed(state, record, requestId, ctx, processingUs);
+  if (!record) return startFailed(state, record, requestId, ctx, processingUs);
+  const image = pulledImage(record.config.image);
   const container: RuntimeContainer = {
     ...record.container,
     state: 'CONTAINER_RUNNING',
     pid: state.nextPid,
     startedUnixUs: ctx.unixUs + processingUs,
   };
-  const plan = planProcess(found.image, record.config, metBy(state, { ...record, container }, 0));
+  const plan = planProcess(image, record.config, metBy(state, { ...record, container }, 0));
   if (plan.startError !== '') return startFailed(state, record, requestId, ctx, processingUs, plan.startError);
   state.nextPid++;
   const { exit } = plan;
@@ -135,7 +134,7 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
     ctx.after(processingUs + plan.wanted.atUs, timer);
   }
   if (plan.files.length > 0) keepProcessFiles(state, started, ctx);
-  startProgram(state, started, found.image, processingUs, ctx);
+  startProgram(state, started, image, processingUs, ctx);
   watchStart(state, ctx);
   // The event goes first: when the kubelet hears that the start succeeded, it already knows the container's status.
   sendEvent(state, 'CONTAINER_STARTED_EVENT', container, ctx, processingUs);
@@ -218,6 +217,14 @@ export function killContainer(state: RuntimeState, message: KillContainer, ctx: 
   }
 }
 
+/** Takes the list of images that are treated as missing, and kills their containers so that the kubelet has to pull again. */
+export function setMissingImages(state: RuntimeState, { images }: SetMissingImages, ctx: Context): void {
+  state.missingImages = images;
+  if (!state.on) return;
+  for (const { container } of state.containers.values())
+    if (isTreatedAsMissing(state, container.image)) endProcess(state, container.id, EXIT_CODE_SIGKILL, 'Error', ctx);
+}
+
 type Handler = Exclude<ConnectRequest['handler'], 'httpsGet'>;
 
 /** What a connection from the node finds that is meant for a container: another one of its pod may be what listens there. */
@@ -230,16 +237,15 @@ function serverFor(
   const own = state.containers.get(containerId);
   if (!own || atPort(own, unixUs, handler, port, path).outcome === 'answered') return own;
   const other = listenerOf(state, own.container.sandboxId, port, unixUs);
-  const found = resolveImage(own.config.image);
+  const image = pulledImage(own.config.image);
   // Where a program listens of which nothing is known, its pod's word is taken for it.
-  const isKnown = 'code' in found || !found.image.bringsPrograms || found.image.ports.length > 0;
+  const isKnown = !image.bringsPrograms || image.ports.length > 0;
   return other ?? (isKnown ? own : { ...own, plan: { ...own.plan, ports: [port] } });
 }
 
 /** Whether it is certain that a server has no certificate: nobody has brought its program, and it is not at a port for that. */
 function isPlain({ config }: ContainerRecord, port: number): boolean {
-  const found = resolveImage(config.image);
-  return port % 1000 !== 443 && !('code' in found) && !found.image.bringsPrograms;
+  return port % 1000 !== 443 && !pulledImage(config.image).bringsPrograms;
 }
 
 /** What the kubelet comes to at a path: it follows redirects. */

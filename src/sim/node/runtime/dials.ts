@@ -88,7 +88,7 @@ function insidePod(
 
 /** Somebody connects to an address of this machine or of a pod on it. */
 export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: Context): void {
-  const { requestId, address, protocol, port, client, asked } = message;
+  const { requestId, protocol, port, client, asked } = message;
   const reply = (outcome: NetConnectResponse['outcome'], text: string, processingUs: number): void => {
     const response: NetConnectResponse = {
       type: 'net-connect-response',
@@ -100,7 +100,7 @@ export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: 
     ctx.sendApart(ctx.from, response, processingUs);
   };
   if (protocol === 'ICMP') return reply('answered', '', 0);
-  const server = serverAt(state, address, port, ctx);
+  const server = serverAt(state, message, ctx);
   if (!server) return reply('refused', '', ACCEPT_US);
   if (protocol === 'UDP') return askServer(server, message, ctx);
   if (isProxyAt(state, server, port)) return proxy(state, server, message, ctx);
@@ -134,11 +134,11 @@ function work(state: RuntimeState, containerId: string, requestMs: number, unixU
 }
 
 /** Pods on the host's network have the machine's address. */
-function serverAt(state: RuntimeState, address: string, port: number, ctx: Context): ContainerRecord | undefined {
+function serverAt(state: RuntimeState, { address, port, isServicePort }: NetConnect, ctx: Context): ContainerRecord | undefined {
   const sandboxes = [...state.sandboxes.values()];
   const own = sandboxes.filter(({ ip }) => ip === address);
   for (const { id } of own.length > 0 ? own : sandboxes.filter(({ hostNetwork }) => hostNetwork)) {
-    const found = listenerOf(state, id, port, ctx.unixUs);
+    const found = listenerOf(state, id, port, ctx.unixUs, isServicePort);
     if (found) return found;
   }
   return undefined;

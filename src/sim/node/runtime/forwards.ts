@@ -1,7 +1,7 @@
 // Ports of a pod, forwarded to somebody outside: each connection speaks to whatever listens in one of the pod's containers.
 import type { Context } from '../../kernel/actor.ts';
 import { keepsOpen, readHttp } from '../network/http-text.ts';
-import { resolveImage } from '../images/registry.ts';
+import { pulledImage } from '../images/registry.ts';
 import { netnsPath } from '../linux.ts';
 import type { PortForwardRequest, StreamInput } from '../../wire/streams.ts';
 import { speaksHttp } from '../process/server-programs.ts';
@@ -28,12 +28,10 @@ export function onForwarded(
   ctx: Context,
 ): void {
   const isThere = state.sandboxes.get(stream.sandboxId)?.state === 'SANDBOX_READY';
-  const record = isThere ? listenerOf(state, stream.sandboxId, port, ctx.unixUs) : undefined;
+  const record = isThere ? listenerOf(state, stream.sandboxId, port, ctx.unixUs, true) : undefined;
   if (!record) return close(state, requestId, stream, connection, refusal(stream.sandboxId, port, isThere), ctx);
   const read = readHttp((stream.connections.get(connection) ?? '') + text);
-  const found = resolveImage(record.config.image);
-  if ('code' in found) return;
-  if (!speaksHttp(found.image, port) || !read.isHttp) {
+  if (!speaksHttp(pulledImage(record.config.image), port) || !read.isHttp) {
     return text === ''
       ? undefined
       : close(

@@ -1,7 +1,7 @@
 // The machine itself, as if it was a container: who logs in to it is in its own file system, and sees all that runs on it. It is none of
 // the containers that the runtime lists.
 import { MACHINE_DNS } from '../etc-files.ts';
-import { resolveImage } from '../images/registry.ts';
+import { pulledImage } from '../images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
 import { NOT_STARTED, promptOf, surroundingsOf } from '../process/process.ts';
@@ -77,11 +77,10 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
 
 /** What somebody finds who runs a command there. */
 export function surroundingsAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
-  const found = resolveImage(config.image);
+  const image = pulledImage(config.image);
   const around = surroundingsOf(config, id, tty);
-  if ('code' in found) return around;
-  const userland = { image: found.image, name: config.image };
-  if (id !== HOST) return { ...around, userland, ...(tty && { prompt: promptOf(found.image) }) };
+  const userland = { image, name: config.image };
+  if (id !== HOST) return { ...around, userland, ...(tty && { prompt: promptOf(image) }) };
   return {
     ...around,
     mounts: [{ containerPath: '/', volume: HOST, subPath: '', readOnly: false, files: machineFiles(args) }],

@@ -1,7 +1,8 @@
 // The image store and pulls. A pull takes a round of requests to the registry plus the bytes over the node's link.
 import type { Context } from '../../kernel/actor.ts';
-import { parseImage } from '../images/reference.ts';
-import { imageRefOf, resolveImage } from '../images/registry.ts';
+import { fullName } from '../../../catalog/images/reference.ts';
+import { imageRefOf, notFound, resolveImage } from '../images/registry.ts';
+import type { FoundImage, MissingImage } from '../images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
 import { answer } from './state.ts';
@@ -15,10 +16,18 @@ const REGISTRY_JITTER_US = 200_000;
 /** Unpacking goes on while layers arrive; what is left of it at the end. */
 const UNPACK_US_PER_MB = 1_500;
 
-/** The image that a container would be made of, if it is on this machine. */
+export function isTreatedAsMissing({ missingImages }: RuntimeState, name: string): boolean {
+  return missingImages.includes(fullName(name));
+}
+
+/** Returns the image if it is on this machine. */
 export function storedImage(state: RuntimeState, name: string): RuntimeImage | undefined {
-  const reference = parseImage(name);
-  return typeof reference === 'string' ? undefined : state.images.get(reference.familiar);
+  return isTreatedAsMissing(state, name) ? undefined : state.images.get(fullName(name));
+}
+
+function askRegistry(state: RuntimeState, name: string): FoundImage | MissingImage {
+  const found = resolveImage(name, state.args.options);
+  return 'image' in found && isTreatedAsMissing(state, name) ? notFound(found.reference) : found;
 }
 
 export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ctx: Context): void {
@@ -31,7 +40,7 @@ export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ct
 }
 
 export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: Context): void {
-  const found = resolveImage(request.image);
+  const found = askRegistry(state, request.image);
   const bytes = 'code' in found || storedImage(state, request.image) ? 0 : found.image.sizeBytes;
   const timer: PullDone = { type: 'pull-done', requestId: request.requestId, image: request.image };
   ctx.after(
@@ -41,20 +50,18 @@ export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: C
 }
 
 export function pullDone(state: RuntimeState, { requestId, image }: PullDone, ctx: Context): void {
-  const found = resolveImage(image);
+  const found = askRegistry(state, image);
   const known = state.images.size;
   const response: PullImageResponse =
     'code' in found
       ? { type: 'cri-pull-image-response', requestId, image: undefined, error: { code: found.code, message: found.message } }
-      : { type: 'cri-pull-image-response', requestId, image: addImage(state, image) };
+      : { type: 'cri-pull-image-response', requestId, image: addImage(state, found) };
   answer(state, ctx, response);
   if (state.images.size > known) watchDisk(state, ctx);
 }
 
-/** Puts an image of the catalogue on the disk; undefined if there is no such image. */
-function addImage(state: RuntimeState, name: string): RuntimeImage | undefined {
-  const found = resolveImage(name);
-  if ('code' in found) return undefined;
+/** Stores a pulled image on the disk. */
+function addImage(state: RuntimeState, found: FoundImage): RuntimeImage {
   const known = state.images.get(found.reference.familiar);
   if (known) return known;
   const ref = imageRefOf(found.reference);

@@ -1,18 +1,19 @@
 // Logs of containers: what their process prints, and the requests that a server writes down.
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
-import { resolveImage } from '../images/registry.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { LogOptions, ReadLogRequest } from '../../wire/streams.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
-import { accessLine, farewellLines, missingLines, readyLines } from '../process/server-logs.ts';
+import { accessLine, farewellLines, missingLines, readyLines, standInLines } from '../process/server-logs.ts';
 import type { Access, Logged } from '../process/server-logs.ts';
 import { answerHttp } from '../process/server-programs.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import { printedBy } from './printed.ts';
 import { servedFrom } from './served.ts';
+import { cloneRuntime } from './state.ts';
 import type { ContainerRecord, LogStream, RuntimeState } from './state.ts';
 import { keep, runSinceUs, sendPart } from './stream-parts.ts';
 
@@ -24,14 +25,14 @@ function logOf(
   state: RuntimeState,
   record: ContainerRecord,
   afterUs: number,
-  ctx: Context,
+  ctx: Pick<Context, 'unixUs'>,
 ): { readonly lines: readonly PrintedLine[]; readonly nextUs: number } {
   const { container, config } = record;
-  const found = resolveImage(config.image);
-  if ('code' in found || container.startedUnixUs === 0) return { lines: [], nextUs: Infinity };
+  const image = pulledImage(config.image);
+  if (container.startedUnixUs === 0) return { lines: [], nextUs: Infinity };
   const runs = container.state === 'CONTAINER_RUNNING';
   const sinceUs = runSinceUs(record, ctx);
-  const all = [...linesOf(newer(printedBy(state, record, found.image, sinceUs), afterUs)), ...served(state, record, found.image)];
+  const all = [...linesOf(newer(printedBy(state, record, image, sinceUs), afterUs)), ...served(state, record, image)];
   const next = all.find(({ atUs }) => atUs > sinceUs);
   return { lines: all.filter(({ atUs }) => atUs > afterUs && atUs <= sinceUs), nextUs: runs && next ? next.atUs - sinceUs : Infinity };
 }
@@ -47,10 +48,10 @@ function served(state: RuntimeState, record: ContainerRecord, image: CatalogueIm
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
   if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingLines(image, startedUnixUs));
-  if (plan.listensFromUs === Infinity) return [];
+  if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : [];
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
   return [
-    ...at(plan.listensFromUs, readyLines(image, config, startedUnixUs)),
+    ...at(plan.listensFromUs, image.isStandIn ? standInLines(config, plan) : readyLines(image, config, startedUnixUs)),
     ...(state.accesses.get(container.id) ?? []).map((access) => ({
       atUs: access.unixUs - startedUnixUs,
       text: lineOf(state, record, image, access),
@@ -69,8 +70,8 @@ function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueIm
 
 /** A server has answered a request: it writes that down, if its image does so. */
 export function noteAccess(state: RuntimeState, record: ContainerRecord, access: Access, ctx: Context): void {
-  const found = resolveImage(record.config.image);
-  if (!('code' in found) && found.image.accessLog) keepAccess(state, record.container.id, access, ctx);
+  const { accessLog, isStandIn } = pulledImage(record.config.image);
+  if (accessLog || isStandIn) keepAccess(state, record.container.id, access, ctx);
 }
 
 /** Keeps the last requests of a server, for its log and for those who follow it. */
@@ -87,6 +88,13 @@ export function logText(state: RuntimeState, record: ContainerRecord, lineCount:
     .lines.slice(-lineCount)
     .map(({ text }) => `${text}\n`)
     .join('');
+}
+
+/** Reads a container's log without changing the runtime's state. Returns undefined if the container has been removed. */
+export function peekLog(state: RuntimeState, containerId: string, unixUs: number): readonly string[] | undefined {
+  const copy = cloneRuntime(state);
+  const record = copy.containers.get(containerId);
+  return record && logOf(copy, record, -1, { unixUs }).lines.map(({ text }) => text);
 }
 
 export function readLog(state: RuntimeState, { requestId, containerId, options }: ReadLogRequest, ctx: Context): void {

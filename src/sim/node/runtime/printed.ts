@@ -1,5 +1,5 @@
 // What the own process of a container has printed. It is worked out when somebody asks, from the newest point that is known.
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { printedParts } from '../process/process.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import { withPoint } from '../shell/past.ts';

@@ -1,6 +1,6 @@
 // Which processes a container sees: its own, those of containers that share their processes with it, or all of the machine.
-import type { CatalogueImage } from '../images/catalogue.ts';
-import { resolveImage } from '../images/registry.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { pulledImage } from '../images/registry.ts';
 import { SERVICES } from '../machine/services.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { HOST } from '../shell/files.ts';
@@ -112,9 +112,7 @@ function processesIn(
   atUs: number,
   commandsOf: CommandsOf,
 ): readonly Found[] {
-  const found = resolveImage(record.config.image);
-  if ('code' in found) return [];
-  const [first = '', ...others] = commandsOf(state, record, found.image, atUs);
+  const [first = '', ...others] = commandsOf(state, record, pulledImage(record.config.image), atUs);
   const { uid } = record.config.user;
   const own: Found = {
     uid,

@@ -1,6 +1,6 @@
 // What programs in a container find out about their machine and the processes beside them.
 import { randomId } from '../../../base/hex.ts';
-import { resolveImage } from '../images/registry.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ServicesView } from '../machine/services.ts';
 import { HOST } from '../shell/files.ts';
@@ -55,12 +55,11 @@ export function whyNotExecuted(
   [program = '']: readonly string[],
   ctx: Context,
 ): string | undefined {
-  const found = resolveImage(record.config.image);
   const { container, config } = record;
   const startUs = runSinceUs(record, ctx);
   const { startedUnixUs } = container;
   const host = { startUs, startedUnixUs, volumes: state.volumes, listening: () => false, ...surroundingsOf(config, container.id) };
-  const problem = 'code' in found ? undefined : execProblem({ image: found.image, name: config.image }, program, new HostedProcess(host));
+  const problem = execProblem({ image: pulledImage(config.image), name: config.image }, program, new HostedProcess(host));
   return (
     problem &&
     `failed to exec in container: failed to start exec "${randomId(ctx.random)}": OCI runtime exec failed: exec failed: unable to start container process: ${problem}`

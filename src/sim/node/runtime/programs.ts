@@ -1,6 +1,6 @@
 // Programs that are actors of their own: they begin and end with their container, and see and say through the runtime what a process would.
 import type { Context } from '../../kernel/actor.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { programId } from '../../wire/programs.ts';
 import type { FileRead, ProgramArgs, ProgramExits, ProgramPrints, ProgramServes, ReadFile } from '../../wire/programs.ts';
 import { keepAccess } from './logs.ts';

@@ -6,7 +6,7 @@ import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
 import { decide as decideForGateway, logLine as gatewayLine } from '../../addons/nginx-gateway/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { HttpAsked } from '../network/http-text.ts';
-import { resolveImage } from '../images/registry.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../network/names.ts';
 import { withHeaders, writeOwn } from '../network/proxying.ts';
@@ -78,8 +78,7 @@ type Answering = Omit<Proxied, 'upstream' | 'asked' | 'addresses' | 'answerHeade
 
 /** Where the server of an image hands everything on to, by its name and port. */
 export function upstreamOf({ config }: ContainerRecord): string | undefined {
-  const found = resolveImage(config.image);
-  return 'code' in found ? undefined : found.image.passesTo;
+  return pulledImage(config.image).passesTo;
 }
 
 export function handOn(

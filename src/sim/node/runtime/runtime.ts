@@ -16,7 +16,7 @@ import type { CniResponse } from '../../wire/cni.ts';
 import type { LoginMessage, StreamRequest } from '../../wire/streams.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { FromProgram } from '../../wire/programs.ts';
-import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, startContainer } from './containers.ts';
+import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, setMissingImages, startContainer } from './containers.ts';
 import { imageStatus, pullDone, pullImage } from './image-store.ts';
 import { forget, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';
 import { answer, cloneRuntime } from './state.ts';
@@ -85,6 +85,7 @@ function newState(nodeName: string, args: NodeArgs | undefined): RuntimeState {
     bootUnixUs: 0,
     endedCpuNs: 0,
     images: new LazyMap(),
+    missingImages: [],
     sandboxes: new LazyMap(),
     networks: new LazyMap(),
     containers: new LazyMap(),
@@ -179,6 +180,7 @@ const HANDLERS: Handlers = {
   'power-off': (state, _message, ctx) => powerOff(state, ctx),
   'power-on': (state, _message, ctx) => powerOn(state, ctx),
   'kill-container': killContainer,
+  'set-missing-images': setMissingImages,
   'switch-service': switchService,
   'journal-entry': (state, { unit, text }, ctx) => writeJournal(state, unit, `${unit}[${state.services.kubelet.pid}]`, text, ctx),
   start: (state, _message, ctx) => {
@@ -188,7 +190,7 @@ const HANDLERS: Handlers = {
 };
 
 function receive(state: RuntimeState, message: RuntimeMessage, ctx: Context): void {
-  if (!state.on && message.type !== 'power-on') return;
+  if (!state.on && message.type !== 'power-on' && message.type !== 'set-missing-images') return;
   if (!state.services.containerd.isActive && message.type.startsWith('cri-')) {
     if (message.type === 'cri-exec' || message.type === 'cri-attach' || message.type === 'cri-port-forward')
       return sendPart(state, message.requestId, { status: 503, text: CRI_DOWN, done: true }, ctx);

@@ -1,8 +1,8 @@
 // A container as a server: what is at its ports.
 import { writeHttp } from '../network/http-text.ts';
 import type { HttpAnswer, HttpAsked } from '../network/http-text.ts';
-import type { CatalogueImage } from '../images/catalogue.ts';
-import { resolveImage } from '../images/registry.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { Ask } from '../network/reach.ts';
 import { answerOf, surroundingsOf } from '../process/process.ts';
 import type { Answer, Met } from '../process/process.ts';
@@ -53,11 +53,28 @@ export function atPort(
   return { outcome: 'answered', statusCode: orderIn(record.config.image, path).status ?? 200 };
 }
 
-/** The container of the pod in which something listens at a port: they share their network. */
-export function listenerOf(state: RuntimeState, sandboxId: string, port: number, unixUs: number): ContainerRecord | undefined {
-  for (const record of state.containers.values())
-    if (record.container.sandboxId === sandboxId && atPort(record, unixUs, 'tcpSocket', port, '').outcome === 'answered') return record;
-  return undefined;
+/**
+ * Finds the container of a pod that listens on a port. A stand-in takes a port that no container has if it names no ports of its
+ * own, or if the port is `isTargeted` by a Service or a port-forward.
+ */
+export function listenerOf(
+  state: RuntimeState,
+  sandboxId: string,
+  port: number,
+  unixUs: number,
+  isTargeted = false,
+): ContainerRecord | undefined {
+  const listens = (record: ContainerRecord): boolean => atPort(record, unixUs, 'tcpSocket', port, '').outcome === 'answered';
+  let standIn: ContainerRecord | undefined;
+  for (const record of state.containers.values()) {
+    const { container, plan } = record;
+    if (container.sandboxId !== sandboxId) continue;
+    if (listens(record)) return record;
+    if (standIn || !plan.isStandInServer || (plan.ports.length > 0 && !isTargeted)) continue;
+    const withPort = { ...record, plan: { ...plan, ports: [port] } };
+    if (listens(withPort)) standIn = withPort;
+  }
+  return standIn;
 }
 
 /** `requestMs`: processor time that it took. */
@@ -79,15 +96,11 @@ export function answerTo(
   client: string,
   unixUs: number,
 ): Answered | undefined {
-  const found = resolveImage(record.config.image);
+  const image = pulledImage(record.config.image);
   const at = atPort(record, unixUs, 'httpGet', port, asked.path);
-  if ('code' in found || at.outcome === 'refused') return undefined;
-  const answer = answerHttp(at.statusCode, asked, servedFrom(state, record, found.image, client, unixUs));
-  return {
-    answer,
-    requestMs: found.image.requestMs ?? REQUEST_MS,
-    text: writeHttp(answer, asked, serverName(found.image, record.config), unixUs),
-  };
+  if (at.outcome === 'refused') return undefined;
+  const answer = answerHttp(at.statusCode, asked, servedFrom(state, record, image, client, unixUs));
+  return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
 }
 
 /** For the container's own process, as of now: it has no servers at hand when it is planned, so it dials them as all others. */

@@ -140,6 +140,8 @@ export interface RuntimeState {
   endedCpuNs: number;
   /** By full name: `docker.io/library/nginx:1.28`. */
   readonly images: LazyMap<string, RuntimeImage>;
+  /** Full names of the images that the user has chosen to treat as missing. */
+  missingImages: readonly string[];
   readonly sandboxes: LazyMap<string, RuntimeSandbox>;
   /**
    * What happened, and will happen, to files: `POD/NAME` is a volume that lives as long as its pod, `DRIVER^HANDLE` one of a CSI

@@ -1,6 +1,6 @@
 // The stop of a container: a signal, and SIGKILL when that was not enough.
 import type { Context } from '../../kernel/actor.ts';
-import { resolveImage } from '../images/registry.ts';
+import { pulledImage } from '../images/registry.ts';
 import type { StopContainerRequest } from '../../wire/cri.ts';
 import { farewellOf } from '../process/process.ts';
 import type { Farewell } from '../shell/shell.ts';
@@ -20,11 +20,8 @@ export function terminateFromInside(state: RuntimeState, containerId: string, ct
 }
 
 function farewellFrom(state: RuntimeState, record: ContainerRecord, ctx: Context): Farewell | undefined {
-  const found = resolveImage(record.config.image);
   const atUs = runSinceUs(record, ctx);
-  return 'code' in found
-    ? undefined
-    : farewellOf(found.image, record.config, record.container.startedUnixUs, atUs, metBy(state, record, atUs));
+  return farewellOf(pulledImage(record.config.image), record.config, record.container.startedUnixUs, atUs, metBy(state, record, atUs));
 }
 
 export function stopContainer(state: RuntimeState, { requestId, containerId, timeoutSeconds }: StopContainerRequest, ctx: Context): void {

@@ -41,7 +41,7 @@ export function sendPrinted(state: RuntimeState, requestId: number, parts: reado
 }
 
 /** How long the container's process has run, in microseconds. */
-export function runSinceUs({ container }: ContainerRecord, ctx: Context): number {
+export function runSinceUs({ container }: ContainerRecord, ctx: Pick<Context, 'unixUs'>): number {
   const until = container.state === 'CONTAINER_RUNNING' ? ctx.unixUs : container.finishedUnixUs;
   return Math.max(0, until - container.startedUnixUs);
 }

@@ -56,3 +56,10 @@ export function runCode(
   process.emit(`${interpreter.complaint(path, name)}\n`, 'err');
   return interpreter.exitCode;
 }
+
+/** Reports whether an interpreter is asked to run code that only the image could hold: a file outside any volume, or a Python module. */
+export function runsCodeOfImage(name: string, args: readonly string[], { files, folder, nowUs }: ToolProcess): boolean {
+  if (name.startsWith('python') && args.includes('-m')) return !args.includes('http.server');
+  const file = Object.hasOwn(INTERPRETERS, name) ? INTERPRETERS[name]?.fileOf(args) : undefined;
+  return file !== undefined && !files.isMounted(absolute(file, folder)) && !files.isBrought(absolute(file, folder), nowUs);
+}

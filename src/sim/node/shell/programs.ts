@@ -2,11 +2,12 @@
 import { readArgs } from '../../../base/programs/args.ts';
 import { piTo } from '../../../base/programs/pi.ts';
 import { runPython } from '../../../base/programs/python.ts';
+import { pulledImage } from '../images/registry.ts';
 import { clientOf } from '../network/clients.ts';
 import type { Connections } from '../network/reach.ts';
 import { absolute } from './files.ts';
 import type { Guessed } from './host.ts';
-import { runCode } from './interpreters.ts';
+import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
 import type { ToolProcess } from './tools.ts';
 
@@ -74,6 +75,8 @@ export function runProgram(
   isWatched: boolean,
   isInstalled = false,
 ): number {
+  const isStandIn = process.image !== '' && pulledImage(process.image).isStandIn;
+  if (isStandIn && runsCodeOfImage(name, args, process)) return unknown(name, args, process, isWatched, true);
   const packages = isInstalled || !isWatched ? managePackages(name, args, process) : undefined;
   const code = packages ?? clientOf(name)?.(args, process) ?? runCode(name, args, process);
   if (code !== undefined) return code;

@@ -1,5 +1,5 @@
 // Image names as distribution/reference reads them: docker.io/library is implied, the tag is latest when left out.
-import { fnv1a } from '../../../base/prng.ts';
+import { fnv1a } from '../../base/prng.ts';
 
 export interface ImageReference {
   /** `docker.io/library/nginx`. */
@@ -49,7 +49,7 @@ function splitAt(text: string, index: number): readonly [string, string] {
 }
 
 /** `nginx` and `docker.io/nginx` → `docker.io/library/nginx`, `a/b` → `docker.io/a/b`, `ghcr.io/a/b` as it is. */
-function qualify(name: string): string {
+export function qualify(name: string): string {
   const slash = name.indexOf('/');
   const first = slash < 0 ? '' : name.slice(0, slash);
   const isDomain = first.includes('.') || first.includes(':') || first === 'localhost';
@@ -57,6 +57,23 @@ function qualify(name: string): string {
   if (!isHub) return name;
   const path = isDomain ? name.slice(slash + 1) : name;
   return `docker.io/${path.includes('/') ? '' : 'library/'}${path}`;
+}
+
+/** Drops what Docker Hub implies: `docker.io/library/nginx` → `nginx`. */
+export function shortName(repository: string): string {
+  return repository.replace(/^docker\.io\/(?:library\/)?/, '');
+}
+
+/** Spells out what a name implies: `nginx` → `docker.io/library/nginx:latest`. An invalid name is returned as it is. */
+export function fullName(image: string): string {
+  const reference = parseImage(image);
+  return typeof reference === 'string' ? image : reference.familiar;
+}
+
+/** Returns an image's tag, or the start of its digest if it has only that; '' for an invalid name. */
+export function versionOf(image: string): string {
+  const reference = parseImage(image);
+  return typeof reference === 'string' ? '' : reference.tag || (reference.digest.split(':')[1] ?? '').slice(0, 7);
 }
 
 const digests = new Map<string, string>();

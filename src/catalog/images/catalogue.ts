@@ -1,19 +1,22 @@
 // The catalogue of simulated images: data only. Sizes are compressed sizes as a registry serves them; times and memory
-// are round figures near what these programs need. An image that is not here does not exist, as in a real registry.
+// are round figures near what these programs need. lookup.ts decides what becomes of an image that is not here.
 import { INSTALLED } from './installed.ts';
-import type { ProgramKind } from '../../wire/programs.ts';
 
 export interface CatalogueImage {
   readonly repository: string;
-  /** Tags that exist. */
+  /** Tags that are known to exist. With stand-ins on, tags.ts judges the others. */
   readonly tags: RegExp;
+  /** No other tag exists. */
+  readonly hasOnlyListedTags?: boolean;
+  /** The entry is made up for an image that the catalogue does not know. */
+  readonly isStandIn?: boolean;
   readonly sizeBytes: number;
   /** `server` listens until it is stopped, `shell` ends at once when it has no terminal, `once` prints and ends. */
   readonly kind: 'server' | 'shell' | 'once';
   /** True when args go to the image's own program; else they replace it, as with CMD or docker-entrypoint scripts. */
   readonly entrypoint: boolean;
   readonly ports: readonly number[];
-  /** The variable that says another port. */
+  /** The environment variable that overrides the port. */
   readonly portVariable?: string;
   /** From the start of the process to listening (servers) or to the end (once). */
   readonly startMs: number;
@@ -24,18 +27,18 @@ export interface CatalogueImage {
   readonly httpPaths?: readonly string[];
   /** Processor time that one request takes; absent: hardly any. */
   readonly requestMs?: number;
-  /** How its server writes down what it was asked; absent: it does not. */
+  /** The format of its access log, if it has one. */
   readonly accessLog?: 'nginx' | 'apache';
-  /** Its server only hands requests on. */
+  /** The upstream to which it proxies every request. */
   readonly passesTo?: string;
   /** Nothing but the program itself is in it: no shell, no tar. */
   readonly bare?: boolean;
-  /** What is in it is not known: a program that others do not have is taken to be there, and to be its server. */
+  /** Its contents are unknown, so any unknown program is assumed to exist and to be its server. */
   readonly bringsPrograms?: boolean;
-  /** Its own program, where that is one that shells know. */
+  /** Its entrypoint, if the simulated shell implements that program. */
   readonly program?: string;
-  /** What acts by itself in its containers. `listens`: it says itself at which ports it does; else those of the image count. */
-  readonly actor?: { readonly kind: ProgramKind; readonly listens?: boolean };
+  /** The actor that runs in its containers. With `listens`, the actor reports its own ports. */
+  readonly actor?: { readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'nginx-gateway'; readonly listens?: boolean };
   /** The program ends with 1 unless one of these variables is set. */
   readonly requiresEnv?: readonly string[];
 }
@@ -69,7 +72,7 @@ function server(
   };
 }
 
-/** Node.js as a container's first process has nobody who heeds SIGTERM for it. */
+/** Node.js as PID 1 ignores SIGTERM. */
 function nodeServer(...args: Parameters<typeof server>): CatalogueImage {
   const { stop: _, ...image } = server(...args);
   return image;
@@ -110,7 +113,7 @@ const TOOLS = [
   'registry.k8s.io/kubectl',
 ];
 
-/** What installed images want to be told before they start. */
+/** Environment variables of which an image needs one to start. */
 const REQUIRED: readonly (readonly [RegExp, readonly string[]])[] = [
   [/\/(?:postgis|pgvector|timescaledb)$/, POSTGRES_PASSWORD],
   [/\/bitnami\w*\/redis$/, ['REDIS_PASSWORD', BITNAMI_ANY]],
@@ -120,7 +123,7 @@ const REQUIRED: readonly (readonly [RegExp, readonly string[]])[] = [
 ];
 /** Bitnami has kept the newest version of its images here, and moved all others to `bitnamilegacy`. */
 const NEWEST_ONLY = /^docker\.io\/bitnami\//;
-/** Who does not say a version gets nothing. */
+/** These repositories have no `latest` tag. */
 const VERSIONS_ONLY = /^docker\.elastic\.co\/|\/library\/(?:consul|vault)$/;
 
 const installedTags = (repository: string): RegExp =>
@@ -133,6 +136,7 @@ const INSTALLED_IMAGES = Object.entries(INSTALLED).flatMap(([prefix, images]) =>
     return server(repository, installedTags(repository), sizeMB, ports, startMs, memoryMi, {
       entrypoint: !prefix.endsWith('/library/'),
       bringsPrograms: true,
+      hasOnlyListedTags: VERSIONS_ONLY.test(repository),
       ...(requiresEnv && { requiresEnv }),
     });
   }),
@@ -221,7 +225,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   nodeServer('gcr.io/google-samples/node-hello', tags('alpine'), 260, [8080], 300, 30),
   server('gcr.io/google-samples/gb-frontend', tags('arm'), 330, [80], 600, 30),
   // v10, with which a tutorial shows a rollout that fails, is not among them.
-  nodeServer('gcr.io/google-samples/kubernetes-bootcamp', /^(?:latest|v[12])$/, 84, [8080], 300, 30),
+  nodeServer('gcr.io/google-samples/kubernetes-bootcamp', /^(?:latest|v[12])$/, 84, [8080], 300, 30, { hasOnlyListedTags: true }),
   {
     repository: 'docker.io/polinux/stress',
     tags: tags('arm'),

@@ -1,0 +1,93 @@
+// Finds what an image name stands for when stand-ins are on: a catalogue image, a stand-in, or a mistake.
+import { CATALOGUE } from './catalogue.ts';
+import type { CatalogueImage } from './catalogue.ts';
+import { currentRepository, findRepository } from './aliases.ts';
+import { possibleOriginals, upstreamRepository } from './mirrors.ts';
+import { closest, saysMissing } from './mistakes.ts';
+import { OTHER_OFFICIAL_IMAGES } from './official.ts';
+import { parseImage, shortName } from './reference.ts';
+import type { ImageReference } from './reference.ts';
+import { correctTag, isPlaceholderTag, tagCanExist } from './tags.ts';
+
+export interface ImageMistake {
+  /** `official`: a name without a namespace that is not one of Docker's official images. */
+  readonly mistake: 'format' | 'typo' | 'official' | 'name' | 'tag';
+  /** The reference that was probably meant. */
+  readonly suggestion?: string;
+}
+
+const OFFICIAL = 'docker.io/library/';
+const KNOWN = [...CATALOGUE.map(({ repository }) => repository), ...OTHER_OFFICIAL_IMAGES];
+const CACHE_MAX = 10_000;
+const cache = new Map<string, CatalogueImage | ImageMistake>();
+
+/** Looks an image up by rule. Memoised, because the search for near misses reads the whole catalogue. */
+export function lookUpImage(name: string): CatalogueImage | ImageMistake {
+  let result = cache.get(name);
+  if (!result) {
+    if (cache.size > CACHE_MAX) cache.clear();
+    const reference = parseImage(name);
+    result = typeof reference === 'string' ? formatMistake(name) : lookUp(reference);
+    cache.set(name, result);
+  }
+  return result;
+}
+
+function formatMistake(name: string): ImageMistake {
+  // NFKC turns the full-width colon of a Chinese keyboard into an ASCII one.
+  const suggestion = name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '').replace(/:$/, '');
+  return { mistake: 'format', ...(typeof parseImage(suggestion) !== 'string' && { suggestion }) };
+}
+
+function lookUp(reference: ImageReference): CatalogueImage | ImageMistake {
+  const { tag } = reference;
+  const repository = upstreamRepository(reference.repository);
+  const known = findRepository(reference.repository) ?? findRepository(repository);
+  if (known) return tagCanExist(known, tag) ? known : tagMistake(reference);
+  if (saysMissing(repository)) return { mistake: 'name' };
+  const mistake = nameMistake(reference, currentRepository(repository));
+  if (mistake) return mistake;
+  if (isPlaceholderTag(tag)) return tagMistake(reference);
+  const original = possibleOriginals(repository)
+    .map(findRepository)
+    .find((image) => image && tagCanExist(image, tag));
+  return original ?? standIn(repository);
+}
+
+function tagMistake({ repository, tag }: ImageReference): ImageMistake {
+  const corrected = correctTag(tag);
+  return { mistake: 'tag', ...(corrected !== undefined && { suggestion: `${shortName(repository)}:${corrected}` }) };
+}
+
+function nameMistake({ repository: written, tag }: ImageReference, repository: string): ImageMistake | undefined {
+  if (OTHER_OFFICIAL_IMAGES.includes(repository)) return undefined;
+  // An unknown official name fails anyway, so a looser match costs nothing there.
+  const isOfficial = repository.startsWith(OFFICIAL);
+  const meant = closest(repository, KNOWN, isOfficial && repository.length - OFFICIAL.length > 5 ? 2 : 1);
+  if (meant === undefined) return isOfficial ? { mistake: 'official' } : undefined;
+  const suggested = shortName(keepMirror(written, repository, meant));
+  return { mistake: 'typo', suggestion: tag === '' || tag === 'latest' ? suggested : `${suggested}:${tag}` };
+}
+
+/** Keeps the registry that the user wrote if only the last part of the name is wrong. */
+function keepMirror(written: string, upstream: string, meant: string): string {
+  const folderOf = (repository: string): string => repository.slice(0, repository.lastIndexOf('/') + 1);
+  return folderOf(upstream) === folderOf(meant) ? folderOf(written) + meant.slice(folderOf(meant).length) : meant;
+}
+
+/** Makes the entry of a small web server that takes the place of an unknown image. */
+export function standIn(repository: string): CatalogueImage {
+  return {
+    repository,
+    tags: /^/,
+    sizeBytes: 30_000_000,
+    kind: 'server',
+    entrypoint: false,
+    ports: [],
+    startMs: 300,
+    memoryMi: 8,
+    stop: { exitCode: 0, afterMs: 80 },
+    bringsPrograms: true,
+    isStandIn: true,
+  };
+}

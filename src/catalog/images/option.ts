@@ -1,0 +1,10 @@
+// The cluster option that turns stand-ins on. This file imports nothing, because the page loads it first.
+
+const OPTION = 'images.unknown';
+
+/** Cluster options under which mirrors resolve, tags are judged by rule, and unknown images run as stand-ins. */
+export const STAND_IN_OPTIONS: Readonly<Record<string, string>> = { [OPTION]: 'stand-in' };
+
+export function hasStandIns(options: Readonly<Record<string, string>>): boolean {
+  return options[OPTION] === STAND_IN_OPTIONS[OPTION];
+}

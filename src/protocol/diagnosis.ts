@@ -1,0 +1,92 @@
+// The inspector's questions about an object's health and its logs, and their answers.
+
+export type DiagnosisQuery =
+  /** What is wrong with an object, and which images it runs. */
+  | { readonly type: 'diagnosis'; readonly key: string }
+  /** The log of a pod, or of one of a workload's pods. A pod or container that does not exist means the default one. */
+  | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
+
+export type ProblemCode =
+  | 'imageTypo'
+  | 'imageOfficial'
+  | 'imageName'
+  | 'imageTag'
+  | 'imageFormat'
+  | 'imageMarkedMissing'
+  | 'imageNotSimulated'
+  | 'imageNeverPull'
+  | 'crash'
+  | 'killed'
+  | 'exitsAtOnce'
+  | 'startError'
+  | 'outOfMemory'
+  | 'livenessProbe'
+  | 'startupProbe'
+  | 'readinessProbe'
+  | 'missingObject'
+  | 'missingKey'
+  | 'containerConfig'
+  | 'mount'
+  | 'noRoom'
+  | 'noMatchingNode'
+  | 'taint'
+  | 'waitsForClaim'
+  | 'unschedulable'
+  | 'gated'
+  | 'podFailed'
+  | 'nodeNotReady'
+  | 'quota'
+  | 'quotaNeedsResources'
+  | 'createRefused'
+  | 'jobFailed'
+  | 'selectsNothing'
+  | 'noReadyPods'
+  | 'portName'
+  | 'missingService'
+  | 'claimWaitsForPod'
+  | 'claimNoClass'
+  | 'claimNoVolume'
+  | 'finalizers'
+  | 'condition';
+
+/** One thing that is wrong. The page turns the code and parameters into a sentence and a remedy. */
+export interface Problem {
+  readonly code: ProblemCode;
+  readonly params: Readonly<Record<string, string | number>>;
+  /** The message of the component that reported it. */
+  readonly message?: string;
+  /** What was probably meant: an image, or the labels of the nearest pod. */
+  readonly suggestion?: string;
+  /** The end of a failed container's log. */
+  readonly logLines?: readonly string[];
+  /** For a workload or Service: how many of its pods have the problem, and the first of them. */
+  readonly pods?: { readonly count: number; readonly key: string; readonly name: string };
+}
+
+export interface ImageUse {
+  readonly image: string;
+  readonly standIn: boolean;
+  /** The user has chosen to treat it as missing. */
+  readonly missing: boolean;
+}
+
+export interface DiagnosisAnswer {
+  readonly type: 'diagnosis';
+  /** The most important first. */
+  readonly problems: readonly Problem[];
+  readonly images: readonly ImageUse[];
+}
+
+export interface LogsAnswer {
+  readonly type: 'logs';
+  readonly pods: readonly string[];
+  readonly pod: string;
+  readonly containers: readonly string[];
+  readonly container: string;
+  readonly hasPrevious: boolean;
+  readonly lines: readonly string[];
+  /** Older lines were left out. */
+  readonly truncated: boolean;
+  /** Why there is no log to read. */
+  readonly unavailable?: 'noPod' | 'notStarted' | 'nodeOff' | 'removed';
+}

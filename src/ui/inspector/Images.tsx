@@ -1,0 +1,50 @@
+import { useTranslation } from 'react-i18next';
+import type { ImageUse } from '../../protocol/diagnosis.ts';
+import { useInject } from '../frame/useInject.ts';
+import { Section } from './links.tsx';
+import styles from './Diagnosis.module.css';
+
+/** Explains that an image is not the real one. Renders nothing if no image is a stand-in. */
+export function StandInNote({ images }: { readonly images: readonly ImageUse[] }): React.JSX.Element | null {
+  const { t } = useTranslation('inspector');
+  const names = images.filter(({ standIn }) => standIn).map(({ image }) => image);
+  if (names.length === 0) return null;
+  return (
+    <div className={styles['card']} data-tone="note" data-testid="stand-in-note">
+      <p className={styles['headline']}>{t('standIn.what', { images: names.join(', ') })}</p>
+      <p>{t('standIn.how')}</p>
+    </div>
+  );
+}
+
+/** Lists the images of an object's pods, each with the switch that makes its pulls fail. */
+export function Images({ images }: { readonly images: readonly ImageUse[] }): React.JSX.Element | null {
+  const { t } = useTranslation('inspector');
+  const inject = useInject();
+  if (images.length === 0) return null;
+  return (
+    <Section title={t('images')}>
+      {images.map(({ image, standIn, missing }) => (
+        <fieldset key={image} className={styles['image']}>
+          <legend>
+            <code>{image}</code>
+            {standIn && <span className={styles['badge']}>{t('standIn.label')}</span>}
+          </legend>
+          <label>
+            <input
+              type="checkbox"
+              role="switch"
+              data-testid="image-missing"
+              checked={missing}
+              aria-checked={missing}
+              disabled={!inject}
+              onChange={() => inject?.({ kind: missing ? 'restoreImage' : 'removeImage', name: image })}
+            />
+            {t('treatAsMissing')}
+          </label>
+        </fieldset>
+      ))}
+      <p className={styles['hint']}>{t('treatAsMissingHint')}</p>
+    </Section>
+  );
+}

@@ -1,0 +1,171 @@
+// Derives what is wrong with an object of any kind.
+import { editDistance } from '../../../base/edit-distance.ts';
+import { parseTime } from '../../../base/time.ts';
+import type { Problem } from '../../../protocol/diagnosis.ts';
+import { findCondition, isConditionTrue } from '../../../sim/api/conditions.ts';
+import type { Ingress, Node, PersistentVolumeClaim, Pod, Service } from '../../../sim/api/generated/types.ts';
+import type { ApiObject } from '../../../sim/api/meta.ts';
+import { hasLabels } from '../../../sim/api/selectors.ts';
+import type { Labels } from '../../../sim/api/selectors.ts';
+import { lastSeenUs } from './cluster-reader.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { nodeProblems, podProblems, quote } from './pod-problems.ts';
+
+interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly reason?: string;
+  readonly message?: string;
+}
+
+/** The fields that workloads share, as far as each has them. */
+interface Workload extends ApiObject {
+  readonly spec?: { readonly replicas?: number };
+  readonly status?: { readonly conditions?: unknown; readonly desiredNumberScheduled?: number; readonly active?: number };
+}
+
+/** Conditions that mean trouble when they are False, by convention. */
+const HEALTH_CONDITIONS = new Set(['Ready', 'Progressing', 'AbleToScale', 'ScalingActive', 'Accepted', 'Programmed', 'Established']);
+
+export function objectProblems(cluster: ClusterReader, object: ApiObject): readonly Problem[] {
+  const problems = problemsByKind(cluster, object);
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  const isHeld = deletionTimestamp !== undefined && finalizers.length > 0;
+  return isHeld ? [{ code: 'finalizers', params: { finalizers: finalizers.join(', ') } }, ...problems] : problems;
+}
+
+function problemsByKind(cluster: ClusterReader, object: ApiObject): readonly Problem[] {
+  switch (`${object.apiVersion} ${object.kind}`) {
+    case 'v1 Pod':
+      return podProblems(cluster, object as Pod, true);
+    case 'v1 Node':
+      return nodeProblems(object as Node);
+    case 'v1 Service':
+      return serviceProblems(cluster, object as Service);
+    case 'v1 PersistentVolumeClaim':
+      return claimProblems(cluster, object as PersistentVolumeClaim);
+    case 'networking.k8s.io/v1 Ingress':
+      return ingressProblems(cluster, object as Ingress);
+    default: {
+      const problems = workloadProblems(cluster, object);
+      return problems.length > 0 ? problems : conditionProblems(object);
+    }
+  }
+}
+
+/** A custom resource may hold anything under `status.conditions`. */
+function conditionsOf(object: ApiObject): readonly Condition[] {
+  const conditions = (object as Workload).status?.conditions;
+  return Array.isArray(conditions) ? (conditions as readonly (Condition | null)[]).filter((each) => each !== null) : [];
+}
+
+function conditionProblems(object: ApiObject): readonly Problem[] {
+  return conditionsOf(object)
+    .filter(({ type, status }) => status === 'False' && HEALTH_CONDITIONS.has(type))
+    .map(({ type, reason, message }) => ({ code: 'condition', params: { type }, ...quote([reason, message].filter(Boolean).join(': ')) }));
+}
+
+function workloadProblems(cluster: ClusterReader, object: ApiObject): readonly Problem[] {
+  const conditions = conditionsOf(object);
+  if (object.kind === 'Job' && isConditionTrue(conditions, 'Complete')) return [];
+  // Only a CronJob's latest run says whether it works now.
+  const latestJob = object.kind === 'CronJob' && cluster.ownedBy([object], 'jobs').toSorted((a, b) => createdUs(b) - createdUs(a))[0];
+  if (latestJob) return workloadProblems(cluster, latestJob);
+  const failed = object.kind === 'Job' && conditions.find(({ type, status }) => type === 'Failed' && status === 'True');
+  const refusal = cluster
+    .controllersOf(object)
+    .map((controller) => creationFailure(cluster, controller))
+    .find((message) => message !== undefined);
+  return [
+    ...(failed ? [{ code: 'jobFailed', params: { reason: failed.reason ?? '' }, ...quote(failed.message) } as const] : []),
+    ...(refusal === undefined ? [] : [refusalProblem(refusal)]),
+    ...groupedProblems(cluster, cluster.podsOf(object)),
+  ];
+}
+
+const createdUs = ({ metadata }: ApiObject): number => parseTime(metadata.creationTimestamp ?? '') ?? 0;
+
+/** Returns the API server's reason for refusing a controller's pods, as long as pods are lacking. */
+function creationFailure(cluster: ClusterReader, controller: Workload): string | undefined {
+  const conditions = conditionsOf(controller);
+  if (controller.kind.startsWith('Replica')) return findCondition(conditions, 'ReplicaFailure')?.message;
+  const event = cluster.events(controller).find(({ reason }) => reason === 'FailedCreate');
+  if (!event || isConditionTrue(conditions, 'Failed')) return undefined;
+  const pods = cluster.ownedBy([controller], 'pods');
+  const wanted = controller.spec?.replicas ?? controller.status?.desiredNumberScheduled ?? Infinity;
+  return pods.length < wanted && pods.every((pod) => createdUs(pod) <= lastSeenUs(event)) ? event.message : undefined;
+}
+
+function refusalProblem(message: string): Problem {
+  const [, verb, quota = ''] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
+  const code = verb === undefined ? 'createRefused' : verb === 'exceeded' ? 'quota' : 'quotaNeedsResources';
+  return { code, params: { quota }, message };
+}
+
+/** Reports each distinct problem of the pods once, with the first pod that has it. */
+function groupedProblems(cluster: ClusterReader, pods: readonly Pod[]): readonly Problem[] {
+  const identify = ({ code, params }: Problem): string => JSON.stringify([code, params]);
+  const groups = new Map<string, { readonly pod: Pod; count: number }>();
+  for (const pod of pods)
+    for (const id of new Set(podProblems(cluster, pod, false).map(identify))) {
+      const group = groups.get(id) ?? { pod, count: 0 };
+      group.count++;
+      groups.set(id, group);
+    }
+  return [...groups].flatMap(([id, { pod, count }]) => {
+    const { namespace = '', name = '' } = pod.metadata;
+    const problem = podProblems(cluster, pod, true).find((each) => identify(each) === id);
+    return problem ? [{ ...problem, pods: { count, key: `pods/${namespace}/${name}`, name } }] : [];
+  });
+}
+
+const formatLabels = (labels: Labels): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(', ');
+
+function serviceProblems(cluster: ClusterReader, { metadata, spec }: Service): readonly Problem[] {
+  const selector = spec?.selector ?? {};
+  if (spec?.type === 'ExternalName' || Object.keys(selector).length === 0) return [];
+  const pods = (cluster.list('pods', metadata.namespace) as readonly Pod[]).filter(({ status }) => status?.phase !== 'Succeeded');
+  const selected = pods.filter((pod) => hasLabels(pod.metadata.labels ?? {}, selector));
+  if (selected.length === 0) {
+    const suggestion = nearestLabels(selector, pods);
+    return [{ code: 'selectsNothing', params: { selector: formatLabels(selector) }, ...(suggestion !== undefined && { suggestion }) }];
+  }
+  if (!spec?.publishNotReadyAddresses && !selected.some(({ status }) => isConditionTrue(status?.conditions, 'Ready')))
+    return [{ code: 'noReadyPods', params: {} }, ...groupedProblems(cluster, selected)];
+  const containers = selected.flatMap((pod) => [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])]);
+  const names = new Set(containers.flatMap(({ ports = [] }) => ports.map(({ name }) => name)));
+  return (spec?.ports ?? []).flatMap(({ targetPort }) =>
+    typeof targetPort === 'string' && !names.has(targetPort) ? [{ code: 'portName', params: { port: targetPort } } as const] : [],
+  );
+}
+
+/** Replaces each label of the selector with the most similar one of a pod, and returns the result that changes least. */
+function nearestLabels(selector: Labels, pods: readonly Pod[]): string | undefined {
+  const wanted = formatLabels(selector).split(', ');
+  const nearest = (text: string, candidates: readonly string[]): string | undefined =>
+    candidates.map((each) => [editDistance(text, each, true), each] as const).sort(([a], [b]) => a - b)[0]?.[1];
+  const labelSets = new Set(pods.map(({ metadata }) => formatLabels(metadata.labels ?? {})).filter((text) => text !== ''));
+  const candidates = [...labelSets].map((labels) => [...new Set(wanted.map((label) => nearest(label, labels.split(', '))))].join(', '));
+  return nearest(wanted.join(', '), candidates);
+}
+
+function ingressProblems(cluster: ClusterReader, { metadata, spec }: Ingress): readonly Problem[] {
+  const backends = [spec?.defaultBackend, ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? [])];
+  return [...new Set(backends.flatMap((backend) => backend?.service?.name ?? []))]
+    .filter((name) => !cluster.get(`/registry/services/specs/${metadata.namespace}/${name}`))
+    .map((name) => ({ code: 'missingService', params: { name } }));
+}
+
+function claimProblems(cluster: ClusterReader, claim: PersistentVolumeClaim): readonly Problem[] {
+  if (claim.status?.phase !== 'Pending') return [];
+  const [event] = cluster.events(claim);
+  if (!event) return [];
+  const name = claim.spec?.storageClassName ?? '';
+  if (name !== '' && !cluster.get(`/registry/storageclasses/${name}`))
+    return [{ code: 'claimNoClass', params: { name }, ...quote(event.message) }];
+  const waitsForPod = event.reason === 'WaitForFirstConsumer' || event.reason === 'WaitForPodScheduled';
+  return [{ code: waitsForPod ? 'claimWaitsForPod' : 'claimNoVolume', params: {}, ...quote(event.message) }];
+}

@@ -1,0 +1,180 @@
+// Derives what is wrong with a pod from its status and its events.
+import { parseTime } from '../../../base/time.ts';
+import { lookUpImage } from '../../../catalog/images/lookup.ts';
+import type { ImageMistake } from '../../../catalog/images/lookup.ts';
+import type { Problem, ProblemCode } from '../../../protocol/diagnosis.ts';
+import { findCondition } from '../../../sim/api/conditions.ts';
+import type { ContainerStateTerminated, ContainerStatus, Event, Node, Pod } from '../../../sim/api/generated/types.ts';
+import { imageUse } from '../../stand-ins.ts';
+import { lastSeenUs } from './cluster-reader.ts';
+import type { ClusterReader } from './cluster-reader.ts';
+import { containerStatuses, readLog } from './logs.ts';
+
+const LOG_LINES = 5;
+const EXIT_CODE_SIGKILL = 137;
+/** A container that restarts repeatedly counts as crashing until it has run for this long. */
+const STABLE_US = 30_000_000;
+
+const IMAGE_CODES: Readonly<Record<ImageMistake['mistake'], ProblemCode>> = {
+  format: 'imageFormat',
+  typo: 'imageTypo',
+  official: 'imageOfficial',
+  name: 'imageName',
+  tag: 'imageTag',
+};
+
+/** The scheduler's reasons, from the most specific: a taint on some nodes rarely explains why the others were rejected. */
+const SCHEDULING_CODES: readonly (readonly [RegExp, ProblemCode])[] = [
+  [/persistentvolumeclaim/i, 'waitsForClaim'],
+  [/Insufficient ([\w./-]*\w)|Too many (pods)/, 'noRoom'],
+  [/didn't match Pod's node affinity/, 'noMatchingNode'],
+  [/^0\/(\d+) nodes are available: \1 node\(s\) had untolerated taint/, 'taint'],
+];
+
+/** Lists a pod's problems. `withLogs` adds the end of each failed container's log, which is the costly part. */
+export function podProblems(cluster: ClusterReader, pod: Pod, withLogs: boolean): readonly Problem[] {
+  const { metadata, spec, status } = pod;
+  if (status?.phase === 'Succeeded') return [];
+  if (status?.phase === 'Failed' && status.reason)
+    return [{ code: 'podFailed', params: { reason: status.reason }, ...quote(status.message) }];
+  if (!spec?.nodeName) return schedulingProblems(pod);
+  const node = cluster.get(`/registry/minions/${spec.nodeName}`) as Node | undefined;
+  if (node && status?.phase !== 'Failed' && nodeProblems(node).length > 0) return nodeProblems(node);
+  if (metadata.deletionTimestamp) return [];
+  const problems = containerStatuses(pod).flatMap((each) => containerProblem(cluster, pod, each, withLogs) ?? []);
+  return problems.length > 0 ? problems : mountProblems(cluster, pod);
+}
+
+export function nodeProblems({ metadata, status }: Node): readonly Problem[] {
+  const ready = findCondition(status?.conditions, 'Ready');
+  return ready && ready.status !== 'True' ? [{ code: 'nodeNotReady', params: { node: metadata.name ?? '' }, ...quote(ready.message) }] : [];
+}
+
+/** Makes the `message` field of a problem, if there is a message. */
+export function quote(message: string | undefined): Pick<Problem, 'message'> {
+  return message ? { message } : {};
+}
+
+function schedulingProblems({ status }: Pod): readonly Problem[] {
+  const condition = findCondition(status?.conditions, 'PodScheduled');
+  if (condition?.status !== 'False') return [];
+  const { reason, message = '' } = condition;
+  if (reason === 'SchedulingGated') return [{ code: 'gated', params: {} }];
+  const [reasons = ''] = message.split(' preemption:');
+  const [pattern, code = 'unschedulable'] = SCHEDULING_CODES.find(([each]) => each.test(reasons)) ?? [];
+  const [, resource, slots] = (code === 'noRoom' && pattern?.exec(reasons)) || [];
+  return [{ code, params: { resource: resource ?? slots ?? '' }, ...quote(reasons) }];
+}
+
+function mountProblems(cluster: ClusterReader, pod: Pod): readonly Problem[] {
+  if (pod.status?.phase !== 'Pending' || containerStatuses(pod).some(({ containerID }) => containerID)) return [];
+  const events = cluster.events(pod);
+  // The kubelet turns to images only after it has mounted every volume.
+  if (events.some(({ reason }) => reason === 'Pulling' || reason === 'Pulled')) return [];
+  const failures = events.filter(({ reason }) => reason === 'FailedMount' || reason === 'FailedAttachVolume');
+  const missing = failures.map(({ message = '' }) => missingReference(message)).find((problem) => problem !== undefined);
+  if (missing) return [missing];
+  return failures[0] ? [{ code: 'mount', params: {}, ...quote(failures[0].message) }] : [];
+}
+
+function missingReference(message: string): Problem | undefined {
+  const [, resource, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? [];
+  if (name !== undefined) return { code: 'missingObject', params: { kind: resource === 'secret' ? 'Secret' : 'ConfigMap', name }, message };
+  const [, key, kind = '', owner = ''] = /couldn't find key (\S+) in (\w+) [^/]+\/(\S+)/.exec(message) ?? [];
+  return key === undefined ? undefined : { code: 'missingKey', params: { entry: key, kind, name: owner }, message };
+}
+
+function containerProblem(cluster: ClusterReader, pod: Pod, status: ContainerStatus, withLogs: boolean): Problem | undefined {
+  const { name: container, state } = status;
+  const { reason, message = '' } = state?.waiting ?? {};
+  const image = specOf(pod, container)?.image ?? '';
+  // A container that was stopped with its image alternates between the crash back-off and the pull back-off.
+  if (!state?.running && state?.terminated?.exitCode !== 0 && imageUse(cluster.kernel, image).missing)
+    return { code: 'imageMarkedMissing', params: { image }, ...quote(message) };
+  switch (reason) {
+    case 'ErrImagePull':
+    case 'ImagePullBackOff':
+    case 'InvalidImageName':
+      return { ...imageProblem(image), ...quote(message) };
+    case 'ErrImageNeverPull':
+      return { code: 'imageNeverPull', params: { image }, message };
+    case 'CreateContainerConfigError':
+    case 'CreateContainerError':
+    case 'PostStartHookError':
+      return missingReference(message) ?? { code: 'containerConfig', params: { container }, message };
+    default:
+      return exitProblem(cluster, pod, status, withLogs) ?? probeProblem(cluster, pod, status);
+  }
+}
+
+function specOf({ spec }: Pod, container: string): Pick<NonNullable<Pod['spec']>['containers'][number], 'image' | 'resources'> | undefined {
+  const { initContainers = [], containers = [], ephemeralContainers = [] } = spec ?? {};
+  return [...initContainers, ...containers, ...ephemeralContainers].find(({ name }) => name === container);
+}
+
+function imageProblem(image: string): Problem {
+  const params = { image };
+  const found = lookUpImage(image);
+  if (!('mistake' in found)) return { code: 'imageNotSimulated', params };
+  return { code: IMAGE_CODES[found.mistake], params, ...(found.suggestion !== undefined && { suggestion: found.suggestion }) };
+}
+
+/** Finds the exit that explains the container's present state, if one does. */
+function relevantExit({ unixUs }: ClusterReader, pod: Pod, status: ContainerStatus): ContainerStateTerminated | undefined {
+  const { state, lastState, restartCount, name } = status;
+  if (state?.terminated) {
+    const loops = pod.spec?.restartPolicy === 'Always' && restartCount > 0 && pod.spec.containers.some((each) => each.name === name);
+    return state.terminated.exitCode !== 0 || loops ? state.terminated : undefined;
+  }
+  if (!state?.running) return lastState?.terminated;
+  const isFresh = unixUs - (parseTime(state.running.startedAt ?? '') ?? 0) < STABLE_US;
+  return isFresh && (restartCount > 1 || lastState?.terminated?.reason === 'OOMKilled') ? lastState?.terminated : undefined;
+}
+
+function exitProblem(cluster: ClusterReader, pod: Pod, status: ContainerStatus, withLogs: boolean): Problem | undefined {
+  const exit = relevantExit(cluster, pod, status);
+  if (!exit) return undefined;
+  const { name: container } = status;
+  const { exitCode, reason } = exit;
+  if (reason === 'StartError') return { code: 'startError', params: { container }, ...quote(exit.message) };
+  if (reason === 'OOMKilled') {
+    const limit = specOf(pod, container)?.resources?.limits?.['memory'] ?? pod.spec?.resources?.limits?.['memory'];
+    if (limit !== undefined) return { code: 'outOfMemory', params: { container, limit } };
+  }
+  const probe = failedProbe(cluster, pod, container, exit.startedAt, /^(?:Liveness|Startup)/);
+  if (probe) return probe;
+  const log = withLogs ? readLog(cluster, pod, exit.containerID) : [];
+  const code = exitCode === 0 ? 'exitsAtOnce' : exitCode === EXIT_CODE_SIGKILL ? 'killed' : 'crash';
+  return { code, params: { container, exitCode }, ...(typeof log !== 'string' && log.length > 0 && { logLines: log.slice(-LOG_LINES) }) };
+}
+
+function probeProblem(cluster: ClusterReader, pod: Pod, { name, state, lastState, ready, started }: ContainerStatus): Problem | undefined {
+  if (!state?.running) return undefined;
+  const { startedAt } = state.running;
+  const unready = ready ? undefined : failedProbe(cluster, pod, name, startedAt, started ? /^Readiness/ : /^Startup/);
+  if (unready) return unready;
+  // A liveness failure matters while it is recent, whether or not it has restarted the container yet.
+  const since = lastState?.terminated?.startedAt ?? startedAt;
+  return failedProbe(cluster, pod, name, since, /^Liveness/, cluster.unixUs - STABLE_US);
+}
+
+/** Finds the latest failure of one of a container's probes since it started. */
+function failedProbe(
+  cluster: ClusterReader,
+  pod: Pod,
+  container: string,
+  startedAt: string | undefined,
+  type: RegExp,
+  notBeforeUs = 0,
+): Problem | undefined {
+  const sinceUs = Math.max(parseTime(startedAt ?? '') ?? 0, notBeforeUs);
+  const isFailure = (event: Event): boolean =>
+    event.reason === 'Unhealthy' &&
+    event.involvedObject.fieldPath?.endsWith(`{${container}}`) === true &&
+    type.test(event.message ?? '') &&
+    lastSeenUs(event) >= sinceUs;
+  const message = cluster.events(pod).find(isFailure)?.message;
+  if (message === undefined) return undefined;
+  const code = message.startsWith('Liveness') ? 'livenessProbe' : message.startsWith('Startup') ? 'startupProbe' : 'readinessProbe';
+  return { code, params: { container }, message };
+}
