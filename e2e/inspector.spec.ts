@@ -13,6 +13,7 @@ test(
       await page.getByTestId('component-etcd').getByRole('button').first().click();
       await expect(page.getByTestId('inspector')).toContainText('All objects by kind');
       await expect(page.getByTestId('play')).toContainText('Pause');
+      await page.keyboard.press('Escape');
       await setSpeed(page, 'beats 256');
       await expect(pods(page, 'Running')).toHaveCount(3);
       await pause(page);

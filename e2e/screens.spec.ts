@@ -273,7 +273,7 @@ test(
 
 test('presenter mode on a small screen gives the room to the stage and the narration, and returns it', async ({ page }) => {
   // The small toolbar has no speed field; the tab remembers its speed.
-  await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 16'));
+  await page.evaluate(() => sessionStorage.setItem('wheelhouse.pace', 'beats 8'));
   await page.setViewportSize({ width: 1024, height: 768 });
   await openMessages(page, '?presenter=on');
   await expect(page.getByTestId('unfold-editor')).toBeVisible();
@@ -284,7 +284,7 @@ test('presenter mode on a small screen gives the room to the stage and the narra
   await expect(page.getByTestId('recent-messages')).toContainText('POST pods');
   await settled(page);
   expect((await page.getByTestId('narrator').boundingBox())?.width).toBeGreaterThan(200);
-  expect(await coveredControls(page)).toEqual([]);
+  await expect.poll(() => coveredControls(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByTestId('presenter').click();
   await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
