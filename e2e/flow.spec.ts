@@ -1,8 +1,8 @@
 import { expect, expectAccessible, test } from './support.ts';
-import { applyAndRun, openWorld, pause, pods } from './world.ts';
+import { applyAndRun, openMessages, pause, pods, setSpeed } from './world.ts';
 
 test('the Flow view draws the application, and its node controls act on the cluster', async ({ page }) => {
-  await openWorld(page);
+  await openMessages(page);
   await applyAndRun(page, 3);
 
   await test.step('etcd holds the tree of objects', async () => {
@@ -24,7 +24,7 @@ test('the Flow view draws the application, and its node controls act on the clus
   });
 
   await test.step('a powered-off node shows its pod as down, and what the API server believes', async () => {
-    await page.getByTestId('speed').selectOption('beats 0.25');
+    await setSpeed(page, 'beats 0.25');
     await page.getByTestId('power-node-2').click();
     const node = page.getByTestId('node-node-2');
     await expect(node).toHaveAttribute('data-state', 'off');

@@ -33,7 +33,7 @@ export default {
     serves: 'The API server is connected to this member',
   },
   controllers: {
-    replicas: '{{desired}} wanted, {{current}} created',
+    replicas: '{{desired}}\u00A0wanted, {{current}}\u00A0created',
     hint: 'Many controllers in one process: each reconciles current state with desired state.',
     count: '{{count}} controllers',
     idle: 'Nothing to reconcile',
@@ -71,6 +71,7 @@ export default {
   ingress: { hint: 'The process in the ingress controller’s pod that watches Ingresses and configures nginx to route requests.' },
   gateway: { hint: 'The process in the Gateway controller’s pod: it deploys nginx for each Gateway and configures its routes.' },
   apiserver: {
+    purposeShort: 'The only way into the cluster',
     hint: 'The only entry point to the cluster’s state: every request passes through its stages in order.',
     objects: '{{count}} objects',
     objectsHint: 'Everything stored in the cluster: each object is one key in etcd.',

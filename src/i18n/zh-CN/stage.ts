@@ -68,6 +68,7 @@ export default {
   ingress: { hint: 'Ingress 控制器 Pod 里的程序：它监视 Ingress，并告诉旁边的 nginx 请求该转到哪里。' },
   gateway: { hint: 'Gateway 控制器 Pod 里的程序：它为每个 Gateway 创建一个 nginx，并告诉它各条路由通向哪里。' },
   apiserver: {
+    purposeShort: '集群的唯一入口',
     hint: '集群状态的唯一入口：每个请求都要依次经过它的各个阶段。',
     objects: '{{count}} 个对象',
     objectsHint: '集群知道的一切：每个对象是 etcd 中的一个键。',

@@ -28,9 +28,11 @@ interface Size {
 const CHIP: Size = { density: 'chip', width: 20, height: 20, gap: 2 };
 const CROWD: Size = { density: 'crowd', width: 7, height: 7, gap: 1 };
 const SIZES: readonly Size[] = [
+  { density: 'card', width: 200, widest: 240, height: 42, gap: 6 },
   { density: 'card', width: 150, widest: 230, height: 42, gap: 6 },
-  { density: 'card', width: 132, widest: 230, height: 32, gap: 4 },
+  { density: 'card', width: 128, widest: 230, height: 32, gap: 4 },
   { density: 'line', width: 124, widest: 200, height: 20, gap: 3 },
+  { density: 'line', width: 124, widest: 200, height: 16, gap: 1 },
   { density: 'suffix', width: 58, widest: 72, height: 20, gap: 2 },
   CHIP,
   { density: 'many', width: 12, height: 12, gap: 1 },

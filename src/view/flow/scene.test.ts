@@ -53,7 +53,8 @@ describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
 
   it('gives three nodes their components and pod cards, and thirty their names', () => {
     const { level, tile } = sceneFor(cluster(3), frame);
-    expect([level, podGridFor(2, tile.pods).density]).toEqual(['parts', 'card']);
+    expect([level, podGridFor(1, tile.pods).density]).toEqual(['parts', 'card']);
+    expect(podGridFor(2, tile.pods).density).toMatch(/card|line/);
     expect(sceneFor(cluster(30), frame).level).toBe('cells');
   });
 

@@ -60,7 +60,7 @@ function useRequest(actor: string): Request | undefined {
 }
 
 /** The API server, with the stages that the request on screen has passed. */
-export function ApiServerCard({ actor }: CardData): React.JSX.Element {
+export function ApiServerCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const isDetailed = useIsDetailed();
   const objects = useWorld((state) => (isDetailed ? state.model.facts.etcd.keys : 0));
@@ -71,7 +71,13 @@ export function ApiServerCard({ actor }: CardData): React.JSX.Element {
       actor={actor}
       title="API server"
       hint={t('apiserver.hint')}
-      purpose={request && isDetailed ? <RequestLine {...request} /> : t('purpose.kube-apiserver')}
+      purpose={
+        request && isDetailed ? (
+          <RequestLine {...request} />
+        ) : (
+          t(scene.isTight && box.width < 370 ? 'apiserver.purposeShort' : 'purpose.kube-apiserver')
+        )
+      }
       aside={isDetailed && !request && <span title={t('apiserver.objectsHint')}>{t('apiserver.objects', { count: objects })}</span>}
     >
       <ol className={styles['stages']} aria-label={t('apiserver.stations')}>

@@ -80,7 +80,11 @@ function Reconciled(): React.JSX.Element {
   const object = useWorld(({ model }) => reconciledWorkload(model, focus));
   if (!object?.replicas) return <p className={styles['status']}>{focus.size === 0 && t('controllers.idle')}</p>;
   return (
-    <p className={styles['status']} data-identity={identityOf(object.workload)}>
+    <p
+      className={styles['status']}
+      data-identity={identityOf(object.workload)}
+      title={`${object.name}: ${t('controllers.replicas', object.replicas)}`}
+    >
       <b>{object.name}</b> <span>{t('controllers.replicas', object.replicas)}</span>
     </p>
   );

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
 import { showTerminal } from '../../frame/layout.ts';
 import { useInject } from '../../frame/useInject.ts';
+import { notify, reasonOf } from '../../shared/notices.ts';
 import { Tooltip } from '../../shared/Tooltip.tsx';
 import styles from './NodeTile.module.css';
 
@@ -10,10 +11,12 @@ const ICONS = {
   power: 'M8 2v5.5M4.8 4a5.3 5.3 0 1 0 6.4 0',
 } as const;
 
-async function runInTerminal(command: string): Promise<void> {
+function runInTerminal(command: string): void {
   showTerminal(true);
-  const { start } = await import('../../terminal/session.ts');
-  start(command);
+  import('../../terminal/session.ts').then(
+    ({ start }) => start(command),
+    (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
+  );
 }
 
 /** Cordoning runs kubectl in the terminal. The power switch is a fault, like those in the Faults menu. */
@@ -22,12 +25,7 @@ export function NodeControls({ node: { name, up, unschedulable } }: { readonly n
   const inject = useInject();
   const verb = unschedulable ? 'uncordon' : 'cordon';
   const controls = [
-    {
-      id: 'cordon',
-      isActive: unschedulable,
-      text: t(`node.${verb}`, { node: name }),
-      run: () => void runInTerminal(`kubectl ${verb} ${name}`),
-    },
+    { id: 'cordon', isActive: unschedulable, text: t(`node.${verb}`, { node: name }), run: () => runInTerminal(`kubectl ${verb} ${name}`) },
     {
       id: 'power',
       isActive: !up,

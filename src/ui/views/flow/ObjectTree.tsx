@@ -86,6 +86,7 @@ function Row({
         type="button"
         className={styles['row']}
         data-type={row.type}
+        data-kind={row.kind}
         data-focus={isFocused || undefined}
         data-older={row.isOlder || undefined}
         data-testid={`stored-${row.kind}-${fullName}`}

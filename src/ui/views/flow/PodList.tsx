@@ -117,7 +117,8 @@ export function PodFace({ pod, density, isDown, isFocused }: PodProps & { readon
           {(density !== 'suffix' || suffix.length < 3) && <span className={styles['stem']}>{stem}</span>}
           <span>{suffix}</span>
         </span>
-        {density !== 'suffix' && (wait && (density === 'line' || isDown) ? <Countdown shown={wait} /> : badge)}
+        {density !== 'suffix' && wait && (density === 'line' || isDown) && <Countdown shown={wait} />}
+        {density !== 'suffix' && badge}
       </span>
       {density === 'card' && (
         <span className={styles['line']}>
