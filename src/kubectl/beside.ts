@@ -1,7 +1,7 @@
 // Programs beside kubectl on somebody's own machine. They find what that machine finds: nodes and load balancers by their
 // addresses, and neither the names nor the addresses inside of the cluster.
-import { isStream } from '../sim/apiserver/http/query-options.ts';
-import { writeHttp } from '../sim/node/network/http-text.ts';
+import { isStream } from '../sim/rest/query-options.ts';
+import { writeHttp } from '../sim/net/http-text.ts';
 import { answered, identityOf, notTls, refused, specOf, translated } from '../sim/node/network/api-calls.ts';
 import type { Dial, Dialled } from '../sim/wire/network.ts';
 import { runCommand } from '../sim/node/shell/shell.ts';

@@ -1,7 +1,7 @@
 // The kubeconfig: which cluster is asked, as whom, and in which namespace (models client-go's tools/clientcmd).
 import type { Credentials } from '../sim/wire/api.ts';
 import { klogLine } from '../base/klog.ts';
-import { parseGoDuration } from '../sim/api/go-duration.ts';
+import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError } from './errors.ts';
 import type { Flags } from './flags.ts';
 

@@ -1,6 +1,6 @@
 // -o custom-columns: a table of paths (models kubectl's pkg/cmd/get/customcolumn.go).
 import type { Json } from '../sim/api/generated/types.ts';
-import { goValue } from '../sim/api/go-format.ts';
+import { goValue } from '../go/format.ts';
 import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 import { KubectlError } from './errors.ts';

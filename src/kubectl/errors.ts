@@ -2,7 +2,6 @@
 import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import { statusOf } from '../sim/client/errors.ts';
-import type { FieldProblem } from './messages.ts';
 
 interface Cause {
   readonly field?: string;
@@ -100,4 +99,20 @@ export function finalText(errors: readonly KubectlError[]): string {
   if (invalid !== undefined) return `${invalid}\n`;
   const text = standardText(only) ?? (only.isPlain || only.message.startsWith('error: ') ? only.message : `error: ${only.message}`);
   return text.endsWith('\n') ? text : `${text}\n`;
+}
+
+/** An error of the parser or the API server, pointing into a file. `line` and `column` count from 1; 0 is unknown. */
+export interface FieldProblem {
+  readonly file: string;
+  /** Index of the document in the file; -1 where nothing is wrong with the file. */
+  readonly document: number;
+  /** Index of the object where the document is a List. */
+  readonly item?: number;
+  /** `deployment.apps/web`; '' before it is known. */
+  readonly object: string;
+  /** `spec.template.spec.containers[0].image`; '' when the whole object is meant. */
+  readonly field: string;
+  readonly message: string;
+  readonly line: number;
+  readonly column: number;
 }

@@ -1,7 +1,7 @@
 // The objects in the files of a command line (models cli-runtime's FilenameParam and StreamVisitor).
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { decodeValue } from '../sim/api/decode.ts';
-import { goJson } from '../sim/api/go-format.ts';
+import { goJson } from '../go/format.ts';
 import { schemaName, schemaOf } from '../sim/api/schema.ts';
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';
@@ -11,7 +11,8 @@ import { parseManifest } from './manifest.ts';
 import type { ManifestDocument } from './manifest.ts';
 import { mappingFor } from './mapping.ts';
 import type { Mapping } from './mapping.ts';
-import type { FieldProblem, FileText } from './messages.ts';
+import type { FileText } from './messages.ts';
+import type { FieldProblem } from './errors.ts';
 import { STDIN, fileNamed, filesIn } from './paths.ts';
 import type { Work } from './program.ts';
 import { customKinds, printedName } from './resources.ts';

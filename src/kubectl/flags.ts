@@ -1,5 +1,5 @@
 // Flags as the real kubectl reads them (models spf13/pflag): long, short, joined, with and without a value.
-import { parseGoDuration } from '../sim/api/go-duration.ts';
+import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError, usageError } from './errors.ts';
 
 export type FlagType =

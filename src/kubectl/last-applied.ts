@@ -1,6 +1,6 @@
 // The annotation in which apply keeps what it applied last (models kubectl's pkg/util/apply.go).
 import type { JsonObject } from '../sim/api/generated/types.ts';
-import { goJson } from '../sim/api/go-format.ts';
+import { goJson } from '../go/format.ts';
 import { sortedKeys } from './templates.ts';
 import { typed } from './typed.ts';
 

@@ -1,10 +1,11 @@
 import { LineCounter, isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
 import type { Document, Tags } from 'yaml';
 import type { JsonObject } from '../sim/api/generated/types.ts';
-import { parseGoJson } from '../sim/api/go-json.ts';
+import { parseGoJson } from '../go/json.ts';
 import { withQuotesIndented, yamlProblem } from '../sim/api/yaml-problem.ts';
 import { invalidKey, jsonTags } from '../sim/api/yaml.ts';
-import type { FieldProblem, FileText } from './messages.ts';
+import type { FileText } from './messages.ts';
+import type { FieldProblem } from './errors.ts';
 
 /** One YAML document (or JSON object) of a file. */
 export interface ManifestDocument extends Pick<FieldProblem, 'file' | 'document' | 'item'> {

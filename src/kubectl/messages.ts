@@ -1,6 +1,7 @@
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 import type { KubeConfig } from './config.ts';
+import type { FieldProblem } from './errors.ts';
 
 export const KUBECTL = 'kubectl';
 
@@ -36,22 +37,6 @@ export interface TypeInto {
 export interface Configure {
   readonly type: 'kubectl-configure';
   readonly config: KubeConfig;
-}
-
-/** An error of the parser or the API server, pointing into a file. `line` and `column` count from 1; 0 is unknown. */
-export interface FieldProblem {
-  readonly file: string;
-  /** Index of the document in the file; -1 where nothing is wrong with the file. */
-  readonly document: number;
-  /** Index of the object where the document is a List. */
-  readonly item?: number;
-  /** `deployment.apps/web`; '' before it is known. */
-  readonly object: string;
-  /** `spec.template.spec.containers[0].image`; '' when the whole object is meant. */
-  readonly field: string;
-  readonly message: string;
-  readonly line: number;
-  readonly column: number;
 }
 
 /** What `kubectl diff` compares: undefined stands for an object that does not exist. */

@@ -1,6 +1,6 @@
 // --overrides: a last word about an object that a command has made (models cmdutil.OverrideOptions).
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
-import { parseGoJson } from '../sim/api/go-json.ts';
+import { parseGoJson } from '../go/json.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch } from '../sim/api/patch/patch.ts';
 import { schemaOf } from '../sim/api/schema.ts';
 import { KubectlError } from './errors.ts';

@@ -1,7 +1,6 @@
 // The working directory of a command: the files that it was given, by their names.
 import { KubectlError } from './errors.ts';
-import type { FileText } from './messages.ts';
-import type { Shell } from './shell.ts';
+import type { CommandLine, FileText } from './messages.ts';
 
 /** `./a//b/` is `a/b`; the directory itself is ''. */
 const clean = (path: string): string =>
@@ -10,7 +9,7 @@ const clean = (path: string): string =>
     .filter((part) => part !== '' && part !== '.')
     .join('/');
 
-export function fileNamed({ files }: Pick<Shell, 'files'>, path: string): FileText | undefined {
+export function fileNamed({ files }: Pick<CommandLine, 'files'>, path: string): FileText | undefined {
   return files.find(({ name }) => name === path) ?? files.find(({ name }) => name !== STDIN && name === clean(path));
 }
 
@@ -18,7 +17,7 @@ export function fileNamed({ files }: Pick<Shell, 'files'>, path: string): FileTe
 export const STDIN = '-';
 
 /** The files of a directory in the order of their names; undefined if there is no such directory. `deep`: with those below it. */
-export function filesIn({ files }: Pick<Shell, 'files'>, path: string, deep = false): readonly FileText[] | undefined {
+export function filesIn({ files }: Pick<CommandLine, 'files'>, path: string, deep = false): readonly FileText[] | undefined {
   const directory = clean(path);
   const below = files.filter(({ name }) => name !== STDIN && (directory === '' || name.startsWith(`${directory}/`)));
   if (below.length === 0 && directory !== '') return undefined;
@@ -27,7 +26,7 @@ export function filesIn({ files }: Pick<Shell, 'files'>, path: string, deep = fa
 }
 
 /** The text of a file that a flag names. */
-export function textOf(shell: Pick<Shell, 'files'>, path: string, refusal: (problem: string) => string): string {
+export function textOf(shell: Pick<CommandLine, 'files'>, path: string, refusal: (problem: string) => string): string {
   const file = fileNamed(shell, path);
   if (!file) throw new KubectlError(refusal('no such file or directory'));
   return file.text;

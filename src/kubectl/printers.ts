@@ -1,7 +1,7 @@
 // What -o stands for (models cli-runtime's printers and PrintFlags, and kubectl's custom columns).
-import { goYaml } from '../base/go-yaml.ts';
+import { goYaml } from '../go/yaml.ts';
 import type { Json } from '../sim/api/generated/types.ts';
-import { goQuote, goSyntax, goValue, goJson } from '../sim/api/go-format.ts';
+import { goQuote, goSyntax, goValue, goJson } from '../go/format.ts';
 import { JsonPathError } from '../sim/api/json-path.ts';
 import { columnsInFile, columnsIn, customColumns } from './custom-columns.ts';
 import { KubectlError } from './errors.ts';

@@ -2,7 +2,7 @@
 // follows from its command line, its files and the answers so far, so a stopped one can always be worked out anew.
 import type { ApiResponse, WatchEvent } from '../sim/wire/api.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import type { HttpAsked } from '../sim/node/network/http-text.ts';
+import type { HttpAsked } from '../sim/wire/http.ts';
 import type { Dial, Dialled } from '../sim/wire/network.ts';
 import type { Login, Sent, StreamChunk } from '../sim/wire/streams.ts';
 import type { User } from './config.ts';

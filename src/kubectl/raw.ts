@@ -1,9 +1,9 @@
 // Paths of the API as they are, and the bytes of the answer (models kubectl's pkg/rawhttp).
-import { goYaml } from '../base/go-yaml.ts';
+import { goYaml } from '../go/yaml.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
-import { present } from '../sim/apiserver/http/present.ts';
-import { translate } from '../sim/apiserver/http/request.ts';
+import { present } from '../sim/rest/present.ts';
+import { translate } from '../sim/rest/request.ts';
 import { isRefused, refusal } from './errors.ts';
 import type { Work } from './program.ts';
 import { send } from './shell.ts';

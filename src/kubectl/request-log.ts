@@ -1,10 +1,10 @@
 // What -v=6 and more show of requests, in client-go's words (models its transport/round_trippers.go, and logBody of its rest).
 import { klogLine } from '../base/klog.ts';
-import { goJson, goQuote } from '../sim/api/go-format.ts';
+import { goJson, goQuote } from '../go/format.ts';
 import type { ApiResponse, Credentials } from '../sim/wire/api.ts';
-import { METHODS, addressOf, patchTypes } from '../sim/apiserver/routes.ts';
+import { METHODS, addressOf, patchTypes } from '../sim/rest/routes.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import { httpDate, reasonOf } from '../sim/node/network/http-text.ts';
+import { httpDate, reasonOf } from '../sim/net/http-text.ts';
 
 const USER_AGENT = 'kubectl/v1.36.2 (linux/amd64) kubernetes/bb826b1';
 /** How much of a body is shown. */

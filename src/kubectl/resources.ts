@@ -1,6 +1,6 @@
 // Which objects a command line means (models cli-runtime's resource.Builder): by type and name, by labels, or in files.
 import type { JsonObject } from '../sim/api/generated/types.ts';
-import { goQuote } from '../sim/api/go-format.ts';
+import { goQuote } from '../go/format.ts';
 import { gvrOf } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { apiVersionOf } from '../sim/api/meta.ts';
@@ -11,7 +11,7 @@ import { bool, flag } from './flags.ts';
 import type { Flag } from './flags.ts';
 import { DISCOVERY, customMappings, hiddenBy, mappingNamed, mappingsIn } from './mapping.ts';
 import type { Mapping } from './mapping.ts';
-import type { FieldProblem } from './messages.ts';
+import type { FieldProblem } from './errors.ts';
 import type { Work } from './program.ts';
 import { send } from './shell.ts';
 import type { Shell } from './shell.ts';

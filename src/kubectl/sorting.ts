@@ -1,7 +1,7 @@
 // --sort-by (models kubectl's pkg/cmd/get/sorter.go): its order of equal objects is that of Go's sort.
 import { goSort } from '../base/go-sort.ts';
 import type { Json } from '../sim/api/generated/types.ts';
-import { goQuote } from '../sim/api/go-format.ts';
+import { goQuote } from '../go/format.ts';
 import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 import { compareQuantities, parseQuantity, quantityError } from '../sim/api/quantity.ts';

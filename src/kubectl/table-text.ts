@@ -1,7 +1,7 @@
 // Tables as kubectl prints them (models cli-runtime's printers.TablePrinter and its tab writer).
 import type { Cell, Kind } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
-import { alignCells, lengthOf } from '../base/tab-writer.ts';
+import { alignCells, lengthOf } from '../go/tab-writer.ts';
 
 /** Lines with their cells under each other, as cli-runtime's printers set them. */
 export const alignedLines = (rows: readonly (readonly string[])[]): readonly string[] => alignCells(rows, { minWidth: 6, padding: 3 });

@@ -1,5 +1,6 @@
 // How objects stand in tables, each kind in its own (models the API server's tables and kubectl's TablePrinter).
-import { METRICS_GROUP, metricsTable } from '../sim/addons/metrics-server/tables.ts';
+import { metricsTable } from '../sim/rest/metrics-table.ts';
+import { METRICS_GROUP } from '../sim/api/metrics.ts';
 import type { CustomResourceDefinition } from '../sim/api/generated/types.ts';
 import { tableOfKind } from '../sim/api/custom/columns.ts';
 import type { Kind } from '../sim/api/kind.ts';
@@ -7,7 +8,7 @@ import { byKind } from '../sim/api/kinds/index.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { apiVersionOf } from '../sim/api/meta.ts';
 import { age, columnsOf } from '../sim/api/printing.ts';
-import { scalePrinter } from '../sim/apiserver/http/table.ts';
+import { scalePrinter } from '../sim/rest/table.ts';
 import { getRequest } from '../sim/client/requests.ts';
 import { isRefused } from './errors.ts';
 import type { Mapping } from './mapping.ts';

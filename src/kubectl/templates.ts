@@ -1,6 +1,6 @@
 // -o jsonpath: texts and paths, and ranges of them (models client-go/util/jsonpath's Execute).
 import type { Json } from '../sim/api/generated/types.ts';
-import { goJson, goValue } from '../sim/api/go-format.ts';
+import { goJson, goValue } from '../go/format.ts';
 import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 

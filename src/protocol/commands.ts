@@ -1,5 +1,5 @@
 // Commands from the page, and the envelopes in which commands and replies travel.
-import type { HttpRequest } from '../sim/apiserver/http/request.ts';
+import type { HttpRequest } from '../sim/rest/request.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 import type { UserInput, WorldConfig } from './inputs.ts';
 import type { Answer, Query } from './queries.ts';

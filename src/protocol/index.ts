@@ -1,8 +1,9 @@
 // The types that cross between the page and the worker. Everything is plain data, and one Update answers each command that moves the
 // playhead, so at most one batch of changes crosses per frame.
-export type { CommandLine, FieldProblem, FileText, ObjectDiff, Progress, RunOutput } from '../kubectl/messages.ts';
-export type { HttpResponse } from '../sim/apiserver/http/present.ts';
-export type { HttpRequest } from '../sim/apiserver/http/request.ts';
+export type { CommandLine, FileText, ObjectDiff, Progress, RunOutput } from '../kubectl/messages.ts';
+export type { FieldProblem } from '../kubectl/errors.ts';
+export type { HttpResponse } from '../sim/rest/present.ts';
+export type { HttpRequest } from '../sim/rest/request.ts';
 export type { Sent } from '../sim/wire/streams.ts';
 
 export type * from './apps.ts';

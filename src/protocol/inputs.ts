@@ -1,7 +1,7 @@
 // The configuration of a cluster and the inputs that a user gives it.
 import type { CommandLine } from '../kubectl/messages.ts';
-import type { HttpRequest } from '../sim/apiserver/http/request.ts';
-import type { MachineSpec } from '../sim/cluster.ts';
+import type { HttpRequest } from '../sim/rest/request.ts';
+import type { MachineSpec } from '../sim/wire/machine.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 
 /** What a world is made of before the first input. */

@@ -1,5 +1,5 @@
 // Error reporting shared by the command-line programs.
-import { OptionError } from '../sim/option-error.ts';
+import { OptionError } from '../base/option-error.ts';
 import { UsageError } from './people.ts';
 
 /** The command as the user typed it: an npm script runs the TypeScript source, the package runs its bundle. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../kubectl/run-to-end.ts';
-import type { HttpResponse } from '../sim/apiserver/http/present.ts';
+import type { HttpResponse } from '../sim/rest/present.ts';
 import type { Credentials } from '../sim/wire/api.ts';
 import type { Server } from '../sim/apiserver/server.ts';
 import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';

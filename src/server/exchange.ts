@@ -1,15 +1,15 @@
 // One request and its answer, whatever carries them.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
-import { present, presentEvent, presentStatus } from '../sim/apiserver/http/present.ts';
-import type { HttpResponse } from '../sim/apiserver/http/present.ts';
-import { translate } from '../sim/apiserver/http/request.ts';
-import type { HttpRequest, Presentation } from '../sim/apiserver/http/request.ts';
+import { present, presentEvent, presentStatus } from '../sim/rest/present.ts';
+import type { HttpResponse } from '../sim/rest/present.ts';
+import { translate } from '../sim/rest/request.ts';
+import type { HttpRequest, Presentation } from '../sim/rest/request.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
-import { internalError } from '../sim/apiserver/status.ts';
+import { internalError } from '../sim/api/status.ts';
 import type { GatewayOutput } from './gateway.ts';
-import { goYaml } from '../base/go-yaml.ts';
-import { isStream } from '../sim/apiserver/http/query-options.ts';
+import { goYaml } from '../go/yaml.ts';
+import { isStream } from '../sim/rest/query-options.ts';
 import type { WorldServer } from './world-server.ts';
 import { readYaml } from '../sim/api/yaml.ts';
 

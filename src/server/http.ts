@@ -2,8 +2,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { gzip } from 'node:zlib';
 import type { JsonObject } from '../sim/api/generated/types.ts';
-import type { HttpResponse } from '../sim/apiserver/http/present.ts';
-import type { HttpRequest } from '../sim/apiserver/http/request.ts';
+import type { HttpResponse } from '../sim/rest/present.ts';
+import type { HttpRequest } from '../sim/rest/request.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 import { credentialsOf } from './credentials.ts';
 import type { Sink } from './exchange.ts';

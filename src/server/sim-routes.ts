@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import { Errors } from '../sim/api/validation/field.ts';
 import type { Server } from '../sim/apiserver/server.ts';
-import { failure } from '../sim/apiserver/status.ts';
+import { failure } from '../sim/api/status.ts';
 import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { Body } from '../sim/kernel/actor.ts';
 import { credentialsOf } from './credentials.ts';

@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { bytesOfText, textOfBytes } from '../base/byte-text.ts';
-import type { HttpResponse } from '../sim/apiserver/http/present.ts';
+import type { HttpResponse } from '../sim/rest/present.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
 import { isForeign } from './guard.ts';
 import { httpRequestOf, statusResponse } from './http.ts';

@@ -9,6 +9,7 @@ import {
   cniId,
   csiNodeId,
   kubeletId,
+  membersOf,
   runtimeId,
 } from './wire/actors.ts';
 import { ApiClient } from './client/client.ts';
@@ -17,8 +18,8 @@ import { deleteRequest } from './client/requests.ts';
 import type { ApiObject } from './api/meta.ts';
 import { NODES } from './api/resources.ts';
 import type { EtcdWake } from './wire/etcd.ts';
+import type { MachineSpec } from './wire/machine.ts';
 import type { Message } from './wire/message.ts';
-import { membersOf } from './etcd/members.ts';
 import { afterInstall, install } from './installer.ts';
 import type { Install } from './installer.ts';
 import type { Actor, ActorId, Body, Context, LinkFault } from './kernel/actor.ts';
@@ -26,21 +27,6 @@ import { internalIpOf } from './node/args.ts';
 import type { NetDial } from './wire/network.ts';
 import { NO_ROUTE, UNKNOWN_NAME, brokenOff } from './wire/streams.ts';
 import type { LoginMessage } from './wire/streams.ts';
-
-/** A machine that becomes a node. Quantities as in a Node's status. */
-export interface MachineSpec {
-  readonly name: string;
-  readonly cpu: string;
-  readonly memory: string;
-  readonly pods: number;
-  readonly zone: string;
-  readonly labels?: Readonly<Record<string, string>>;
-  readonly taints?: readonly {
-    readonly key: string;
-    readonly value?: string;
-    readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
-  }[];
-}
 
 export type Component =
   | 'apiserver'

@@ -1,3 +1,4 @@
+import { loadBalancer } from './addons/load-balancer.ts';
 import { clusterActor } from './cluster.ts';
 import { etcdActor } from './etcd/actor.ts';
 import { apiServerActor } from './apiserver/actor.ts';
@@ -8,11 +9,13 @@ import { containerRuntime } from './node/runtime/runtime.ts';
 import { cni } from './node/cni.ts';
 import { csiNode } from './node/csi-node.ts';
 import { storageActors } from './addons/csi-controller/index.ts';
-import { cloudActors } from './addons/cloud-controller-manager/index.ts';
+import { cloudControllerManager } from './controllers/cloud/index.ts';
 import { coreDns } from './addons/coredns/index.ts';
 import { exampleDriver } from './addons/dra-example-driver/index.ts';
 import { ingressController } from './addons/ingress-nginx/index.ts';
+import { ingressProxy } from './addons/ingress-nginx/nginx.ts';
 import { gatewayController } from './addons/nginx-gateway/index.ts';
+import { gatewayProxy } from './addons/nginx-gateway/nginx.ts';
 import { metricsServer } from './addons/metrics-server/index.ts';
 import { allKinds } from './api/kinds/index.ts';
 import type { Actor } from './kernel/actor.ts';
@@ -27,11 +30,12 @@ const ACTORS = [
   controllerManager,
   schedulerActor,
   kubelet,
-  containerRuntime,
+  containerRuntime([ingressProxy, gatewayProxy]),
   cni,
   csiNode,
   ...storageActors,
-  ...cloudActors,
+  cloudControllerManager,
+  loadBalancer,
   ingressController,
   gatewayController,
   coreDns,

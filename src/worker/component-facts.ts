@@ -1,6 +1,6 @@
 import { instanceOf, kindOf } from '../base/actor-id.ts';
 import { by, byKey } from '../base/order.ts';
-import type { LoadBalancerState } from '../sim/addons/cloud-controller-manager/load-balancer.ts';
+import type { LoadBalancerState } from '../sim/addons/load-balancer.ts';
 import type { MetricsServerState } from '../sim/addons/metrics-server/index.ts';
 import { nodeMetrics } from '../sim/addons/metrics-server/usage.ts';
 import type { Node } from '../sim/api/generated/types.ts';

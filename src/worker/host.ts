@@ -1,6 +1,6 @@
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { apiServerActor } from '../sim/apiserver/actor.ts';
-import { isRead, isStream } from '../sim/apiserver/http/query-options.ts';
+import { isRead, isStream } from '../sim/rest/query-options.ts';
 import { isPowered } from '../sim/cluster.ts';
 import { CLUSTER } from '../sim/wire/actors.ts';
 import type { Boot, ClusterState } from '../sim/cluster.ts';

@@ -2,16 +2,17 @@
 // server sends back is found in the trace and written as HTTP again.
 import { byResource } from '../sim/api/kinds/index.ts';
 import type { Kind } from '../sim/api/kind.ts';
-import { parseGoJson } from '../sim/api/go-json.ts';
-import { present, presentEvent, presentStatus } from '../sim/apiserver/http/present.ts';
-import type { HttpResponse } from '../sim/apiserver/http/present.ts';
-import { translate } from '../sim/apiserver/http/request.ts';
-import type { HttpRequest, Presentation, Translated, YamlReader } from '../sim/apiserver/http/request.ts';
+import { parseGoJson } from '../go/json.ts';
+import { present, presentEvent, presentStatus } from '../sim/rest/present.ts';
+import type { HttpResponse } from '../sim/rest/present.ts';
+import { translate } from '../sim/rest/request.ts';
+import type { HttpRequest, Presentation, Translated } from '../sim/rest/request.ts';
+import type { YamlReader } from '../sim/api/yaml.ts';
 import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiClosed, ApiRequest, ApiResponse, WatchEnd, WatchEvent } from '../sim/wire/api.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
 import type { Server } from '../sim/apiserver/server.ts';
-import { failure } from '../sim/apiserver/status.ts';
+import { failure } from '../sim/api/status.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
 import type { Session } from '../sim/session.ts';

@@ -1,34 +1,56 @@
 /**
  * The layers of src/, as data. Imports point left only:
  *
- *     base ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
+ *     base ← go ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
  *
- * `values` may be imported freely, of `types` only the types. i18n sits beside view (it words what the simulator explains);
- * testing may import everything, and only tests and testing itself may import it.
+ * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside view.
+ * Tests and test support may import everything, and nothing else may import them.
  */
-const LEFT_OF_VIEW = ['sim', 'kubectl'];
+const FOUNDATION = ['base', 'go', 'catalog'];
+const SIMULATOR = ['sim', 'kubectl'];
 
 /** @type {Record<string, {values: string[], types: string[]}>} */
 const LAYERS = {
   base: { values: [], types: [] },
-  catalog: { values: ['base'], types: [] },
-  sim: { values: ['base', 'catalog'], types: [] },
-  kubectl: { values: ['base', 'catalog', 'sim'], types: [] },
-  protocol: { values: ['base'], types: LEFT_OF_VIEW },
-  worker: { values: ['base', 'catalog', 'sim', 'kubectl', 'protocol'], types: [] },
-  server: { values: ['base', 'catalog', 'sim', 'kubectl', 'protocol', 'worker'], types: [] },
-  i18n: { values: ['base'], types: [...LEFT_OF_VIEW, 'protocol'] },
-  view: { values: ['base', 'catalog', 'protocol', 'i18n'], types: LEFT_OF_VIEW },
-  state: { values: ['base', 'catalog', 'protocol', 'view', 'i18n'], types: LEFT_OF_VIEW },
-  lessons: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'i18n'], types: LEFT_OF_VIEW },
-  ui: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'lessons', 'i18n'], types: LEFT_OF_VIEW },
-  main: { values: ['base', 'catalog', 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n'], types: LEFT_OF_VIEW },
+  go: { values: ['base'], types: [] },
+  catalog: { values: ['base', 'go'], types: [] },
+  sim: { values: FOUNDATION, types: [] },
+  kubectl: { values: [...FOUNDATION, 'sim'], types: [] },
+  protocol: { values: FOUNDATION, types: SIMULATOR },
+  worker: { values: [...FOUNDATION, ...SIMULATOR, 'protocol'], types: [] },
+  server: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'worker'], types: [] },
+  i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
+  view: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
+  state: { values: [...FOUNDATION, 'protocol', 'view', 'i18n'], types: SIMULATOR },
+  lessons: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'i18n'], types: SIMULATOR },
+  ui: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'i18n'], types: SIMULATOR },
+  main: { values: [...FOUNDATION, 'protocol', 'view', 'state', 'lessons', 'ui', 'i18n'], types: SIMULATOR },
 };
 
+/** The shared folders of src/sim. Each may import those before it. */
+const SIM_SHARED = ['kernel', 'api', 'wire', 'net', 'rest', 'client'];
+/** Components may import the shared folders, but not each other. The files directly in src/sim assemble them. */
+const SIM_COMPONENTS = ['etcd', 'apiserver', 'scheduler', 'controllers', 'node', 'addons'];
+
 /** The layer of a path below the project's root: its folder in src/, "main" for files directly in src/, else undefined. */
-export function layerOf(path) {
+function layerOf(path) {
   const match = /^src\/(?:([^/]+)\/)?[^/]/.exec(path);
   return match ? (match[1] ?? 'main') : undefined;
+}
+
+const isTestCode = (path) => /\.test\.tsx?$|\/testing[/.-]/.test(path);
+const simFolderOf = (path) => /^src\/sim\/([^/]+)\//.exec(path)?.[1];
+
+/** Inside the simulator, a type import counts like any other. */
+function simViolation(from, to) {
+  const [source, target] = [simFolderOf(from), simFolderOf(to)];
+  if (source === undefined || source === target) return undefined;
+  const isComponent = SIM_COMPONENTS.includes(source);
+  if (!isComponent && !SIM_SHARED.includes(source)) return `src/sim/${source} is not a known layer: name it in tools/lint/layers.mjs.`;
+  const allowed = isComponent ? SIM_SHARED : SIM_SHARED.slice(0, SIM_SHARED.indexOf(source));
+  if (allowed.includes(target)) return undefined;
+  const hint = allowed.length > 0 ? `Within sim it may import only ${allowed.join(', ')}.` : 'It may import nothing else in sim.';
+  return `sim/${source} must not import from ${target ? `sim/${target}` : to}, not even types. ${hint}`;
 }
 
 /**
@@ -40,7 +62,9 @@ export function layerOf(path) {
 export function violation(from, to, typeOnly) {
   const fromLayer = layerOf(from);
   const toLayer = layerOf(to);
-  if (!fromLayer || !toLayer || fromLayer === toLayer || fromLayer === 'testing' || /\.test\.tsx?$/.test(from)) return undefined;
+  if (!fromLayer || !toLayer || isTestCode(from)) return undefined;
+  if (isTestCode(to)) return `Only tests and test support may import ${to}.`;
+  if (fromLayer === toLayer) return fromLayer === 'sim' ? simViolation(from, to) : undefined;
   const allowed = LAYERS[fromLayer];
   if (!allowed) return `src/${fromLayer} is not a known layer: name it in tools/lint/layers.mjs.`;
   if (allowed.values.includes(toLayer)) return undefined;

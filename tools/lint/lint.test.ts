@@ -1,4 +1,4 @@
-/** Every rule of the house finds its violation: lints small offending projects with the real configuration. */
+/** Lints a small project of offending files with the real configuration. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -36,6 +36,17 @@ const CASES: Record<string, { source: string; rules: readonly string[] }> = {
     source: "import { a } from './cycle-a.ts';\nexport const b = (): number => a();\n",
     rules: ['import(no-cycle)'],
   },
+  'src/base/type-cycle-a.ts': {
+    source: "import type { B } from './type-cycle-b.ts';\nexport interface A { b?: B }\n",
+    rules: ['import(no-cycle)'],
+  },
+  'src/base/type-cycle-b.ts': {
+    source: "import type { A } from './type-cycle-a.ts';\nexport interface B { a?: A }\n",
+    rules: ['import(no-cycle)'],
+  },
+  'src/sim/node/value.ts': { source: 'export type X = number;\n', rules: [] },
+  'src/sim/etcd/types.ts': { source: "import type { X } from '../node/value.ts';\nexport type Y = X;\n", rules: ['house(layers)'] },
+  'src/sim/etcd/inline.ts': { source: "export type Y = import('../node/value.ts').X;\n", rules: ['typescript(consistent-type-imports)'] },
   'src/sim/any.ts': { source: 'export const x: any = 1;\n', rules: ['typescript(no-explicit-any)'] },
   'src/ui/cast.ts': { source: "export const x = ('a' as any) + 1;\n", rules: ['typescript(no-explicit-any)'] },
   'src/sim/date.ts': { source: 'export const x = Date.now();\n', rules: ['eslint(no-restricted-globals)'] },
@@ -92,7 +103,7 @@ afterAll(() => rmSync(project, { recursive: true, force: true }));
 
 describe('the linter', () => {
   for (const [path, { rules }] of Object.entries(CASES)) {
-    it(`finds what is wrong in ${path}, and nothing where nothing is`, () => {
+    it(`reports ${rules.join(', ') || 'nothing'} in ${path}`, () => {
       const found = findings.get(path) ?? [];
       expect(rules.length === 0 ? found : rules.filter((rule) => !found.includes(rule))).toEqual([]);
     });
@@ -100,12 +111,32 @@ describe('the linter', () => {
 });
 
 describe('the layer rule', () => {
-  it('lets tests and testing import anything, and nobody import testing', () => {
+  it('lets test code import anything, and nothing else import test code', () => {
     expect(violation('src/view/graph.test.ts', 'src/sim/world.ts', false)).toBeUndefined();
     expect(violation('src/testing/world.ts', 'src/ui/app.tsx', false)).toBeUndefined();
-    expect(violation('src/sim/world.ts', 'src/testing/world.ts', false)).toMatch(/left only/);
+    expect(violation('src/sim/world.ts', 'src/testing/world.ts', false)).toMatch(/Only tests/);
+    expect(violation('src/sim/apiserver/testing.ts', 'src/sim/etcd/actor.ts', false)).toBeUndefined();
+    expect(violation('src/sim/apiserver/actor.ts', 'src/sim/apiserver/testing.ts', false)).toMatch(/Only tests/);
   });
-  it('wants every folder of src to be a known layer', () => {
+  it.each([
+    ['node/cni.ts', 'wire/cni.ts'],
+    ['node/cni.ts', 'node/kubelet/state.ts'],
+    ['client/client.ts', 'api/meta.ts'],
+    ['world.ts', 'node/cni.ts'],
+  ])('lets sim/%s import sim/%s', (from, to) => {
+    expect(violation(`src/sim/${from}`, `src/sim/${to}`, false)).toBeUndefined();
+  });
+  it.each([
+    ['node/cni.ts', 'scheduler/cache.ts'],
+    ['etcd/actor.ts', 'cluster.ts'],
+    ['wire/api.ts', 'apiserver/server.ts'],
+    ['api/meta.ts', 'wire/api.ts'],
+    ['kernel/actor.ts', 'wire/message.ts'],
+  ])('rejects a type import in sim/%s of sim/%s', (from, to) => {
+    expect(violation(`src/sim/${from}`, `src/sim/${to}`, true)).toMatch(/not even types/);
+  });
+  it('rejects a folder that is not a known layer', () => {
+    expect(violation('src/sim/stuff/a.ts', 'src/sim/api/meta.ts', false)).toMatch(/not a known layer/);
     expect(violation('src/stuff/a.ts', 'src/base/b.ts', false)).toMatch(/not a known layer/);
   });
 });

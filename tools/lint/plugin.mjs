@@ -1,4 +1,4 @@
-/** The house's own lint rules, run by oxlint as a plugin. Each is proven in tools/lint/lint.test.ts. */
+/** The project's own lint rules, run by oxlint as a plugin and tested in tools/lint/lint.test.ts. */
 import { dirname, relative, resolve, sep } from 'node:path';
 import { violation } from './layers.mjs';
 
@@ -46,14 +46,14 @@ const synchronous = {
   },
 };
 
-/** A finding is mended, not silenced. */
+/** Forbids comments that suppress the linter or the type checker. */
 const noSuppressions = {
   create(context) {
     return {
       Program() {
         for (const comment of context.sourceCode.getAllComments()) {
           if (/(?:ox|es)lint-(?:disable|enable)|@ts-(?:ignore|expect-error|nocheck)/.test(comment.value))
-            context.report({ node: comment, message: 'Mend the finding instead of silencing it.' });
+            context.report({ node: comment, message: 'Fix the problem instead of suppressing it.' });
         }
       },
     };

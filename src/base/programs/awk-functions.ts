@@ -1,5 +1,5 @@
 // The functions that awk brings along.
-import type { AwkMemory } from './awk.ts';
+import type { AwkMemory } from './awk-memory.ts';
 import { fromInput, fromNumber, fromText } from './awk-values.ts';
 import type { Value } from './awk-values.ts';
 import { linearPattern } from './linear-pattern.ts';

@@ -1,5 +1,5 @@
 // Reads a program of awk into functions that run it.
-import type { AwkMemory } from './awk.ts';
+import type { AwkMemory } from './awk-memory.ts';
 import { formatted, FUNCTIONS, replaced, splitInto } from './awk-functions.ts';
 import { tokensOf } from './awk-tokens.ts';
 import { ARITHMETIC, AwkError, compare, COMPARISONS, fromNumber, fromText, fromTruth, isTrue } from './awk-values.ts';

@@ -1,7 +1,7 @@
 // kubectl cluster-info and version (models kubectl's pkg/cmd/clusterinfo and pkg/cmd/version).
-import { goYaml } from '../../base/go-yaml.ts';
+import { goYaml } from '../../go/yaml.ts';
 import type { Namespace, Pod, Service } from '../../sim/api/generated/types.ts';
-import { goJson } from '../../sim/api/go-format.ts';
+import { goJson } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { getRequest, listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';

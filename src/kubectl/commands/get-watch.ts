@@ -1,5 +1,5 @@
 // kubectl get --watch: what there is, and then what becomes of it.
-import { goJson } from '../../sim/api/go-format.ts';
+import { goJson } from '../../go/format.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { WatchEventType } from '../../sim/wire/api.ts';

@@ -1,5 +1,5 @@
 // kubectl get: lists and single objects as tables, names, YAML, JSON or whatever a template makes of them (models kubectl's pkg/cmd/get).
-import { goQuote } from '../../sim/api/go-format.ts';
+import { goQuote } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';

@@ -1,5 +1,5 @@
 // Commands about kubectl itself: help, options, completion, plugin.
-import { goYaml } from '../../base/go-yaml.ts';
+import { goYaml } from '../../go/yaml.ts';
 import type { Command } from '../command.ts';
 import { CONFIG_FILE } from '../config.ts';
 import { KubectlError, usageError } from '../errors.ts';

@@ -1,9 +1,9 @@
 // kubectl port-forward and proxy (model kubectl's pkg/cmd/portforward and proxy). The ports that they open are those of the
 // machine that kubectl runs on: curl beside it finds them, and no browser.
 import type { Pod, Service } from '../../sim/api/generated/types.ts';
-import { isStream } from '../../sim/apiserver/http/query-options.ts';
+import { isStream } from '../../sim/rest/query-options.ts';
 import type { StreamChunk } from '../../sim/wire/streams.ts';
-import { requestText, writeHttp } from '../../sim/node/network/http-text.ts';
+import { requestText, writeHttp } from '../../sim/net/http-text.ts';
 import { answered, refused, specOf, translated } from '../../sim/node/network/api-calls.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';

@@ -1,7 +1,7 @@
 // kubectl patch (models kubectl's pkg/cmd/patch).
 import { parse } from 'yaml';
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
-import { parseGoJson } from '../../sim/api/go-json.ts';
+import { parseGoJson } from '../../go/json.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch, jsonEqual } from '../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../sim/api/schema.ts';

@@ -1,6 +1,6 @@
 // kubectl wait (models kubectl's pkg/cmd/wait).
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../sim/api/go-format.ts';
+import { goValue } from '../../go/format.ts';
 import { JsonPathError, follow as followPath } from '../../sim/api/json-path.ts';
 import type { WatchEventType } from '../../sim/wire/api.ts';
 import type { Command } from '../command.ts';

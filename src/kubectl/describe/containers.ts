@@ -11,7 +11,7 @@ import type {
   ResourceFieldSelector,
   ResourceRequirements,
 } from '../../sim/api/generated/types.ts';
-import { goQuote } from '../../sim/api/go-format.ts';
+import { goQuote } from '../../go/format.ts';
 import { milliValue, value } from '../../sim/api/quantity.ts';
 import { amountLines, date, yesOrNo } from './page.ts';
 import type { Lines } from './page.ts';

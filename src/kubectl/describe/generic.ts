@@ -1,6 +1,6 @@
 // How kinds are described that kubectl does not know (models its genericDescriber): all that they have, with fields as titles.
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../sim/api/go-format.ts';
+import { goValue } from '../../go/format.ts';
 import type { Describer } from './describer.ts';
 import { annotationLines, labelLines } from './page.ts';
 import type { Lines } from './page.ts';

@@ -6,7 +6,7 @@ import type {
   MetricTarget,
   MetricValueStatus,
 } from '../../sim/api/generated/types.ts';
-import { goQuote } from '../../sim/api/go-format.ts';
+import { goQuote } from '../../go/format.ts';
 import type { Describer } from './describer.ts';
 import { date, table } from './page.ts';
 import type { Lines } from './page.ts';

@@ -2,9 +2,9 @@
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
 import { age } from '../../sim/api/printing.ts';
 import { ZERO_QUANTITY, formatQuantity, milliValue, value } from '../../sim/api/quantity.ts';
-import { heldAmounts, podAmounts } from '../../sim/apiserver/admission/quota/pod-resources.ts';
-import { add } from '../../sim/apiserver/admission/quota/resource-list.ts';
-import type { Amounts } from '../../sim/apiserver/admission/quota/resource-list.ts';
+import { heldAmounts, podAmounts } from '../../sim/api/quota/pod-resources.ts';
+import { add } from '../../sim/api/quota/resource-list.ts';
+import type { Amounts } from '../../sim/api/quota/resource-list.ts';
 import type { Lines } from './page.ts';
 
 type Part = 'requests' | 'limits';

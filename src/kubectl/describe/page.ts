@@ -2,7 +2,7 @@
 import { formatLongDate, parseTime } from '../../base/time.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 import { utf8Text } from '../../sim/api/utf8.ts';
-import { alignTabs } from '../../base/tab-writer.ts';
+import { alignTabs } from '../../go/tab-writer.ts';
 
 export type Lines = readonly (string | Lines)[];
 

@@ -1,6 +1,6 @@
 // Volumes of pods and sources of PersistentVolumes: one line of SOURCES a kind of volume.
 import type { Json, JsonObject, PersistentVolumeSpec, ProjectedVolumeSource, Volume } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../sim/api/go-format.ts';
+import { goValue } from '../../go/format.ts';
 import { milliValue } from '../../sim/api/quantity.ts';
 import { claimLines } from './claim-lines.ts';
 import { column, shortened, sortedEntries } from './page.ts';

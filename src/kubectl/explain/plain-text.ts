@@ -1,6 +1,6 @@
 // What explain prints of an OpenAPI v3 document (models the template plaintext of kubectl's explain/v2).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../sim/api/go-format.ts';
+import { goValue } from '../../go/format.ts';
 import { KubectlError } from '../errors.ts';
 import { fieldsOf, referred, valuesOf } from './schema.ts';
 import type { GroupVersionKind, Schema } from './schema.ts';

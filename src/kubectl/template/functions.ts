@@ -1,7 +1,7 @@
 // What templates can call (models text/template's builtins, and exists and base64decode of cli-runtime).
 import { decodeBytes } from '../../base/base64.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { goValue } from '../../sim/api/go-format.ts';
+import { goValue } from '../../go/format.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 import { decodeUtf8 } from '../../sim/api/utf8.ts';
 import { goSprintf, goType } from './printf.ts';

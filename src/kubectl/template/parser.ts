@@ -1,6 +1,6 @@
 // Go templates as trees (models text/template/parse).
 import type { Json } from '../../sim/api/generated/types.ts';
-import { goQuote, goUnquote } from '../../sim/api/go-format.ts';
+import { goQuote, goUnquote } from '../../go/format.ts';
 import { parseError, tokensOf } from './lexer.ts';
 import type { TemplateError, Token } from './lexer.ts';
 

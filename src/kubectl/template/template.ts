@@ -1,6 +1,6 @@
 // Fills Go templates with JSON (models text/template as cli-runtime's GoTemplatePrinter uses it).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
-import { goQuote, goValue } from '../../sim/api/go-format.ts';
+import { goQuote, goValue } from '../../go/format.ts';
 import { CallError, FUNCTIONS, isTrue } from './functions.ts';
 import { TemplateError, lineAt } from './lexer.ts';
 import { parseTemplate } from './parser.ts';

@@ -1,5 +1,5 @@
 // An API server for one test file, asked over HTTP.
-import type { HttpResponse } from '../../sim/apiserver/http/present.ts';
+import type { HttpResponse } from '../../sim/rest/present.ts';
 import { exchange } from '../exchange.ts';
 import { WorldServer } from '../world-server.ts';
 

@@ -1,6 +1,6 @@
 // Cron schedules of CronJobs (models github.com/robfig/cron/v3 ParseStandard).
 import zonesDocument from './generated/time-zones.json';
-import { parseGoDuration } from './go-duration.ts';
+import { parseGoDuration } from '../../go/duration.ts';
 
 /** What a field of a schedule allows. */
 export interface CronField {

@@ -4,8 +4,8 @@ import type { ApiObject } from './meta.ts';
 import { apiVersionOf } from './meta.ts';
 import type { FieldValidation } from './decode.ts';
 import { decodeDocument, strictDecodingError } from './decode.ts';
-import type { ParsedDocument, ParsedJson } from './go-json.ts';
-import { NumberText, parseGoJson } from './go-json.ts';
+import type { ParsedDocument, ParsedJson } from '../../go/json.ts';
+import { NumberText, parseGoJson } from '../../go/json.ts';
 import { isRegistered, schemeOf } from './scheme.ts';
 import { schemaOf } from './schema.ts';
 

@@ -4,7 +4,7 @@ import { isObject } from '../../base/is-object.ts';
 import { sortedMembers } from '../../base/order.ts';
 import internalDocument from './generated/internal.json';
 import type { JsonObject } from './generated/types.ts';
-import { goJson } from './go-format.ts';
+import { goJson } from '../../go/format.ts';
 
 interface InternalField {
   readonly name: string;

@@ -2,7 +2,7 @@
 // are kept: a quoted key is a path again, `..` finds containers and texts, and only equal types can be compared).
 import { isObject } from '../../base/is-object.ts';
 import type { Json } from './generated/types.ts';
-import { goUnquote, goValue } from './go-format.ts';
+import { goUnquote, goValue } from '../../go/format.ts';
 
 export type Path = readonly Step[];
 export type Step =

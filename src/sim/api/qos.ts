@@ -1,5 +1,5 @@
 // Quality of service classes of pods (models pkg/apis/core/helper/qos).
-import type { PodSpec } from './generated/types.ts';
+import type { Pod, PodSpec } from './generated/types.ts';
 import type { Quantity, QuantityText } from './quantity.ts';
 import { addQuantities, compareQuantities, parseQuantity } from './quantity.ts';
 
@@ -50,4 +50,9 @@ export function qosClass(spec: PodSpec): QosClass {
     return request === undefined ? limit === undefined : limit !== undefined && compareQuantities(request, limit) === 0;
   });
   return guaranteed && equal ? 'Guaranteed' : 'Burstable';
+}
+
+/** The class that the API server recorded. A static pod has none, and is classed by its containers alone. */
+export function qosClassOf({ spec, status }: Pod): QosClass {
+  return status?.qosClass ?? (spec ? qosClass({ ...spec, resources: undefined }) : 'BestEffort');
 }

@@ -3,7 +3,7 @@
 import schemasDocument from './generated/schemas.json';
 import wireDocument from './generated/wire.json';
 import type { Json, JsonObject } from './generated/types.ts';
-import type { ParsedDocument } from './go-json.ts';
+import type { ParsedDocument } from '../../go/json.ts';
 
 /** How a value is read: Go's kinds plus the types with their own JSON form. `any` is free-form JSON. */
 export type SchemaType =

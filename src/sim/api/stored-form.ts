@@ -2,7 +2,7 @@
 // no more than the fields that Go writes even when they are empty. Whatever else it is, decode.ts makes the form.
 import { isObject } from '../../base/is-object.ts';
 import type { Json, JsonObject } from './generated/types.ts';
-import { readMicroTime, readTime } from './go-time.ts';
+import { readMicroTime, readTime } from '../../go/time.ts';
 import { storedQuantity } from './quantity-text.ts';
 import type { Field, Schema } from './schema.ts';
 

@@ -1,9 +1,9 @@
 import { LineCounter, isCollection, isMap, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import type { Document, Tags } from 'yaml';
-import type { YamlReader } from '../apiserver/http/request.ts';
 import type { Json } from './generated/types.ts';
-import { goSyntax } from './go-format.ts';
-import { documentOf } from './go-json.ts';
+import { goSyntax } from '../../go/format.ts';
+import { documentOf } from '../../go/json.ts';
+import type { ParsedDocument } from '../../go/json.ts';
 import { withQuotesIndented, yamlProblem } from './yaml-problem.ts';
 
 const MAX_ALIASES = 100;
@@ -126,3 +126,10 @@ export function jsonTags(tags: Tags): Tags {
 /** The library also takes `e1` and `.`, which are words, for numbers. */
 const EXPONENTIAL = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)[eE][-+]?\d+$/;
 const DECIMAL = /^[-+]?(?:\.\d[\d_]*|\d[\d_]*\.[\d_]*)$/;
+
+/** Reads YAML as Go's reader does: the document as JSON, and the keys that it saw twice; or why it cannot be read. */
+export type YamlReader = (
+  text: string,
+) =>
+  | { readonly ok: true; readonly document: ParsedDocument; readonly errors: readonly string[] }
+  | { readonly ok: false; readonly message: string };

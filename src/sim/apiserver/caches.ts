@@ -1,5 +1,5 @@
 // How the caches are filled from etcd and kept up to date, and how they recover.
-import { prefixEnd } from '../etcd/key-space.ts';
+import { prefixEnd } from '../../base/key-space.ts';
 import type { EtcdCancelWatch, EtcdResponse, EtcdWatch, EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import type { FillPending } from './pending.ts';

@@ -1,9 +1,9 @@
 import type { ActorId } from '../kernel/actor.ts';
-import type { Classification } from './flow-control/priority-level.ts';
+import type { Classification } from './flow-control/classification.ts';
 import type { ApiRequest } from '../wire/api.ts';
 import type { Stage, StageOutcome } from './explanations.ts';
 import type { Resource } from './scheme.ts';
-import type { GroupResource } from './status.ts';
+import type { GroupResource } from '../api/status.ts';
 
 /** Who asks, as authentication (and impersonation) found it. */
 export interface User {

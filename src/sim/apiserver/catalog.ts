@@ -1,8 +1,9 @@
 // Which groups, versions and resources there are: those that every server has, and those of custom resources.
 import { encodeBytes } from '../../base/base64.ts';
-import { byKey, compare } from '../../base/order.ts';
+import { byKey } from '../../base/order.ts';
 import type { Kind } from '../api/kind.ts';
 import { apiVersionOf } from '../api/meta.ts';
+import { compareVersions } from '../api/version-order.ts';
 import { sha256 } from '../../base/sha256.ts';
 import data from './data/discovery.json';
 
@@ -84,19 +85,4 @@ function entriesOf(kind: Kind): readonly ResourceEntry[] {
 /** Tells storage versions apart (discovery.StorageVersionHash). */
 function storageHash({ group, version, kind, storedAs }: Kind): string {
   return encodeBytes(sha256(`${storedAs?.apiVersion ?? apiVersionOf(group, version)}/${kind}`).subarray(0, 8));
-}
-
-/** Newest first: v2, v1, v1beta1, v1alpha1, then anything else by name (version.CompareKubeAwareVersionStrings). */
-export function compareVersions(a: string, b: string): number {
-  const left = partsOf(a);
-  const right = partsOf(b);
-  if (!left || !right) return left ? -1 : right ? 1 : compare(a, b);
-  return right.stability - left.stability || right.major - left.major || right.minor - left.minor;
-}
-
-const STABILITIES = ['alpha', 'beta', ''];
-
-function partsOf(version: string): { readonly stability: number; readonly major: number; readonly minor: number } | undefined {
-  const [, major, stability = '', minor = '0'] = /^v([1-9]\d*)(?:(alpha|beta)([1-9]\d*))?$/.exec(version) ?? [];
-  return major === undefined ? undefined : { stability: STABILITIES.indexOf(stability), major: Number(major), minor: Number(minor) };
 }

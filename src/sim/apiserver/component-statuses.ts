@@ -1,20 +1,14 @@
 // GET componentstatuses: whether scheduler, controller manager and etcd answer (models registry/core/componentstatus).
 import { instanceOf } from '../../base/actor-id.ts';
 import type { JsonObject } from '../api/generated/types.ts';
-import type { ApiObject } from '../api/meta.ts';
-import { columnsOf } from '../api/printing.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { record, subjectOf } from './call.ts';
 import type { Call } from './call.ts';
-import type { Printer } from './http/table.ts';
 import type { ApiRequest } from '../wire/api.ts';
 import { finish } from './server.ts';
 import type { Server } from './server.ts';
-import { Refusal, methodNotAllowed, notFound } from './status.ts';
-
-interface ComponentStatus extends ApiObject {
-  readonly conditions: readonly { readonly type: string; readonly status: string; readonly message: string }[];
-}
+import { Refusal, methodNotAllowed, notFound } from '../api/status.ts';
+import type { ComponentStatus } from '../rest/component-status-table.ts';
 interface Component {
   readonly name: string;
   readonly actor: ActorId;
@@ -83,12 +77,3 @@ function statusOf({ name, actor, url, address }: Component, ctx: Context): Compo
     : { type: 'Healthy', status: 'False', message: `Get ${JSON.stringify(url)}: dial tcp ${address}: connect: connection refused` };
   return { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name }, conditions: [condition] };
 }
-
-/** Models printComponentStatus. */
-export const componentStatusPrinter: Printer = {
-  columns: columnsOf('ComponentStatus'),
-  row: (object) => {
-    const [healthy] = (object as ComponentStatus).conditions;
-    return [object.metadata.name ?? '', healthy?.status === 'True' ? 'Healthy' : 'Unhealthy', healthy?.message ?? '', ''];
-  },
-};

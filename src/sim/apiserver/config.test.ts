@@ -5,7 +5,7 @@ import { NAMESPACES, PODS, SERVICES } from '../api/resources.ts';
 import type { Identity } from '../client/client.ts';
 import { createRequest, getRequest } from '../client/requests.ts';
 import { DEFAULT_CONFIG, externalAddress, withFlags } from './config.ts';
-import { addressAt, offsetOf, serviceRange } from './services/range.ts';
+import { addressAt, offsetOf, serviceRange } from '../net/service-range.ts';
 import { ADMIN, TestWorld } from './testing.ts';
 
 const service = (name: string, clusterIP?: string): Service => ({

@@ -1,11 +1,11 @@
 // What a server is told when it is made, as flags tell the real one.
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
-import { OptionError } from '../option-error.ts';
+import { OptionError } from '../../base/option-error.ts';
 import type { Catalog } from './catalog.ts';
 import type { Credentials } from '../wire/api.ts';
-import type { ServiceRange } from './services/range.ts';
-import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from './services/range.ts';
-import { VERSION, customVersion } from './version.ts';
+import type { ServiceRange } from '../net/service-range.ts';
+import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
+import { VERSION, customVersion } from '../api/version.ts';
 
 /** Makes the OpenAPI documents; undefined for paths that have none. They are large, so only worlds that need them have it. */
 export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;

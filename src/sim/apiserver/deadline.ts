@@ -1,6 +1,6 @@
 // The `timeout` parameter of a request (models the filters WithRequestDeadline and WithTimeoutForNonLongRunningRequests, which
 // come before authentication). Requests without it never get here.
-import { parseGoDuration } from '../api/go-duration.ts';
+import { parseGoDuration } from '../../go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { again, newCall, record } from './call.ts';
 import type { Call } from './call.ts';
@@ -8,7 +8,7 @@ import type { ApiRequest } from '../wire/api.ts';
 import type { Pending } from './pending.ts';
 import { finish, refuse } from './server.ts';
 import type { Server } from './server.ts';
-import { badRequest, timeout } from './status.ts';
+import { badRequest, timeout } from '../api/status.ts';
 import { isPodStream } from './storage/pod-streams.ts';
 
 /** Sent to oneself when a request has waited long enough for a seat, and when its time is up. */

@@ -5,18 +5,14 @@ import { externalAddress } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import type { RequestOptions } from '../wire/api.ts';
 import { aggregated, apiGroup, apiGroupList, apiResourceList, apiVersions, healthChecks, rootPaths } from './discovery.ts';
-import { VERSION } from './version.ts';
+import { VERSION } from '../api/version.ts';
+import type { PlainText } from '../rest/present.ts';
+import type { AggregatedForm } from '../rest/negotiation.ts';
 
 /** What a path answers. */
 export interface Document {
   readonly code: number;
   readonly body: JsonObject | PlainText;
-}
-
-/** Text of paths outside the API: health checks and the like. `mediaType`: where it is more than plain text; '' for none at all. */
-export interface PlainText {
-  readonly plainText: string;
-  readonly mediaType?: string;
 }
 
 export const PAGE_NOT_FOUND: Document = { code: 404, body: { plainText: '404 page not found\n' } };
@@ -61,16 +57,6 @@ export function documentAt(
 export function takesOnlyGet(path: string): boolean {
   const parts = path.split('/').filter((part) => part !== '');
   return parts[0] === 'version' || parts[0] === 'api' || (parts[0] === 'apis' && parts.length > 2);
-}
-
-/** The version of apidiscovery.k8s.io that a client takes. */
-export type AggregatedForm = 'v2';
-
-/** Whether an Accept header takes discovery as one document; kubectl prefers that. */
-export function aggregatedForm(accept: string | undefined): AggregatedForm | undefined {
-  const first = (accept ?? '').split(',')[0] ?? '';
-  if (!first.includes('as=APIGroupDiscoveryList')) return undefined;
-  return /v=v2(?:;|$)/.test(first) && first.includes('g=apidiscovery.k8s.io') ? 'v2' : undefined;
 }
 
 function health(path: 'healthz' | 'livez' | 'readyz', check: string, verbose: boolean): Document {

@@ -1,7 +1,7 @@
 // Nobody grants more than they may do themselves (models registry/rbac: escalation checks of the policy based storages).
 import { jsonEqual } from '../api/json-equal.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { goQuote } from '../api/go-format.ts';
+import { goQuote } from '../../go/format.ts';
 import { REGISTRATION } from './admission/policies/lookup.ts';
 import { checkParams } from './admission/policies/permissions.ts';
 import { resourceOf } from './call.ts';
@@ -12,7 +12,7 @@ import { authorize } from './stages/authorization/authorizer.ts';
 import { rulesFor } from './stages/authorization/rbac.ts';
 import { ruleAllows } from './stages/authorization/rules.ts';
 import type { AnyBinding, AnyRole, PolicyRule } from './stages/authorization/rules.ts';
-import { Refusal, forbidden, notFound } from './status.ts';
+import { Refusal, forbidden, notFound } from '../api/status.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 

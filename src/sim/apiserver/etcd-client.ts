@@ -1,12 +1,10 @@
 // The API server's side of etcd with several members (models clientv3 with a list of endpoints): it speaks to one of them and
 // turns to the next when that one is gone, silent, or cannot get anything committed. Reads are asked again by themselves;
 // a write that may have been carried out is not. With one member there is nothing to turn to, and nothing is kept for it.
-import { isWrite } from '../etcd/serve.ts';
-import { ERR_LEADER_CHANGED, ERR_TIMEOUT } from '../etcd/member.ts';
-import { membersOf } from '../etcd/members.ts';
+import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
+import { membersOf } from '../wire/actors.ts';
 import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
-import type { Server } from './server.ts';
 
 type Question = EtcdTxn | EtcdRange | EtcdCompact | EtcdLeaseGrant;
 interface Asked {
@@ -49,7 +47,7 @@ export function cloneEtcdClient(client: EtcdClient): EtcdClient {
 }
 
 /** Puts a question to etcd; whoever waits for the answer has been noted under its number. */
-export function askEtcd({ etcd }: Server, question: Question, ctx: Context, processingUs = 0): void {
+export function askEtcd({ etcd }: { readonly etcd: EtcdClient }, question: Question, ctx: Context, processingUs = 0): void {
   if (etcd.members.length > 1) {
     const isConnected = !etcd.down.has(etcd.at);
     etcd.asked.set(question.requestId, { question, to: isConnected ? etcd.at : '', atUs: ctx.nowUs });

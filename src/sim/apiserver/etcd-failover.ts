@@ -1,5 +1,5 @@
 // How the API server turns from one member of etcd to another.
-import { ERR_TIMEOUT } from '../etcd/member.ts';
+import { ERR_TIMEOUT } from '../wire/etcd.ts';
 import type { EtcdConnection, EtcdResponse } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { fill, openWatches, stopWatches } from './caches.ts';

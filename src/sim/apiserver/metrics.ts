@@ -7,7 +7,7 @@ import { healthChecks } from './discovery.ts';
 import type { Document } from './documents.ts';
 import { dumpPriorityLevels, flowControlMetrics } from './flow-control/report.ts';
 import type { Server } from './server.ts';
-import { buildInfo } from './version.ts';
+import { buildInfo } from '../api/version.ts';
 
 /** The answer of a path below /metrics or /debug; undefined for other paths. */
 export function metricsAt(path: string, server: Server): Document | undefined {

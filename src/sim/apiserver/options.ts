@@ -1,29 +1,21 @@
 // Options of requests: DeleteOptions from a body, selectors and resource versions from a query.
 import { isObject } from '../../base/is-object.ts';
 import { decodeBody, splitGroupVersion } from '../api/decode-body.ts';
-import { parseGoJson } from '../api/go-json.ts';
-import type { ParsedJson } from '../api/go-json.ts';
+import { parseGoJson } from '../../go/json.ts';
+import type { ParsedJson } from '../../go/json.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { FieldError } from '../api/meta.ts';
 import { parseSelector } from '../api/selector-parser.ts';
 import { parseFieldSelector, SelectorError } from '../api/selectors.ts';
 import { Errors } from '../api/validation/field.ts';
-import { EncodedBody } from './body.ts';
+import { EncodedBody } from '../rest/body.ts';
+import type { DeleteOptions } from '../rest/query-options.ts';
 import type { Call } from './call.ts';
 import { resourceOf } from './call.ts';
 import type { RequestOptions } from '../wire/api.ts';
 import { selectableFieldsOf } from './scheme.ts';
-import { Refusal, badRequest, invalid, unclassified } from './status.ts';
+import { Refusal, badRequest, invalid, unclassified } from '../api/status.ts';
 import type { Scope } from './watch-cache.ts';
-
-/** meta/v1 DeleteOptions, as far as it changes anything. */
-export interface DeleteOptions {
-  readonly gracePeriodSeconds?: number;
-  readonly propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';
-  readonly orphanDependents?: boolean;
-  readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
-  readonly dryRun?: readonly string[];
-}
 
 const NO_OPTIONS: DeleteOptions = {};
 const PROPAGATION = ['Foreground', 'Background', 'Orphan', 'nil'];

@@ -1,9 +1,9 @@
 // What an API server waits for: plain data that says how to go on when etcd, or a part of the server itself, answers.
 import type { JsonObject, ResourceQuota } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { Target } from '../node/network/endpoints.ts';
+import type { Target } from '../net/endpoints.ts';
 import type { Call } from './call.ts';
-import type { DeleteOptions } from './options.ts';
+import type { DeleteOptions } from '../rest/query-options.ts';
 import type { ListPlan } from './storage/list-plan.ts';
 import type { Scope } from './watch-cache.ts';
 

@@ -30,7 +30,7 @@ import { impersonation } from './stages/impersonation.ts';
 import { afterQueue, priorityAndFairness } from './stages/priority-and-fairness.ts';
 import { isPodStream, podStream } from './storage/pod-streams.ts';
 import { proxy } from './storage/proxy.ts';
-import { NoSuchPath, Refusal, internalError, methodNotAllowed, noSuchResource, timeout, unclassified } from './status.ts';
+import { NoSuchPath, Refusal, internalError, methodNotAllowed, noSuchResource, timeout, unclassified } from '../api/status.ts';
 import { onCollectionStep, removeCollection } from './storage/collection.ts';
 import { create, onCreated, writeCreate } from './storage/create.ts';
 import { onDeleteRead, onErased, onMarked, remove } from './storage/delete.ts';

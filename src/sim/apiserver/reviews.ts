@@ -9,10 +9,10 @@ import type { Call, User } from './call.ts';
 import { finish } from './server.ts';
 import type { Server } from './server.ts';
 import { authorize, pathDecision } from './stages/authorization/authorizer.ts';
-import type { Decision } from './stages/authorization/authorizer.ts';
+import type { Decision } from './stages/authorization/attributes.ts';
 import { rulesFor } from './stages/authorization/rbac.ts';
 import { decode } from './stages/decode.ts';
-import { Refusal, badRequest, invalid } from './status.ts';
+import { Refusal, badRequest, invalid } from '../api/status.ts';
 import { authenticateToken } from './tokens.ts';
 
 const AUTHORIZATION = 'authorization.k8s.io';

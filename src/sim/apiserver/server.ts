@@ -1,6 +1,6 @@
 // The state of an API server, and the few things that all of its parts do: asking etcd, answering, telling watchers.
 import type { ActorId, Context } from '../kernel/actor.ts';
-import type { JsonObject } from '../api/generated/types.ts';
+import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Compare, EtcdRange, EtcdTxn, Operation } from '../wire/etcd.ts';
 import { again } from './call.ts';
@@ -8,16 +8,15 @@ import type { Call } from './call.ts';
 import type { ServerConfig } from './config.ts';
 import { askEtcd, cloneEtcdClient } from './etcd-client.ts';
 import type { EtcdClient } from './etcd-client.ts';
-import type { KnownDefinition } from './definitions/registry.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../wire/api.ts';
 import type { RequestExplanation, StageOutcome } from './explanations.ts';
 import type { Pending } from './pending.ts';
-import type { PodStream } from './storage/pod-streams.ts';
 import type { Resource, Scheme } from './scheme.ts';
 import type { AddressChange, ServiceAllocator } from './services/allocator.ts';
-import { NoSuchPath, Refusal, RetryLater, internalError } from './status.ts';
-import type { Status } from './status.ts';
+import { NoSuchPath, Refusal, RetryLater, internalError } from '../api/status.ts';
+import type { Status } from '../api/status.ts';
+import type { Kind } from '../api/kind.ts';
 import { asVersion } from './stored-versions.ts';
 import { WatchCache } from './watch-cache.ts';
 import type { Deliver, Watcher } from './watch-cache.ts';
@@ -265,4 +264,20 @@ export function newCaches(scheme: Scheme): ReadonlyMap<string, WatchCache> {
   const caches = new Map<string, WatchCache>();
   for (const resource of scheme.resources) if (!resource.kind.storedAs) caches.set(resource.prefix, new WatchCache(resource));
   return caches;
+}
+
+/** A definition and its kinds, which are made anew when its spec or its accepted names change. */
+export interface KnownDefinition {
+  readonly definition: CustomResourceDefinition;
+  readonly kinds: readonly Kind[];
+}
+
+/** What a kubelet is asked, and for whom. */
+export interface PodStream {
+  readonly call: Call;
+  readonly node: string;
+  readonly path: string;
+  readonly started: boolean;
+  /** What has come of an answer that is given as a whole. */
+  readonly text: string;
 }

@@ -3,7 +3,7 @@ import type { CustomResourceDefinition } from '../api/generated/types.ts';
 import type { Kind } from '../api/kind.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { SnapshotEntry } from '../etcd/store.ts';
+import type { SnapshotEntry } from '../wire/etcd.ts';
 import { Scheme, keyIn } from './scheme.ts';
 import { asStored } from './stored-versions.ts';
 

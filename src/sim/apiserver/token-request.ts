@@ -12,7 +12,7 @@ import { cacheNamed, finish } from './server.ts';
 import type { Server } from './server.ts';
 import { decode } from './stages/decode.ts';
 import { mutatingAdmission } from './stages/mutating-admission.ts';
-import { Refusal, badRequest, conflict, invalid, notFound } from './status.ts';
+import { Refusal, badRequest, conflict, invalid, notFound } from '../api/status.ts';
 import { AUDIENCE, tokenFor } from './tokens.ts';
 import type { BoundObject } from './tokens.ts';
 

@@ -3,13 +3,13 @@ import { CowMultiMap } from '../../base/cow-map.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { matchesFieldSelector, matchesSelector } from '../api/selectors.ts';
 import type { FieldSelector, Selector } from '../api/selectors.ts';
-import { KeySpace, prefixEnd } from '../etcd/key-space.ts';
+import { KeySpace, prefixEnd } from '../../base/key-space.ts';
 import type { EtcdEvent } from '../wire/etcd.ts';
-import { stampRevision } from '../etcd/store.ts';
+import { stampRevision } from '../wire/etcd.ts';
 import type { ActorId } from '../kernel/actor.ts';
 import { keyIn } from './scheme.ts';
 import type { Resource } from './scheme.ts';
-import { RetryLater, failure } from './status.ts';
+import { RetryLater, failure } from '../api/status.ts';
 import { asVersion } from './stored-versions.ts';
 
 /** What a list or watch asks for. undefined selectors select everything. */

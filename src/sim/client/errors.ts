@@ -1,5 +1,5 @@
 import type { ApiResponse } from '../wire/api.ts';
-import { failure } from '../apiserver/status.ts';
+import { failure } from '../api/status.ts';
 
 /** The body of a refusal as a client sees it: a Status, even if the server answered in plain text. */
 export function statusOf({ code, body }: ApiResponse): ApiResponse['body'] {

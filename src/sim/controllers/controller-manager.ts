@@ -21,7 +21,7 @@ import { ControllerRun } from './controller-run.ts';
 import type { EventRetryTimer, PauseTimer, PeriodTimer, RunSettings, Surroundings, SyncMessage, Tag } from './controller-run.ts';
 import type { CloudResponse } from '../wire/cloud.ts';
 import type { Controller, Enqueue, Scope } from './controller.ts';
-import { OptionError } from '../option-error.ts';
+import { OptionError } from '../../base/option-error.ts';
 import { DEFINITIONS, customResources } from './discovery.ts';
 import { CUSTOM_INDEXERS, INFORMERS } from './informers.ts';
 import { CONTROLLERS } from './index.ts';

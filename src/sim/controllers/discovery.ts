@@ -6,7 +6,7 @@ import { apiVersionOf } from '../api/meta.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import type { Kind } from '../api/kind.ts';
 import type { Informer } from '../client/informer.ts';
-import { compareVersions } from '../apiserver/catalog.ts';
+import { compareVersions } from '../api/version-order.ts';
 
 export interface Resource {
   readonly gvr: GroupVersionResource;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { cloudActors } from '../addons/cloud-controller-manager/index.ts';
-import { OptionError } from '../option-error.ts';
+import { cloudControllerManager } from './cloud/index.ts';
+import { OptionError } from '../../base/option-error.ts';
 import { CONTROLLER_MANAGER, controllerManager } from './controller-manager.ts';
 import type { ControllerManagerState } from './controller-manager.ts';
 import { flagWarnings } from './options.ts';
@@ -52,7 +52,7 @@ describe('flags of the controller manager', () => {
   });
 
   it('are refused by the cloud controller manager unless it uses them', () => {
-    const start = (flags: Flags): unknown => cloudActors[0]?.init('cloud-controller-manager', { flags });
+    const start = (flags: Flags): unknown => cloudControllerManager.init('cloud-controller-manager', { flags });
     expect(() => start({ 'concurrent-service-syncs': '2', 'kube-api-qps': '5' })).not.toThrow();
     expect(() => start({ 'concurrent-gc-syncs': '2' })).toThrow('cloud-controller-manager runs no controller that uses it');
   });

@@ -1,6 +1,6 @@
 // The flags of kube-controller-manager that mean something here, by their real names and with their real defaults (1.36).
-import { parseGoDuration } from '../api/go-duration.ts';
-import { OptionError } from '../option-error.ts';
+import { parseGoDuration } from '../../go/duration.ts';
+import { OptionError } from '../../base/option-error.ts';
 
 /** `duration` in Go's notation (`1m30s`), held as microseconds; `boolean` as 0 or 1. */
 type FlagType = 'duration' | 'number' | 'boolean' | 'text';

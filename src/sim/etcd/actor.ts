@@ -1,16 +1,15 @@
 import { kindOf } from '../../base/actor-id.ts';
-import { API_SERVER, CLUSTER, ETCD } from '../wire/actors.ts';
+import { API_SERVER, CLUSTER, ETCD, membersOf } from '../wire/actors.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { cloneMember } from './member-state.ts';
 import { newMember, onMemberMessage, startMember, stopMember } from './member.ts';
 import type { EtcdSynced, EtcdTick } from './member.ts';
-import { membersOf } from './members.ts';
-import type { EtcdConnection, EtcdCrash, EtcdWake, MemberMessage, ToEtcd } from '../wire/etcd.ts';
-import { answerRange, answerTxn, checkLeases, execute, isWrite, notify, openWatch } from './serve.ts';
+import type { EtcdConnection, EtcdCrash, EtcdWake, MemberMessage, SnapshotEntry, ToEtcd } from '../wire/etcd.ts';
+import { answerRange, answerTxn, checkLeases, execute, notify, openWatch } from './serve.ts';
+import { isWrite } from '../wire/etcd.ts';
 import { syncUs } from './state.ts';
 import type { EtcdState, Waiting } from './state.ts';
 import { EtcdStore } from './store.ts';
-import type { SnapshotEntry } from './store.ts';
 import { WatchTable } from './watches.ts';
 
 interface EtcdLeaseCheck {

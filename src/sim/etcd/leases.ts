@@ -1,15 +1,5 @@
 import { CowLog } from '../../base/cow-log.ts';
-
-export interface Lease {
-  readonly id: number;
-  readonly ttlSeconds: number;
-  readonly expiresUs: number;
-}
-
-export interface LeaseSnapshot {
-  readonly leases: readonly Lease[];
-  readonly lastId: number;
-}
+import type { Lease, LeaseSnapshot } from '../wire/etcd.ts';
 
 /** etcd's lessor: leases with a time to live, and the keys that end with them. */
 export class LeaseTable {

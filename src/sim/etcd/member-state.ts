@@ -1,8 +1,7 @@
 import type { ActorId, MessageId, TimerId } from '../kernel/actor.ts';
-import type { Command, EtcdRange, EtcdTxn, EtcdWatch } from '../wire/etcd.ts';
+import type { Command, EtcdRange, EtcdTxn, EtcdWatch, StoreSnapshot } from '../wire/etcd.ts';
 import { cloneRaft } from './raft/state.ts';
 import type { Raft } from './raft/state.ts';
-import type { StoreSnapshot } from './store.ts';
 
 /** A client that waits for its write to come back through the log. */
 export interface Asked {

@@ -2,14 +2,15 @@
 // they are committed; reads wait until this member has come as far as the leader; whoever waits too long is told so.
 import { API_SERVER } from '../wire/actors.ts';
 import type { ActorId, Context, Explanation } from '../kernel/actor.ts';
-import { OptionError } from '../option-error.ts';
+import { OptionError } from '../../base/option-error.ts';
 import type { Member, Read } from './member-state.ts';
 import type { EtcdConnection, EtcdRange, EtcdTxn, EtcdWake, EtcdWatch, MemberMessage, Proposal, ToEtcd } from '../wire/etcd.ts';
+import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
 import { wake } from './raft/heartbeats.ts';
 import { dueUs, nextCommitted, propose, ready, restart, saved, step, tick } from './raft/raft.ts';
 import { readIndex } from './raft/reads.ts';
 import { ELECTION_US, newRaft } from './raft/state.ts';
-import { answerRange, answerTxn, checkLeases, execute, isWrite, openWatch, respond } from './serve.ts';
+import { answerRange, answerTxn, checkLeases, execute, openWatch, respond } from './serve.ts';
 import { syncUs } from './state.ts';
 import type { EtcdState } from './state.ts';
 import { EtcdStore } from './store.ts';
@@ -33,10 +34,7 @@ const SYNCED: EtcdSynced = { type: 'etcd-synced' };
 /** Five seconds and two election timeouts (ServerConfig.ReqTimeout). */
 const REQUEST_TIMEOUT_US = 5_000_000 + 2 * ELECTION_US;
 const READ_RETRY_US = 500_000;
-
-export const ERR_TIMEOUT = 'etcdserver: request timed out';
 const ERR_TIMEOUT_LEADER_FAILED = 'etcdserver: request timed out, possibly due to previous leader failure';
-export const ERR_LEADER_CHANGED = 'etcdserver: leader changed';
 
 type Flags = Readonly<Record<string, string | undefined>>;
 

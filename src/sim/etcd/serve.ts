@@ -38,10 +38,6 @@ export function execute(state: EtcdState, request: Proposal, client: ActorId, ct
   }
 }
 
-export function isWrite({ success, failure }: EtcdTxn): boolean {
-  return success.some(({ op }) => op !== 'range') || failure.some(({ op }) => op !== 'range');
-}
-
 export function answerTxn(state: EtcdState, txn: EtcdTxn, client: ActorId, ctx: Context): void {
   const { succeeded, results, events, error } = state.store.txn(txn);
   notify(state, events, ctx);

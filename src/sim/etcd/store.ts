@@ -1,13 +1,20 @@
 import { CowLog } from '../../base/cow-log.ts';
 import { CowMap } from '../../base/cow-map.ts';
-import { withMeta } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { KeySpace } from './key-space.ts';
+import { KeySpace } from '../../base/key-space.ts';
 import { LeaseTable } from './leases.ts';
-import type { Lease, LeaseSnapshot } from './leases.ts';
-import type { Compare, EtcdEvent, EtcdTxn, KeyValue, Operation, OperationResult } from '../wire/etcd.ts';
-
-export const ERR_COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
+import type {
+  Compare,
+  EtcdEvent,
+  EtcdTxn,
+  KeyValue,
+  Lease,
+  Operation,
+  OperationResult,
+  SnapshotEntry,
+  StoreSnapshot,
+} from '../wire/etcd.ts';
+import { ERR_COMPACTED, stampRevision } from '../wire/etcd.ts';
 export const ERR_FUTURE_REVISION = 'etcdserver: mvcc: required revision is a future revision';
 export const ERR_DUPLICATE_KEY = 'etcdserver: duplicate key given in txn request';
 export const ERR_LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
@@ -16,22 +23,6 @@ export const ERR_LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
 export interface LogEntry extends EtcdEvent {
   readonly position: number;
   readonly before: number;
-}
-
-/** A key and its value as a snapshot has them; the value's resourceVersion is the revision at which it was written. */
-export interface SnapshotEntry {
-  readonly key: string;
-  readonly value: ApiObject;
-}
-
-/** All that a store holds, as the database file that one member sends to another. */
-export interface StoreSnapshot {
-  readonly revision: number;
-  readonly compactRevision: number;
-  /** The keys that were not touched since the compaction began to count, and all changes from then on; oldest first. */
-  readonly compacted: readonly KeyValue[];
-  readonly events: readonly EtcdEvent[];
-  readonly leases: LeaseSnapshot;
 }
 
 export interface RangeResult {
@@ -47,14 +38,6 @@ export interface TxnResult {
   readonly results: readonly OperationResult[];
   readonly events: readonly EtcdEvent[];
   readonly error: string | undefined;
-}
-
-/**
- * A stored object carries the revision of its last change as metadata.resourceVersion. The real API server puts it there
- * whenever it decodes a value; here it happens once, at the commit, so that one object serves everybody from then on.
- */
-export function stampRevision(object: ApiObject, revision: number): ApiObject {
-  return withMeta(object, { resourceVersion: String(revision) });
 }
 
 /** After all keys. */

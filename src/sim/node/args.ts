@@ -1,6 +1,6 @@
 // What the four actors of a node are spawned with, and what follows from a machine's number.
-import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../apiserver/services/range.ts';
-import type { MachineSpec } from '../cluster.ts';
+import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
+import type { MachineSpec } from '../wire/machine.ts';
 
 const DNS_OFFSET = 10;
 

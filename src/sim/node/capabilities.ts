@@ -1,30 +1,5 @@
 // What a container may do, as the runtime is told: as whom it runs, with which of the kernel's capabilities and profiles.
-import type { Container, Sysctl } from '../api/generated/types.ts';
-import type { UserView } from './shell/access.ts';
-
-export interface Privileges {
-  readonly user: UserView;
-  /** Bits in the order of the kernel's numbers, for root; absent: the usual ones. */
-  readonly capabilities?: number;
-  /** allowPrivilegeEscalation: false */
-  readonly noNewPrivileges?: boolean;
-  /** Which system calls it may use: absent: all, '': the runtime's usual ones, else a file of the machine. */
-  readonly seccompProfile?: string;
-  /** Kernel parameters of the pod, as /proc/sys shows them. */
-  readonly sysctls?: readonly Sysctl[];
-  /** hostUsers: false: the machine's number for the root of a user namespace of its own. */
-  readonly rootOnMachine?: number;
-  /** A profile that somebody must have loaded on the machine. */
-  readonly appArmorProfile?: string;
-}
-
-/** What a pod wants that a runtime may refuse. */
-export interface SandboxDemands {
-  /** The handler of its RuntimeClass; absent: the runtime's usual one. */
-  readonly runtimeHandler?: string;
-  /** A group without a user. */
-  readonly groupAlone?: number;
-}
+import type { Container } from '../api/generated/types.ts';
 
 const NAMES = (
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE NET_BROADCAST NET_ADMIN ' +

@@ -3,8 +3,8 @@
 import { instanceOf } from '../../base/actor-id.ts';
 import { LazyMap } from '../../base/lazy-map.ts';
 import type { Actor, Context, StartMessage } from '../kernel/actor.ts';
-import { formatAddress, parseAddress, rangeOf } from './network/addresses.ts';
-import type { Range } from './network/addresses.ts';
+import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
+import type { Range } from '../net/addresses.ts';
 import { clusterDnsOf } from './args.ts';
 import type { NodeArgs } from './args.ts';
 import { runtimeId } from '../wire/actors.ts';

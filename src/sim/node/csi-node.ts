@@ -15,6 +15,7 @@ import type {
   WriteStorage,
 } from '../wire/volumes.ts';
 import type { CsiDriverInfo, CsiRequest, CsiResponse, NodeGetInfoResponse } from '../wire/csi-node.ts';
+import { CSI_DRIVER } from '../wire/csi-node.ts';
 
 /** mkfs on first use, fsck and mount afterwards. */
 const STAGE_US = 400_000;
@@ -22,9 +23,6 @@ const STAGE_JITTER_US = 300_000;
 const PUBLISH_US = 20_000;
 const PUBLISH_JITTER_US = 20_000;
 const UNSTAGE_US = 100_000;
-
-/** The driver that every machine carries; StorageClasses name it as their provisioner. */
-export const CSI_DRIVER = 'csi.wheelhouse.dev';
 const MAX_VOLUMES_PER_NODE = 64;
 
 export interface CsiState {

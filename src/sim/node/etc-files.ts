@@ -2,20 +2,10 @@
 import type { HostAlias, PodDNSConfig, PodSpec } from '../api/generated/types.ts';
 import { USUAL_CAPABILITIES } from './capabilities.ts';
 import { cgroupLimits } from './linux.ts';
-import type { ContainerConfig } from '../wire/cri.ts';
+import type { ContainerConfig, PodNames } from '../wire/cri.ts';
 import { fileFromStart } from './shell/files.ts';
-import type { FileEvent } from './shell/files.ts';
-
-/** What of a pod stands in these files. */
-export interface PodNames {
-  readonly ip: string;
-  /** Behind the host's name where the pod has a subdomain; else ''. */
-  readonly domain: string;
-  readonly aliases: readonly HostAlias[];
-  readonly resolvConf: string;
-}
-
-export const CLUSTER_DOMAIN = 'cluster.local';
+import type { FileEvent } from '../wire/files.ts';
+import { CLUSTER_DOMAIN } from '../net/names.ts';
 /** Of the network that the machines are in. */
 export const MACHINE_DNS = '172.18.0.1';
 const NO_ALIASES: readonly HostAlias[] = [];

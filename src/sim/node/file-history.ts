@@ -1,6 +1,5 @@
 // Histories of files, as machines and storages keep them.
-import { inOrder, sizeOf } from './shell/files.ts';
-import type { FileEvent } from './shell/files.ts';
+import type { FileEvent } from '../wire/files.ts';
 
 function isSame(a: FileEvent, b: FileEvent): boolean {
   return (
@@ -23,23 +22,4 @@ export function partsAt(before: readonly FileEvent[], after: readonly FileEvent[
     if (!a || !b || !isSame(a, b)) return Math.min(a?.unixUs ?? Infinity, b?.unixUs ?? Infinity);
   }
   return undefined;
-}
-
-/** What has come of events: one for each path. */
-export function folded(events: readonly FileEvent[]): readonly FileEvent[] {
-  const last = new Map<string, FileEvent>();
-  for (const event of events.toSorted(inOrder)) {
-    const old = event.adds ? last.get(event.path) : undefined;
-    const before = old?.content ?? '';
-    const content = before === '' ? event.content : before + (event.content ?? '');
-    const sizeBytes = event.sizeBytes ?? old?.sizeBytes;
-    last.set(event.path, {
-      ...event,
-      content,
-      adds: false,
-      by: '',
-      ...(sizeBytes !== undefined && { sizeBytes: sizeOf(event) + (old ? sizeOf(old) : 0) }),
-    });
-  }
-  return [...last.values()];
 }

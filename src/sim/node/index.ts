@@ -7,7 +7,7 @@ import { cniId, csiNodeId, kubeletId, runtimeId } from '../wire/actors.ts';
 import { containerRuntime } from './runtime/runtime.ts';
 
 /** The kinds of actors that a node consists of. */
-export const nodeActors: readonly Actor[] = [kubelet as Actor, containerRuntime as Actor, cni as Actor, csiNode as Actor];
+export const nodeActors: readonly Actor[] = [kubelet as Actor, containerRuntime([]) as Actor, cni as Actor, csiNode as Actor];
 
 /** The actors of one node, in the order in which they are to be spawned; each gets the same NodeArgs. */
 export function nodeParts(node: string): readonly ActorId[] {

@@ -2,9 +2,9 @@
 import type { ActorId } from '../kernel/actor.ts';
 import type { CniState } from './cni.ts';
 import type { CsiState } from './csi-node.ts';
-import { folded } from './file-history.ts';
-import { qosClassOf } from './kubelet/qos.ts';
-import type { QosClass } from './kubelet/qos.ts';
+import { folded } from '../wire/files.ts';
+import { qosClassOf } from '../api/qos.ts';
+import type { QosClass } from '../api/qos.ts';
 import type { KubeletState, PodWorker, VolumePhase, WorkerPhase } from './kubelet/state.ts';
 import { cgroupLimits, podCgroup } from './linux.ts';
 import type { CgroupLimits } from './linux.ts';

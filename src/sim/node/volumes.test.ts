@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import { CSI_DRIVER } from './csi-node.ts';
+import { CSI_DRIVER } from '../wire/csi-node.ts';
 import type { KubeletState } from './kubelet/state.ts';
 import { kubeletId } from '../wire/actors.ts';
 import { NodeWorld } from './testing.ts';

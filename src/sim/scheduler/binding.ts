@@ -10,7 +10,7 @@ import type { Context } from '../kernel/actor.ts';
 import { continued, isClaimWrite, rebased, writeProblem } from './devices/claim-writes.ts';
 import { failed } from './failure.ts';
 import { objectEvent } from './framework/object-events.ts';
-import type { BindWrite } from './framework/plugin.ts';
+import type { BindWrite } from './framework/attempt.ts';
 import { wake } from './event-handlers.ts';
 import { recordEvent } from './record.ts';
 import { identityOf } from './state.ts';

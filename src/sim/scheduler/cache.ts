@@ -4,7 +4,6 @@
 import { CowMap } from '../../base/cow-map.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
-import type { Framework } from './framework/framework.ts';
 import type { Owner } from './node-info.ts';
 import { NodeInfo } from './node-info.ts';
 import type { PodMemo } from './node-memo.ts';
@@ -174,7 +173,7 @@ export class SchedulerCache {
   }
 
   /** What is known about nodes for pods of that spec under that profile. */
-  memo(spec: object | undefined, framework: Framework): PodMemo {
+  memo(spec: object | undefined, framework: object): PodMemo {
     return this.#memos.get(spec, framework, this.slotCount);
   }
 

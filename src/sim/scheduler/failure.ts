@@ -6,7 +6,7 @@ import { keyOf } from '../api/meta.ts';
 import { PODS } from '../api/resources.ts';
 import { deleteRequest, patchRequest } from '../client/requests.ts';
 import type { Context } from '../kernel/actor.ts';
-import type { Victims } from './framework/plugin.ts';
+import type { Victims } from './framework/attempt.ts';
 import { podInfoOf } from './pod-info.ts';
 import type { QueuedPod } from './queue.ts';
 import { recordEvent } from './record.ts';

@@ -11,16 +11,6 @@ export function hasRequiredNodeAffinity(pod: Pod): boolean {
   );
 }
 
-export function requiredNodeAffinityMatches(pod: Pod, node: Node): boolean {
-  const { nodeSelector, affinity } = pod.spec ?? {};
-  const labels = node.metadata.labels;
-  for (const key in nodeSelector) {
-    if (labels === undefined || !Object.hasOwn(labels, key) || labels[key] !== nodeSelector[key]) return false;
-  }
-  const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  return required === undefined || matchesNodeSelector(required, node);
-}
-
 const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
 
 /** In every alternative that fails: the first requirement that does. */

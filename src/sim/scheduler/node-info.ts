@@ -2,7 +2,7 @@
 import type { Node } from '../api/generated/types.ts';
 import type { Labels } from '../api/selectors.ts';
 import type { HostPort, PodInfo } from './pod-info.ts';
-import { isScalarResource, amountOf } from './resources.ts';
+import { isScalarResource, amountOf } from '../api/resource-requests.ts';
 import { value } from '../api/quantity.ts';
 
 const NO_LABELS: Labels = {};

@@ -1,8 +1,7 @@
 // Remembers what was found out about single nodes until they change. Most pods come from few templates, so the same
 // question about the same node is asked again and again; only the node that got the last pod has changed since.
 import { jsonEqual } from '../api/json-equal.ts';
-import type { Framework } from './framework/framework.ts';
-import type { Candidate, Plugin } from './framework/plugin.ts';
+import type { Candidate } from './framework/attempt.ts';
 import type { Status } from './framework/status.ts';
 
 /** Answers by slot, each valid for one version of its node. */
@@ -61,10 +60,11 @@ export const PASSED = 'passed';
 export interface PodMemo {
   /** What the pods have in common. */
   readonly spec: object | undefined;
-  readonly framework: Framework;
+  /** Compared by identity, as are the plugins that key `scores`. */
+  readonly framework: object;
   readonly filter: NodeMemo<Status | typeof PASSED>;
   readonly victims: NodeMemo<Candidate | Status>;
-  readonly scores: Map<Plugin, ScoreMemo>;
+  readonly scores: Map<object, ScoreMemo>;
   /** How many pods with that spec were looked at. */
   pods: number;
 }
@@ -76,7 +76,7 @@ export class PodMemos {
   /** The last one first. */
   private readonly memos: PodMemo[] = [];
 
-  get(spec: object | undefined, framework: Framework, slots: number): PodMemo {
+  get(spec: object | undefined, framework: object, slots: number): PodMemo {
     const at = this.memos.findIndex((memo) => memo.framework === framework && jsonEqual(memo.spec, spec));
     const memo = this.memos[at] ?? {
       spec,

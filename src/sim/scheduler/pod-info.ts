@@ -5,8 +5,8 @@ import type { Container, Pod, PodAffinityTerm, PodSpec, Volume, WeightedPodAffin
 import { keyOf } from '../api/meta.ts';
 import type { Labels, Selector } from '../api/selectors.ts';
 import { matchesSelector, selectorOf } from '../api/selectors.ts';
-import type { Resources } from './resources.ts';
-import { nonZeroRequests, podRequests, requestsFollowSpec } from './resources.ts';
+import type { Resources } from '../api/resource-requests.ts';
+import { nonZeroRequests, podRequests, requestsFollowSpec } from '../api/resource-requests.ts';
 
 /** An affinity term with its selectors parsed (framework.AffinityTerm). */
 export interface AffinityTerm {

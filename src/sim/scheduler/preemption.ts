@@ -2,8 +2,8 @@
 // where it may help, take all less important pods away, then put back as many as possible; choose by five rules.
 import type { PodDisruptionBudget } from '../api/generated/types.ts';
 import { matchesSelector, selectorOf } from '../api/selectors.ts';
-import type { CandidateDetail, PreemptionRule, RuleDetail } from './framework/attempt.ts';
-import type { Candidate, PostFilterContext } from './framework/plugin.ts';
+import type { Candidate, CandidateDetail, PreemptionRule, RuleDetail } from './framework/attempt.ts';
+import type { PostFilterContext } from './framework/plugin.ts';
 import type { Status } from './framework/status.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';

@@ -2,11 +2,11 @@
 // (models Scheduler.schedulingCycle and schedulePod). Pure: the caller assumes the pod, nominates and evicts.
 import type { Prng } from '../../base/prng.ts';
 import { fitErrorMessage } from './fit-error.ts';
-import type { Attempt, AttemptDetail, FilterRow, ScoreColumnHead, ScoreRow, ScoreTerm } from './framework/attempt.ts';
+import type { Attempt, AttemptDetail, BindWrite, FilterRow, ScoreColumnHead, ScoreRow, ScoreTerm } from './framework/attempt.ts';
 import type { ActiveScore } from './framework/cycle.ts';
 import { Cycle } from './framework/cycle.ts';
 import type { Framework } from './framework/framework.ts';
-import type { BindWrite, Handle } from './framework/plugin.ts';
+import type { Handle } from './framework/plugin.ts';
 import type { Status } from './framework/status.ts';
 import { isRejected, messageOf, status, unresolvable } from './framework/status.ts';
 import type { NodeInfo } from './node-info.ts';

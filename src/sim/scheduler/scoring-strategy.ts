@@ -4,7 +4,7 @@ import type { ScoreTerm } from './framework/attempt.ts';
 import { MAX_NODE_SCORE } from './framework/plugin.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { ResourceSpec, ScoringStrategy, UtilizationShapePoint } from './plugin-args.ts';
-import { isScalarResource } from './resources.ts';
+import { isScalarResource } from '../api/resource-requests.ts';
 
 const MAX_UTILIZATION = 100;
 const MAX_CUSTOM_SCORE = 10;

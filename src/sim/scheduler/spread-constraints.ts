@@ -4,11 +4,12 @@ import type { Labels, Selector } from '../api/selectors.ts';
 import { intersectSelectors, matchesSelector, selectorOf, selectorOfLabels } from '../api/selectors.ts';
 import { defaultSelector } from './default-selector.ts';
 import type { Handle } from './framework/plugin.ts';
-import { hasRequiredNodeAffinity, requiredNodeAffinityMatches } from './node-affinity.ts';
+import { hasRequiredNodeAffinity } from './node-affinity.ts';
+import { requiredNodeAffinityMatches } from '../api/node-affinity.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodTopologySpreadArgs } from './plugin-args.ts';
 import type { PodInfo } from './pod-info.ts';
-import { hasForbiddingTaint } from './taints.ts';
+import { hasForbiddingTaint } from '../api/taints.ts';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';

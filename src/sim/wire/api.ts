@@ -1,8 +1,8 @@
 // Messages between the API server and its clients. All verbs share one request shape, which keeps the hot path monomorphic.
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { HttpAsked } from '../node/network/http-text.ts';
-import type { Status } from '../apiserver/status.ts';
+import type { HttpAsked } from './http.ts';
+import type { Status } from '../api/status.ts';
 import type { ActorId, Body } from '../kernel/actor.ts';
 import type { LogOptions, StreamSent, TerminalOptions } from './streams.ts';
 

@@ -1,10 +1,9 @@
 // CRI calls from the kubelet to the container runtime, with the method and field names of the real interface.
-import type { PodNames } from '../node/etc-files.ts';
-import type { Privileges, SandboxDemands } from '../node/capabilities.ts';
+import type { HostAlias, Sysctl } from '../api/generated/types.ts';
+import type { QosClass } from '../api/qos.ts';
 import type { DeviceClaimReference } from './dra.ts';
 import type { PodStorage } from './machine.ts';
-import type { Mount } from '../node/shell/files.ts';
-import type { Variable } from '../node/shell/variables.ts';
+import type { Mount, UserView } from './files.ts';
 import type { Request, Response } from './rpc.ts';
 
 /** The ids of the Linux namespaces that the pause container of a sandbox holds open. */
@@ -74,7 +73,7 @@ export interface PodSandboxConfig extends SandboxDemands {
   readonly name: string;
   readonly attempt: number;
   readonly hostNetwork: boolean;
-  readonly qosClass: 'Guaranteed' | 'Burstable' | 'BestEffort';
+  readonly qosClass: QosClass;
   /** It has limits on local storage. */
   readonly countsStorage: boolean;
 }
@@ -334,3 +333,42 @@ export type CriResponse =
   | FindPathResponse
   | ExecSyncResponse
   | ConnectResponse;
+
+/** A variable of the environment. */
+export interface Variable {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** What of a pod stands in these files. */
+export interface PodNames {
+  readonly ip: string;
+  /** Behind the host's name where the pod has a subdomain; else ''. */
+  readonly domain: string;
+  readonly aliases: readonly HostAlias[];
+  readonly resolvConf: string;
+}
+
+export interface Privileges {
+  readonly user: UserView;
+  /** Bits in the order of the kernel's numbers, for root; absent: the usual ones. */
+  readonly capabilities?: number;
+  /** allowPrivilegeEscalation: false */
+  readonly noNewPrivileges?: boolean;
+  /** Which system calls it may use: absent: all, '': the runtime's usual ones, else a file of the machine. */
+  readonly seccompProfile?: string;
+  /** Kernel parameters of the pod, as /proc/sys shows them. */
+  readonly sysctls?: readonly Sysctl[];
+  /** hostUsers: false: the machine's number for the root of a user namespace of its own. */
+  readonly rootOnMachine?: number;
+  /** A profile that somebody must have loaded on the machine. */
+  readonly appArmorProfile?: string;
+}
+
+/** What a pod wants that a runtime may refuse. */
+export interface SandboxDemands {
+  /** The handler of its RuntimeClass; absent: the runtime's usual one. */
+  readonly runtimeHandler?: string;
+  /** A group without a user. */
+  readonly groupAlone?: number;
+}

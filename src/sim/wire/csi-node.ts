@@ -47,3 +47,6 @@ export type CsiResponse =
   | NodePublishVolumeResponse
   | NodeUnpublishVolumeResponse
   | NodeUnstageVolumeResponse;
+
+/** The driver that every machine carries; StorageClasses name it as their provisioner. */
+export const CSI_DRIVER = 'csi.wheelhouse.dev';

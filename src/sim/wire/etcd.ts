@@ -1,7 +1,7 @@
 // etcd's v3 API (KV, Watch, Lease). Values are objects shared by reference, not bytes.
 import type { ApiObject } from '../api/meta.ts';
+import { withMeta } from '../api/meta.ts';
 import type { ActorId } from '../kernel/actor.ts';
-import type { StoreSnapshot } from '../etcd/store.ts';
 import type { RaftMessage } from './raft.ts';
 
 export interface KeyValue {
@@ -143,4 +143,48 @@ export interface EtcdCrash {
  */
 export interface EtcdWake {
   readonly type: 'etcd-wake';
+}
+
+export const ERR_COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
+
+/** A key and its value as a snapshot has them; the value's resourceVersion is the revision at which it was written. */
+export interface SnapshotEntry {
+  readonly key: string;
+  readonly value: ApiObject;
+}
+
+/** All that a store holds, as the database file that one member sends to another. */
+export interface StoreSnapshot {
+  readonly revision: number;
+  readonly compactRevision: number;
+  /** The keys that were not touched since the compaction began to count, and all changes from then on; oldest first. */
+  readonly compacted: readonly KeyValue[];
+  readonly events: readonly EtcdEvent[];
+  readonly leases: LeaseSnapshot;
+}
+
+/**
+ * A stored object carries the revision of its last change as metadata.resourceVersion. The real API server puts it there
+ * whenever it decodes a value; here it happens once, at the commit, so that one object serves everybody from then on.
+ */
+export function stampRevision(object: ApiObject, revision: number): ApiObject {
+  return withMeta(object, { resourceVersion: String(revision) });
+}
+
+export const ERR_TIMEOUT = 'etcdserver: request timed out';
+export const ERR_LEADER_CHANGED = 'etcdserver: leader changed';
+
+export function isWrite({ success, failure }: EtcdTxn): boolean {
+  return success.some(({ op }) => op !== 'range') || failure.some(({ op }) => op !== 'range');
+}
+
+export interface Lease {
+  readonly id: number;
+  readonly ttlSeconds: number;
+  readonly expiresUs: number;
+}
+
+export interface LeaseSnapshot {
+  readonly leases: readonly Lease[];
+  readonly lastId: number;
 }

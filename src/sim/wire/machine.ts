@@ -68,3 +68,18 @@ export type ServiceName = 'containerd' | 'kubelet';
 export interface RuntimeLost {
   readonly type: 'runtime-lost';
 }
+
+/** A machine that becomes a node. Quantities as in a Node's status. */
+export interface MachineSpec {
+  readonly name: string;
+  readonly cpu: string;
+  readonly memory: string;
+  readonly pods: number;
+  readonly zone: string;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly taints?: readonly {
+    readonly key: string;
+    readonly value?: string;
+    readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
+  }[];
+}

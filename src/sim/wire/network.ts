@@ -1,7 +1,6 @@
 // Connections and DNS queries between processes, network plugins and container runtimes.
 import type { ActorId } from '../kernel/actor.ts';
-import type { HttpAsked } from '../node/network/http-text.ts';
-import type { Resolver } from '../node/network/resolver.ts';
+import type { HttpAsked } from './http.ts';
 import type { PullImageRequest, RemoveContainerRequest, StopContainerRequest } from './cri.ts';
 import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
@@ -111,3 +110,10 @@ export type Order =
   | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
   /** The number of the request is the runtime's to give. */
   | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };
+
+export interface Resolver {
+  readonly servers: readonly string[];
+  readonly searches: readonly string[];
+  /** Names with as many dots are asked for as they are first. */
+  readonly ndots: number;
+}

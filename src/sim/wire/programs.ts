@@ -1,6 +1,6 @@
 // Messages between the runtime and a program that runs as an actor of its own beside its container, such as CoreDNS.
 import type { ActorId } from '../kernel/actor.ts';
-import type { Variable } from '../node/shell/variables.ts';
+import type { Variable } from './cri.ts';
 
 /** The actors that images bring along, by their kind. */
 export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'nginx-gateway';

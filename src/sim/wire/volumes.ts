@@ -1,5 +1,5 @@
 // Messages that carry the files in a volume between the kubelet, the runtime, the storage plugin and the storage backend.
-import type { FileEvent } from '../node/shell/files.ts';
+import type { FileEvent } from './files.ts';
 import type { Request } from './rpc.ts';
 
 /** The kubelet writes into a volume of a pod: these are its files from now on. */

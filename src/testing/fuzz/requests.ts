@@ -2,7 +2,7 @@
 import { isObject } from '../../base/is-object.ts';
 import type { Prng } from '../../base/prng.ts';
 import { allKinds } from '../../sim/api/kinds/index.ts';
-import type { HttpRequest } from '../../sim/apiserver/http/request.ts';
+import type { HttpRequest } from '../../sim/rest/request.ts';
 import type { Credentials } from '../../sim/wire/api.ts';
 import type { Plain } from '../parity/controllers/json.ts';
 import type { Scenario } from '../parity/api/scenario.ts';

@@ -1,5 +1,5 @@
 import { byKey } from '../../base/order.ts';
-import type { MachineSpec } from '../../sim/cluster.ts';
+import type { MachineSpec } from '../../sim/wire/machine.ts';
 import type { FoundAttempt } from '../../protocol/index.ts';
 import type { Model } from '../model.ts';
 

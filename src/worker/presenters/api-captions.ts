@@ -2,8 +2,8 @@
 import { isConditionTrue } from '../../sim/api/conditions.ts';
 import type { Node, PodStatus } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { objectIn } from '../../sim/apiserver/body.ts';
-import { OPTIMISTIC_LOCK } from '../../sim/apiserver/status.ts';
+import { objectIn } from '../../sim/rest/body.ts';
+import { OPTIMISTIC_LOCK } from '../../sim/api/status.ts';
 import type { Explanation } from '../../sim/kernel/actor.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';

@@ -6,7 +6,7 @@ import { isSession } from '../../kubectl/ssh.ts';
 import { runToEnd } from '../../kubectl/run-to-end.ts';
 import { API_SERVER } from '../../sim/wire/actors.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
-import { isRead, isStream, opensStream } from '../../sim/apiserver/http/query-options.ts';
+import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { LookAnswer, TryOutAnswer } from '../../protocol/index.ts';
 

@@ -1,6 +1,6 @@
 // One request from its arrival to the last watcher that was told of it, read from the trace: the transactions in etcd that
 // followed from it, the watch events that these brought about, and the answer.
-import { objectIn } from '../../sim/apiserver/body.ts';
+import { objectIn } from '../../sim/rest/body.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts';
 import type { RequestExplanation, StageOutcome } from '../../sim/apiserver/explanations.ts';
 import type { EtcdRange, EtcdResponse, EtcdTxn, EtcdWatchEvent, Operation } from '../../sim/wire/etcd.ts';

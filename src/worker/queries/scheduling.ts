@@ -1,6 +1,6 @@
 // Questions about scheduling attempts: which there were, the whole table of one, and what would have been decided if.
 import type { Json, Node, Pod } from '../../sim/api/generated/types.ts';
-import { documentOf } from '../../sim/api/go-json.ts';
+import { documentOf } from '../../go/json.ts';
 import { decodeBody } from '../../sim/api/decode-body.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';

@@ -2,7 +2,7 @@
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { objectIn } from '../../sim/apiserver/body.ts';
+import { objectIn } from '../../sim/rest/body.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts';
 import type { RequestExplanation } from '../../sim/apiserver/explanations.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';

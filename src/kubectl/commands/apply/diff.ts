@@ -1,5 +1,5 @@
 // kubectl diff: the same requests as apply's, as a dry run, and both objects beside each other (models kubectl's pkg/cmd/diff).
-import { goYaml } from '../../../base/go-yaml.ts';
+import { goYaml } from '../../../go/yaml.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';

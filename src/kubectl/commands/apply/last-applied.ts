@@ -1,7 +1,7 @@
 // kubectl apply view-last-applied and set-last-applied.
-import { goYaml } from '../../../base/go-yaml.ts';
+import { goYaml } from '../../../go/yaml.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
-import { goJson } from '../../../sim/api/go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { patchRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';

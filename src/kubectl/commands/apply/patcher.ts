@@ -1,7 +1,7 @@
 // What apply and diff send for one object: GET it, then POST what is missing or PATCH what differs (models kubectl's
 // pkg/cmd/apply/patcher.go).
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
-import { goJson } from '../../../sim/api/go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { applyMergePatch, applyStrategicMergePatch, threeWayMergePatch } from '../../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../../sim/api/schema.ts';

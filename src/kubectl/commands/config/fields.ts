@@ -1,7 +1,7 @@
 // What a kubeconfig holds, field by field, in the order in which kubectl writes it (models client-go's clientcmd/api/v1), and how
 // `set` and `unset` find their way through it.
 import { decodeBytes } from '../../../base/base64.ts';
-import { goQuote, goValue } from '../../../sim/api/go-format.ts';
+import { goQuote, goValue } from '../../../go/format.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
 import type { ClusterEntry, ContextEntry, KubeConfig, UserEntry } from '../../config.ts';
 import { KubectlError } from '../../errors.ts';

@@ -1,6 +1,6 @@
 // kubectl create configmap and create secret.
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
-import { goJson } from '../../../sim/api/go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
 import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';

@@ -1,5 +1,5 @@
 // The data of config maps and secrets: literals, files, and files of variables (models kubectl's pkg/cmd/create/create_configmap.go).
-import { goJson } from '../../../sim/api/go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { configMapKey, regexMessage } from '../../../sim/api/validation/names.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { KubectlError } from '../../errors.ts';

@@ -1,7 +1,7 @@
 // Taking pods away from a node and waiting until they are gone (models kubectl's pkg/drain/drain.go). The real one works on
 // all pods at once; here their next steps are taken in turn, each when it is due.
 import { createRequest, deleteRequest, getRequest } from '../../../sim/client/requests.ts';
-import { formatDuration } from '../../../sim/node/kubelet/backoff.ts';
+import { formatDuration } from '../../../go/duration.ts';
 import { isRefused, refusal } from '../../errors.ts';
 import type { Status } from '../../errors.ts';
 import { SECOND_US } from '../../polling.ts';

@@ -1,6 +1,6 @@
 // kubectl top (models kubectl's pkg/cmd/top).
 import { parseTime } from '../../../base/time.ts';
-import type { NodeMetrics, PodMetrics } from '../../../sim/addons/metrics-server/usage.ts';
+import type { NodeMetrics, PodMetrics } from '../../../sim/api/metrics.ts';
 import type { Node, Pod } from '../../../sim/api/generated/types.ts';
 import type { GroupVersionResource } from '../../../sim/api/meta.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
@@ -8,7 +8,7 @@ import { NODES, PODS } from '../../../sim/api/resources.ts';
 import { parseSelector } from '../../../sim/api/selector-parser.ts';
 import { SelectorError, parseFieldSelector } from '../../../sim/api/selectors.ts';
 import { getRequest, listRequest } from '../../../sim/client/requests.ts';
-import { formatDuration } from '../../../sim/node/kubelet/backoff.ts';
+import { formatDuration } from '../../../go/duration.ts';
 import type { Command } from '../../command.ts';
 import { KubectlError, usageError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';

@@ -1,7 +1,7 @@
 // What kubectl top prints (models kubectl's pkg/metricsutil).
 import { goSort } from '../../../base/go-sort.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
-import type { NodeMetrics, PodMetrics } from '../../../sim/addons/metrics-server/usage.ts';
+import type { NodeMetrics, PodMetrics } from '../../../sim/api/metrics.ts';
 import type { Shell } from '../../shell.ts';
 import { alignedLines } from '../../table-text.ts';
 

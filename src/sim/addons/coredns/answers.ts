@@ -1,12 +1,10 @@
 // What CoreDNS answers: a question goes through the plugins of its server block in their fixed order, until one knows.
-import { capturesOf } from '../../api/go-regexp.ts';
-import { CLUSTER_DOMAIN } from '../../node/etc-files.ts';
+import { capturesOf } from '../../../go/regexp.ts';
 import type { NameAnswer } from '../../wire/network.ts';
-import { recordOf } from '../../node/network/names.ts';
-import type { NameSource } from '../../node/network/names.ts';
-import { DNS_PORT } from '../../node/network/resolver.ts';
-import { elsewhere } from '../../node/network/routes.ts';
-import { siteNamed } from '../../node/network/sites.ts';
+import { CLUSTER_DOMAIN, recordOf } from '../../net/names.ts';
+import type { NameSource } from '../../net/names.ts';
+import { DNS_PORT } from '../../net/resolver.ts';
+import { elsewhere, siteNamed } from '../../net/sites.ts';
 import { nameOf } from './corefile.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
 

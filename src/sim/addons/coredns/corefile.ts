@@ -1,5 +1,5 @@
 // Reads a Corefile (models the parser of caddyfile, and what the plugins say of their own lines).
-import { DNS_PORT } from '../../node/network/resolver.ts';
+import { DNS_PORT } from '../../net/resolver.ts';
 
 interface Token {
   readonly text: string;

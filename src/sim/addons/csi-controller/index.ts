@@ -21,7 +21,7 @@ import { createRequest } from '../../client/requests.ts';
 import { WorkQueue } from '../../client/work-queue.ts';
 import type { QueueTimer } from '../../client/work-queue.ts';
 import type { Actor, Context, Explanation, StartMessage } from '../../kernel/actor.ts';
-import { CSI_DRIVER } from '../../node/csi-node.ts';
+import { CSI_DRIVER } from '../../wire/csi-node.ts';
 import { attach, detach, mayRelease, needsWork, releaseVolume } from './attacher.ts';
 import { answered, NEW_FLOW, runFlow } from './flow.ts';
 import type { Answer, Call, Flow, FlowState } from './flow.ts';

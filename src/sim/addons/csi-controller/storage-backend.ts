@@ -4,11 +4,10 @@ import { assert, unreachable } from '../../../base/assert.ts';
 import { CowMap } from '../../../base/cow-map.ts';
 import { randomUuid } from '../../../base/hex.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
-import { folded } from '../../node/file-history.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { ReadStorage, StorageContent, StorageWritten, WriteStorage } from '../../wire/volumes.ts';
-import { NO_FILES } from '../../node/shell/files.ts';
-import type { FileEvent } from '../../node/shell/files.ts';
+import { NO_FILES, folded } from '../../wire/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 import type {
   ControllerExpandVolumeRequest,
   ControllerPublishVolumeRequest,

@@ -4,7 +4,7 @@ import { instanceOf } from '../../../base/actor-id.ts';
 import { randomUuid } from '../../../base/hex.ts';
 import { klogLine } from '../../../base/klog.ts';
 import type { Node, ResourceSlice } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { NODES, RESOURCE_SLICES } from '../../api/resources.ts';
 import { API_SERVER, kubeletId, runtimeId } from '../../wire/actors.ts';
 import type { ApiResponse } from '../../wire/api.ts';

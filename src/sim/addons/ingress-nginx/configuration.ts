@@ -1,31 +1,8 @@
 // What nginx is told: servers by host, their locations, and the pods behind each (models internal/ingress/controller of ingress-nginx).
 import { by } from '../../../base/order.ts';
 import type { EndpointSlice, HTTPIngressPath, Ingress, IngressClass, IngressServiceBackend, Service } from '../../api/generated/types.ts';
-import { readyAddresses } from '../../node/network/endpoints.ts';
-
-export interface Location {
-  readonly path: string;
-  /** `exact` and `prefix` as nginx has them, which looks at letters and not at the parts of a path; `pattern` ignores case. */
-  readonly kind: 'exact' | 'prefix' | 'pattern';
-  /** `namespace-service-port`; '' for the default backend, which knows nothing. */
-  readonly upstream: string;
-  /** What becomes of the path, with `$1` for groups of `path`; '': it stays. */
-  readonly rewrite: string;
-  /** Who asks without TLS is sent to the same address with it. */
-  readonly needsTls: boolean;
-}
-export interface NginxServer {
-  /** `_` answers for hosts that no other has. */
-  readonly host: string;
-  /** The first that fits counts among patterns, the longest among prefixes. */
-  readonly locations: readonly Location[];
-}
-export interface NginxConfiguration {
-  readonly kind: 'ingress';
-  readonly servers: readonly NginxServer[];
-  /** `address:port` of ready pods, by upstream. */
-  readonly upstreams: Readonly<Record<string, readonly string[]>>;
-}
+import { readyAddresses } from '../../net/endpoints.ts';
+import type { Location, NginxConfiguration, NginxServer } from '../../wire/nginx.ts';
 
 /** What the controller's caches hold. */
 export interface IngressSource {

@@ -1,9 +1,9 @@
 // The nginx inside of an ingress controller: which location takes a request, what is passed on, and what it says itself.
-import { dateParts, headerOf } from '../../node/network/http-text.ts';
-import type { HttpAsked } from '../../node/network/http-text.ts';
-import type { Asking, Decision, Passed } from '../../node/network/proxying.ts';
-import { capturesOf } from '../../api/go-regexp.ts';
-import type { Location, NginxConfiguration } from './configuration.ts';
+import { dateParts, headerOf } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
+import type { Asking, Decision, Passed, ProxyProgram } from '../../net/proxying.ts';
+import { capturesOf } from '../../../go/regexp.ts';
+import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
 
 const HTTPS = 443;
 
@@ -57,7 +57,7 @@ function passedOn(asked: HttpAsked, path: string, client: string, id: string, se
 }
 
 /** What becomes of a request. */
-export function decide(configuration: NginxConfiguration, asking: Asking): Decision {
+function decide(configuration: NginxConfiguration, asking: Asking): Decision {
   const { asked, port, secure, client, id } = asking;
   const location = locationFor(configuration, asked);
   const upstream = location?.upstream ?? '';
@@ -71,7 +71,7 @@ export function decide(configuration: NginxConfiguration, asking: Asking): Decis
 }
 
 /** A line of the log, in the controller's format `upstreaminfo`. */
-export function logLine(
+function logLine(
   unixUs: number,
   client: string,
   asked: HttpAsked,
@@ -88,3 +88,5 @@ export function logLine(
   const behind = address === '' ? '- - - -' : `${address} ${bytes} ${seconds} ${status}`;
   return `${client} - - [${day}/${month}/${year}:${time} +0000] "${asked.method} ${asked.path} ${asked.version}" ${status} ${bytes} "-" "${headerOf(asked, 'user-agent') || '-'}" ${sent} ${seconds} [${upstream || 'upstream-default-backend'}] [] ${behind} ${id}`;
 }
+
+export const ingressProxy: ProxyProgram<NginxConfiguration> = { kind: 'ingress', decide, logLine };

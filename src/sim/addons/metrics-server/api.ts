@@ -7,10 +7,11 @@ import type { ApiObject } from '../../api/meta.ts';
 import { parseSelector } from '../../api/selector-parser.ts';
 import { EVERYTHING, matchesFieldSelector, matchesSelector, parseFieldSelector, SelectorError } from '../../api/selectors.ts';
 import type { ApiRequest, RequestOptions } from '../../wire/api.ts';
-import { badRequest, failure, methodNotAllowed, noSuchResource, notFound, Refusal } from '../../apiserver/status.ts';
-import { API_VERSION, METRICS_GROUP } from './tables.ts';
+import { badRequest, failure, methodNotAllowed, noSuchResource, notFound, Refusal } from '../../api/status.ts';
+import { API_VERSION, METRICS_GROUP } from '../../api/metrics.ts';
 import { nodeMetrics, podMetrics } from './usage.ts';
-import type { NodeMetrics, PodMetrics, Rounds } from './usage.ts';
+import type { Rounds } from './usage.ts';
+import type { NodeMetrics, PodMetrics } from '../../api/metrics.ts';
 
 const FIELDS = ['metadata.name', 'metadata.namespace'];
 

@@ -6,14 +6,14 @@ import type { APIService, ClusterRole, JsonObject } from '../../api/generated/ty
 import { API_SERVICES, CLUSTER_ROLES, NODES, PODS } from '../../api/resources.ts';
 import type { AggregatedRequest, AggregatedResponse } from '../../wire/api.ts';
 import { API_SERVER, METRICS_SERVER, kubeletId } from '../../wire/actors.ts';
-import { failure } from '../../apiserver/status.ts';
+import { failure } from '../../api/status.ts';
 import { ApiClient } from '../../client/client.ts';
 import type { ClientMessage, Identity } from '../../client/client.ts';
 import { createRequest, patchRequest } from '../../client/requests.ts';
 import type { Actor, Context, StartMessage, TimerId } from '../../kernel/actor.ts';
 import type { ResourceMetrics, ResourceMetricsRequest } from '../../wire/streams.ts';
 import { answerRequest } from './api.ts';
-import { METRICS_GROUP } from './tables.ts';
+import { METRICS_GROUP } from '../../api/metrics.ts';
 import { RESOLUTION_US } from './usage.ts';
 import type { Measurements, Rounds } from './usage.ts';
 

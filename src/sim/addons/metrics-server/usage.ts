@@ -2,9 +2,10 @@
 import { formatTime } from '../../../base/time.ts';
 import type { Node, ObjectMeta, Pod } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue } from '../../api/quantity.ts';
-import { formatDuration } from '../../node/kubelet/backoff.ts';
+import { formatDuration } from '../../../go/duration.ts';
 import type { ContainerStats, MachineStats } from '../../wire/cri.ts';
 import type { ResourceMetrics } from '../../wire/streams.ts';
+import type { Measured, NodeMetrics, PodMetrics, Usage } from '../../api/metrics.ts';
 
 /** What the kubelets of one round have said, by node. */
 export type Measurements = ReadonlyMap<string, ResourceMetrics>;
@@ -12,22 +13,6 @@ export type Measurements = ReadonlyMap<string, ResourceMetrics>;
 export interface Rounds {
   readonly last: Measurements;
   readonly previous: Measurements;
-}
-
-interface Usage {
-  readonly cpu: string;
-  readonly memory: string;
-}
-interface Measured {
-  readonly metadata: ObjectMeta;
-  readonly timestamp: string;
-  readonly window: string;
-}
-export interface NodeMetrics extends Measured {
-  readonly usage: Usage;
-}
-export interface PodMetrics extends Measured {
-  readonly containers: readonly { readonly name: string; readonly usage: Usage }[];
 }
 
 /** --metric-resolution: how often kubelets are asked. */

@@ -1,46 +1,12 @@
 // What the nginx of a Gateway is told: servers by port and host, their paths, and the pods behind each Service (models
 // internal/controller/state/dataplane of NGINX Gateway Fabric).
-import { readyAddresses } from '../../node/network/endpoints.ts';
-import type { HeaderChanges } from '../../node/network/proxying.ts';
+import { readyAddresses } from '../../net/endpoints.ts';
+import type { GatewayConfiguration, Rule, VirtualServer, WeightedUpstream } from '../../wire/nginx.ts';
 import type { CheckedListener } from './listeners.ts';
-import type { HttpRoute, PathChange, Redirect, RouteFilter, RouteMatch, RouteRule, ValueMatch } from './objects.ts';
+import type { HttpRoute, RouteFilter, RouteMatch, RouteRule } from './objects.ts';
 import { resolveBackend } from './routes.ts';
 import type { Attachment } from './routes.ts';
 import type { GatewaySource } from './source.ts';
-
-export interface WeightedUpstream {
-  /** `namespace_service_port`; '' for one that cannot be resolved. */
-  readonly upstream: string;
-  readonly weight: number;
-}
-/** What is done with a request that fits; of several the first one counts. */
-export interface Rule {
-  readonly path: string;
-  readonly kind: 'Exact' | 'PathPrefix' | 'RegularExpression';
-  readonly method: string;
-  readonly headers: readonly ValueMatch[];
-  readonly queryParams: readonly ValueMatch[];
-  readonly backends: readonly WeightedUpstream[];
-  readonly redirect?: Redirect;
-  readonly hostname?: string;
-  readonly pathChange?: PathChange;
-  readonly requestHeaders?: HeaderChanges;
-  readonly responseHeaders?: HeaderChanges;
-}
-export interface VirtualServer {
-  readonly port: number;
-  /** '' answers for every host that no other has. */
-  readonly host: string;
-  readonly rules: readonly Rule[];
-}
-export interface GatewayConfiguration {
-  readonly kind: 'gateway';
-  /** Where it listens, and whether it speaks TLS there. */
-  readonly ports: readonly { readonly port: number; readonly secure: boolean }[];
-  readonly servers: readonly VirtualServer[];
-  /** `address:port` of ready pods. */
-  readonly upstreams: Readonly<Record<string, readonly string[]>>;
-}
 
 export interface AttachedRoute {
   readonly route: HttpRoute;

@@ -1,15 +1,14 @@
 // The nginx of a Gateway: which rule takes a request, and what it makes of it (models the configuration that NGINX Gateway Fabric writes).
-import { capturesOf, matchesPattern } from '../../api/go-regexp.ts';
-import { headerOf, keepsOpen } from '../../node/network/http-text.ts';
-import type { HttpAsked } from '../../node/network/http-text.ts';
-import { askedWith } from '../../node/network/proxying.ts';
-import type { Asking, Decision, OwnStatus } from '../../node/network/proxying.ts';
-import { accessLine } from '../../node/process/server-logs.ts';
-import type { GatewayConfiguration, Rule, VirtualServer, WeightedUpstream } from './configuration.ts';
-import type { PathChange, Redirect, ValueMatch } from './objects.ts';
+import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
+import { headerOf, keepsOpen } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
+import { askedWith } from '../../net/proxying.ts';
+import type { Asking, Decision, OwnStatus, ProxyProgram } from '../../net/proxying.ts';
+import { accessLine } from '../../net/access-log.ts';
+import type { GatewayConfiguration, PathChange, Redirect, Rule, ValueMatch, VirtualServer, WeightedUpstream } from '../../wire/nginx.ts';
 import { EVERY_HOST, covers } from './routes.ts';
 
-export function decide(configuration: GatewayConfiguration, asking: Asking): Decision {
+function decide(configuration: GatewayConfiguration, asking: Asking): Decision {
   const { asked, port, secure, random } = asking;
   if (!secure && configuration.ports.some((each) => each.port === port && each.secure)) return own(400);
   const rule = serverFor(configuration, port, hostOf(asked))?.rules.find((each) => fits(each, asked));
@@ -112,8 +111,10 @@ function passedOn(rule: Rule, { asked, client, port, secure }: Asking): HttpAske
 }
 
 /** A line of the log, in nginx's format `combined`. */
-export function logLine(unixUs: number, client: string, asked: HttpAsked, text: string): string {
+function logLine(unixUs: number, client: string, asked: HttpAsked, text: string): string {
   const [, status = '0'] = capturesOf(String.raw`^HTTP/\S+ (\d+)`, text) ?? [];
   const access = { unixUs, client, request: `${asked.method} ${asked.path} ${asked.version}`, status: Number(status), agent: '' };
   return `${accessLine('apache', access, text.length - text.indexOf('\r\n\r\n') - 4)} "-" "${headerOf(asked, 'user-agent') || '-'}"`;
 }
+
+export const gatewayProxy: ProxyProgram<GatewayConfiguration> = { kind: 'gateway', decide, logLine };

@@ -2,7 +2,8 @@
 // definitions have filled in.
 import type { ApiObject } from '../../api/meta.ts';
 import type { LabelSelector } from '../../api/generated/types.ts';
-import type { HeaderChanges } from '../../node/network/proxying.ts';
+import type { HeaderChanges } from '../../wire/http.ts';
+import type { PathChange, Redirect, ValueMatch } from '../../wire/nginx.ts';
 
 export const GATEWAY_API = 'gateway.networking.k8s.io';
 
@@ -65,29 +66,11 @@ export interface ParentReference {
   readonly sectionName?: string;
   readonly port?: number;
 }
-/** `type` is `Exact` or `RegularExpression`. */
-export interface ValueMatch {
-  readonly type?: string;
-  readonly name: string;
-  readonly value: string;
-}
 export interface RouteMatch {
   readonly path?: { readonly type?: 'Exact' | 'PathPrefix' | 'RegularExpression'; readonly value?: string };
   readonly method?: string;
   readonly headers?: readonly ValueMatch[];
   readonly queryParams?: readonly ValueMatch[];
-}
-export interface PathChange {
-  readonly type: 'ReplaceFullPath' | 'ReplacePrefixMatch';
-  readonly replaceFullPath?: string;
-  readonly replacePrefixMatch?: string;
-}
-export interface Redirect {
-  readonly scheme?: string;
-  readonly hostname?: string;
-  readonly path?: PathChange;
-  readonly port?: number;
-  readonly statusCode?: number;
 }
 export interface RouteFilter {
   readonly type: string;

@@ -1,5 +1,5 @@
 // What calls of functions cost by the sizes of what they are given, and how large their results are.
-import type { Estimate } from './cost.ts';
+import type { Estimate } from './estimate.ts';
 import type { Range } from './ranges.ts';
 import { NOTHING, ONCE, UNKNOWN, exactly, plus, scaled, times } from './ranges.ts';
 

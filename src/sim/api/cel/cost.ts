@@ -3,6 +3,7 @@ import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
 import { matchMethod } from './adjustments.ts';
 import { callCost } from './call-costs.ts';
+import type { Entries, Estimate, Place } from './estimate.ts';
 import type { CelNode } from './expression.ts';
 import type { Range } from './ranges.ts';
 import { NOTHING, ONCE, UNKNOWN, exactly, plus, scaled, times, union } from './ranges.ts';
@@ -11,24 +12,6 @@ import { mostElements } from './sizes.ts';
 
 const LIST_COST = exactly(10);
 const MAP_COST = exactly(30);
-
-/** Sizes of the members of a list or map that an expression makes. */
-interface Entries {
-  readonly key: Range;
-  readonly value: Range;
-}
-
-/** What is known of a part of an expression. */
-export interface Estimate {
-  readonly cost: Range;
-  /** Items, members or characters; undefined: unknown. */
-  readonly size: Range | undefined;
-  readonly entries?: Entries | undefined;
-  readonly place?: Place | undefined;
-}
-
-/** The part of the schema that a value comes from; 'key': a name in a map, 'lost': the schema does not say. */
-type Place = Props | 'key' | 'lost';
 
 type Variables = ReadonlyMap<string, Estimate>;
 

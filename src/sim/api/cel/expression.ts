@@ -4,7 +4,7 @@ import { EvaluationError } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { firstOf } from '../../../base/first-of.ts';
 import { parseTime } from '../../../base/time.ts';
-import { parseGoDuration } from '../go-duration.ts';
+import { parseGoDuration } from '../../../go/duration.ts';
 import { adjust, matchMethod } from './adjustments.ts';
 import { celIssueAt, celIssues } from './errors.ts';
 import { isCelFunction } from './library.ts';

@@ -1,7 +1,7 @@
 // Tables of custom resources (models apiextensions-apiserver's tableconvertor).
 import { parseTime } from '../../../base/time.ts';
 import type { CustomResourceColumnDefinition, Json } from '../generated/types.ts';
-import { goJson, goValue } from '../go-format.ts';
+import { goJson, goValue } from '../../../go/format.ts';
 import type { JsonPath } from '../json-path.ts';
 import { parseJsonPath } from '../json-path.ts';
 import type { Cell, Column, Kind } from '../kind.ts';

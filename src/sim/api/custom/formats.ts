@@ -1,6 +1,6 @@
 // The formats of strings in schemas of custom resources (models kube-openapi's pkg/validation/strfmt).
-import { parseGoDuration } from '../go-duration.ts';
-import { readTime } from '../go-time.ts';
+import { parseGoDuration } from '../../../go/duration.ts';
+import { readTime } from '../../../go/time.ts';
 import { byteLength } from '../validation/field.ts';
 import { parseCidr, parseIp } from '../validation/ip.ts';
 import type { Props } from './props.ts';

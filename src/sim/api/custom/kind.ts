@@ -8,7 +8,7 @@ import type {
   Json,
   JsonObject,
 } from '../generated/types.ts';
-import { goQuote, goValue } from '../go-format.ts';
+import { goQuote, goValue } from '../../../go/format.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { parseJsonPath } from '../json-path.ts';
 import type { Kind } from '../kind.ts';

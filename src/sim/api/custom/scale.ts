@@ -1,8 +1,8 @@
 // The scale subresource of custom resources (models apiextensions-apiserver's ScaleREST and the checks of its validator).
 import { isObject } from '../../../base/is-object.ts';
-import { setMember } from '../go-json.ts';
+import { setMember } from '../../../go/json.ts';
 import type { CustomResourceSubresourceScale, Json, JsonObject } from '../generated/types.ts';
-import { goValue } from '../go-format.ts';
+import { goValue } from '../../../go/format.ts';
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../meta.ts';
 import type { Errors } from '../validation/field.ts';

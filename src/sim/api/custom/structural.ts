@@ -1,7 +1,7 @@
 // Structural schemas: what the schema of a custom resource must look like so that values can be pruned and defaulted
 // (models apiextensions-apiserver's pkg/apiserver/schema).
 import { by } from '../../../base/order.ts';
-import { patternProblem } from '../go-regexp.ts';
+import { patternProblem } from '../../../go/regexp.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { FieldError } from '../meta.ts';
 import type { Path } from '../validation/field.ts';

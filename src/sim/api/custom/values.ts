@@ -2,8 +2,8 @@
 // these are, and the ratcheting of apiextensions-apiserver: what an update leaves as it was is not complained about).
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
-import { matchesPattern } from '../go-regexp.ts';
+import { goQuote } from '../../../go/format.ts';
+import { matchesPattern } from '../../../go/regexp.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Errors } from '../validation/field.ts';
 import { hasFormat, knownFormat } from './formats.ts';

@@ -1,6 +1,6 @@
 // ControllerRevisions: what StatefulSets and DaemonSets looked like (models pkg/registry/apps/controllerrevision).
 import type { ControllerRevision } from '../generated/types.ts';
-import { goJson } from '../go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { age, ownerCell } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { Path, Printed } from '../validation/field.ts';

@@ -9,7 +9,7 @@ import type {
   IngressTLS,
   TypedLocalObjectReference,
 } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';

@@ -1,7 +1,7 @@
 // Secrets (models pkg/registry/core/secret).
 import type { Secret } from '../generated/types.ts';
 import { byteLength as base64Length } from '../../../base/base64.ts';
-import { parseGoJson } from '../go-json.ts';
+import { parseGoJson } from '../../../go/json.ts';
 import { fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';

@@ -1,7 +1,7 @@
 // JSON Patch (RFC 6902) with the quirks of the library that the API server uses: `replace` and `copy` accept a missing
 // key of an object, negative indices count from the end, and the messages are its own.
 import type { Json, JsonObject } from '../generated/types.ts';
-import { setMember } from '../go-json.ts';
+import { setMember } from '../../../go/json.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 

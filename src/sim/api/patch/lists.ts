@@ -1,7 +1,7 @@
 // Lists in strategic merge patches, and the directives for them: what their items are, by which key two are the same, and in which order they stand.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
-import { goValue } from '../go-format.ts';
+import { goValue } from '../../../go/format.ts';
 import { PatchError } from './error.ts';
 
 export const directiveMarker = '$patch';

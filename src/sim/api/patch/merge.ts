@@ -1,7 +1,7 @@
 // JSON Merge Patch (RFC 7386): applying one, and making the one that kubectl apply sends for custom resources.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
-import { setMember } from '../go-json.ts';
+import { setMember } from '../../../go/json.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 

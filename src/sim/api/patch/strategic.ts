@@ -3,8 +3,8 @@
 // Nothing is changed in place: results share what the patch leaves alone.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
-import { goValue } from '../go-format.ts';
-import { setMember } from '../go-json.ts';
+import { goValue } from '../../../go/format.ts';
+import { setMember } from '../../../go/json.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
 import { needsCleaning, withoutNulls } from './merge.ts';

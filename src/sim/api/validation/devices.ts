@@ -15,7 +15,7 @@ import type {
   ResourceClaimSpec,
   ResourceSliceSpec,
 } from '../generated/types.ts';
-import { goJson } from '../go-format.ts';
+import { goJson } from '../../../go/format.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { validateDriverName } from './drivers.ts';
 import type { Errors, Path } from './field.ts';

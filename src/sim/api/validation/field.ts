@@ -1,5 +1,5 @@
 // Paths and errors of validation (models apimachinery/pkg/util/validation/field).
-import { goJson, goQuote } from '../go-format.ts';
+import { goJson, goQuote } from '../../../go/format.ts';
 import type { FieldError } from '../meta.ts';
 
 /** Where a value stands: `spec.containers[0].ports[1].name`. Built on the way down, written out only for errors. */

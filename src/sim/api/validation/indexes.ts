@@ -1,5 +1,5 @@
 // Indexes of indexed Jobs, as `1,3-5,7` (models parseIndexInterval and its relatives).
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 
 type Interval = readonly [first: number, last: number];
 

@@ -10,7 +10,7 @@ import type {
   PodTemplateSpec,
   SuccessPolicyRule,
 } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { matchesLabelSelector } from '../selectors.ts';

@@ -1,7 +1,7 @@
 // Validation of object metadata (models apimachinery/pkg/api/validation/objectmeta.go).
 import { sortedMembers } from '../../../base/order.ts';
 import type { LabelSelector, ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { FieldError } from '../meta.ts';
 import type { NameRule } from './names.ts';

@@ -1,6 +1,6 @@
 // Warnings about files that volumes would write over each other (models warningsForOverlappingVirtualPaths).
 import type { Volume, VolumeProjection } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 
 interface File {
   readonly path: string;

@@ -14,7 +14,7 @@ import type {
   PodTemplateSpec,
   Volume,
 } from '../generated/types.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import type { Quantity, QuantityText } from '../quantity.ts';
 import { formatQuantity, parseQuantity } from '../quantity.ts';
 import { deprecatedNodeLabel } from './deprecated-labels.ts';

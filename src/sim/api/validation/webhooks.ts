@@ -1,6 +1,6 @@
 // How to reach a webhook (models apiserver/pkg/util/webhook/validation.go).
 import { decodeBytes, latin1Text } from '../../../base/base64.ts';
-import { goQuote } from '../go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import type { Errors, Path } from './field.ts';
 import { dns1123Subdomain, portNumber } from './names.ts';
 

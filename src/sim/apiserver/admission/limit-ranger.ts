@@ -5,9 +5,9 @@ import { compareQuantities, formatQuantity, parseQuantity, quantityValue } from 
 import type { Quantity } from '../../api/quantity.ts';
 import { forbid, lookUpAll } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
-import { podAmounts } from './quota/pod-resources.ts';
-import { amountsOf } from './quota/resource-list.ts';
-import type { Amounts } from './quota/resource-list.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
+import { amountsOf } from '../../api/quota/resource-list.ts';
+import type { Amounts } from '../../api/quota/resource-list.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 

@@ -1,6 +1,6 @@
 import type { Namespace } from '../../api/generated/types.ts';
 import { resourceOf } from '../call.ts';
-import { Refusal, forbidden, notFound } from '../status.ts';
+import { Refusal, forbidden, notFound } from '../../api/status.ts';
 import { forbid, lookUp } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 

@@ -4,8 +4,8 @@ import type { Call } from '../call.ts';
 import { resourceOf } from '../call.ts';
 import type { Server } from '../server.ts';
 import { cacheNamed } from '../server.ts';
-import { Refusal, forbidden } from '../status.ts';
-import type { StatusCause } from '../status.ts';
+import { Refusal, forbidden } from '../../api/status.ts';
+import type { StatusCause } from '../../api/status.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
 

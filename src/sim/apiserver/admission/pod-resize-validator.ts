@@ -3,7 +3,7 @@ import { milliValue, quantityValue, parseQuantity, value } from '../../api/quant
 import type { Quantity } from '../../api/quantity.ts';
 import { forbid, lookUp } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
-import { podAmounts } from './quota/pod-resources.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
 
 const OS = 'kubernetes.io/os';
 const NANO_PER_MILLI = 1_000_000n;

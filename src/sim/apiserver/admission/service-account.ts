@@ -4,7 +4,7 @@ import type { Container, Pod, PodSpec, ServiceAccount, Volume, VolumeMount } fro
 import type { ApiObject } from '../../api/meta.ts';
 import { randomSuffix } from '../../api/names.ts';
 import { randomForNew } from '../identity.ts';
-import { RetryLater, forbidden } from '../status.ts';
+import { RetryLater, forbidden } from '../../api/status.ts';
 import { forbid, lookUp } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 

@@ -13,7 +13,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseIp } from '../../api/validation/ip.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage, resolveImage } from '../../node/images/registry.ts';
-import { Refusal, internalError } from '../status.ts';
+import { Refusal, internalError } from '../../api/status.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 import { forbid, lookUp, lookUpAll } from './plugin.ts';
 import { meetsConditions } from './policies/evaluation.ts';

@@ -10,7 +10,7 @@ import { isUnavailable } from '../etcd-client.ts';
 import { askOneself } from '../own-requests.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
-import type { Status } from '../status.ts';
+import type { Status } from '../../api/status.ts';
 import type { WatchCache } from '../watch-cache.ts';
 import { registerVersions } from './api-services.ts';
 import { CLEANUP, established, sameStatus, withCondition, withNames } from './conditions.ts';

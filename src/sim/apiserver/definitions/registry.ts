@@ -10,16 +10,10 @@ import type { Context } from '../../kernel/actor.ts';
 import { fill } from '../caches.ts';
 import { Scheme } from '../scheme.ts';
 import type { Resource } from '../scheme.ts';
-import type { Server } from '../server.ts';
+import type { KnownDefinition, Server } from '../server.ts';
 import { closeWatch } from '../storage/watch.ts';
 import { WatchCache } from '../watch-cache.ts';
 import { definitionsOf } from './lookup.ts';
-
-/** A definition and its kinds, which are made anew when its spec or its accepted names change. */
-export interface KnownDefinition {
-  readonly definition: CustomResourceDefinition;
-  readonly kinds: readonly Kind[];
-}
 
 /** Serves what is defined now. */
 export function refreshDefinitions(server: Server, ctx: Context): void {

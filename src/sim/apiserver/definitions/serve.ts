@@ -2,11 +2,11 @@
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Call } from '../call.ts';
-import { compareVersions } from '../catalog.ts';
+import { compareVersions } from '../../api/version-order.ts';
 import type { Resource } from '../scheme.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
-import { NoSuchPath, Refusal, forbidden, notFound, unsupportedMedia } from '../status.ts';
+import { NoSuchPath, Refusal, forbidden, notFound, unsupportedMedia } from '../../api/status.ts';
 import { isTerminating } from './conditions.ts';
 import { definitionOf } from './lookup.ts';
 

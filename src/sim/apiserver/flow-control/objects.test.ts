@@ -3,7 +3,7 @@ import type { FlowSchema } from '../../api/generated/types.ts';
 import { allKinds, byResource } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { createRequest, deleteRequest, getRequest, listRequest, patchRequest } from '../../client/requests.ts';
-import { tableOf } from '../http/table.ts';
+import { tableOf } from '../../rest/table.ts';
 import { TestWorld } from '../testing.ts';
 
 const SCHEMAS = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' };

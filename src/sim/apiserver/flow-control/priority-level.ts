@@ -1,22 +1,11 @@
-import type { FlowSchemaSpec, PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
+import type { PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
 import type { MessageId } from '../../kernel/actor.ts';
-import type { ApiResponse } from '../../wire/api.ts';
-import type { StageOutcome } from '../explanations.ts';
 import type { Call } from '../call.ts';
+import type { Classification } from './classification.ts';
 import { QueueSet } from './queue-set.ts';
 import { ONE_SECOND } from './retry-after.ts';
 import { SeatDemand } from './seats.ts';
 import type { Bounds } from './seats.ts';
-
-/** A FlowSchema whose priority level exists, with what all its requests share. */
-export interface Classification {
-  readonly flowSchema: string;
-  readonly priorityLevel: string;
-  readonly spec: FlowSchemaSpec;
-  readonly headers: ApiResponse['headers'];
-  /** What the stage says of a request that did not have to wait. */
-  readonly dispatched: StageOutcome;
-}
 
 export interface Queued {
   readonly call: Call;

@@ -2,7 +2,7 @@
 import { byKey } from '../../../base/order.ts';
 import { metricText } from '../../../base/prometheus.ts';
 import type { Sample } from '../../../base/prometheus.ts';
-import { alignCells } from '../../../base/tab-writer.ts';
+import { alignCells } from '../../../go/tab-writer.ts';
 import type { FlowControl } from './flow-control.ts';
 import { REJECTIONS } from './priority-level.ts';
 import type { Counts, PriorityLevel } from './priority-level.ts';

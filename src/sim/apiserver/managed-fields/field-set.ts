@@ -1,7 +1,7 @@
 // Sets of field paths (models structured-merge-diff's fieldpath.Set and the FieldsV1 format).
 import { byKey, compare } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
-import { goJson, goQuote, goValue } from '../../api/go-format.ts';
+import { goJson, goQuote, goValue } from '../../../go/format.ts';
 
 /** One step of a path as FieldsV1 writes it: `f:name`, `k:{"name":"app"}`, `v:"x"`, `i:0`. */
 export type PathElement = string;

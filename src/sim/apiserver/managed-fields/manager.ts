@@ -9,7 +9,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import { schemaOf } from '../../api/schema.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { EncodedBody } from '../body.ts';
+import { EncodedBody } from '../../rest/body.ts';
 import type { Call } from '../call.ts';
 import { MalformedEntries, decodeEntries, emptyManaged, encodeEntries, entriesOf, isReset, withEntries } from './entries.ts';
 import type { Managed } from './entries.ts';

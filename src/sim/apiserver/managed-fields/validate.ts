@@ -1,6 +1,6 @@
 // Does an apply configuration fit its schema? (models structured-merge-diff's validation of typed values)
 import type { Json } from '../../api/generated/types.ts';
-import { goSyntax, goValue } from '../../api/go-format.ts';
+import { goSyntax, goValue } from '../../../go/format.ts';
 import type { SchemaType } from '../../api/schema.ts';
 import { elementText, fieldElement } from './field-set.ts';
 import { itemElement, memberType, membersOf, shapeOf, typeOf } from './typed.ts';

@@ -4,7 +4,7 @@ import { sha256Hex } from '../../../base/sha256.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Catalog } from '../catalog.ts';
-import { VERSION } from '../version.ts';
+import { VERSION } from '../../api/version.ts';
 import { customSchemas } from './custom.ts';
 import { documentKey, informationPaths, pathsOf } from './operations.ts';
 import { schemasFor, sharedKinds } from './schemas.ts';

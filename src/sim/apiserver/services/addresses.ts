@@ -13,8 +13,8 @@ import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import { ipsOf } from './allocator.ts';
 import type { AddressChange } from './allocator.ts';
-import type { ServiceRange } from './range.ts';
-import { rangeOf } from './range.ts';
+import type { ServiceRange } from '../../net/service-range.ts';
+import { rangeOf } from '../../net/service-range.ts';
 import type { WatchCache } from '../watch-cache.ts';
 
 /** Name of the ServiceCIDR with the range of --service-cluster-ip-range. */

@@ -7,11 +7,10 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { randomForUid } from '../identity.ts';
 import type { Resource } from '../scheme.ts';
-import type { Server } from '../server.ts';
 import { withFamilies } from './families.ts';
-import type { ServiceRange } from './range.ts';
-import { addressAt, offsetOf } from './range.ts';
-import { Refusal, internalError, invalid } from '../status.ts';
+import type { ServiceRange } from '../../net/service-range.ts';
+import { addressAt, offsetOf } from '../../net/service-range.ts';
+import { Refusal, internalError, invalid } from '../../api/status.ts';
 
 const FIRST_PORT = 30_000;
 const PORTS = 2768;
@@ -21,6 +20,12 @@ const STATIC_PORTS = 86;
 export interface AddressChange {
   readonly ip: string;
   readonly service: Service | undefined;
+}
+
+/** The part of the API server's state that allocation changes. */
+interface AllocationState {
+  allocator: ServiceAllocator;
+  readonly addresses: AddressChange[];
 }
 
 /** Which IPs and node ports are taken, and by how many Services (an update may hold one twice for a moment). */
@@ -123,7 +128,13 @@ function needsNodePorts(spec: ServiceSpec | undefined): boolean {
 }
 
 /** The Service with its IP and ports; other objects as they are. Throws Refusal (422, 500). */
-export function allocateForCreate(server: Server, resource: Resource, object: ApiObject, dryRun: boolean, ctx: Context): ApiObject {
+export function allocateForCreate(
+  server: AllocationState,
+  resource: Resource,
+  object: ApiObject,
+  dryRun: boolean,
+  ctx: Context,
+): ApiObject {
   if (resource.name !== 'services') return object;
   const service = withFamilies(normalised(object as Service, undefined), undefined);
   const random = randomForUid(service, 'addresses', ctx);
@@ -134,7 +145,7 @@ export function allocateForCreate(server: Server, resource: Resource, object: Ap
 
 /** All or nothing: what fails midway or is only tried out leaves nothing taken. */
 function allocating(
-  server: Server,
+  server: AllocationState,
   old: Service | undefined,
   dryRun: boolean,
   allocate: (allocator: ServiceAllocator) => Service,
@@ -150,7 +161,7 @@ function allocating(
 
 /** Likewise when a Service changes: what it keeps stays its own, what is new is taken. Throws Refusal. */
 export function allocateForUpdate(
-  server: Server,
+  server: AllocationState,
   resource: Resource,
   next: ApiObject,
   existing: ApiObject,
@@ -168,7 +179,7 @@ export function allocateForUpdate(
 }
 
 /** Gives back what `gone` held and `kept` (what replaced it) does not. */
-export function releaseFor(server: Server, gone: ApiObject | undefined, kept: ApiObject | undefined): void {
+export function releaseFor(server: AllocationState, gone: ApiObject | undefined, kept: ApiObject | undefined): void {
   if (gone?.kind !== 'Service' || gone.apiVersion !== 'v1') return;
   const keptIps = kept ? ipsOf(kept as Service) : [];
   const ports = kept ? portsOf(kept as Service) : [];

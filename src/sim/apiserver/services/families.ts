@@ -3,7 +3,7 @@ import type { Service, ServiceSpec } from '../../api/generated/types.ts';
 import { Errors, Path } from '../../api/validation/field.ts';
 import { parseIp, isIpv4 } from '../../api/validation/ip.ts';
 import { validateClusterIps } from '../../api/validation/service.ts';
-import { Refusal, invalid } from '../status.ts';
+import { Refusal, invalid } from '../../api/status.ts';
 
 type Family = 'IPv4' | 'IPv6';
 

@@ -4,7 +4,7 @@ import type { Call, User } from '../call.ts';
 import type { Credentials } from '../../wire/api.ts';
 import type { StageOutcome } from '../explanations.ts';
 import type { Server } from '../server.ts';
-import { Refusal, unauthorized } from '../status.ts';
+import { Refusal, unauthorized } from '../../api/status.ts';
 import { authenticateToken, userOf } from '../tokens.ts';
 
 const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unauthenticated'], uid: '', extra: {} };

@@ -1,16 +1,16 @@
 import { canonicalObject } from '../../api/decode.ts';
 import { decodeBody, unrecognized } from '../../api/decode-body.ts';
 import type { ExpectedKind } from '../../api/decode-body.ts';
-import { documentOf } from '../../api/go-json.ts';
+import { documentOf } from '../../../go/json.ts';
 import type { Json } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import { schemaOf } from '../../api/schema.ts';
-import { EncodedBody } from '../body.ts';
+import { EncodedBody } from '../../rest/body.ts';
 import { record, warn } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { StageOutcome } from '../explanations.ts';
-import { Refusal, badRequest } from '../status.ts';
+import { Refusal, badRequest } from '../../api/status.ts';
 
 const DECODED: StageOutcome = { stage: 'decode', outcome: 'passed', code: 'decoded', params: {} };
 

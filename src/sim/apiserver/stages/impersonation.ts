@@ -1,11 +1,11 @@
 // Acting as somebody else (models the constrained impersonation filter: four narrow modes, then the old one).
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { record } from '../call.ts';
 import type { Call, User } from '../call.ts';
 import type { Credentials } from '../../wire/api.ts';
 import type { StageOutcome } from '../explanations.ts';
 import type { Server } from '../server.ts';
-import { Refusal, badRequest, forbidden } from '../status.ts';
+import { Refusal, badRequest, forbidden } from '../../api/status.ts';
 import { authorize, forbiddenText } from './authorization/authorizer.ts';
 import { checkRequest } from './authorization/index.ts';
 

@@ -2,8 +2,8 @@ import { isObject } from '../../../base/is-object.ts';
 import { canonicalObject, decodeValue, strictDecodingError } from '../../api/decode.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { internalPackage, splitGroupVersion } from '../../api/decode-body.ts';
-import { goJson, goValue } from '../../api/go-format.ts';
-import { duplicateFields, parseGoJson, plainJson } from '../../api/go-json.ts';
+import { goJson, goValue } from '../../../go/format.ts';
+import { duplicateFields, parseGoJson, plainJson } from '../../../go/json.ts';
 import { metaForm } from '../../api/internal-form.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -11,10 +11,10 @@ import { apiVersionOf } from '../../api/meta.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch } from '../../api/patch/patch.ts';
 import { isRegistered, schemeOf } from '../../api/scheme.ts';
 import { openApiSchemas, schemaOf } from '../../api/schema.ts';
-import { EncodedBody } from '../body.ts';
+import { EncodedBody } from '../../rest/body.ts';
 import { warn } from '../call.ts';
 import type { Call } from '../call.ts';
-import { Refusal, badRequest, failure, invalid, unclassified } from '../status.ts';
+import { Refusal, badRequest, failure, invalid, unclassified } from '../../api/status.ts';
 import { restoreFault } from './restore.ts';
 
 /** The object that a patch makes of `existing`, decoded and not yet defaulted (models handlers.patchResource). Throws Refusal. */

@@ -4,7 +4,7 @@ import type { ApiObject, FieldError } from '../../api/meta.ts';
 import { record, resourceOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { StageOutcome } from '../explanations.ts';
-import { Refusal, invalid } from '../status.ts';
+import { Refusal, invalid } from '../../api/status.ts';
 
 const VALID: StageOutcome = { stage: 'validation', outcome: 'passed', code: 'valid', params: {} };
 

@@ -6,9 +6,9 @@ import type { ApiObject } from '../../api/meta.ts';
 import { withMeta } from '../../api/meta.ts';
 import { CLEANUP, withCondition } from '../definitions/conditions.ts';
 import { DEFINITIONS } from '../definitions/lookup.ts';
-import type { DeleteOptions } from '../options.ts';
+import type { DeleteOptions } from '../../rest/query-options.ts';
 import type { Resource } from '../scheme.ts';
-import { Refusal, conflict } from '../status.ts';
+import { Refusal, conflict } from '../../api/status.ts';
 
 export const ORPHAN = 'orphan';
 export const FOREGROUND = 'foregroundDeletion';

@@ -8,7 +8,7 @@ import { deleteOptionsOf } from '../options.ts';
 import type { CollectionPending } from '../pending.ts';
 import { expectAnswer, finish, guard, refuse } from '../server.ts';
 import type { Server } from '../server.ts';
-import type { Status } from '../status.ts';
+import type { Status } from '../../api/status.ts';
 import { remove, warnOfOrphans } from './delete.ts';
 import { list } from './read.ts';
 

@@ -6,7 +6,7 @@ import type { StrategyContext } from '../../api/kind.ts';
 import { withMeta } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
-import { stampRevision } from '../../etcd/store.ts';
+import { stampRevision } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';
 import { again, resourceOf, resumed, subjectOf, warn } from '../call.ts';
@@ -27,7 +27,7 @@ import { recordCommitted, recordDryRun, recordWaiting } from '../stages/etcd.ts'
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
 import { validation } from '../stages/validation.ts';
-import { Refusal, alreadyExists, badRequest, generateNameConflict, unclassified } from '../status.ts';
+import { Refusal, alreadyExists, badRequest, generateNameConflict, unclassified } from '../../api/status.ts';
 import { asStored, asVersion } from '../stored-versions.ts';
 import { chargeQuota } from './quota.ts';
 import { leaseFor } from './event-lease.ts';

@@ -1,10 +1,10 @@
 // How a list is served, decided from its resourceVersion, match, limit and continue (models ShouldDelegateList).
 import { fromUrlSafe, latin1Text, toUrlSafe } from '../../../base/base64.ts';
-import { parseGoJson } from '../../api/go-json.ts';
+import { parseGoJson } from '../../../go/json.ts';
 import { encodeUtf8 } from '../../api/utf8.ts';
 import type { RequestOptions } from '../../wire/api.ts';
 import { parseResourceVersion } from '../options.ts';
-import { Refusal, badRequest } from '../status.ts';
+import { Refusal, badRequest } from '../../api/status.ts';
 import type { Scope } from '../watch-cache.ts';
 
 /**

@@ -10,19 +10,9 @@ import type { Call } from '../call.ts';
 import type { KubeletInput, KubeletServerRequest, KubeletStream, StreamChunk, StreamSent } from '../../wire/streams.ts';
 import { keyIn } from '../scheme.ts';
 import { cacheOf, explainWaiting, finish, guard } from '../server.ts';
-import type { Server } from '../server.ts';
-import { Refusal, badRequest, failure, internalError, notFound, unclassified } from '../status.ts';
-import type { Status } from '../status.ts';
-
-/** What a kubelet is asked, and for whom. */
-export interface PodStream {
-  readonly call: Call;
-  readonly node: string;
-  readonly path: string;
-  readonly started: boolean;
-  /** What has come of an answer that is given as a whole. */
-  readonly text: string;
-}
+import type { PodStream, Server } from '../server.ts';
+import { Refusal, badRequest, failure, internalError, notFound, unclassified } from '../../api/status.ts';
+import type { Status } from '../../api/status.ts';
 
 export interface KubeletTimeout {
   readonly type: 'kubelet-timeout';

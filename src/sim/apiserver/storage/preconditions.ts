@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../api/meta.ts';
 import { subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
-import { Refusal, conflict } from '../status.ts';
+import { Refusal, conflict } from '../../api/status.ts';
 
 /** Throws Refusal (409) if the object that was sent names another uid, or with `revision` another resourceVersion. */
 export function checkSameObject(call: Call, key: string, sent: ApiObject, existing: ApiObject, revision = false): void {

@@ -3,15 +3,15 @@
 import type { EndpointSlice, JsonObject, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { cniId } from '../../wire/actors.ts';
-import { usableEndpoints } from '../../node/network/endpoints.ts';
-import type { Target } from '../../node/network/endpoints.ts';
+import { usableEndpoints } from '../../net/endpoints.ts';
+import type { Target } from '../../net/endpoints.ts';
 import type { NetDial, NetDialResponse } from '../../wire/network.ts';
 import { record, resourceOf, resumed, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { PlainText } from '../documents.ts';
+import type { PlainText } from '../../rest/present.ts';
 import { cacheNamed, cacheOf, expectAnswer, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';
-import { Refusal, failure, notFound } from '../status.ts';
+import { Refusal, failure, notFound } from '../../api/status.ts';
 import { askKubelet } from './pod-streams.ts';
 
 const DIAL_TIMEOUT_US = 30_000_000;

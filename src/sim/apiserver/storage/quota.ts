@@ -5,7 +5,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { forbid, lookUpAll } from '../admission/plugin.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { counts, inScopes, missingOf, namesFor, usageOf } from '../admission/quota/evaluators.ts';
+import { counts, inScopes, missingOf, namesFor, usageOf } from '../../api/quota/evaluators.ts';
 import {
   add,
   amountsOf,
@@ -16,14 +16,14 @@ import {
   sameAmounts,
   subtract,
   withoutZeros,
-} from '../admission/quota/resource-list.ts';
+} from '../../api/quota/resource-list.ts';
 import { resourceOf, resumed } from '../call.ts';
 import type { CreatePending, QuotaPending, UpdatePending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
 import { askTxn, cacheNamed, guard, refuse } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
-import { OPTIMISTIC_LOCK, conflict } from '../status.ts';
+import { OPTIMISTIC_LOCK, conflict } from '../../api/status.ts';
 
 const NAME = 'ResourceQuota';
 const QUOTA_US = 300;

@@ -2,7 +2,7 @@
 import type { Scale } from '../../api/generated/types.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { Refusal, internalError, notFound } from '../status.ts';
+import { Refusal, internalError, notFound } from '../../api/status.ts';
 
 type ScaleRules = NonNullable<Kind['scale']>;
 

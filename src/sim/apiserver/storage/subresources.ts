@@ -17,7 +17,7 @@ import { checkName, decode } from '../stages/decode.ts';
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { patched } from '../stages/patch.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
-import { Refusal, badRequest, conflict, invalid, success, unclassified } from '../status.ts';
+import { Refusal, badRequest, conflict, invalid, success, unclassified } from '../../api/status.ts';
 import { inNamespace } from './create.ts';
 import { checkSameObject } from './preconditions.ts';
 import { currentScale, scalePath, scaleOf, scaleRulesOf } from './scale.ts';

@@ -23,7 +23,7 @@ import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { patched } from '../stages/patch.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
 import { validation } from '../stages/validation.ts';
-import { OPTIMISTIC_LOCK, Refusal, conflict, invalid, notFound, unclassified } from '../status.ts';
+import { OPTIMISTIC_LOCK, Refusal, conflict, invalid, notFound, unclassified } from '../../api/status.ts';
 import { asStored, asVersion } from '../stored-versions.ts';
 import { WRITE_US, createObject, inNamespace, strategyContext, written } from './create.ts';
 import { answerOf, bindingKind, bound, scaleKind, scaled } from './subresources.ts';

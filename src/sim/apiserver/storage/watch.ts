@@ -1,6 +1,6 @@
 import { apiVersionOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { prefixEnd } from '../../etcd/key-space.ts';
+import { prefixEnd } from '../../../base/key-space.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ActorId } from '../../kernel/actor.ts';
@@ -14,7 +14,7 @@ import type { Resource } from '../scheme.ts';
 import { askRange, cacheOf, delivery, explainWaiting, guard, sendEvent } from '../server.ts';
 import type { Server } from '../server.ts';
 import { recordCache, recordRead, recordWaiting } from '../stages/etcd.ts';
-import { Refusal, expired, methodNotAllowed } from '../status.ts';
+import { Refusal, expired, methodNotAllowed } from '../../api/status.ts';
 import { watcherKey } from '../watch-cache.ts';
 import type { Scope, Watcher } from '../watch-cache.ts';
 

@@ -2,8 +2,8 @@
 // daemon/util).
 import type { Affinity, DaemonSet, Node, Pod, PodSpec, Toleration } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { toleratedByAny } from '../../scheduler/taints.ts';
-import { requiredNodeAffinityMatches } from '../../scheduler/node-affinity.ts';
+import { toleratedByAny } from '../../api/taints.ts';
+import { requiredNodeAffinityMatches } from '../../api/node-affinity.ts';
 import { controllerRef } from '../owners.ts';
 
 const GENERATION = 'deprecated.daemonset.template.generation';

@@ -7,6 +7,7 @@ import type { Intervals } from './indexes.ts';
 import type { JobPods } from './pod-control.ts';
 import { failuresOf, ignoredFailuresOf } from './pods.ts';
 import type { Draft, Finish } from './status.ts';
+import type { SyncHost } from './sync-host.ts';
 
 export interface SyncInput {
   readonly key: string;
@@ -19,19 +20,6 @@ export interface SyncInput {
   readonly released: ReadonlySet<string>;
   readonly backoff: BackoffRecord;
   readonly unixUs: number;
-}
-
-/** What a sync asks of the controller around it. */
-export interface SyncHost {
-  expectCreations(count: number): void;
-  notCreated(count: number): void;
-  expectDeletions(keys: readonly string[]): void;
-  notDeleted(key: string): void;
-  expectReleases(uids: readonly string[]): void;
-  notReleased(uid: string): void;
-  keepBackoff(record: BackoffRecord): void;
-  finished(): void;
-  wrote(informer: string, object: ApiObject): void;
 }
 
 /** What a sync has found out. */

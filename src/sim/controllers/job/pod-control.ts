@@ -8,7 +8,7 @@ import type { WriteResult } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { UNTRACK_PATCH } from './pods.ts';
-import type { SyncHost } from './context.ts';
+import type { SyncHost } from './sync-host.ts';
 
 /** How many pods of a Job are gone, and the first refusal. */
 interface Removal {

@@ -6,7 +6,7 @@ import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
 import { deleteRequest, getRequest, patchRequest } from '../../client/requests.ts';
-import { tolerates } from '../../scheduler/taints.ts';
+import { tolerates } from '../../api/taints.ts';
 import { isSuccess } from '../api-errors.ts';
 import type { Controller, EventDraft, Round, Scope, WriteResult } from '../controller.ts';
 import { podCondition } from '../pods.ts';

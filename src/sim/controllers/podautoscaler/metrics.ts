@@ -1,6 +1,6 @@
 // What the metrics APIs say about pods (models podautoscaler/metrics).
 import { parseTime } from '../../../base/time.ts';
-import { parseGoDuration } from '../../api/go-duration.ts';
+import { parseGoDuration } from '../../../go/duration.ts';
 import type { GroupVersionResource } from '../../api/meta.ts';
 import { milliValue } from '../../api/quantity.ts';
 import { listRequest } from '../../client/requests.ts';

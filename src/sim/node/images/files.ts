@@ -1,6 +1,7 @@
 // The few files of public images that people read and change: what a web server shows, and where its configuration says so.
-import { fileFromStart, NO_FILES } from '../shell/files.ts';
-import type { FileEvent, Mount } from '../shell/files.ts';
+import { fileFromStart } from '../shell/files.ts';
+import { NO_FILES } from '../../wire/files.ts';
+import type { FileEvent, Mount } from '../../wire/files.ts';
 
 export const NGINX_INDEX = `<html>
 <head><title>Welcome to nginx!</title></head>

@@ -1,9 +1,8 @@
 // Which programs an image has, and what runc says of one that it cannot execute.
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';
-import type { HostedProcess } from '../shell/host.ts';
+import type { HostedProcess, Userland } from '../shell/host.ts';
 import { SERVER_PROGRAMS } from '../shell/programs.ts';
 import { isTool } from '../shell/tools.ts';
 
@@ -53,14 +52,6 @@ const PROCPS = words('ps top free uptime pgrep vmstat w');
 const SYSTEM_FOLDER = /^\/(?:usr\/(?:local\/)?)?s?bin\/[^/]+$/;
 /** Where people put their own things; a public image has nothing there. */
 const OWN_FOLDER = /^\/(?:app|code|data|home|mnt|root|scripts?|src|tmp|work(?:space|dir)?)\//;
-
-/** What a program's name alone tells. `image` is the name that the pod gives, with its tag. */
-export interface Userland {
-  readonly image: CatalogueImage;
-  readonly name: string;
-  /** A whole machine, with the programs that a node has. */
-  readonly isMachine?: boolean;
-}
 
 /** Of these images everybody knows what is in them; others may have brought anything. */
 function isPublic({ image }: Userland): boolean {

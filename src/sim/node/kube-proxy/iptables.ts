@@ -1,7 +1,7 @@
 // The rules of kube-proxy in its mode iptables (models pkg/proxy/iptables/proxier.go): what it writes at a sync is the same whatever was
 // there before, since it takes away the chains that nothing uses any more.
-import { joinHostPort } from '../network/endpoints.ts';
-import type { Target } from '../network/endpoints.ts';
+import { joinHostPort } from '../../net/endpoints.ts';
+import type { Target } from '../../net/endpoints.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
 import { digest, loopedBack } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';

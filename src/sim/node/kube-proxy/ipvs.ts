@@ -1,6 +1,6 @@
 // What kube-proxy sets up in its mode ipvs (models pkg/proxy/ipvs/proxier.go): a virtual server for each address and port of a Service,
 // and a few rules of iptables that look into sets of addresses.
-import { joinHostPort } from '../network/endpoints.ts';
+import { joinHostPort } from '../../net/endpoints.ts';
 import { IP_SETS } from './ip-sets.ts';
 import type { IpSet } from './ip-sets.ts';
 import { MARK, Table, comment } from './iptables-save.ts';

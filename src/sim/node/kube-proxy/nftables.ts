@@ -1,7 +1,7 @@
 // The rules of kube-proxy in its mode nftables (models pkg/proxy/nftables/proxier.go): maps lead from an address and port straight to the
 // chain of the Service, however many there are.
-import { joinHostPort } from '../network/endpoints.ts';
-import type { Target } from '../network/endpoints.ts';
+import { joinHostPort } from '../../net/endpoints.ts';
+import type { Target } from '../../net/endpoints.ts';
 import { MARK } from './iptables-save.ts';
 import { NftTable } from './nft-table.ts';
 import { digest, loopedBack } from './service-ports.ts';

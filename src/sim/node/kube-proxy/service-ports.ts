@@ -3,8 +3,8 @@
 import { sha256 } from '../../../base/sha256.ts';
 import type { EndpointSlice, Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
 import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip.ts';
-import { usableEndpoints } from '../network/endpoints.ts';
-import type { From, Target, Usable } from '../network/endpoints.ts';
+import { usableEndpoints } from '../../net/endpoints.ts';
+import type { From, Target, Usable } from '../../net/endpoints.ts';
 
 /** What a kube-proxy is told about its node and the cluster; it writes the rules of one family. */
 export interface ProxyNode extends From {

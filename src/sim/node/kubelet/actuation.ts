@@ -2,9 +2,9 @@
 // pod's own cgroup is the kubelet's affair and makes no message.
 import { formatTime } from '../../../base/time.ts';
 import type { Container, PodSpec } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { quantityValue } from '../../api/quantity.ts';
-import { podAmounts } from '../../apiserver/admission/quota/pod-resources.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ReadMemoryResponse, UpdateContainerResourcesResponse } from '../../wire/cri.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';

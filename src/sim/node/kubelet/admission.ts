@@ -3,8 +3,8 @@
 import type { Node, Pod, Taint, Toleration } from '../../api/generated/types.ts';
 import { value } from '../../api/quantity.ts';
 import { matchesNodeSelector } from '../../api/selectors.ts';
-import { podInfoOf } from '../../scheduler/pod-info.ts';
-import { amountOf, isScalarResource, podRequests, Resources } from '../../scheduler/resources.ts';
+import { amountOf, isScalarResource, podRequests, Resources } from '../../api/resource-requests.ts';
+import { requestsOf } from './requests.ts';
 
 export interface Rejection {
   readonly reason: string;
@@ -33,7 +33,7 @@ function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Reject
   if (others.length + 1 > pods) return outOf('pods', 1, others.length, pods);
   const wanted = specRequests(pod);
   const used = new Resources();
-  for (const other of others) used.add(podInfoOf(other).requests);
+  for (const other of others) used.add(requestsOf(other));
   for (const name of ['cpu', 'memory', 'ephemeral-storage', ...(wanted.scalar?.keys() ?? [])]) {
     // Extended resources that the node does not have are somebody else's to check.
     const capacity = allocatable[name] ?? (isScalarResource(name) ? undefined : 0);

@@ -3,8 +3,7 @@
 import { formatTime } from '../../../base/time.ts';
 import type { Pod, PodCondition } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { podInfoOf } from '../../scheduler/pod-info.ts';
-import type { Resources } from '../../scheduler/resources.ts';
+import type { Resources } from '../../api/resource-requests.ts';
 import { rejectionOf, specRequests } from './admission.ts';
 import type { Rejection } from './admission.ts';
 import { resizeCondition } from './conditions.ts';
@@ -12,7 +11,8 @@ import { podEvent, resizeMessage } from './events.ts';
 import { pressureRejection } from './eviction.ts';
 import type { PodActionsExplanation } from './pod-actions.ts';
 import { isTerminal } from './pod-status.ts';
-import { qosClassOf } from './qos.ts';
+import { qosClassOf } from '../../api/qos.ts';
+import { requestsOf } from './requests.ts';
 import type { KubeletState, NodeTimer, PodWorker } from './state.ts';
 import { hasEnded, requestSync } from './sync.ts';
 import { sysctlRejection } from './sysctls.ts';
@@ -113,7 +113,7 @@ function decide(state: KubeletState, worker: PodWorker, ctx: Context): void {
 export function retryAfter(state: KubeletState, before: Pod | undefined, after: Pod | undefined, ctx: Context): void {
   if (state.pendingResizes.length === 0 || !before || !after || before === after) return;
   const hasFinished = isTerminal(after.status?.phase) && !isTerminal(before.status?.phase);
-  if (hasFinished || isLess(podInfoOf(after).requests, podInfoOf(before).requests)) retryResizes(state, ctx);
+  if (hasFinished || isLess(requestsOf(after), requestsOf(before))) retryResizes(state, ctx);
 }
 
 // ---- after a restart of the kubelet ----

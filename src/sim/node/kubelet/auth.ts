@@ -7,7 +7,7 @@ import { createRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HEALTH_PORT } from '../../wire/ports.ts';
 import { notTls } from '../network/api-calls.ts';
-import { headerOf } from '../network/http-text.ts';
+import { headerOf } from '../../net/http-text.ts';
 import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
 import { onHttpRequest } from './paths.ts';
 import { answerWith } from './server.ts';

@@ -17,14 +17,3 @@ export function nextBackoff(entry: BackoffEntry | undefined, eventUs: number, no
   const begins = !entry || eventUs - entry.updatedUs > FORGET_US;
   return { backoffUs: begins ? INITIAL_US : Math.min(entry.backoffUs * 2, MAX_US), updatedUs: nowUs };
 }
-
-/** A duration as Go prints it: `10s`, `1m20s`, `5m0s`, `1.234s`, `250ms`; whole milliseconds. */
-export function formatDuration(us: number): string {
-  const ms = Math.floor(us / 1000);
-  if (ms === 0) return '0s';
-  if (ms < 1000) return `${ms}ms`;
-  const hours = Math.floor(ms / 3_600_000);
-  const minutes = Math.floor(ms / 60_000) % 60;
-  const seconds = (ms % 60_000) / 1000;
-  return `${hours > 0 ? `${hours}h` : ''}${hours > 0 || minutes > 0 ? `${minutes}m` : ''}${Number(seconds.toFixed(3))}s`;
-}

@@ -1,6 +1,6 @@
 // The configuration that a kubelet works with, as /configz tells it: that of its file (see machine/files.ts), and the defaults of
 // kubelet.config.k8s.io/v1beta1 for the rest.
-import { CLUSTER_DOMAIN } from '../etc-files.ts';
+import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import { CRI_SOCKET, STATIC_PODS } from '../machine/files.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import type { KubeletState } from './state.ts';

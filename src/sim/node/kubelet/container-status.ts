@@ -11,7 +11,7 @@ import { removedStatus } from './reset.ts';
 import { actualResources } from './resources.ts';
 import type { ContainerView } from './state.ts';
 import { ROOT_USER } from '../shell/access.ts';
-import type { UserView } from '../shell/access.ts';
+import type { UserView } from '../../wire/files.ts';
 
 const ROOT = { linux: ROOT_USER };
 const NO_STATE: ContainerState = {};

@@ -3,7 +3,7 @@ import type { ConfigMap, Container, EnvVar } from '../../api/generated/types.ts'
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
 import { decodeUtf8 } from '../../api/utf8.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { Variable } from '../shell/variables.ts';
+import type { Variable } from '../../wire/cri.ts';
 import { fieldOf, resourceOf } from './downward-api.ts';
 import { fetchObject } from './objects.ts';
 import { serviceVariables } from './service-variables.ts';

@@ -3,7 +3,6 @@
 import type { Pod, Taint } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue, value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { podInfoOf } from '../../scheduler/pod-info.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
 import type { MemoryLow, StorageUsed } from '../../wire/machine.ts';
 import { tolerates } from './admission.ts';
@@ -11,7 +10,8 @@ import type { Rejection } from './admission.ts';
 import { nodeEvent, podEvent } from './events.ts';
 import { isStatic } from './mirror-pods.ts';
 import { requestNodeStatus } from './node-status.ts';
-import { qosClassOf } from './qos.ts';
+import { qosClassOf } from '../../api/qos.ts';
+import { requestsOf } from './requests.ts';
 import type { KubeletState, NodeTimer, PodWorker, Pressure } from './state.ts';
 import { passedLimit } from './storage-limits.ts';
 import { hasEnded, requestEnd } from './sync.ts';
@@ -75,7 +75,7 @@ function isCritical(state: KubeletState, pod: Pod): boolean {
 
 function candidate(worker: Readonly<PodWorker>, { containers }: MemoryLow): Candidate {
   const usedBytes = containers.reduce((sum, { podUid, memoryBytes }) => (podUid === worker.uid ? sum + memoryBytes : sum), 0);
-  return { worker, overBytes: usedBytes - podInfoOf(worker.pod).requests.memory };
+  return { worker, overBytes: usedBytes - requestsOf(worker.pod).memory };
 }
 
 /** Who uses more than was asked for goes first, then lower priority, then who uses most beyond that. */

@@ -3,7 +3,7 @@
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Lease, Status } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { LEASES } from '../../api/resources.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import type { Identity } from '../../client/client.ts';

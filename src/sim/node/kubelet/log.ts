@@ -1,7 +1,7 @@
 // What the kubelet writes into its log, in klog's form. The real one says far more; here are troubles, and what a reader looks for.
 import { klogLine } from '../../../base/klog.ts';
 import type { Severity } from '../../../base/klog.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { runtimeId } from '../../wire/actors.ts';
 import type { JournalEntry } from '../../wire/machine.ts';

@@ -3,7 +3,7 @@ import { formatMicroTime } from '../../../base/time.ts';
 import { internalPackage, interpret, splitGroupVersion } from '../../api/decode-body.ts';
 import { decodeDocument } from '../../api/decode.ts';
 import type { Pod, Toleration } from '../../api/generated/types.ts';
-import { plainJson } from '../../api/go-json.ts';
+import { plainJson } from '../../../go/json.ts';
 import { canonicalJson } from '../../api/hash.ts';
 import { podKind } from '../../api/kinds/pod.ts';
 import { apiReferenceOf } from '../../api/pod-references.ts';

@@ -3,11 +3,11 @@
 import { metricText } from '../../../base/prometheus.ts';
 import type { Sample } from '../../../base/prometheus.ts';
 import { value } from '../../api/quantity.ts';
-import { buildInfo } from '../../apiserver/version.ts';
+import { buildInfo } from '../../api/version.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
-import { qosClassOf } from './qos.ts';
+import { qosClassOf } from '../../api/qos.ts';
 import type { KubeletState } from './state.ts';
 import { measuredPods, sumOf } from './summary.ts';
 import type { MeasuredPod } from './summary.ts';

@@ -1,6 +1,6 @@
 // Makes and deletes the mirrors of static pods (models pkg/kubelet/pod mirror_client.go, and tryReconcileMirrorPods).
 import type { Pod } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
 import { mirrorAnnotation } from '../../api/validation/pod.ts';

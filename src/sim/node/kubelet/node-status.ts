@@ -2,14 +2,14 @@
 import { extend } from '../../../base/extend.ts';
 import type { CSINode, JsonObject, Node, NodeStatus } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { CSI_NODES, NODES } from '../../api/resources.ts';
 import { API_SERVER } from '../../wire/actors.ts';
 import type { ApiResponse, ToApiServer } from '../../wire/api.ts';
 import { createRequest, getRequest, patchRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { CRI_DOWN } from '../machine/files.ts';
-import { formatDuration } from './backoff.ts';
+import { formatDuration } from '../../../go/duration.ts';
 import { RUNTIME_SILENT_US, isRuntimeSilent, newCall, toCsi, toRuntime } from './calls.ts';
 import { nodeEvent } from './events.ts';
 import { initialNode, nodeStatus, PRESSURE_EVENTS } from './node-object.ts';

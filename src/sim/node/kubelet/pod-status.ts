@@ -2,15 +2,15 @@
 import { mapped } from '../../../base/mapped.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/generated/types.ts';
 import { findCondition } from '../../api/conditions.ts';
-import { podAmounts } from '../../apiserver/admission/quota/pod-resources.ts';
-import { listOf } from '../../apiserver/admission/quota/resource-list.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
+import { listOf } from '../../api/quota/resource-list.ts';
 import { condition, containersReady, FALSE, initialized, KUBELET_CONDITIONS, podReady, TRUE } from './conditions.ts';
 import type { StatusOf, Verdict } from './conditions.ts';
 import { containerStatus } from './container-status.ts';
 import { LISTS, isHostNetwork, restartsAfter } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { sameJson } from './equal.ts';
-import { qosClassOf } from './qos.ts';
+import { qosClassOf } from '../../api/qos.ts';
 import { couldReset, isRemoved, resetVerdict } from './reset.ts';
 import type { ContainerView } from './state.ts';
 

@@ -8,7 +8,7 @@ import { createRequest } from '../../client/requests.ts';
 import type { RequestSpec } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resolveImage } from '../images/registry.ts';
-import type { KubeletState, PodWorker } from './state.ts';
+import type { KubeletState, PodTokens, PodWorker } from './state.ts';
 
 export const TOKEN_VOLUME = 'kube-api-access-';
 /** What a volume that the API server has added asks for. */
@@ -23,8 +23,6 @@ interface TokenRequest extends ApiObject {
   readonly spec: Asked;
   readonly status?: { readonly token?: string };
 }
-/** By what was asked; the text is undefined if there is none to be had. */
-export type PodTokens = Readonly<Record<string, { readonly text: string | undefined } | 'asked' | undefined>>;
 export const NO_TOKENS: PodTokens = {};
 
 const keyOf = ({ audiences, expirationSeconds }: Asked): string => `${audiences.join(' ')} ${expirationSeconds}`;

@@ -1,7 +1,7 @@
 // What a container's security context allows and forbids it, as the runtime is told.
 import type { Container, Pod } from '../../api/generated/types.ts';
 import { capabilitiesOf } from '../capabilities.ts';
-import type { Privileges } from '../capabilities.ts';
+import type { Privileges } from '../../wire/cri.ts';
 
 const NOTHING: Omit<Privileges, 'user'> = {};
 /** Where the kubelet looks for profiles. */

@@ -1,6 +1,6 @@
 // Variables that tell a container where Services are (models pkg/kubelet/envvars). Who came before the Service does not have them.
 import type { Service, ServicePort } from '../../api/generated/types.ts';
-import type { Variable } from '../shell/variables.ts';
+import type { Variable } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 
 /** Every pod is told of it, wherever it runs. */

@@ -2,27 +2,29 @@
 // startContainer). Every step that waits for an answer is a value in the worker's `start`.
 import { extend } from '../../../base/extend.ts';
 import type { Container, Pod, PodSpec } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { internalIpOf } from '../args.ts';
 import { pulledImage } from '../images/registry.ts';
 import { behaviorOf } from '../process/behavior.ts';
-import { CLUSTER_DOMAIN, podNames } from '../etc-files.ts';
-import type { PodNames } from '../etc-files.ts';
+import { podNames } from '../etc-files.ts';
+import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import type {
   ConnectResponse,
   ContainerConfig,
   CreateContainerResponse,
   ExecSyncResponse,
   ImageStatusResponse,
+  PodNames,
   PullImageResponse,
   StartContainerResponse,
   TerminationMessage,
+  Variable,
 } from '../../wire/cri.ts';
 import { HOST } from '../shell/files.ts';
 import { TERMINATION_LOG } from '../shell/sinks.ts';
-import type { Variable } from '../shell/variables.ts';
-import { backoffLeftUs, formatDuration, nextBackoff } from './backoff.ts';
+import { backoffLeftUs, nextBackoff } from './backoff.ts';
+import { formatDuration } from '../../../go/duration.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { userOf } from './container-status.ts';
 import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './containers.ts';

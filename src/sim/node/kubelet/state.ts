@@ -3,16 +3,14 @@ import type { Node, Pod, PodCondition, PodStatus, ResourceRequirements } from '.
 import type { ApiObject } from '../../api/meta.ts';
 import type { ApiClient } from '../../client/client.ts';
 import type { EventRecorder } from '../../client/events.ts';
-import type { MessageId, TimerId } from '../../kernel/actor.ts';
+import type { ActorId, MessageId, TimerId } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DeviceClaimReference } from '../../wire/dra.ts';
-import type { ListContainerStatsResponse, RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/cri.ts';
+import type { ListContainerStatsResponse, RuntimeContainer, RuntimeImage, RuntimeSandbox, Variable } from '../../wire/cri.ts';
 import type { CsiDriverInfo } from '../../wire/csi-node.ts';
-import type { Variable } from '../shell/variables.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import { CowRecords } from './cow-records.ts';
 import type { Owned } from './cow-records.ts';
-import type { PodTokens } from './pod-token.ts';
-import type { Visitor } from './visitors.ts';
 
 /**
  * Where a pod worker is. The first seven belong to one SyncPod, in its order; `synced` and `waiting` are between two of
@@ -450,3 +448,17 @@ export interface WipeTimer {
   readonly driver: string;
 }
 export type KubeletTimer = PodTimer | ProbeTimer | NodeTimer | StatusRetryTimer | WipeTimer;
+
+/** By what was asked; the text is undefined if there is none to be had. */
+export type PodTokens = Readonly<Record<string, { readonly text: string | undefined } | 'asked' | undefined>>;
+
+/** A request that waits for its answer. Immutable. */
+export interface Visitor {
+  /** The network plugin that has brought it, and its number there. */
+  readonly from: ActorId;
+  readonly requestId: number;
+  readonly asked: HttpAsked;
+  readonly isSecure: boolean;
+  /** What has come of the answer. */
+  readonly text: string;
+}

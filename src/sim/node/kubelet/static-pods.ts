@@ -1,7 +1,7 @@
 // Static pods: what the files in the kubelet's own folder say runs here, whether the API server can be reached or not (models
 // pkg/kubelet/config file.go, and what pod workers and HandlePodCleanups do for such pods).
 import type { Pod } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { ApiResponse } from '../../wire/api.ts';

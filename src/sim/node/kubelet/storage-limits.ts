@@ -2,7 +2,7 @@
 // localStorageEviction of the eviction manager).
 import type { Pod } from '../../api/generated/types.ts';
 import { formatQuantity, parseQuantity, value } from '../../api/quantity.ts';
-import { podAmounts } from '../../apiserver/admission/quota/pod-resources.ts';
+import { podAmounts } from '../../api/quota/pod-resources.ts';
 import type { PodStorage } from '../../wire/machine.ts';
 
 const STORAGE = 'ephemeral-storage';

@@ -3,7 +3,7 @@
 // nothing but the worker's phase; `advance` takes it up again.
 import { parseTime } from '../../../base/time.ts';
 import type { PodStatus, RuntimeClass } from '../../api/generated/types.ts';
-import { goQuote } from '../../api/go-format.ts';
+import { goQuote } from '../../../go/format.ts';
 import { RUNTIME_CLASSES } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { RunPodSandboxResponse, StopPodSandboxResponse } from '../../wire/cri.ts';
@@ -25,7 +25,7 @@ import type { PodActions, PodActionsExplanation } from './pod-actions.ts';
 import { isTerminal } from './pod-status.ts';
 import { stopProbes, syncProbes } from './prober.ts';
 import { relistPod, untilRelistUs } from './pleg.ts';
-import { qosClassOf } from './qos.ts';
+import { qosClassOf } from '../../api/qos.ts';
 import { isResetting, killForReset, removeForReset } from './reset.ts';
 import { advanceStart, beginStart } from './start.ts';
 import { countStart } from './state.ts';

@@ -1,21 +1,10 @@
 // Who asks the kubelet's own server over the network, and not through the API server.
-import type { ActorId, Context } from '../../kernel/actor.ts';
-import { writeHttp } from '../network/http-text.ts';
-import type { HttpAsked } from '../network/http-text.ts';
+import type { Context } from '../../kernel/actor.ts';
+import { writeHttp } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
 import type { KubeletStream } from '../../wire/streams.ts';
-import type { KubeletState } from './state.ts';
-
-/** A request that waits for its answer. Immutable. */
-export interface Visitor {
-  /** The network plugin that has brought it, and its number there. */
-  readonly from: ActorId;
-  readonly requestId: number;
-  readonly asked: HttpAsked;
-  readonly isSecure: boolean;
-  /** What has come of the answer. */
-  readonly text: string;
-}
+import type { KubeletState, Visitor } from './state.ts';
 
 /** The numbers of visitors begin where the API server, which numbers its own requests, never comes. */
 const FIRST = 2 ** 40;

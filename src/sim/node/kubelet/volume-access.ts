@@ -1,7 +1,6 @@
 // Whose the files of a volume are, and who may do what with them (models SetVolumeOwnership and the modes of projected files).
 import type { KeyToPath, Pod, Volume } from '../../api/generated/types.ts';
-import type { Access } from '../shell/access.ts';
-import type { Mount } from '../shell/files.ts';
+import type { Access, Mount } from '../../wire/files.ts';
 
 type VolumeAccess = Pick<Mount, 'top' | 'accesses'>;
 

@@ -21,7 +21,7 @@ import type { FileVariable } from '../../wire/cri.ts';
 import type { WriteFiles } from '../../wire/volumes.ts';
 import { mayBeFile } from '../images/mount-clashes.ts';
 import { HOST, absolute, fileFromStart } from '../shell/files.ts';
-import type { Mount } from '../shell/files.ts';
+import type { Mount } from '../../wire/files.ts';
 import { fieldOf, resourceOf } from './downward-api.ts';
 import { dataOf, withVariables } from './environment.ts';
 import type { ValueOfName } from './environment.ts';

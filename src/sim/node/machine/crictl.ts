@@ -1,17 +1,16 @@
 // crictl: what the container runtime of a machine has, asked past the kubelet.
 import { readArgs } from '../../../base/programs/args.ts';
 import type { Args } from '../../../base/programs/args.ts';
-import { alignCells } from '../../../base/tab-writer.ts';
+import { alignCells } from '../../../go/tab-writer.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { parseDurationUs } from '../process/behavior.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from './files.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
 import type { Dialled, Order } from '../../wire/network.ts';
-import type { ProgramProcess } from '../shell/programs.ts';
+import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import { give } from './services.ts';
-import type { ServicesView } from './services.ts';
 
 const ID_LENGTH = 13;
 const LOOK = { minWidth: 20, padding: 3 };

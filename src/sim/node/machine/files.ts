@@ -1,9 +1,10 @@
 // The files of a machine that people look for: those of its system, and what kubeadm and the packages of Kubernetes leave on a node.
 import { clusterDnsOf, internalIpOf } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
-import { CLUSTER_DOMAIN, MACHINE_DNS } from '../etc-files.ts';
+import { MACHINE_DNS } from '../etc-files.ts';
+import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import { fileFromStart } from '../shell/files.ts';
-import type { FileEvent } from '../shell/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 
 /** staticPodPath, as kubeadm configures it. */
 export const STATIC_PODS = 'etc/kubernetes/manifests';

@@ -2,8 +2,7 @@
 import { readArgs } from '../../../base/programs/args.ts';
 import type { Args } from '../../../base/programs/args.ts';
 import { formatDate, parseTime } from '../../../base/time.ts';
-import type { JournalLine } from '../runtime/state.ts';
-import type { ProgramProcess } from '../shell/programs.ts';
+import type { JournalLine, ProgramProcess } from '../shell/process.ts';
 import { give } from './services.ts';
 
 interface Wanted {

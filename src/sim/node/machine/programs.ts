@@ -1,5 +1,5 @@
 // Programs that a node has and a container has not.
-import type { ProgramProcess } from '../shell/programs.ts';
+import type { ProgramProcess } from '../shell/process.ts';
 import { crictl } from './crictl.ts';
 import { journalctl } from './journalctl.ts';
 import { systemctl } from './systemctl.ts';

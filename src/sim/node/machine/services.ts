@@ -1,10 +1,8 @@
 // The services of a node that people look after, and what programs of the machine itself find out about them.
 import { KUBELET_PID } from '../kubelet/log.ts';
-import type { RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/cri.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { Dialled, Order } from '../../wire/network.ts';
-import type { JournalLine } from '../runtime/state.ts';
-import type { ProgramProcess } from '../shell/programs.ts';
+import type { ProgramProcess } from '../shell/process.ts';
 
 /** As its package describes it to systemd. */
 export interface Service {
@@ -33,24 +31,6 @@ export const SERVICES: Readonly<Record<ServiceName, Service>> = {
     dropIn: '10-kubeadm.conf',
   },
 };
-
-/** How a service is doing. Of one that has ended, `pid` is the process that it had. */
-export interface ServiceState {
-  readonly isActive: boolean;
-  /** It starts with the machine. */
-  readonly isEnabled: boolean;
-  readonly sinceUnixUs: number;
-  readonly pid: number;
-}
-export type ServiceStates = Readonly<Record<ServiceName, ServiceState>>;
-
-export interface ServicesView {
-  readonly services: ServiceStates;
-  readonly journal: readonly JournalLine[];
-  readonly sandboxes: readonly RuntimeSandbox[];
-  readonly containers: readonly RuntimeContainer[];
-  readonly images: readonly RuntimeImage[];
-}
 
 /** Gives an order; undefined as long as nothing has come of it, and when it was interrupted. */
 export function give(process: ProgramProcess, order: Order): Dialled | undefined {

@@ -1,10 +1,9 @@
 // systemctl, as far as people need it for the services of a node.
 import { readArgs } from '../../../base/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
-import type { ProgramProcess } from '../shell/programs.ts';
+import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { linesOf } from './journalctl.ts';
 import { SERVICES, give } from './services.ts';
-import type { ServicesView } from './services.ts';
 import type { Order } from '../../wire/network.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 

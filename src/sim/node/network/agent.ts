@@ -5,7 +5,7 @@ import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from
 import type { ApiObject } from '../../api/meta.ts';
 import { NAMESPACES, NETWORK_POLICIES, NODES, PODS, SERVICES } from '../../api/resources.ts';
 import type { HealthCheck, HealthCheckResponse } from '../../wire/cloud.ts';
-import type { Presentation } from '../../apiserver/http/request.ts';
+import type { Presentation } from '../../rest/request.ts';
 import { API_SERVER, kubeletId, runtimeId } from '../../wire/actors.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import { ApiClient } from '../../client/client.ts';
@@ -16,16 +16,16 @@ import type { ActorId, Context, Explanation, MessageId, TimerId } from '../../ke
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import { answered, identityOf, notTls, refused, specOf, translated } from './api-calls.ts';
 import type { Dial, Dialled, NameAnswer, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
-import { readyNodes } from './endpoints.ts';
+import { readyNodes } from '../../net/endpoints.ts';
 import { healthText } from './health.ts';
 import { ATTEMPT_US, afterAnswer, afterSilence, answeredOutside, beginLookup, namelessRoute } from './lookups.ts';
 import type { Lookup } from './lookups.ts';
 import { LOOPBACK } from './reach.ts';
-import { DNS_PORT } from './resolver.ts';
+import { DNS_PORT } from '../../net/resolver.ts';
 import { routeOf } from './routes.ts';
 import type { Aim, KnownName, NetworkSource, Origin, Route, Step, Way } from './routes.ts';
 import { isStandInServicePort } from './service-ports.ts';
-import { pageOf, siteAt } from './sites.ts';
+import { pageOf, siteAt } from '../../net/sites.ts';
 
 const RESOLVE_US = 300;
 /** To the internet and back. */

@@ -1,15 +1,16 @@
 // Containers that ask the API server: what they send over HTTP as a request of the API, and its answer as it comes over the line.
-import { parseGoJson } from '../../api/go-json.ts';
+import { parseGoJson } from '../../../go/json.ts';
 import { byResource } from '../../api/kinds/index.ts';
-import { present, presentStatus } from '../../apiserver/http/present.ts';
-import type { HttpResponse } from '../../apiserver/http/present.ts';
-import { translate } from '../../apiserver/http/request.ts';
-import type { Presentation, Translated, YamlReader } from '../../apiserver/http/request.ts';
+import { present, presentStatus } from '../../rest/present.ts';
+import type { HttpResponse } from '../../rest/present.ts';
+import { translate } from '../../rest/request.ts';
+import type { Presentation, Translated } from '../../rest/request.ts';
+import type { YamlReader } from '../../api/yaml.ts';
 import type { ApiResponse, Credentials } from '../../wire/api.ts';
 import type { Identity } from '../../client/client.ts';
 import type { RequestSpec } from '../../client/requests.ts';
-import { headerOf, writeHttp } from './http-text.ts';
-import type { HttpAsked } from './http-text.ts';
+import { headerOf, writeHttp } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 
 const readJson: YamlReader = (text) => {
   const parsed = parseGoJson(text);

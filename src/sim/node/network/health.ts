@@ -1,8 +1,8 @@
 // The port on which kube-proxy tells balancers whether a node has endpoints of a Service with traffic policy Local (models
 // pkg/proxy/healthcheck).
-import type { HttpAsked } from './http-text.ts';
-import { writeHttp } from './http-text.ts';
-import { readyOn } from './endpoints.ts';
+import type { HttpAsked } from '../../wire/http.ts';
+import { writeHttp } from '../../net/http-text.ts';
+import { readyOn } from '../../net/endpoints.ts';
 import type { NetworkSource } from './routes.ts';
 
 /** The answer of this node; undefined where the port is no such one. */

@@ -1,11 +1,10 @@
 // A name on its way to an address: which DNS server is asked for what, and what has come of it so far.
 import { MACHINE_DNS } from '../etc-files.ts';
 import type { NameAnswer, NetDial } from '../../wire/network.ts';
-import { isAddress } from './names.ts';
-import { wholeNames } from './resolver.ts';
-import { elsewhere } from './routes.ts';
+import { isAddress } from '../../net/names.ts';
+import { wholeNames } from '../../net/resolver.ts';
 import type { KnownName, NetworkSource, Route, Step } from './routes.ts';
-import { siteNamed } from './sites.ts';
+import { elsewhere, siteNamed } from '../../net/sites.ts';
 
 /** The C library asks again after so long, each of its servers twice in all. */
 export const ATTEMPT_US = 5_000_000;

@@ -1,10 +1,9 @@
 // busybox's nslookup: since 1.29 it asks the server itself, before that it left everything to the C library and printed less.
-import type { Dialled } from '../../wire/network.ts';
-import { isAddress, reverseName } from './names.ts';
+import type { Dialled, Resolver } from '../../wire/network.ts';
+import { isAddress, reverseName } from '../../net/names.ts';
 import { because } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
-import { readResolver } from './resolver.ts';
-import type { Resolver } from './resolver.ts';
+import { readResolver } from '../../net/resolver.ts';
 
 const TIMEOUT_US = 10_000_000;
 const FAILED = 1;

@@ -8,7 +8,7 @@ import type {
 } from '../../api/generated/types.ts';
 import { matchesLabelSelector } from '../../api/selectors.ts';
 import type { Labels } from '../../api/selectors.ts';
-import { containsAddress } from './addresses.ts';
+import { containsAddress } from '../../net/addresses.ts';
 
 /** One end of a connection; without a namespace it is no pod. */
 export interface End {

@@ -1,26 +1,6 @@
 // How a process in a container reaches others.
-import type { HttpAsked } from './http-text.ts';
-import type { ToolProcess } from '../shell/tools.ts';
+import type { Connections, ToolProcess } from '../shell/process.ts';
 import type { Dial, Dialled } from '../../wire/network.ts';
-
-/** Asks a port of the pod: the answer as it comes over the line, undefined where nothing listens. */
-export type Ask = (port: number, asked: HttpAsked | undefined) => string | undefined;
-
-/** How a process reaches others, and is reached. */
-export interface Connections {
-  /** Absent: servers of the pod are reached as all others are. */
-  readonly ask: Ask | undefined;
-  /** Whether the container's own program answers now. */
-  readonly answers: boolean;
-  /** It stands still until something more is known. */
-  readonly waiting: boolean;
-  /** What came of a connection; undefined while nothing has, and when somebody has interrupted it. */
-  dial(dial: Dial): Dialled | undefined;
-  /** Time passes, unless it is interrupted. */
-  pass(us: number): void;
-  /** Takes the foreground, or goes into the background, and listens; with the files of a folder, if it serves any. */
-  serve(ports: readonly number[], root?: string, inBackground?: boolean): void;
-}
 export type ClientProcess = ToolProcess & Connections;
 /** Linux gives a connection up after six times without an answer. */
 export const SYN_TIMEOUT_US = 131_000_000;

@@ -1,15 +1,15 @@
 // Where a connection goes (models the rules of kube-proxy and the routes between nodes).
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
-import { containsAddress, parseAddress } from './addresses.ts';
-import { usableEndpoints } from './endpoints.ts';
-import type { From, Target } from './endpoints.ts';
+import { containsAddress, parseAddress } from '../../net/addresses.ts';
+import { usableEndpoints } from '../../net/endpoints.ts';
+import type { From, Target } from '../../net/endpoints.ts';
 import type { Dial } from '../../wire/network.ts';
-import { lookUp } from './names.ts';
-import type { Found, NameSource } from './names.ts';
+import { lookUp } from '../../net/names.ts';
+import type { Found, NameSource } from '../../net/names.ts';
 import { deniedBy } from './policies.ts';
 import type { Contact, End } from './policies.ts';
 import { LOOPBACK } from './reach.ts';
-import { siteAt, siteNamed } from './sites.ts';
+import { NO_INTERNET, elsewhere, siteAt, siteNamed } from '../../net/sites.ts';
 
 /** What a network plugin knows of the cluster. */
 export interface NetworkSource extends NameSource {
@@ -50,8 +50,6 @@ export interface Route {
   readonly missing: string;
   readonly steps: readonly Step[];
 }
-
-const NO_INTERNET = 'Wheelhouse does not simulate the network outside the cluster';
 const PRIVATE = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
 /** Where no DNS server is installed, policies still see its pods as they are elsewhere. */
@@ -74,9 +72,6 @@ export interface KnownName extends Pick<Route, 'name' | 'addresses' | 'steps'> {
 export function routeOf(aim: Aim, from: Origin, source: NetworkSource, pick: (count: number) => number, known?: KnownName): Route {
   return new Finder(source, pick, from, known).find(aim);
 }
-
-/** Why a name that nobody in the cluster knows might be known elsewhere; else ''. */
-export const elsewhere = (name: string): string => (name.includes('.') && !/\.(?:local|arpa)\.?$/.test(name) ? NO_INTERNET : '');
 
 const HTTP = 80;
 

@@ -6,7 +6,7 @@ import { memoryAt } from './memory.ts';
 import { answerOf, cpuTimeNs, execIn, planProcess } from './process.ts';
 import type { ProcessPlan } from './process.ts';
 import { fileFromStart } from '../shell/files.ts';
-import type { FileEvent, Mount } from '../shell/files.ts';
+import type { FileEvent, Mount } from '../../wire/files.ts';
 import { runCommand } from '../shell/shell.ts';
 import { CONFIG } from './testing.ts';
 

@@ -1,30 +1,15 @@
 // What the servers of the catalogue write into their logs: when they are ready, what they were asked, and why they cannot start.
 import { formatTime } from '../../../base/time.ts';
-import { dateParts } from '../network/http-text.ts';
+import { dateParts } from '../../net/http-text.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
+import type { Access } from '../../net/access-log.ts';
 import type { ProcessPlan } from './process.ts';
 import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
 
-/** A request in a server's log. */
-export interface Access {
-  readonly unixUs: number;
-  readonly client: string;
-  readonly request: string;
-  readonly status: number;
-  readonly agent: string;
-}
-
 /** What a server's log holds: a request, or a line that is ready. */
 export type Logged = Access | { readonly unixUs: number; readonly line: string };
-
-/** As nginx's format `main`, or as httpd's common log format. */
-export function accessLine(kind: 'nginx' | 'apache', { unixUs, client, request, status, agent }: Access, bytes: number): string {
-  const { day, month, year, time } = dateParts(unixUs);
-  const common = `${client} - - [${day}/${month}/${year}:${time} +0000] "${request}" ${status} ${bytes}`;
-  return kind === 'nginx' ? `${common} "-" "${agent}" "-"` : common;
-}
 
 /** Others that are called so are started by a program of their own. */
 const isNginx = (image: CatalogueImage): boolean => !image.entrypoint && /^nginx(?:-unprivileged)?$/.test(programOf(image));

@@ -1,8 +1,9 @@
 // What the servers of the catalogue answer to HTTP, and what they write into their logs. A program whose answer is not known
 // here says so in the answer.
 import { formatTime } from '../../../base/time.ts';
-import { dateParts, headerOf, nginxPage } from '../network/http-text.ts';
-import type { HttpAnswer, HttpAsked } from '../network/http-text.ts';
+import { dateParts, headerOf, nginxPage } from '../../net/http-text.ts';
+import type { HttpAnswer } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from '../images/files.ts';
 import { digestOf, versionOf } from '../../../catalog/images/reference.ts';

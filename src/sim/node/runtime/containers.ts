@@ -25,7 +25,7 @@ import { NOTHING_SERVED, answer } from './state.ts';
 import { lastWordsOf } from './last-words.ts';
 import { noteAccess } from './logs.ts';
 import { watchMemory, watchStart } from './memory.ts';
-import type { HttpAsked } from '../network/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import { startProgram, stopProgram } from './programs.ts';
 import { LOCALHOST, answerTo, atPort, listenerOf, metBy, servesFiles } from './served.ts';
 import { cpuUsedNs } from './stats.ts';

@@ -4,7 +4,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { EXAMPLE_DRIVER } from '../../wire/dra.ts';
 import type { DeviceClaimReference, DraRequest, DriverConnection } from '../../wire/dra.ts';
 import { kubeletId } from '../../wire/actors.ts';
-import type { Variable } from '../shell/variables.ts';
+import type { Variable } from '../../wire/cri.ts';
 import { programPrints } from './programs.ts';
 import { answer } from './state.ts';
 import type { RuntimeState } from './state.ts';

@@ -4,7 +4,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { DISK_BYTES, EVICTION_IMAGEFS_BYTES } from '../args.ts';
 import type { DiskLow } from '../../wire/machine.ts';
 import type { ImageFsInfoRequest, RemoveImageRequest } from '../../wire/cri.ts';
-import { sizeOf } from '../shell/files.ts';
+import { sizeOf } from '../../wire/files.ts';
 import { answer } from './state.ts';
 import type { DiskDue, RuntimeState } from './state.ts';
 import { bytesAt, storageOf, volumesInMemory } from './storage.ts';

@@ -1,9 +1,9 @@
 // Variables whose values stand in a file of a volume (fileKeyRef). The kubelet reads it when it makes a container (models its
 // util/env); here that is done where the files are.
 import type { Context } from '../../kernel/actor.ts';
-import type { ContainerConfig } from '../../wire/cri.ts';
-import { Files, NO_FILES } from '../shell/files.ts';
-import type { Variable } from '../shell/variables.ts';
+import type { ContainerConfig, Variable } from '../../wire/cri.ts';
+import { Files } from '../shell/files.ts';
+import { NO_FILES } from '../../wire/files.ts';
 import type { RuntimeState } from './state.ts';
 
 const AT = '/volume';

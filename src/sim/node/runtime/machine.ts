@@ -1,5 +1,5 @@
 // The machine as programs on it see it.
-import type { MachineView } from '../shell/system.ts';
+import type { MachineView } from '../shell/process.ts';
 import { DISK_BYTES } from '../args.ts';
 import { usedDisk } from './disk.ts';
 import { usedMemory } from './memory.ts';

@@ -1,10 +1,10 @@
 // The folder for static pods: the machine tells the kubelet what is in it, as reading it and inotify would.
 import type { Context } from '../../kernel/actor.ts';
-import { folded } from '../file-history.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/files.ts';
-import { HOST, NO_FILES } from '../shell/files.ts';
-import type { FileEvent } from '../shell/files.ts';
+import { HOST } from '../shell/files.ts';
+import { NO_FILES, folded } from '../../wire/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 import { answer } from './state.ts';
 import type { ManifestsDue, RuntimeState } from './state.ts';
 

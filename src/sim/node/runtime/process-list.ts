@@ -4,7 +4,7 @@ import { pulledImage } from '../images/registry.ts';
 import { SERVICES } from '../machine/services.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { HOST } from '../shell/files.ts';
-import type { ProcessEntry } from '../shell/system.ts';
+import type { ProcessEntry } from '../shell/process.ts';
 import { memoryUsedBy } from './memory.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 

@@ -2,11 +2,10 @@
 import { randomId } from '../../../base/hex.ts';
 import { pulledImage } from '../images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { ServicesView } from '../machine/services.ts';
 import { HOST } from '../shell/files.ts';
 import { doingOf, surroundingsOf } from '../process/process.ts';
 import { HostedProcess } from '../shell/host.ts';
-import type { MachineView } from '../shell/system.ts';
+import type { MachineView, ServicesView } from '../shell/process.ts';
 import { execProblem } from '../images/userland.ts';
 import { machineAt } from './machine.ts';
 import { ownCommands, processesOf } from './process-list.ts';

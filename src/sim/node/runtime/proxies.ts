@@ -1,17 +1,16 @@
 // Containers whose nginx passes requests on to other pods: the controller beside it says where to.
 import { kindOf } from '../../../base/actor-id.ts';
+import { assert } from '../../../base/assert.ts';
 import { INGRESS_NGINX, cniId } from '../../wire/actors.ts';
-import { decide as decideForIngress, logLine as ingressLine } from '../../addons/ingress-nginx/nginx.ts';
 import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
-import { decide as decideForGateway, logLine as gatewayLine } from '../../addons/nginx-gateway/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { HttpAsked } from '../network/http-text.ts';
+import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
 import { pulledImage } from '../images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
-import { isAddress } from '../network/names.ts';
-import { withHeaders, writeOwn } from '../network/proxying.ts';
-import type { Asking, Decision, HeaderChanges, OwnAnswer, Passed } from '../network/proxying.ts';
-import { readResolver } from '../network/resolver.ts';
+import { isAddress } from '../../net/names.ts';
+import { withHeaders, writeOwn } from '../../net/proxying.ts';
+import type { OwnAnswer, Passed, ProxyProgram } from '../../net/proxying.ts';
+import { readResolver } from '../../net/resolver.ts';
 import { keepAccess } from './logs.ts';
 import type { ContainerRecord, Proxied, RuntimeState } from './state.ts';
 
@@ -47,8 +46,11 @@ export function isProxyAt({ nginx }: RuntimeState, { program = '', container }: 
 const speaksTls = (configuration: ProxyConfiguration, port: number): boolean =>
   configuration.kind === 'gateway' ? configuration.ports.some((each) => each.port === port && each.secure) : port === HTTPS;
 
-const decide = (configuration: ProxyConfiguration, asking: Asking): Decision =>
-  configuration.kind === 'gateway' ? decideForGateway(configuration, asking) : decideForIngress(configuration, asking);
+function programFor({ proxyPrograms }: RuntimeState, { kind }: ProxyConfiguration): ProxyProgram {
+  const program = proxyPrograms.find((each) => each.kind === kind);
+  assert(program !== undefined, `no ${kind} proxy is registered with the container runtime`);
+  return program;
+}
 
 /** A request to such an nginx. Before it has its first configuration it does not listen. */
 export function proxy(state: RuntimeState, record: ContainerRecord, connect: NetConnect, ctx: Context): void {
@@ -65,7 +67,7 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   };
   if (!configuration) return reply(from, 'refused', '', ctx);
   if (!asked) return reply(from, 'answered', '', ctx);
-  const decision = decide(configuration, { asked, client, port, secure, id: from.id, random: ctx.random });
+  const decision = programFor(state, configuration).decide(configuration, { asked, client, port, secure, id: from.id, random: ctx.random });
   if ('status' in decision)
     return finish(state, { ...from, upstream: decision.upstream }, own(state, decision, from, ctx), { address: '', tookUs: 0 }, ctx);
   const { addresses } = decision;
@@ -152,10 +154,7 @@ function finish(
   const { asked, client } = connect;
   const configuration = state.nginx.get(containerId);
   if (asked && configuration) {
-    const line =
-      configuration.kind === 'gateway'
-        ? gatewayLine(ctx.unixUs, client, asked, text)
-        : ingressLine(ctx.unixUs, client, asked, text, { ...passed, upstream }, id);
+    const line = programFor(state, configuration).logLine(ctx.unixUs, client, asked, text, { ...passed, upstream }, id);
     keepAccess(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
   }
   reply(proxied, 'answered', text, ctx);

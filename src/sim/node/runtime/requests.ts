@@ -1,7 +1,7 @@
 // A request that has come to a server, and all that follows from it.
 import type { Context } from '../../kernel/actor.ts';
-import { headerOf } from '../network/http-text.ts';
-import type { HttpAsked } from '../network/http-text.ts';
+import { headerOf } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import { orderIn } from '../process/server-programs.ts';
 import { noteAccess } from './logs.ts';
 import { answerTo } from './served.ts';

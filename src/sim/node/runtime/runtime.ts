@@ -16,6 +16,7 @@ import type { CniResponse } from '../../wire/cni.ts';
 import type { LoginMessage, StreamRequest } from '../../wire/streams.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { FromProgram } from '../../wire/programs.ts';
+import type { ProxyProgram } from '../../net/proxying.ts';
 import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, setMissingImages, startContainer } from './containers.ts';
 import { imageStatus, pullDone, pullImage } from './image-store.ts';
 import { forget, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';
@@ -68,8 +69,9 @@ type RuntimeMessage =
   | RuntimeTimer
   | StartMessage;
 
-function newState(nodeName: string, args: NodeArgs | undefined): RuntimeState {
+function newState(nodeName: string, args: NodeArgs | undefined, proxyPrograms: readonly ProxyProgram[]): RuntimeState {
   return {
+    proxyPrograms,
     nodeName,
     args: args ?? NO_MACHINE,
     cores: args ? value(args.machine.cpu) : 1,
@@ -264,9 +266,9 @@ function afterReboot(record: ContainerRecord, unixUs: number): ContainerRecord {
   return { ...record, container, program: undefined, exitTimer: 0, exitAtUs: 0, stopWaiters: [] };
 }
 
-export const containerRuntime: Actor<RuntimeState, RuntimeMessage> = {
+export const containerRuntime = (proxyPrograms: readonly ProxyProgram[]): Actor<RuntimeState, RuntimeMessage> => ({
   kind: 'container-runtime',
-  init: (id, args) => newState(instanceOf(id), args as NodeArgs | undefined),
+  init: (id, args) => newState(instanceOf(id), args as NodeArgs | undefined, proxyPrograms),
   receive,
   clone: cloneRuntime,
-};
+});

@@ -1,9 +1,10 @@
 // A container as a server: what is at its ports.
-import { writeHttp } from '../network/http-text.ts';
-import type { HttpAnswer, HttpAsked } from '../network/http-text.ts';
+import { writeHttp } from '../../net/http-text.ts';
+import type { HttpAnswer } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../images/registry.ts';
-import type { Ask } from '../network/reach.ts';
+import type { Ask } from '../shell/process.ts';
 import { answerOf, surroundingsOf } from '../process/process.ts';
 import type { Answer, Met } from '../process/process.ts';
 import { answerHttp, orderIn, serverName } from '../process/server-programs.ts';

@@ -3,7 +3,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import { SERVICES } from '../machine/services.ts';
-import type { ServiceState, ServiceStates } from '../machine/services.ts';
+import type { ServiceState, ServiceStates } from '../shell/process.ts';
 import type { Order } from '../../wire/network.ts';
 import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine.ts';
 import { kubeletId } from '../../wire/actors.ts';

@@ -3,7 +3,7 @@ import type { ProxyConfiguration } from '../../wire/nginx.ts';
 import type { ActorId, Body, Context, MessageId, TimerId } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DraResponse } from '../../wire/dra.ts';
-import type { HttpAsked } from '../network/http-text.ts';
+import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
 import { errorText } from '../kubelet/calls.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { ManifestsFound, MemoryLow, DiskLow, StorageUsed } from '../../wire/machine.ts';
@@ -18,17 +18,16 @@ import type {
 } from '../../wire/cri.ts';
 import type { CniResult } from '../../wire/cni.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
-import type { HeaderChanges } from '../network/proxying.ts';
-import type { ServiceStates } from '../machine/services.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
 import type { ProcessPlan } from '../process/process.ts';
 import type { Answers } from '../../wire/programs.ts';
 import type { Logged } from '../process/server-logs.ts';
-import type { FileEvent } from '../shell/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import type { ProcessInput } from '../shell/input.ts';
 import type { Past } from '../shell/past.ts';
-import type { MachineView } from '../shell/system.ts';
+import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
+import type { ProxyProgram } from '../../net/proxying.ts';
 
 /** What a server did for others: how much processor time that took, and until when it works at it (µs since 1970). */
 export interface Served {
@@ -120,6 +119,8 @@ interface Device {
 
 /** All that one machine's runtime holds. Images and records of containers are on its disk and outlive a power failure. */
 export interface RuntimeState {
+  /** Registered by add-ons, and the same for every node. */
+  readonly proxyPrograms: readonly ProxyProgram[];
   readonly nodeName: string;
   readonly args: NodeArgs;
   on: boolean;
@@ -176,16 +177,6 @@ export interface RuntimeState {
   journal: readonly JournalLine[];
   /** What the kubelet has last heard of its folder for static pods. */
   manifestsTold: string;
-}
-
-/** A line of the machine's journal. */
-export interface JournalLine {
-  /** The service that it is about. */
-  readonly unit: string;
-  readonly unixUs: number;
-  /** Who has said it, with the number of the process: `kubelet[812]`. */
-  readonly by: string;
-  readonly text: string;
 }
 
 interface OfContainer {

@@ -1,11 +1,10 @@
 // What pods with limits on local storage use of it. The real kubelet measures all pods every ten seconds; here the machine tells
 // it of those that have limits, for as long as their files change.
 import type { Context } from '../../kernel/actor.ts';
-import { folded } from '../file-history.ts';
 import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
-import { sizeOf } from '../shell/files.ts';
-import type { FileEvent } from '../shell/files.ts';
+import { folded, sizeOf } from '../../wire/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 import { answer } from './state.ts';
 import type { RuntimeState, StorageDue } from './state.ts';
 

@@ -2,13 +2,14 @@
 // what will happen to its files; when that turns out otherwise, whoever has read them is worked out anew. Volumes of CSI
 // drivers are mounted here with what their storage holds, and what is written goes back there.
 import type { Context } from '../../kernel/actor.ts';
-import { folded, partsAt } from '../file-history.ts';
+import { partsAt } from '../file-history.ts';
 import { machineFiles } from '../machine/files.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
 import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';
-import { Files, HOST, NO_FILES, absolute, inOrder } from '../shell/files.ts';
-import type { FileEvent } from '../shell/files.ts';
+import { Files, HOST, absolute } from '../shell/files.ts';
+import { NO_FILES, folded, inOrder } from '../../wire/files.ts';
+import type { FileEvent } from '../../wire/files.ts';
 import { watchManifests } from './manifests.ts';
 import { watchDisk } from './disk.ts';
 import { volumesInMemory, watchStorage } from './storage.ts';

@@ -1,17 +1,7 @@
 // Whose a file is, and who may do what with it. Root may do everything.
-export interface UserView {
-  readonly uid: number;
-  readonly gid: number;
-  readonly supplementalGroups: readonly number[];
-}
-export const ROOT_USER: UserView = { uid: 0, gid: 0, supplementalGroups: [0] };
+import type { Access, UserView } from '../../wire/files.ts';
 
-export interface Access {
-  readonly uid: number;
-  readonly gid: number;
-  /** As chmod writes it: 0o2755. */
-  readonly mode: number;
-}
+export const ROOT_USER: UserView = { uid: 0, gid: 0, supplementalGroups: [0] };
 
 export const ROOT_FILE: Access = { uid: 0, gid: 0, mode: 0o644 };
 /** As the programs of an image are. */

@@ -1,6 +1,6 @@
 // The paths that small programs are given, and what they say of those that are not there.
 import { absolute } from './files.ts';
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 
 export const pathsOf = (args: readonly string[]): readonly string[] => args.filter((word) => !word.startsWith('-'));
 

@@ -3,7 +3,7 @@ import { linearPattern } from '../../../base/programs/linear-pattern.ts';
 import { parseDurationUs } from '../process/behavior.ts';
 import { absolute } from './files.ts';
 import { globOf } from './globs.ts';
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 import type { Variables } from './variables.ts';
 
 export interface BuiltinShell extends ToolProcess {

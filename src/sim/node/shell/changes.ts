@@ -3,7 +3,7 @@ import { readArgs } from '../../../base/programs/args.ts';
 import { complain, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
-import type { Tool, ToolProcess } from './tools.ts';
+import type { Tool, ToolProcess } from './process.ts';
 
 /** What a program says of a path that cannot be changed. */
 const REFUSALS: Readonly<Record<string, (path: string) => string>> = {

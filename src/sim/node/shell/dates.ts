@@ -1,6 +1,6 @@
 // `date`, which tells the time of the container, or another one that it is given.
 import { formatDate, formatTime, parseTime } from '../../../base/time.ts';
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 
 const S = 1_000_000;
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];

@@ -1,19 +1,19 @@
 // What a command is given to run, and what is known of it afterwards.
 import { USUAL_CAPABILITIES, hasCapability } from '../capabilities.ts';
-import type { Ask } from '../network/reach.ts';
-import { Files, NO_FILES } from './files.ts';
-import type { FileEvent, FileView, Mount } from './files.ts';
+import { Files } from './files.ts';
+import { NO_FILES } from '../../wire/files.ts';
+import type { FileView } from './files.ts';
+import type { FileEvent, Mount, UserView } from '../../wire/files.ts';
 import type { ProcessInput } from './input.ts';
 import type { MemoryStep } from '../process/memory.ts';
 import type { BusySpan } from './load.ts';
 import type { Heard, Serving, ShellPoint, Wanted } from './past.ts';
 import { ROOT_USER } from './access.ts';
-import type { UserView } from './access.ts';
 import { INSTALLED_IN } from './packages.ts';
 import { NO_MACHINE } from './system.ts';
-import type { MachineView } from './system.ts';
-import type { Userland } from '../images/userland.ts';
-import type { Variable } from './variables.ts';
+import type { Ask, MachineView } from './process.ts';
+import type { Variable } from '../../wire/cri.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 
 /** What commands can find out about their container. */
 export interface ShellHost {
@@ -64,12 +64,6 @@ export interface PrintedPart {
   readonly atUs: number;
   readonly text: string;
   readonly to: 'out' | 'err';
-}
-
-/** A program of which nothing is known is taken to have done its work and ended. */
-export interface Guessed {
-  readonly untilUs: number;
-  readonly args: readonly string[];
 }
 
 export interface ShellRun {
@@ -167,4 +161,12 @@ export class HostedProcess {
   get answers(): boolean {
     return this.host.listening(this.nowUs);
   }
+}
+
+/** What a program's name alone tells. `image` is the name that the pod gives, with its tag. */
+export interface Userland {
+  readonly image: CatalogueImage;
+  readonly name: string;
+  /** A whole machine, with the programs that a node has. */
+  readonly isMachine?: boolean;
 }

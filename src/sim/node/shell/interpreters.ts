@@ -1,7 +1,7 @@
 // Programs that run somebody's own code. What that does is not known, but it serves the ports that its container names; and none of
 // it is in the images themselves: it comes in a volume, or a command has written it.
 import { absolute } from './files.ts';
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 
 interface Interpreter {
   /** The file that it starts with; undefined if it needs none. */

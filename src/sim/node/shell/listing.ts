@@ -3,12 +3,12 @@
 import { readArgs } from '../../../base/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
-import type { Access } from './access.ts';
+import type { Access } from '../../wire/files.ts';
 import { complain, missing, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import { nameOf } from './system.ts';
-import type { Tool, ToolProcess } from './tools.ts';
+import type { Tool, ToolProcess } from './process.ts';
 
 const BLOCK_BYTES = 4096;
 

@@ -1,9 +1,9 @@
 // chmod, chown and chgrp, as busybox has them.
 import { changedMode } from './access.ts';
-import type { Access } from './access.ts';
+import type { Access } from '../../wire/files.ts';
 import { complain, missing } from './arguments.ts';
 import { absolute } from './files.ts';
-import type { Tool, ToolProcess } from './tools.ts';
+import type { Tool, ToolProcess } from './process.ts';
 
 const OPTIONS = /^-[Rvcfhn]+$/;
 

@@ -1,5 +1,5 @@
 // apt, apk and yum: they bring programs that an image does not have. Only the names of the programs are kept, in /usr/bin.
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 
 /** Packages that are not named after the one program in them. */
 const PACKAGES: Readonly<Record<string, string>> = {

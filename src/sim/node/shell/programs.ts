@@ -4,24 +4,10 @@ import { piTo } from '../../../base/programs/pi.ts';
 import { runPython } from '../../../base/programs/python.ts';
 import { pulledImage } from '../images/registry.ts';
 import { clientOf } from '../network/clients.ts';
-import type { Connections } from '../network/reach.ts';
 import { absolute } from './files.ts';
-import type { Guessed } from './host.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
-import type { ToolProcess } from './tools.ts';
-
-/** What such a program finds, more than the small ones. */
-export interface ProgramProcess extends ToolProcess, Connections {
-  /** The name of its image, with the tag. */
-  readonly image: string;
-  /** What its shell says of a program that is not there. */
-  missing(name: string): string;
-  /** Tells the container's own program to end. */
-  stopMain(): void;
-  /** The last program of which nothing is known. */
-  guessed: Guessed | undefined;
-}
+import type { ProgramProcess } from './process.ts';
 
 /** Servers by which images are known: they take the foreground, at the ports of their image. */
 export const SERVER_PROGRAMS = new Set([

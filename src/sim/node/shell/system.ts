@@ -1,32 +1,9 @@
 // Small programs that tell of the machine, its processes and its disks, with the output of busybox.
 import { readArgs } from '../../../base/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
-import type { ServicesView } from '../machine/services.ts';
 import { absolute } from './files.ts';
 import { globOf } from './globs.ts';
-import type { Tool, ToolProcess } from './tools.ts';
-
-/** A process of a container as it sees it itself; its own command is number 1. */
-export interface ProcessEntry {
-  readonly pid: number;
-  readonly parent: number;
-  readonly uid: number;
-  readonly command: string;
-  readonly cpuUs: number;
-  readonly memoryBytes: number;
-}
-/** What programs can find out about their machine. */
-export interface MachineView {
-  readonly cores: number;
-  readonly memoryBytes: number;
-  readonly usedBytes: number;
-  readonly diskBytes: number;
-  readonly diskUsedBytes: number;
-  readonly bootUnixUs: number;
-  readonly processes: readonly ProcessEntry[];
-  /** Its services; absent in containers. */
-  readonly node?: ServicesView;
-}
+import type { MachineView, ProcessEntry, Tool, ToolProcess } from './process.ts';
 /** Where nobody has said what the machine is like. */
 export const NO_MACHINE: MachineView = {
   cores: 1,

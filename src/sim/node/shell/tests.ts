@@ -2,7 +2,7 @@
 import { COMPARISONS } from '../../../base/programs/comparisons.ts';
 import { expressionSource } from '../../../base/programs/sed.ts';
 import { absolute } from './files.ts';
-import type { Tool, ToolProcess } from './tools.ts';
+import type { Tool, ToolProcess } from './process.ts';
 
 /** The words make no sense. */
 class Mistake extends Error {}

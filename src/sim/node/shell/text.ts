@@ -3,7 +3,7 @@ import { filesOf, filters, isInPlace } from '../../../base/programs/filters.ts';
 import type { Filtered } from '../../../base/programs/filters.ts';
 import { complain, missing, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
-import type { ToolProcess } from './tools.ts';
+import type { ToolProcess } from './process.ts';
 
 /** Everything that can be read. */
 export function readAll(process: ToolProcess): string {

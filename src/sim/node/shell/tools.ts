@@ -3,7 +3,6 @@ import { formatted, unescaped } from '../../../base/programs/printf.ts';
 import { counted, filters } from '../../../base/programs/filters.ts';
 import { complain, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
-import type { Files } from './files.ts';
 import { change, CHANGING_TOOLS } from './changes.ts';
 import { date } from './dates.ts';
 import { cat, filter, follow, readAll } from './text.ts';
@@ -11,46 +10,11 @@ import { packTar, unpackTar } from './tar.ts';
 import type { TarEntry } from './tar.ts';
 import { ls, readlink, stat } from './listing.ts';
 import { chmod, chown } from './owners.ts';
-import type { UserView } from './access.ts';
+import type { Tool, ToolProcess } from './process.ts';
 import { expr, test } from './tests.ts';
 import { SYSTEM_TOOLS } from './system.ts';
-import type { MachineView } from './system.ts';
-
-/** What a program finds: its files and streams, and where it runs. */
-export interface ToolProcess {
-  readonly nowUs: number;
-  readonly files: Files;
-  readonly folder: string;
-  readonly hostname: string;
-  /** When the container started, in microseconds since 1970. */
-  readonly startedUnixUs: number;
-  readonly hasTar: boolean;
-  /** The name of the container's image, with its tag; '' if nobody knows. */
-  readonly image: string;
-  /** Nothing it does counts any more: it waits, was interrupted or has to end. */
-  readonly over: boolean;
-  emit(text: string, to?: 'out' | 'err'): void;
-  /** The next part of what can be read; undefined at the end, or when `over`. */
-  chunk(): string | undefined;
-  /** Time passes, unless it is interrupted. */
-  pass(us: number): void;
-  /** Runs until it is stopped. */
-  goOn(): void;
-  /** Takes ever more memory, until it is ended for that. */
-  hoard(): void;
-  /** What was handed down to it, by name. */
-  readonly environment: ReadonlyMap<string, string>;
-  /** Whom it runs as. */
-  readonly user: UserView;
-  isCapable(of: string): boolean;
-  hasProgram(name: string): boolean;
-  /** The machine and the container's processes, as of now. */
-  readonly machine: MachineView;
-}
 
 const NOT_FOUND = 127;
-
-export type Tool = (args: readonly string[], process: ToolProcess, name: string) => number;
 
 const TOOLS: Readonly<Record<string, Tool>> = {
   ...SYSTEM_TOOLS,

@@ -1,8 +1,4 @@
-/** A variable of the environment. */
-export interface Variable {
-  readonly name: string;
-  readonly value: string;
-}
+import type { Variable } from '../../wire/cri.ts';
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

@@ -5,16 +5,14 @@ import type {
   DeviceAllocationConfiguration,
   DeviceClass,
   DeviceSelector,
-  DeviceSubRequest,
   DeviceTaint,
   DeviceToleration,
-  ExactDeviceRequest,
   ResourceResourceClaim,
 } from '../../api/generated/types.ts';
 import { selectsDevice } from '../../api/cel/device.ts';
 import { keyOf } from '../../api/meta.ts';
 import { constraintsOf, keepsConstraints } from './constraints.ts';
-import type { Constraint } from './constraints.ts';
+import type { Choice, Constraint, Wanted } from './constraints.ts';
 import { hasCounters } from './counters.ts';
 import type { Counters } from './counters.ts';
 import { commonSelector } from './inventory.ts';
@@ -44,25 +42,11 @@ export interface Means {
   classOf(name: string): DeviceClass | undefined;
 }
 
-/** One request in one of its forms: what it asks for, or an alternative. */
-interface Wanted {
-  /** `gpu`, or `gpu/large` for an alternative. */
-  readonly name: string;
-  readonly request: ExactDeviceRequest | DeviceSubRequest;
-  readonly isAdmin: boolean;
-}
-
 /** A request of a claim, with the forms that are tried one after the other. */
 interface Task {
   readonly claim: ResourceResourceClaim;
   readonly constraints: readonly Constraint[];
   readonly forms: readonly Wanted[];
-}
-
-export interface Choice {
-  readonly claim: ResourceResourceClaim;
-  readonly wanted: Wanted;
-  readonly device: PlacedDevice;
 }
 
 function tasksOf(claim: ResourceResourceClaim): readonly Task[] {

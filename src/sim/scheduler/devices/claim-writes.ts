@@ -4,7 +4,7 @@ import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { CLAIM_FINALIZER, reservedFor } from '../../api/resource-claims.ts';
-import type { BindWrite } from '../framework/plugin.ts';
+import type { BindWrite } from '../framework/attempt.ts';
 
 const STATUS = 'resourceclaims/status';
 

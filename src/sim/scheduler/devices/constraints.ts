@@ -1,7 +1,12 @@
 // What devices of one claim must have in common, or must not (models the constraints of the structured allocator).
-import type { DeviceAttribute, DeviceConstraint } from '../../api/generated/types.ts';
+import type {
+  DeviceAttribute,
+  DeviceConstraint,
+  DeviceSubRequest,
+  ExactDeviceRequest,
+  ResourceResourceClaim,
+} from '../../api/generated/types.ts';
 import { qualifiedParts } from '../../api/cel/device.ts';
-import type { Choice } from './allocator.ts';
 import type { PlacedDevice } from './inventory.ts';
 
 export interface Constraint {
@@ -47,4 +52,18 @@ export function keepsConstraints(
         (valueOf(other.device, constraint.attribute) === value) === constraint.isSame,
     );
   });
+}
+
+/** One request in one of its forms: what it asks for, or an alternative. */
+export interface Wanted {
+  /** `gpu`, or `gpu/large` for an alternative. */
+  readonly name: string;
+  readonly request: ExactDeviceRequest | DeviceSubRequest;
+  readonly isAdmin: boolean;
+}
+
+export interface Choice {
+  readonly claim: ResourceResourceClaim;
+  readonly wanted: Wanted;
+  readonly device: PlacedDevice;
 }

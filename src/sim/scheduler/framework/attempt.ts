@@ -1,5 +1,6 @@
 // The record of one attempt to schedule a pod: the decision, and on request the whole table behind it. Plain data.
-import type { BindWrite, Victims } from './plugin.ts';
+import type { ApiObject } from '../../api/meta.ts';
+import type { PodInfo } from '../pod-info.ts';
 import type { Code } from './status.ts';
 
 export interface PluginVerdict {
@@ -155,4 +156,32 @@ export interface Attempt {
   readonly unschedulablePlugins: readonly string[];
   readonly preemption?: PreemptionOutcome;
   readonly detail?: AttemptDetail;
+}
+
+export interface Victims {
+  readonly node: string;
+  /** Pods to evict, the most important first. */
+  readonly pods: readonly PodInfo[];
+  readonly pdbViolations: number;
+}
+
+/** A node where preemption would work. */
+export interface Candidate extends Victims {
+  /** Pods that were looked at and may stay. */
+  readonly reprieved: readonly PodInfo[];
+  readonly highestPriority: number;
+  /** Of the victims' priorities, each shifted to be positive. */
+  readonly prioritySum: number;
+  /** Of the most important victims the first to start, in microseconds since 1970; undefined: not started yet. */
+  readonly earliestStartUs: number | undefined;
+}
+
+/** A write to the API server that a binding cycle makes, in order. */
+export interface BindWrite {
+  readonly verb: 'create' | 'update';
+  /** Plural of the resource, and its subresource: `pods/binding` for the binding itself. */
+  readonly resource: string;
+  readonly object: ApiObject;
+  /** It gives devices to a claim: nobody else may get them from now on. */
+  readonly allocates?: true;
 }

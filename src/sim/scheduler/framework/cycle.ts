@@ -6,9 +6,18 @@ import type { PodMemo } from '../node-memo.ts';
 import { PASSED, ScoreMemo } from '../node-memo.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { schedulingPart } from '../pod-info.ts';
-import type { Collision, PluginVerdict, PreemptionDetail, PreemptionOutcome, PreFilterRow, Verdict } from './attempt.ts';
+import type {
+  BindWrite,
+  Candidate,
+  Collision,
+  PluginVerdict,
+  PreFilterRow,
+  PreemptionDetail,
+  PreemptionOutcome,
+  Verdict,
+} from './attempt.ts';
 import type { Entry, FilterPlugin, Framework, ScoreEntry } from './framework.ts';
-import type { BindWrite, Candidate, Handle, Plugin, PostFilterContext, PostFilterResult, PreScoreResult } from './plugin.ts';
+import type { Handle, Plugin, PostFilterContext, PostFilterResult, PreScoreResult } from './plugin.ts';
 import type { Code, Status } from './status.ts';
 import { isRejected, messageOf, status, unresolvable } from './status.ts';
 

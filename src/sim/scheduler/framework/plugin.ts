@@ -1,14 +1,13 @@
 // The one interface of a scheduler plugin. A plugin implements the extension points it needs; a new one is a file in
 // plugins/ and a line in plugins/index.ts. Plugins are pure: they read the cluster through the handle and answer.
 import type { Pod } from '../../api/generated/types.ts';
-import type { ApiObject } from '../../api/meta.ts';
 import type { SchedulerCache } from '../cache.ts';
 import type { AssumedClaims } from '../devices/assumed-claims.ts';
 import type { Listers } from '../listers.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { TieBreaker } from './tie-breaker.ts';
-import type { Collision, Normalization, PreemptionDetail, ScoreTerm } from './attempt.ts';
+import type { BindWrite, Candidate, Collision, Normalization, PreemptionDetail, ScoreTerm, Victims } from './attempt.ts';
 import type { EventRegistration } from './events.ts';
 import type { Code, Status } from './status.ts';
 
@@ -44,24 +43,6 @@ export interface PreFilterResult<F> {
 export interface PreScoreResult<S> {
   readonly status?: Status;
   readonly state?: S;
-}
-
-export interface Victims {
-  readonly node: string;
-  /** Pods to evict, the most important first. */
-  readonly pods: readonly PodInfo[];
-  readonly pdbViolations: number;
-}
-
-/** A node where preemption would work. */
-export interface Candidate extends Victims {
-  /** Pods that were looked at and may stay. */
-  readonly reprieved: readonly PodInfo[];
-  readonly highestPriority: number;
-  /** Of the victims' priorities, each shifted to be positive. */
-  readonly prioritySum: number;
-  /** Of the most important victims the first to start, in microseconds since 1970; undefined: not started yet. */
-  readonly earliestStartUs: number | undefined;
 }
 
 export interface PostFilterResult {
@@ -101,16 +82,6 @@ export interface PostFilterContext {
   /** Simulates that a pod joins or leaves `node`, which must be a copy. Exact inverses. */
   addPod(added: PodInfo, node: NodeInfo): void;
   removePod(removed: PodInfo, node: NodeInfo): void;
-}
-
-/** A write to the API server that a binding cycle makes, in order. */
-export interface BindWrite {
-  readonly verb: 'create' | 'update';
-  /** Plural of the resource, and its subresource: `pods/binding` for the binding itself. */
-  readonly resource: string;
-  readonly object: ApiObject;
-  /** It gives devices to a claim: nobody else may get them from now on. */
-  readonly allocates?: true;
 }
 
 /** A pod in the scheduling queue, as QueueSort sees it. */

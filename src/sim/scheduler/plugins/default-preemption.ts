@@ -1,8 +1,8 @@
 import { findCondition } from '../../api/conditions.ts';
 import type { PodDisruptionBudget } from '../../api/generated/types.ts';
-import type { Refusal } from '../framework/attempt.ts';
+import type { Candidate, Refusal } from '../framework/attempt.ts';
 import { countRefusals, fitErrorMessage } from '../fit-error.ts';
-import type { Candidate, Plugin, PostFilterContext, PostFilterResult } from '../framework/plugin.ts';
+import type { Plugin, PostFilterContext, PostFilterResult } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
 import { unresolvable, unschedulable } from '../framework/status.ts';
 import { NodeInfo } from '../node-info.ts';

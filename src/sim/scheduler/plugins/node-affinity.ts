@@ -4,7 +4,8 @@ import { Action } from '../framework/events.ts';
 import type { Plugin, PreFilterResult } from '../framework/plugin.ts';
 import { normalizeByMax } from '../framework/plugin.ts';
 import { status, unresolvable } from '../framework/status.ts';
-import { affinityCollisions, requiredNodeAffinityMatches } from '../node-affinity.ts';
+import { affinityCollisions } from '../node-affinity.ts';
+import { requiredNodeAffinityMatches } from '../../api/node-affinity.ts';
 import type { NodeAffinityArgs } from '../plugin-args.ts';
 
 const NAME = 'NodeAffinity';

@@ -9,7 +9,7 @@ import type { NodeInfo } from '../node-info.ts';
 import type { NodeResourcesFitArgs } from '../plugin-args.ts';
 import type { PodInfo } from '../pod-info.ts';
 import { podInfoOf } from '../pod-info.ts';
-import { amountOf, CPU_AND_MEMORY, podRequests } from '../resources.ts';
+import { amountOf, CPU_AND_MEMORY, podRequests } from '../../api/resource-requests.ts';
 import { fitScorer } from '../scoring-strategy.ts';
 
 const NAME = 'NodeResourcesFit';

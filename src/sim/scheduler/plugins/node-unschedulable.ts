@@ -2,7 +2,7 @@ import type { Node, Pod, Taint } from '../../api/generated/types.ts';
 import { Action } from '../framework/events.ts';
 import type { Plugin } from '../framework/plugin.ts';
 import { unresolvable } from '../framework/status.ts';
-import { toleratedByAny } from '../taints.ts';
+import { toleratedByAny } from '../../api/taints.ts';
 
 const NAME = 'NodeUnschedulable';
 const REFUSAL = unresolvable(NAME, 'node(s) were unschedulable');

@@ -3,7 +3,7 @@ import { Action } from '../framework/events.ts';
 import type { Plugin } from '../framework/plugin.ts';
 import { normalizeByMax } from '../framework/plugin.ts';
 import { unresolvable } from '../framework/status.ts';
-import { hasForbiddingTaint, toleratedByAny } from '../taints.ts';
+import { hasForbiddingTaint, toleratedByAny } from '../../api/taints.ts';
 
 const NAME = 'TaintToleration';
 const REFUSAL = unresolvable(NAME, 'node(s) had untolerated taint(s)');

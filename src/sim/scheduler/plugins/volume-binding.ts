@@ -10,9 +10,9 @@ import type {
 import type { ApiObject } from '../../api/meta.ts';
 import { value } from '../../api/quantity.ts';
 import { SELECTED_NODE, claimsOfPod, foreignClaim, storageClassOf } from '../../api/volumes.ts';
-import type { Collision } from '../framework/attempt.ts';
+import type { BindWrite, Collision } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
-import type { BindWrite, Handle, Plugin, PreFilterResult } from '../framework/plugin.ts';
+import type { Handle, Plugin, PreFilterResult } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
 import { status, unresolvable } from '../framework/status.ts';
 import type { NodeInfo } from '../node-info.ts';

@@ -1,7 +1,7 @@
 // Plays recorded exchanges against a simulated API server, through the translation that real HTTP clients reach it by.
 import { isObject } from '../../../base/is-object.ts';
 import { parseTime } from '../../../base/time.ts';
-import type { HttpResponse } from '../../../sim/apiserver/http/present.ts';
+import type { HttpResponse } from '../../../sim/rest/present.ts';
 import type { Credentials } from '../../../sim/wire/api.ts';
 import { impersonation } from '../../../server/credentials.ts';
 import { exchange } from '../../../server/exchange.ts';

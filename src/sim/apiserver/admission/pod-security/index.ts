@@ -12,7 +12,7 @@ import { jsonEqual } from '../../../api/json-equal.ts';
 import type { ApiObject, FieldError } from '../../../api/meta.ts';
 import { controllerOf } from '../../../api/meta.ts';
 import { resourceOf, warn } from '../../call.ts';
-import { Refusal, invalid } from '../../status.ts';
+import { Refusal, invalid } from '../../../api/status.ts';
 import { forbid, lookUp, lookUpAll } from '../plugin.ts';
 import type { AdmissionPlugin, Attributes } from '../plugin.ts';
 import { CHECKS } from './checks.ts';

@@ -11,7 +11,7 @@ import { resourceOf } from '../../call.ts';
 import { merge, typeOf } from '../../managed-fields/typed.ts';
 import { atomicsIn, misfit } from '../../managed-fields/validate.ts';
 import type { Resource } from '../../scheme.ts';
-import { Refusal, forbidden, internalError } from '../../status.ts';
+import { Refusal, forbidden, internalError } from '../../../api/status.ts';
 import { asStored, asVersion } from '../../stored-versions.ts';
 import type { AdmissionPlugin } from '../plugin.ts';
 import { meetsConditions, run } from './evaluation.ts';

@@ -2,7 +2,7 @@
 // and bindings).
 import type { Json, ParamKind, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../../../api/generated/types.ts';
 import { splitGroupVersion } from '../../../api/decode-body.ts';
-import { goValue } from '../../../api/go-format.ts';
+import { goValue } from '../../../../go/format.ts';
 import { jsonEqual } from '../../../api/json-equal.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { resourceOf } from '../../call.ts';
@@ -10,7 +10,7 @@ import type { Call, User } from '../../call.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Server } from '../../server.ts';
 import { authorize } from '../../stages/authorization/authorizer.ts';
-import { Refusal, invalid } from '../../status.ts';
+import { Refusal, invalid } from '../../../api/status.ts';
 import { MUTATING, VALIDATING } from './lookup.ts';
 
 /** Checks a new or changed policy or binding. Throws Refusal (422). */

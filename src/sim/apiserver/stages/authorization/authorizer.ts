@@ -1,31 +1,9 @@
 // The question "may this user do that?", and the authorizers that answer it (--authorization-mode).
 import type { User } from '../../call.ts';
-import type { AuthorizationMode } from '../../config.ts';
 import type { Server } from '../../server.ts';
+import type { Attributes, Decision } from './attributes.ts';
 import { nodeDecision } from './node.ts';
 import { rbacDecision, rbacPathDecision } from './rbac.ts';
-import type { PolicyRule } from './rules.ts';
-
-/** What is asked (authorizer.Attributes). `name` comes from the path or a field selector on metadata.name. */
-export interface Attributes {
-  readonly user: User;
-  readonly verb: string;
-  readonly group: string;
-  readonly version: string;
-  readonly resource: string;
-  readonly subresource: string;
-  readonly namespace: string;
-  readonly name: string;
-  readonly fieldSelector: string | undefined;
-}
-
-/** `reason` says what allowed it, or why an authorizer had no opinion; `rule` is the rule of the role that did. */
-export interface Decision {
-  readonly allowed: boolean;
-  readonly authorizer: 'group' | AuthorizationMode | 'none';
-  readonly reason: string;
-  readonly rule?: PolicyRule;
-}
 
 const MASTERS: Decision = { allowed: true, authorizer: 'group', reason: 'system:masters' };
 const NO_OPINION: Decision = { allowed: false, authorizer: 'none', reason: '' };

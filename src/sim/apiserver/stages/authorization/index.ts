@@ -3,9 +3,9 @@ import { namespaceOf, record } from '../../call.ts';
 import type { Call, User } from '../../call.ts';
 import type { StageOutcome } from '../../explanations.ts';
 import type { Server } from '../../server.ts';
-import { Refusal, failure, forbidden } from '../../status.ts';
+import { Refusal, failure, forbidden } from '../../../api/status.ts';
 import { authorize, forbiddenText, pathDecision } from './authorizer.ts';
-import type { Attributes, Decision } from './authorizer.ts';
+import type { Attributes, Decision } from './attributes.ts';
 import type { PolicyRule } from './rules.ts';
 
 /** Asks whether the user may do this. Throws Refusal (403). */

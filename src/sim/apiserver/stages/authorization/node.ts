@@ -4,7 +4,7 @@ import { configMapsOf, secretsOf } from '../../../api/pod-references.ts';
 import { parseFieldSelector } from '../../../api/selectors.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Server } from '../../server.ts';
-import type { Attributes, Decision } from './authorizer.ts';
+import type { Attributes, Decision } from './attributes.ts';
 import { bootstrapObjects, ruleAllows } from './rules.ts';
 import type { PolicyRule } from './rules.ts';
 

@@ -2,7 +2,7 @@ import type { User } from '../../call.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Server } from '../../server.ts';
 import type { WatchCache } from '../../watch-cache.ts';
-import type { Attributes, Decision } from './authorizer.ts';
+import type { Attributes, Decision } from './attributes.ts';
 import { bootstrapObjects, pathAllowed, ruleAllows } from './rules.ts';
 import type { AnyBinding, AnyRole, PolicyRule, RbacObjects } from './rules.ts';
 

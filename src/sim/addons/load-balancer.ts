@@ -1,0 +1,134 @@
+// The load balancers of a cloud: machines of the provider's, outside of the cluster. Each has an address, and passes connections
+// on to the nodes as they come, so that the rules of kube-proxy find that address there (ipMode VIP). Answers go back directly.
+import type { JsonObject } from '../api/generated/types.ts';
+import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
+import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
+import type { NetDial } from '../wire/network.ts';
+import { LOAD_BALANCER, cniId } from '../wire/actors.ts';
+import type {
+  Balanced,
+  CloudRequest,
+  CloudResponse,
+  EnsureLoadBalancer,
+  HealthCheck,
+  HealthCheckResponse,
+  LoadBalancerCall,
+} from '../wire/cloud.ts';
+
+/** Addresses for documentation (RFC 5737): nobody has them. */
+export const PUBLIC_RANGE = '203.0.113.0/24';
+/** A balancer takes seconds to make; to change or to take down, less. */
+const CREATE_US = 3_500_000;
+const CHANGE_US = 400_000;
+const READ_US = 50_000;
+
+interface Balancer extends Omit<EnsureLoadBalancer, 'type'>, Balanced {
+  /** Before it is made it takes no connections. */
+  readonly fromUs: number;
+}
+export interface LoadBalancerState {
+  /** By name. */
+  readonly balancers: Map<string, Balancer>;
+  /** Connections for which it is being found out which nodes have a pod. */
+  readonly waiting: Map<number, NetDial>;
+  /** The last address given out: the next is another, so that nobody is mistaken for who had it before. */
+  last: number;
+  nextId: number;
+}
+type Message = StartMessage | CloudRequest | NetDial | HealthCheckResponse;
+
+function receive(state: LoadBalancerState, message: Message, ctx: Context): void {
+  switch (message.type) {
+    case 'start':
+      return;
+    case 'cloud-request':
+      return answer(state, message, ctx);
+    case 'net-dial':
+      return balance(state, message, ctx);
+    case 'health-check-response':
+      return onHealth(state, message, ctx);
+  }
+}
+
+function answer(state: LoadBalancerState, { tag, call }: CloudRequest, ctx: Context): void {
+  const { code, body, afterUs } = carryOut(state, call as LoadBalancerCall, ctx.nowUs);
+  const response: CloudResponse = { type: 'cloud-response', tag, code, body };
+  ctx.send(ctx.from, response, afterUs);
+}
+
+interface Outcome {
+  readonly code: number;
+  readonly body: JsonObject;
+  readonly afterUs: number;
+}
+const failed = (code: number, message: string): Outcome => ({ code, body: { message }, afterUs: READ_US });
+
+function carryOut(state: LoadBalancerState, call: LoadBalancerCall, nowUs: number): Outcome {
+  const known = state.balancers.get(call.name);
+  if (call.type === 'ensure-load-balancer') {
+    const address = known?.address ?? freeAddress(state);
+    if (address === undefined) return failed(409, 'the quota of external addresses is used up');
+    const afterUs = known ? CHANGE_US : CREATE_US;
+    state.balancers.set(call.name, { ...call, address, fromUs: known?.fromUs ?? nowUs + afterUs });
+    return { code: 200, body: { address }, afterUs };
+  }
+  if (!known) return failed(404, `load balancer ${call.name} not found`);
+  if (call.type === 'update-load-balancer') state.balancers.set(call.name, { ...known, nodes: call.nodes });
+  if (call.type === 'delete-load-balancer') state.balancers.delete(call.name);
+  return { code: 200, body: { address: known.address }, afterUs: call.type === 'get-load-balancer' ? READ_US : CHANGE_US };
+}
+
+function freeAddress(state: LoadBalancerState): string | undefined {
+  const range = rangeOf(PUBLIC_RANGE);
+  if (!range) return undefined;
+  const taken = new Set([...state.balancers.values()].map(({ address }) => parseAddress(address)));
+  const count = range.last - range.first + 1;
+  for (let i = 0; i < count; i++) {
+    const address = range.first + ((Math.max(state.last, range.first - 1) + 1 - range.first + i) % count);
+    if (taken.has(address)) continue;
+    state.last = address;
+    return formatAddress(address);
+  }
+  return undefined;
+}
+
+/** A connection that no balancer takes, or no node, is not answered. */
+function balance(state: LoadBalancerState, dial: NetDial, ctx: Context): void {
+  const balancer = balancerFor(state, dial, ctx.nowUs);
+  const node = balancer?.ports.includes(dial.dial.port) && oneOf(balancer.nodes, ctx);
+  if (!balancer || !node) return;
+  if (!balancer.onlyLocal) return void ctx.send(node, dial);
+  const check: HealthCheck = { type: 'health-check', requestId: state.nextId++, service: balancer.service };
+  state.waiting.set(check.requestId, dial);
+  ctx.send(node, check);
+}
+
+function balancerFor({ balancers }: LoadBalancerState, { dial }: NetDial, nowUs: number): Balancer | undefined {
+  return [...balancers.values()].find(({ address, fromUs }) => address === dial.host && fromUs <= nowUs);
+}
+
+/** Machines that are off are found out before. */
+function oneOf(nodes: readonly string[], ctx: Context): ActorId | undefined {
+  const up = nodes.map(cniId).filter((node) => ctx.exists(node));
+  return up.length > 1 ? up[ctx.random.below(up.length)] : up[0];
+}
+
+function onHealth(state: LoadBalancerState, { requestId, healthy }: HealthCheckResponse, ctx: Context): void {
+  const dial = state.waiting.get(requestId);
+  state.waiting.delete(requestId);
+  const balancer = dial && balancerFor(state, dial, ctx.nowUs);
+  const node =
+    balancer &&
+    oneOf(
+      balancer.nodes.filter((each) => healthy.includes(each)),
+      ctx,
+    );
+  if (dial && node) ctx.send(node, dial);
+}
+
+export const loadBalancer: Actor<LoadBalancerState, Message> = {
+  kind: LOAD_BALANCER,
+  init: () => ({ balancers: new Map(), waiting: new Map(), last: 0, nextId: 1 }),
+  receive,
+  clone: (state) => ({ ...state, balancers: new Map(state.balancers), waiting: new Map(state.waiting) }),
+};

@@ -1,0 +1,64 @@
+// What a pod asks for in all (models component-helpers resource.PodRequests and PodLimits).
+import type { Container, ContainerStatus, Pod, PodSpec } from '../generated/types.ts';
+import { add, amountsOf, listOf, max } from './resource-list.ts';
+import type { Amounts } from './resource-list.ts';
+
+type Part = 'requests' | 'limits';
+
+/** Containers and sidecars run together; init containers one after another, beside the sidecars started before them. */
+export function podAmounts(spec: PodSpec, part: Part): Amounts {
+  let sum: Amounts = new Map();
+  for (const container of spec.containers) sum = add(sum, of(container, part));
+  let sidecars: Amounts = new Map();
+  let starting: Amounts = new Map();
+  for (const container of spec.initContainers ?? []) {
+    const own = of(container, part);
+    if (container.restartPolicy === 'Always') {
+      sum = add(sum, own);
+      sidecars = add(sidecars, own);
+      starting = max(starting, sidecars);
+    } else starting = max(starting, add(own, sidecars));
+  }
+  const total = new Map(max(sum, starting));
+  for (const [name, quantity] of amountsOf(spec.resources?.[part])) total.set(name, quantity);
+  return addOverhead(total, spec, part);
+}
+
+/** The same of a pod that may be resized in place: while it is, the larger of what a container has and will have counts. */
+export function heldAmounts({ spec, status }: Pod, part: Part): Amounts {
+  if (!spec) return new Map();
+  const isInfeasible = status?.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible') ?? false;
+  const held = (container: Container, statuses: readonly ContainerStatus[] = []): Container => {
+    const found = statuses.find(({ name }) => name === container.name);
+    if (!found?.resources || found.resources === container.resources) return container;
+    const lists = [
+      found.resources[part],
+      part === 'requests' ? found.allocatedResources : undefined,
+      isInfeasible ? undefined : container.resources?.[part],
+    ];
+    return { ...container, resources: { [part]: listOf(lists.map(amountsOf).reduce((a, b) => max(a, b))) } };
+  };
+  const initContainers = spec.initContainers?.map((container) =>
+    container.restartPolicy === 'Always' ? held(container, status?.initContainerStatuses) : container,
+  );
+  return podAmounts(
+    {
+      ...spec,
+      containers: spec.containers.map((container) => held(container, status?.containerStatuses)),
+      ...(initContainers && { initContainers }),
+    },
+    part,
+  );
+}
+
+function of(container: Container, part: Part): Amounts {
+  return amountsOf(container.resources?.[part]);
+}
+
+/** Overhead counts against a limit only where there is one. */
+function addOverhead(total: Amounts, { overhead }: PodSpec, part: Part): Amounts {
+  if (!overhead) return total;
+  const amounts = amountsOf(overhead);
+  if (part === 'requests') return add(total, amounts);
+  return add(total, new Map([...amounts].filter(([name]) => total.has(name))));
+}

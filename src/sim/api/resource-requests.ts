@@ -1,0 +1,199 @@
+// How much a pod asks for: models component-helpers' resource.PodRequests and the scheduler's framework.Resource.
+import { findCondition } from './conditions.ts';
+import type { Container, ContainerStatus, Pod } from './generated/types.ts';
+import type { QuantityText } from './quantity.ts';
+import { milliValue, value } from './quantity.ts';
+
+export type ResourceList = { readonly [name: string]: QuantityText };
+
+/** What a container without a request counts for when nodes are scored (GetNonzeroRequests). */
+const DEFAULT_REQUESTS = { cpu: 100, memory: 200 * 1024 * 1024 } as const;
+type DefaultedResource = keyof typeof DEFAULT_REQUESTS;
+/** Count 100m and 200Mi for every container that names no cpu or memory request. */
+export const CPU_AND_MEMORY: readonly DefaultedResource[] = ['cpu', 'memory'];
+
+const NATIVE = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods']);
+
+/** Extended, huge page and attachable-volume resources: what the scheduler counts as plain integers. */
+export function isScalarResource(name: string): boolean {
+  if (NATIVE.has(name)) return false;
+  if (name.startsWith('hugepages-') || name.startsWith('attachable-volumes-')) return true;
+  if (name.startsWith('requests.')) return false;
+  return name.includes('/');
+}
+
+/** Pod-level requests exist for cpu, memory and huge pages only. */
+function isPodLevelResource(name: string): boolean {
+  return name === 'cpu' || name === 'memory' || name.startsWith('hugepages-');
+}
+
+/** Amounts by resource: thousandths of a cpu, bytes, and whole numbers for the rest. */
+export class Resources {
+  milliCPU = 0;
+  memory = 0;
+  ephemeralStorage = 0;
+  scalar: Map<string, number> | undefined = undefined;
+
+  get(name: string): number {
+    switch (name) {
+      case 'cpu':
+        return this.milliCPU;
+      case 'memory':
+        return this.memory;
+      case 'ephemeral-storage':
+        return this.ephemeralStorage;
+      default:
+        return this.scalar?.get(name) ?? 0;
+    }
+  }
+
+  set(name: string, amount: number): void {
+    switch (name) {
+      case 'cpu':
+        this.milliCPU = amount;
+        break;
+      case 'memory':
+        this.memory = amount;
+        break;
+      case 'ephemeral-storage':
+        this.ephemeralStorage = amount;
+        break;
+      default:
+        if (isScalarResource(name)) (this.scalar ??= new Map()).set(name, amount);
+    }
+  }
+
+  addList(list: ResourceList | undefined): void {
+    for (const name in list) this.set(name, this.get(name) + amountOf(name, list[name] ?? 0));
+  }
+
+  add(other: Resources): void {
+    this.milliCPU += other.milliCPU;
+    this.memory += other.memory;
+    this.ephemeralStorage += other.ephemeralStorage;
+    other.scalar?.forEach((amount, name) => this.set(name, this.get(name) + amount));
+  }
+
+  raiseTo(other: Resources): void {
+    this.milliCPU = Math.max(this.milliCPU, other.milliCPU);
+    this.memory = Math.max(this.memory, other.memory);
+    this.ephemeralStorage = Math.max(this.ephemeralStorage, other.ephemeralStorage);
+    other.scalar?.forEach((amount, name) => this.set(name, Math.max(this.get(name), amount)));
+  }
+}
+
+/** A quantity in the unit that the scheduler counts that resource in. */
+export function amountOf(name: string, quantity: QuantityText): number {
+  return name === 'cpu' ? milliValue(quantity) : value(quantity);
+}
+
+export interface RequestOptions {
+  /** What containers that name no such request count a default for. */
+  readonly nonMissing: readonly DefaultedResource[];
+  /** Let the pod's own spec.resources replace the sum of its containers. */
+  readonly podLevel: boolean;
+}
+
+function largestOf(...lists: readonly (ResourceList | undefined)[]): ResourceList {
+  const result: Record<string, QuantityText> = {};
+  for (const list of lists) {
+    for (const [name, quantity] of Object.entries(list ?? {})) {
+      const known = result[name];
+      if (known === undefined || amountOf(name, quantity) > amountOf(name, known)) result[name] = quantity;
+    }
+  }
+  return result;
+}
+
+/** While resources are changed in place, the larger of old and new is held; an infeasible wish is not. */
+function heldRequests(pod: Pod, wanted: ResourceList | undefined, ...held: readonly (ResourceList | undefined)[]): ResourceList {
+  const pending = findCondition(pod.status?.conditions, 'PodResizePending');
+  return pending?.reason === 'Infeasible' ? largestOf(...held) : largestOf(wanted, ...held);
+}
+
+function containerRequests(pod: Pod, container: Container, statuses: readonly ContainerStatus[] | undefined): ResourceList | undefined {
+  const requests = container.resources?.requests;
+  if (statuses === undefined) return requests;
+  const status = statuses.find((s) => s.name === container.name);
+  if (status?.resources === undefined || isUnresized(status, container)) return requests;
+  return heldRequests(pod, requests, status.resources.requests, status.allocatedResources);
+}
+
+/** The kubelet reports the very resources of the spec: nothing is under way. */
+function isUnresized({ resources, allocatedResources }: ContainerStatus, container: Container): boolean {
+  return resources === container.resources && (allocatedResources === undefined || allocatedResources === resources?.requests);
+}
+
+/** Whether a pod asks for what its spec says and nothing else: no container's status holds other resources. */
+export function requestsFollowSpec({ spec, status }: Pod): boolean {
+  if (status?.resources !== undefined) return false;
+  for (const each of status?.initContainerStatuses ?? []) if (each.resources !== undefined) return false;
+  for (const each of status?.containerStatuses ?? []) {
+    const container = each.resources === undefined ? undefined : spec?.containers.find(({ name }) => name === each.name);
+    if (container && !isUnresized(each, container)) return false;
+  }
+  return true;
+}
+
+function totalOf(list: ResourceList | undefined, options: RequestOptions): Resources {
+  const total = new Resources();
+  total.addList(list);
+  for (const name of options.nonMissing) if (list?.[name] === undefined) total.set(name, DEFAULT_REQUESTS[name]);
+  return total;
+}
+
+/** Init containers run one by one, beside the sidecars started before them: the pod needs the largest moment. */
+function addInitContainers(total: Resources, pod: Pod, options: RequestOptions): void {
+  const sidecars = new Resources();
+  const peak = new Resources();
+  for (const container of pod.spec?.initContainers ?? []) {
+    const sidecar = container.restartPolicy === 'Always';
+    const own = totalOf(
+      sidecar ? containerRequests(pod, container, pod.status?.initContainerStatuses) : container.resources?.requests,
+      options,
+    );
+    if (sidecar) {
+      total.add(own);
+      sidecars.add(own);
+      peak.raiseTo(sidecars);
+    } else {
+      own.add(sidecars);
+      peak.raiseTo(own);
+    }
+  }
+  total.raiseTo(peak);
+}
+
+function applyPodLevel(total: Resources, pod: Pod): void {
+  const requests = pod.spec?.resources?.requests;
+  if (requests === undefined) return;
+  const { resources, allocatedResources } = pod.status ?? {};
+  const held = resources === undefined ? requests : heldRequests(pod, requests, resources.requests, allocatedResources);
+  for (const name in requests) if (isPodLevelResource(name)) total.set(name, amountOf(name, held[name] ?? 0));
+}
+
+/** The requests of a whole pod: containers, sidecars, init containers, pod-level requests and overhead. */
+export function podRequests(pod: Pod, options: RequestOptions): Resources {
+  const total = new Resources();
+  for (const container of pod.spec?.containers ?? []) {
+    total.add(totalOf(containerRequests(pod, container, pod.status?.containerStatuses), options));
+  }
+  if (pod.spec?.initContainers !== undefined) addInitContainers(total, pod, options);
+  if (options.podLevel) applyPodLevel(total, pod);
+  if (pod.spec?.overhead !== undefined) total.addList(pod.spec.overhead);
+  return total;
+}
+
+/**
+ * Requests with 100m and 200Mi for containers that name none. A pod with requests of its own counts such a default only
+ * for what neither it nor any of its containers names.
+ */
+export function nonZeroRequests(pod: Pod): Resources {
+  const { resources, containers = [], initContainers = [], overhead } = pod.spec ?? {};
+  const own = Object.keys(resources?.requests ?? {}).some(isPodLevelResource);
+  const lists = own ? [overhead, ...[pod.spec, ...containers, ...initContainers].map((each) => each?.resources?.requests)] : [];
+  return podRequests(pod, {
+    nonMissing: CPU_AND_MEMORY.filter((name) => lists.every((list) => list?.[name] === undefined)),
+    podLevel: true,
+  });
+}

@@ -1,0 +1,109 @@
+// Which endpoints of a Service take connections on a node (models pkg/proxy: topology.go and endpointslicecache.go). The ways of
+// connections and the rules of kube-proxy are both made of it.
+import type { Endpoint, EndpointSlice, ServicePort } from '../api/generated/types.ts';
+
+export interface Target {
+  readonly address: string;
+  readonly port: number;
+  readonly node: string;
+}
+/** Where the connection begins. */
+export interface From {
+  readonly node: string;
+  readonly zone: string;
+}
+export interface Usable {
+  /** All that the slices name, ready or not. */
+  readonly all: readonly Target[];
+  /** Those that any node may use, as far as hints leave them to this one. */
+  readonly cluster: readonly Target[];
+  /** Those on this node, for traffic policy Local. */
+  readonly local: readonly Target[];
+  /** Whether any endpoint answers, on whichever node. */
+  readonly exists: boolean;
+}
+
+interface Known extends Target {
+  readonly endpoint: Endpoint;
+}
+
+const isReady = ({ endpoint: { conditions } }: Known): boolean => conditions?.ready !== false;
+/** The last resort while a Service is taken down: pods that still answer until they have ended. */
+const isLeaving = ({ endpoint: { conditions } }: Known): boolean => conditions?.serving !== false && conditions?.terminating === true;
+
+/** The endpoints behind a port, which the slices know by its name and protocol. */
+export function usableEndpoints(slices: readonly EndpointSlice[], port: Pick<ServicePort, 'name' | 'protocol'>, from: From): Usable {
+  const all = knownOf(slices, port);
+  const ready = all.filter(isReady);
+  const leaving = all.filter(isLeaving);
+  const near = ready.filter(({ node }) => node === from.node);
+  return {
+    all,
+    cluster: ready.length > 0 ? preferred(ready, from) : leaving,
+    local: near.length > 0 ? near : leaving.filter(({ node }) => node === from.node),
+    exists: ready.length + leaving.length > 0,
+  };
+}
+
+/** Nodes with an endpoint that takes connections, whatever the port. */
+export function readyNodes(slices: readonly EndpointSlice[]): readonly string[] {
+  const ready = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
+  return [...new Set(ready.map(({ nodeName = '' }) => nodeName))];
+}
+
+/** How many endpoints on a node take connections. */
+export function readyOn(slices: readonly EndpointSlice[], node: string): number {
+  const there = slices
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter((each) => each.nodeName === node && each.conditions?.ready !== false);
+  return new Set(there.flatMap(({ addresses }) => addresses)).size;
+}
+
+/** `10.244.1.2:80`, `[fd00::2]:80` */
+export function joinHostPort({ address, port }: Pick<Target, 'address' | 'port'>): string {
+  return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
+}
+
+/** `address:port` of what is ready behind a port of a Service, for those who ask pods directly. */
+export function readyAddresses(slices: readonly EndpointSlice[], { name = '' }: ServicePort): readonly string[] {
+  const ready = slices.flatMap(({ ports, endpoints }) => {
+    const port = ports?.find((each) => (each.name ?? '') === name)?.port;
+    return (endpoints ?? []).flatMap(({ addresses: [address], conditions }) =>
+      port && address !== undefined && conditions?.ready !== false ? [joinHostPort({ address, port })] : [],
+    );
+  });
+  return [...new Set(ready)].sort();
+}
+
+/** In the order of their texts, which is the order of the rules. While a pod moves between slices it stands in two of them. */
+function knownOf(
+  slices: readonly EndpointSlice[],
+  { name = '', protocol = 'TCP' }: Pick<ServicePort, 'name' | 'protocol'>,
+): readonly Known[] {
+  const known = new Map<string, Known>();
+  for (const { ports, endpoints } of slices) {
+    for (const { port } of ports?.filter((each) => each.name === name && each.protocol === protocol) ?? []) {
+      if (!port) continue;
+      for (const endpoint of endpoints ?? []) {
+        const [address] = endpoint.addresses;
+        if (address === undefined) continue;
+        const target = { address, port, node: endpoint.nodeName ?? '', endpoint };
+        const key = joinHostPort(target);
+        if (!known.has(key) || endpoint.conditions?.terminating !== true) known.set(key, target);
+      }
+    }
+  }
+  return [...known].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, target]) => target);
+}
+
+/** Hints hold only if every ready endpoint has one and at least one is for this node, or else for its zone. */
+function preferred(ready: readonly Known[], { node, zone }: From): readonly Known[] {
+  for (const [list, name] of [
+    ['forNodes', node],
+    ['forZones', zone],
+  ] as const) {
+    const hinted = ready.filter(({ endpoint }) => endpoint.hints?.[list]?.some((hint) => hint.name === name));
+    if (hinted.length > 0 && ready.every(({ endpoint }) => (endpoint.hints?.[list]?.length ?? 0) > 0)) return hinted;
+  }
+  return ready;
+}

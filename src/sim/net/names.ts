@@ -1,0 +1,76 @@
+// Names in a cluster (models the plugin kubernetes of CoreDNS). Where no DNS server is installed, network plugins know them as well.
+import type { EndpointSlice, Service } from '../api/generated/types.ts';
+
+const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
+const REVERSE = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa$/;
+const ALIASES_MAX = 8;
+
+/** What is known of the cluster. */
+export interface NameSource {
+  service(namespace: string, name: string): Service | undefined;
+  slices(namespace: string, service: string): readonly EndpointSlice[];
+  /** Of an address inside the cluster. */
+  servicesAt(address: string): readonly Service[];
+}
+export interface Found {
+  readonly name: string;
+  readonly addresses: readonly string[];
+  readonly service: Service | undefined;
+}
+
+export const isAddress = (host: string): boolean => ADDRESS.test(host);
+
+/** Under which a DNS server knows the name of an address. */
+export const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+
+/** The address that such a name asks for; undefined for other names. */
+function addressIn(name: string): string | undefined {
+  return REVERSE.exec(name)?.slice(1).reverse().join('.');
+}
+
+/** Tries the search domains of a pod first, as `ndots:5` makes it do for all short names. */
+export function lookUp(host: string, namespace: string, source: NameSource): Found | undefined {
+  if (isAddress(host)) return { name: host, addresses: [host], service: undefined };
+  const whole = host.replace(/\.$/, '').toLowerCase();
+  const domains = host.endsWith('.') ? [''] : [`.${namespace}.svc.${CLUSTER_DOMAIN}`, `.svc.${CLUSTER_DOMAIN}`, `.${CLUSTER_DOMAIN}`, ''];
+  for (const domain of domains) {
+    const found = recordOf(whole + domain, source);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+/**
+ * `NAME.NAMESPACE.svc.cluster.local`, with the name of a pod in front of it, or `1-2-3-4.NAMESPACE.pod.cluster.local`; of the
+ * address of a Service, its name.
+ */
+export function recordOf(name: string, source: NameSource, aliases = 0): Found | undefined {
+  const address = addressIn(name);
+  if (address !== undefined) return serviceAt(address, source);
+  const [, labels = '', namespace = '', kind] = new RegExp(`^(.+)\\.([^.]+)\\.(svc|pod)\\.${CLUSTER_DOMAIN}$`).exec(name) ?? [];
+  if (kind === 'pod')
+    return /^\d+-\d+-\d+-\d+$/.test(labels) ? { name, addresses: [labels.replaceAll('-', '.')], service: undefined } : undefined;
+  const [serviceName = '', hostname, ...more] = labels.split('.').reverse();
+  const service = kind === undefined || more.length > 0 ? undefined : source.service(namespace, serviceName);
+  if (!service) return undefined;
+  const { type, externalName = '', clusterIP = '' } = service.spec ?? {};
+  if (type === 'ExternalName') return aliases < ALIASES_MAX ? recordOf(externalName, source, aliases + 1) : undefined;
+  const addresses = hostname === undefined && clusterIP !== 'None' ? [clusterIP] : ofPods(source.slices(namespace, serviceName), hostname);
+  return addresses.length > 0 ? { name, addresses, service } : undefined;
+}
+
+function serviceAt(address: string, source: NameSource): Found | undefined {
+  const service = source.servicesAt(address).find(({ spec }) => spec?.clusterIP === address);
+  if (!service) return undefined;
+  return { name: `${service.metadata.name}.${service.metadata.namespace}.svc.${CLUSTER_DOMAIN}`, addresses: [address], service };
+}
+
+/** A headless service has the addresses of its pods: of those that are ready. */
+function ofPods(slices: readonly EndpointSlice[], hostname: string | undefined): readonly string[] {
+  return slices
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .filter((endpoint) => endpoint.conditions?.ready !== false && (hostname === undefined || endpoint.hostname === hostname))
+    .flatMap((endpoint) => endpoint.addresses);
+}
+
+export const CLUSTER_DOMAIN = 'cluster.local';

@@ -1,0 +1,90 @@
+// What an nginx that stands before pods does with a request: it answers by itself, or asks one of them.
+import type { Prng } from '../../base/prng.ts';
+import { headerOf, nginxPage, writeHttp } from './http-text.ts';
+import type { Header, HeaderChanges, HttpAsked } from '../wire/http.ts';
+import type { ProxyConfiguration } from '../wire/nginx.ts';
+
+export interface Asking {
+  readonly asked: HttpAsked;
+  /** The address that it comes from. */
+  readonly client: string;
+  readonly port: number;
+  /** Whether the client speaks TLS. */
+  readonly secure: boolean;
+  /** X-Request-ID. */
+  readonly id: string;
+  readonly random: Prng;
+}
+
+export interface OwnAnswer {
+  readonly status: OwnStatus;
+  /** Where to ask instead. */
+  readonly location?: string;
+  readonly upstream: string;
+}
+export interface PassOn {
+  readonly asked: HttpAsked;
+  /** `address:port` of pods that can answer. */
+  readonly addresses: readonly string[];
+  /** What the log calls them. */
+  readonly upstream: string;
+  readonly answerHeaders: HeaderChanges;
+}
+export type Decision = OwnAnswer | PassOn;
+
+/** What came of passing a request on; '' and 0 where it was not. */
+export interface Passed {
+  readonly upstream: string;
+  readonly address: string;
+  readonly tookUs: number;
+}
+
+/** The routing and logging of one kind of proxy. Add-ons register theirs with the container runtime. */
+export interface ProxyProgram<C extends ProxyConfiguration = ProxyConfiguration> {
+  readonly kind: C['kind'];
+  decide(configuration: C, asking: Asking): Decision;
+  logLine(unixUs: number, client: string, asked: HttpAsked, response: string, passed: Passed, requestId: string): string;
+}
+
+const REASONS = {
+  301: 'Moved Permanently',
+  302: 'Moved Temporarily',
+  303: 'See Other',
+  307: 'Temporary Redirect',
+  308: 'Permanent Redirect',
+  400: 'Bad Request',
+  404: 'Not Found',
+  500: 'Internal Server Error',
+  502: 'Bad Gateway',
+  503: 'Service Temporarily Unavailable',
+  504: 'Gateway Time-out',
+} as const;
+export type OwnStatus = keyof typeof REASONS;
+
+/** The page titles of nginx are its reasons, but for this one. */
+const TITLES: Partial<Record<OwnStatus, string>> = { 302: 'Found' };
+
+export function writeOwn({ status, location }: Omit<OwnAnswer, 'upstream'>, asked: HttpAsked, server: string, unixUs: number): string {
+  const reason = REASONS[status];
+  const body = nginxPage(`${status} ${TITLES[status] ?? reason}`, 'nginx');
+  return writeHttp({ status, reason, type: 'text/html', body, ...(location !== undefined && { location }) }, asked, server, unixUs);
+}
+
+/** An answer on its way back. */
+export function withHeaders(text: string, { set = [], add = [], remove = [] }: HeaderChanges): string {
+  const end = text.indexOf('\r\n\r\n');
+  const [first = '', ...lines] = text.slice(0, end).split('\r\n');
+  const gone = new Set([...set.map(({ name }) => name), ...remove].map((name) => name.toLowerCase()));
+  const kept = lines.filter((line) => !gone.has(line.slice(0, line.indexOf(':')).toLowerCase()));
+  const written = (headers: readonly Header[]): readonly string[] => headers.map(({ name, value }) => `${name}: ${value}`);
+  return [first, ...written(set), ...kept, ...written(add)].join('\r\n') + text.slice(end);
+}
+
+/** A request with other headers; what is added to one that is there follows it after a comma. */
+export function askedWith(asked: HttpAsked, { set = [], add = [], remove = [] }: HeaderChanges): HttpAsked {
+  const added = add.map(({ name, value }) => ({ name, value: [headerOf(asked, name.toLowerCase()), value].filter(Boolean).join(',') }));
+  const changed = [...set, ...added];
+  const gone = new Set([...changed.map(({ name }) => name), ...remove].map((name) => name.toLowerCase()));
+  const kept = asked.headers.filter(([name]) => !gone.has(name.toLowerCase()));
+  return { ...asked, headers: [...kept, ...changed.map(({ name, value }) => [name, value] as const)] };
+}

@@ -1,0 +1,37 @@
+// What a container's /etc/resolv.conf makes of a name: whom to ask, and for which whole names one after the other (models resolv.conf(5)).
+import type { Resolver } from '../wire/network.ts';
+
+export const DNS_PORT = 53;
+/** Where nothing is said, a server is looked for on the machine itself. */
+const LOCAL = ['127.0.0.1'];
+
+/** Nearly all pods of a namespace have the same text. */
+const known = new Map<string, Resolver>();
+const KNOWN_MAX = 1000;
+
+export function readResolver(text: string): Resolver {
+  let resolver = known.get(text);
+  if (resolver) return resolver;
+  if (known.size >= KNOWN_MAX) known.clear();
+  known.set(text, (resolver = resolverOf(text)));
+  return resolver;
+}
+
+function resolverOf(text: string): Resolver {
+  const lines = text.split('\n').map((line) => line.trim().split(/\s+/));
+  const valuesOf = (key: string): readonly (readonly string[])[] => lines.filter(([first]) => first === key).map(([, ...values]) => values);
+  const servers = valuesOf('nameserver').flatMap((values) => values.slice(0, 1));
+  return {
+    servers: servers.length > 0 ? servers : LOCAL,
+    searches: valuesOf('search').at(-1) ?? [],
+    ndots: Number(/^options\b.*\bndots:(\d+)/m.exec(text)?.[1] ?? 1),
+  };
+}
+
+/** In the order in which they are tried. */
+export function wholeNames(host: string, { searches, ndots }: Resolver): readonly string[] {
+  const name = host.toLowerCase();
+  if (name.endsWith('.')) return [name.slice(0, -1)];
+  const longer = searches.map((domain) => `${name}.${domain}`);
+  return name.split('.').length > ndots ? [name, ...longer] : [...longer, name];
+}
