@@ -5,7 +5,7 @@ import type { Pod } from '../sim/api/generated/types.ts';
 import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
-import { resolveImage } from '../sim/node/images/registry.ts';
+import { resolveImage } from '../catalog/images/registry.ts';
 
 /** Lists the images of a pod's containers as its spec names them. */
 export function imagesOf({ spec }: Pod): readonly string[] {

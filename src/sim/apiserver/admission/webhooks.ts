@@ -12,7 +12,7 @@ import type {
 import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseIp } from '../../api/validation/ip.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { pulledImage, resolveImage } from '../../node/images/registry.ts';
+import { pulledImage, resolveImage } from '../../../catalog/images/registry.ts';
 import { Refusal, internalError } from '../../api/status.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 import { forbid, lookUp, lookUpAll } from './plugin.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
-import { resolveImage } from './registry.ts';
+import { resolveImage } from '../../../catalog/images/registry.ts';
 import { NodeWorld } from '../testing.ts';
 
 describe('image names', () => {

@@ -1,7 +1,7 @@
 import type { Container, Pod } from '../../api/generated/types.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { findRepository } from '../../../catalog/images/aliases.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { formatPod } from './containers.ts';
 
 /** Official images whose own user has a name and no number; the others run as root. */

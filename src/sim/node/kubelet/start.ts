@@ -5,7 +5,7 @@ import type { Container, Pod, PodSpec } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { internalIpOf } from '../args.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { behaviorOf } from '../process/behavior.ts';
 import { podNames } from '../etc-files.ts';
 import { CLUSTER_DOMAIN } from '../../net/names.ts';

@@ -1,7 +1,7 @@
 // A stand-in listens on the ports that its Services name, which only the network plugin can see.
 import type { Pod, Service } from '../../api/generated/types.ts';
 import { hasLabels } from '../../api/selectors.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 
 /** Reports whether the pod runs a stand-in and a Service that selects the pod targets this port. */
 export function isStandInServicePort(pod: Pod | undefined, port: number, listServices: () => Iterable<Service>): boolean {

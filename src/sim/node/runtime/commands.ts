@@ -1,7 +1,7 @@
 // Commands that somebody runs in a container, and somebody at the streams of the container's own process. Both are worked out
 // anew when more was typed or something more is due.
 import type { Context } from '../../kernel/actor.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { AttachRequest, ExecRequest, StreamInput } from '../../wire/streams.ts';
 import type { NetDialResponse } from '../../wire/network.ts';
 import { execIn, planProcess } from '../process/process.ts';

@@ -1,7 +1,7 @@
 // Containers and their processes: create, start, stop, the end of a process, and connections of the kubelet.
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { KillContainer, SetMissingImages } from '../../wire/machine.ts';
 import type {
   ConnectRequest,

@@ -1,7 +1,7 @@
 // Ports of a pod, forwarded to somebody outside: each connection speaks to whatever listens in one of the pod's containers.
 import type { Context } from '../../kernel/actor.ts';
 import { keepsOpen, readHttp } from '../../net/http-text.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { netnsPath } from '../linux.ts';
 import type { PortForwardRequest, StreamInput } from '../../wire/streams.ts';
 import { speaksHttp } from '../process/server-programs.ts';

@@ -1,7 +1,7 @@
 // The machine itself, as if it was a container: who logs in to it is in its own file system, and sees all that runs on it. It is none of
 // the containers that the runtime lists.
 import { MACHINE_DNS } from '../etc-files.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
 import { NOT_STARTED, promptOf, surroundingsOf } from '../process/process.ts';

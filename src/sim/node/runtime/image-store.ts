@@ -1,8 +1,8 @@
 // The image store and pulls. A pull takes a round of requests to the registry plus the bytes over the node's link.
 import type { Context } from '../../kernel/actor.ts';
 import { fullName } from '../../../catalog/images/reference.ts';
-import { imageRefOf, notFound, resolveImage } from '../images/registry.ts';
-import type { FoundImage, MissingImage } from '../images/registry.ts';
+import { imageRefOf, notFound, resolveImage } from '../../../catalog/images/registry.ts';
+import type { FoundImage, MissingImage } from '../../../catalog/images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
 import { answer } from './state.ts';

@@ -2,7 +2,7 @@
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { LogOptions, ReadLogRequest } from '../../wire/streams.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';

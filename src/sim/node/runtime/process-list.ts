@@ -1,6 +1,6 @@
 // Which processes a container sees: its own, those of containers that share their processes with it, or all of the machine.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { SERVICES } from '../machine/services.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { HOST } from '../shell/files.ts';

@@ -1,6 +1,6 @@
 // What programs in a container find out about their machine and the processes beside them.
 import { randomId } from '../../../base/hex.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
 import { doingOf, surroundingsOf } from '../process/process.ts';

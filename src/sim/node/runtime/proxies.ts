@@ -5,7 +5,7 @@ import { INGRESS_NGINX, cniId } from '../../wire/actors.ts';
 import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
 import { withHeaders, writeOwn } from '../../net/proxying.ts';

@@ -3,7 +3,7 @@ import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { Ask } from '../shell/process.ts';
 import { answerOf, surroundingsOf } from '../process/process.ts';
 import type { Answer, Met } from '../process/process.ts';

@@ -1,6 +1,6 @@
 // The stop of a container: a signal, and SIGKILL when that was not enough.
 import type { Context } from '../../kernel/actor.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { StopContainerRequest } from '../../wire/cri.ts';
 import { farewellOf } from '../process/process.ts';
 import type { Farewell } from '../shell/shell.ts';

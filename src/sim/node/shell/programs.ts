@@ -2,7 +2,7 @@
 import { readArgs } from '../../../base/programs/args.ts';
 import { piTo } from '../../../base/programs/pi.ts';
 import { runPython } from '../../../base/programs/python.ts';
-import { pulledImage } from '../images/registry.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from './files.ts';
 import { runCode, runsCodeOfImage } from './interpreters.ts';

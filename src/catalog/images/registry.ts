@@ -1,13 +1,13 @@
 // Simulates the registries: whether a pull succeeds, and containerd's error if it does not.
-import { findRepository } from '../../../catalog/images/aliases.ts';
-import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
-import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
-import { lookUpImage, standIn } from '../../../catalog/images/lookup.ts';
-import type { ImageMistake } from '../../../catalog/images/lookup.ts';
-import { saysMissing } from '../../../catalog/images/mistakes.ts';
-import { hasStandIns } from '../../../catalog/images/option.ts';
-import { digestOf, parseImage } from '../../../catalog/images/reference.ts';
-import type { ImageReference } from '../../../catalog/images/reference.ts';
+import { findRepository } from './aliases.ts';
+import { CATALOGUE } from './catalogue.ts';
+import type { CatalogueImage } from './catalogue.ts';
+import { lookUpImage, standIn } from './lookup.ts';
+import type { ImageMistake } from './lookup.ts';
+import { saysMissing } from './mistakes.ts';
+import { hasStandIns } from './option.ts';
+import { digestOf, parseImage } from './reference.ts';
+import type { ImageReference } from './reference.ts';
 
 const registryOf = (repository: string): string => repository.slice(0, repository.indexOf('/'));
 
