@@ -14,9 +14,20 @@ import type { Benchmark, Derived, Result } from './lib.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as peer, derived as peerDerived } from './peer.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
+import { benchmarks as story } from './story.ts';
 
 /** Every module of benchmarks; a new one is a line here. */
-const BENCHMARKS: readonly Benchmark[] = [...cluster, ...endToEnd, ...page, ...peer, ...kernel, ...scheduler, ...apiFuzz, ...apiLoad];
+const BENCHMARKS: readonly Benchmark[] = [
+  ...cluster,
+  ...endToEnd,
+  ...story,
+  ...page,
+  ...peer,
+  ...kernel,
+  ...scheduler,
+  ...apiFuzz,
+  ...apiLoad,
+];
 const DERIVED: readonly Derived[] = [...clusterDerived, ...peerDerived];
 
 const OUT_DIR = '.cache/bench/code';

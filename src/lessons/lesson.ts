@@ -1,7 +1,7 @@
 // What a lesson is made of: plain data, both languages beside each other. A test solves every lesson in this way.
 import type { Language } from '../i18n/index.ts';
 import type { EtcdMembers } from '../state/config.ts';
-import type { FileText, UserInput } from '../protocol/index.ts';
+import type { FileText, UserInput, ViewId } from '../protocol/index.ts';
 
 /** In every language. What stands between backticks is code; a command of kubectl, curl or ssh can be run from where it stands. */
 export type Text = Readonly<Record<Language, string>>;
@@ -55,6 +55,10 @@ export interface Lesson {
   /** What one can do afterwards, in a sentence. */
   readonly about: Text;
   readonly nodes: number;
+  /** The view that shows its topic. It opens with the lesson. */
+  readonly view: ViewId;
+  /** For a first contact: the editor shows only the lesson's files, and the caption names the parts of the cluster until something moves. */
+  readonly introductory?: true;
   /** One, unless the lesson is about them. */
   readonly etcdMembers?: EtcdMembers;
   /** They are open in the editor from the beginning, the first one in front. */

@@ -7,6 +7,8 @@ interface ViewState {
   /** The view that is shown while the Scheduling view is closed. */
   readonly main: Exclude<ViewId, 'scheduling'>;
   readonly showSystem: boolean;
+  /** The kind of component that a tour is pointing at. */
+  readonly spotlight?: string | undefined;
 }
 
 export const useViews = create<ViewState>(() => ({ main: 'flow', showSystem: false }));

@@ -33,6 +33,7 @@ export const aFullDisk: Lesson = {
     'zh-CN': '节点的磁盘快满时会做什么，以及怎样不让一个 Pod 拖累其他 Pod。',
   },
   nodes: 3,
+  view: 'flow',
   files: [{ name: 'cache.yaml', text: CACHE }],
   before: [{ apply: 'cache.yaml' }],
   tasks: [

@@ -50,6 +50,7 @@ export const aLostName: Lesson = {
     'zh-CN': 'DNS 坏了。从发出查询的 Pod 开始，一路排查到本该应答的服务器。',
   },
   nodes: 3,
+  view: 'apps',
   files: [
     { name: 'shop.yaml', text: SHOP },
     { name: COREDNS_MANIFEST.name, text: COREDNS_MANIFEST.text.replace(...TYPO) },

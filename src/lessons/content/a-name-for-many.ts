@@ -46,6 +46,7 @@ export const aNameForMany: Lesson = {
   title: { en: 'One name for many pods', 'zh-CN': '多个 Pod，一个名字' },
   about: { en: 'What a Service is: a stable name for pods that come and go.', 'zh-CN': 'Service 是什么：Pod 来来去去，名字不变。' },
   nodes: 3,
+  view: 'apps',
   files: [{ name: 'shop.yaml', text: SHOP }],
   before: [],
   tasks: [

@@ -6,6 +6,7 @@ export const aNodeDies: Lesson = {
   title: { en: 'A node dies', 'zh-CN': '节点宕机' },
   about: { en: 'How the cluster notices, and why it takes its time.', 'zh-CN': '集群如何察觉，又为什么不着急。' },
   nodes: 3,
+  view: 'flow',
   files: [webServers(3)],
   before: [{ apply: 'servers.yaml' }],
   tasks: [

@@ -46,6 +46,7 @@ export const aReasonPerNode: Lesson = {
     'zh-CN': '一个 Pod 在等待，每个节点各有各的理由。读懂消息，选最省事的办法。',
   },
   nodes: 3,
+  view: 'flow',
   files: [
     { name: 'telescope.yaml', text: TELESCOPE },
     { name: 'archive.yaml', text: ARCHIVE },

@@ -18,6 +18,7 @@ export const aRequest: Lesson = {
   title: { en: 'What happens to a request', 'zh-CN': '一个请求走过的路' },
   about: { en: 'What the API server checks before it stores anything.', 'zh-CN': 'API server 在存储任何东西之前，会先检查些什么。' },
   nodes: 1,
+  view: 'flow',
   files: [{ name: 'greeter.yaml', text: POD }],
   before: [],
   tasks: [
@@ -38,12 +39,12 @@ export const aRequest: Lesson = {
       kind: 'look',
       at: 'reason',
       ask: {
-        en: 'See what each stage decided: in the timeline, click the last mark in the “API server” lane.',
-        'zh-CN': '看看每个阶段的决定：在时间线的“API server”那一行，点最后一个标记。',
+        en: 'See what each stage decided: step back with ←, then click “Why?” beside the caption.',
+        'zh-CN': '看看每个阶段的决定：按 ← 退回一步，再点说明文字旁边的“为什么？”。',
       },
       hint: {
-        en: 'Other marks work too, as does “Why?” beside the sentence above the timeline.',
-        'zh-CN': '点别的标记也行；时间线上方那句话旁边的“为什么？”也能到那里。',
+        en: 'At the Messages level, every mark in the timeline leads there too.',
+        'zh-CN': '在“消息”级别，点时间线上的任何标记也能到那里。',
       },
       learned: {
         en: 'You can inspect any message this way, even those between cluster components. Its causes are listed below it, all the way back to your command.',

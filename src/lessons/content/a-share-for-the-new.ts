@@ -46,6 +46,7 @@ export const aShareForTheNew: Lesson = {
     'zh-CN': 'Gateway API：一个入口、入口后的路由，以及只接收部分流量的新版本。',
   },
   nodes: 3,
+  view: 'apps',
   files: [
     { name: 'gateway.yaml', text: GATEWAY },
     { name: 'route.yaml', text: ROUTE },

@@ -6,6 +6,7 @@ export const aSilentPart: Lesson = {
   title: { en: 'A silent control plane component', 'zh-CN': '失联的控制平面组件' },
   about: { en: 'Work out which component has failed from what no longer happens.', 'zh-CN': '从“什么不再发生”推断是哪个组件出了问题。' },
   nodes: 3,
+  view: 'flow',
   files: [webServers(3)],
   before: [
     { apply: 'servers.yaml' },

@@ -18,6 +18,7 @@ export const behindANode: Lesson = {
   title: { en: 'The machine behind a node', 'zh-CN': '节点背后的机器' },
   about: { en: 'Log in to a node, fix its kubelet, and run a static pod.', 'zh-CN': '登录节点，修好 kubelet，再运行一个静态 Pod。' },
   nodes: 3,
+  view: 'flow',
   files: [{ name: 'hello.yaml', text: HELLO }],
   before: [
     { command: `kubectl run web --image=nginx:1.27 --overrides=${PATIENT}` },

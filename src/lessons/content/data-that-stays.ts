@@ -36,6 +36,7 @@ export const dataThatStays: Lesson = {
   title: { en: 'Persistent data', 'zh-CN': '留得住的数据' },
   about: { en: 'Why a database can lose its pod and keep its data.', 'zh-CN': '为什么数据库的 Pod 没了，数据还在。' },
   nodes: 3,
+  view: 'apps',
   files: [{ name: 'diary.yaml', text: DIARY }],
   before: [],
   tasks: [

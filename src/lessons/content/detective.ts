@@ -42,6 +42,7 @@ export const detective: Lesson = {
     'zh-CN': '看着没错却跑不起来的清单。顺着线索，一处一处找出原因。',
   },
   nodes: 3,
+  view: 'apps',
   files: [{ name: 'bakery.yaml', text: BAKERY }],
   before: [{ apply: 'bakery.yaml' }],
   tasks: [

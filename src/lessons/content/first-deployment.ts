@@ -6,18 +6,19 @@ export const firstDeployment: Lesson = {
   title: { en: 'From a file to running pods', 'zh-CN': '从 YAML 文件到运行中的 Pod' },
   about: { en: 'Who does what when you apply a Deployment.', 'zh-CN': '应用一个 Deployment 之后，各组件分别做了什么。' },
   nodes: 3,
+  view: 'flow',
   files: [webServers(3)],
   before: [],
   tasks: [
     {
       kind: 'deed',
       ask: {
-        en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the messages until all three are running.',
-        'zh-CN': '编辑器里的 `servers.yaml` 要求三个 Web 服务器。应用它，跟着消息看，直到三个都运行起来。',
+        en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the steps until all three are running.',
+        'zh-CN': '编辑器里的 `servers.yaml` 要求三个 Web 服务器。应用它，跟着各个步骤看，直到三个都运行起来。',
       },
       hint: {
-        en: 'The Apply button is below the editor; Ctrl+Enter does the same. “Speed” sets how fast the messages travel.',
-        'zh-CN': '“应用”按钮在编辑器下方，也可以按 Ctrl+Enter。嫌慢可以调高“速度”。',
+        en: 'The Apply button is below the editor; Ctrl+Enter does the same. “Skip to result” goes straight to the end.',
+        'zh-CN': '“应用”按钮在编辑器下方，也可以按 Ctrl+Enter。点“跳到结果”可直接看结局。',
       },
       goal: { command: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}', prints: /^3$/ },
       solution: { apply: 'servers.yaml' },
@@ -56,8 +57,8 @@ export const firstDeployment: Lesson = {
       kind: 'look',
       at: 'past',
       ask: {
-        en: 'Now go back in time: click an earlier point on the timeline and watch the pods disappear. ← steps back one message.',
-        'zh-CN': '现在回到过去：在时间线上点一个更早的位置，看 Pod 重新消失。按 ← 则退回一条消息。',
+        en: 'Now go back in time: press ← a few times, or click the chapter below the caption, and watch the pods disappear.',
+        'zh-CN': '现在回到过去：按几次 ←，或点说明文字下方的章节，看 Pod 重新消失。',
       },
       learned: {
         en: 'You can go back to any moment, and what came after it is kept. “Next” takes you back to the present.',

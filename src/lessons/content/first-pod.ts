@@ -1,5 +1,15 @@
 import type { Lesson } from '../lesson.ts';
 
+const POD = `apiVersion: v1
+kind: Pod
+metadata:
+  name: hello
+spec:
+  containers:
+    - name: hello
+      image: nginx:1.27
+`;
+
 export const firstPod: Lesson = {
   id: 'first-pod',
   title: { en: 'A first pod', 'zh-CN': '第一个 Pod' },
@@ -8,17 +18,24 @@ export const firstPod: Lesson = {
     'zh-CN': '启动一个程序，看看里面发生了什么，以及为什么单独一个 Pod 还不够。',
   },
   nodes: 2,
-  files: [],
+  view: 'flow',
+  introductory: true,
+  files: [{ name: 'hello.yaml', text: POD }],
   before: [],
   tasks: [
     {
       kind: 'deed',
       ask: {
-        en: 'In Kubernetes, programs run in pods. Start one with a web server in it: `kubectl run hello --image=nginx:1.27`',
-        'zh-CN': '在 Kubernetes 里，程序运行在 Pod 中。启动一个带 Web 服务器的 Pod：`kubectl run hello --image=nginx:1.27`',
+        en: 'The control plane (API server, etcd, controller manager, scheduler) decides; the worker nodes, each with a kubelet, run programs in pods. Apply `hello.yaml` to start one pod.',
+        'zh-CN':
+          '控制平面（API server、etcd、controller manager、scheduler）负责决策；工作节点各有一个 kubelet，把程序放在 Pod 中运行。应用 `hello.yaml`，启动一个 Pod。',
+      },
+      hint: {
+        en: 'Apply is below the editor. In the terminal it is one line: `kubectl run hello --image=nginx:1.27`',
+        'zh-CN': '“应用”按钮在编辑器下方。在终端里只要一行：`kubectl run hello --image=nginx:1.27`',
       },
       goal: { command: 'kubectl get pods hello -o jsonpath={.status.phase}', prints: /^Running$/ },
-      solution: { command: 'kubectl run hello --image=nginx:1.27' },
+      solution: { apply: 'hello.yaml' },
       learned: {
         en: 'kubectl only told the API server what you want. The scheduler chose a node for the pod, and the kubelet on that node asked the runtime to start the container.',
         'zh-CN': 'kubectl 只是把你的要求告诉 API server。scheduler 为 Pod 选了一个节点，那里的 kubelet 再请容器运行时启动容器。',

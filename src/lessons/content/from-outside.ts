@@ -38,6 +38,7 @@ export const fromOutside: Lesson = {
     'zh-CN': 'Service 的三种类型，可访问的范围依次扩大：ClusterIP、NodePort、LoadBalancer。',
   },
   nodes: 3,
+  view: 'apps',
   files: [{ name: 'shop.yaml', text: SHOP }],
   before: [{ apply: 'shop.yaml' }],
   tasks: [

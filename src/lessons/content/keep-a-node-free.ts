@@ -25,6 +25,7 @@ export const keepANodeFree: Lesson = {
     'zh-CN': '污点把 Pod 挡在外面，标签把 Pod 引进来。专用节点两样都要。',
   },
   nodes: 3,
+  view: 'flow',
   files: [webServers(6), { name: 'database.yaml', text: DATABASE }],
   before: [],
   tasks: [

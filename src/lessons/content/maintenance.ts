@@ -20,6 +20,7 @@ export const maintenance: Lesson = {
     'zh-CN': '腾空节点进行维护，同时用 PodDisruptionBudget 保护用户。',
   },
   nodes: 3,
+  view: 'flow',
   files: [{ name: 'budget.yaml', text: GUARD }, webServers(3)],
   before: [{ apply: 'servers.yaml' }],
   tasks: [

@@ -68,6 +68,7 @@ export const moreUnderLoad: Lesson = {
   title: { en: 'More pods under load', 'zh-CN': '负载升高，Pod 增多' },
   about: { en: 'Scale the number of pods automatically with demand.', 'zh-CN': '让 Pod 的数量跟上用户的数量。' },
   nodes: 3,
+  view: 'apps',
   files: [
     { name: 'counter.yaml', text: COUNTER },
     { name: 'crowd.yaml', text: CROWD },

@@ -39,6 +39,7 @@ export const noPodsAtAll: Lesson = {
     'zh-CN': 'Deployment 一个 Pod 都没有，连等待中的也没有。错误记录在哪里？',
   },
   nodes: 2,
+  view: 'apps',
   files: [{ name: 'choir.yaml', text: CHOIR }],
   before: [{ apply: 'choir.yaml' }],
   tasks: [

@@ -39,6 +39,7 @@ export const oneAddressForAll: Lesson = {
     'zh-CN': 'Ingress 做什么，由谁来做：请求按域名和路径找到各自的 Service。',
   },
   nodes: 3,
+  view: 'apps',
   files: [
     { name: 'ingress.yaml', text: INGRESS },
     ingressNginx,

@@ -70,6 +70,7 @@ export const outOfReach: Lesson = {
     'zh-CN': '被拒绝，还是超时？从连接失败的样子看出原因。',
   },
   nodes: 3,
+  view: 'apps',
   files: [{ name: 'ferry.yaml', text: FERRY }],
   before: [{ apply: 'ferry.yaml' }],
   tasks: [

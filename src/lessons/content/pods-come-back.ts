@@ -9,6 +9,7 @@ export const podsComeBack: Lesson = {
     'zh-CN': '容器退出、Pod 被删、属主消失：这是三件不同的事。',
   },
   nodes: 3,
+  view: 'apps',
   files: [webServers(3)],
   before: [{ apply: 'servers.yaml' }],
   tasks: [

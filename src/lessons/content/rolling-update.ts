@@ -12,6 +12,7 @@ export const rollingUpdate: Lesson = {
     'zh-CN': 'Deployment 如何不中断地更换 Pod，以及为什么一个坏版本造成不了多大影响。',
   },
   nodes: 3,
+  view: 'apps',
   files: [webServers(4)],
   before: [{ apply: 'servers.yaml' }],
   tasks: [

@@ -31,6 +31,7 @@ export const roomOnANode: Lesson = {
     'zh-CN': '读懂 scheduler 的一次决策，帮一个正在等待的 Pod 找到节点。',
   },
   nodes: 3,
+  view: 'flow',
   files: [{ name: 'report.yaml', text: REPORT }, webServers(4)],
   before: [{ apply: 'servers.yaml' }],
   tasks: [

@@ -49,6 +49,7 @@ export const settings: Lesson = {
     'zh-CN': 'ConfigMap 有两种方式传入容器，只有一种会跟着变化。',
   },
   nodes: 2,
+  view: 'apps',
   files: [{ name: 'painter.yaml', text: PAINTER }],
   before: [],
   tasks: [

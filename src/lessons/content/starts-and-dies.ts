@@ -42,6 +42,7 @@ export const startsAndDies: Lesson = {
     'zh-CN': '容器跑不起来的三种情形，以及各自的原因留在哪里。',
   },
   nodes: 2,
+  view: 'apps',
   files: [{ name: 'mill.yaml', text: MILL }],
   before: [{ apply: 'mill.yaml' }],
   tasks: [

@@ -13,6 +13,7 @@ export const twoOfThree: Lesson = {
     'zh-CN': 'etcd 少一个成员为什么没事，少两个又会怎样。',
   },
   nodes: 3,
+  view: 'flow',
   etcdMembers: 3,
   files: [webServers(3)],
   before: [{ apply: 'servers.yaml' }],
@@ -56,8 +57,8 @@ export const twoOfThree: Lesson = {
     {
       kind: 'deed',
       ask: {
-        en: 'Now stop the leader, marked with a bar on its left. Step message by message if you want to see the votes.',
-        'zh-CN': '现在停掉 leader，就是左侧有一道竖条的那个。想看投票过程，可以逐条消息往下走。',
+        en: 'Now stop the leader, marked with a bar on its left. “Every message” shows the votes.',
+        'zh-CN': '现在停掉 leader，就是左侧有一道竖条的那个。想看投票过程，可以点“每条消息”。',
       },
       goal: { command: HEALTH, prints: ONE_IS_GONE },
       solution: { input: { type: 'componentStop', component: 'etcd/etcd-2' } },

@@ -26,6 +26,7 @@ export const whoIsMissed: Lesson = {
     'zh-CN': '控制平面的各个组件各管什么：停掉一个，看看什么不再发生。',
   },
   nodes: 3,
+  view: 'flow',
   files: [{ ...servers, text: servers.text + DOOR }],
   before: [{ apply: servers.name }],
   tasks: [

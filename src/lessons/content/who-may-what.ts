@@ -7,6 +7,7 @@ export const whoMayWhat: Lesson = {
   title: { en: 'Who can do what', 'zh-CN': '谁可以做什么' },
   about: { en: 'Give a service account exactly the permissions it needs.', 'zh-CN': '给一个服务账号刚好够用的权限。' },
   nodes: 1,
+  view: 'apps',
   files: [],
   before: [{ command: 'kubectl create deployment web --image=nginx:1.27' }],
   tasks: [

@@ -36,6 +36,7 @@ export const workThatEnds: Lesson = {
   title: { en: 'Running to completion', 'zh-CN': '运行到完成的任务' },
   about: { en: 'A Job counts successes, and knows when to give up.', 'zh-CN': 'Job 数的是成功次数，也知道什么时候该放弃。' },
   nodes: 2,
+  view: 'apps',
   files: [
     { name: 'letters.yaml', text: LETTERS },
     { name: 'stamps.yaml', text: STAMPS },

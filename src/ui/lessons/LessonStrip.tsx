@@ -4,6 +4,8 @@ import { LESSONS } from '../../lessons/content/index.ts';
 import type { Deed, Lesson, Look, Question } from '../../lessons/lesson.ts';
 import { askHint, choose } from '../../lessons/player.ts';
 import { useLesson } from '../../lessons/state.ts';
+import { useScheduling } from '../../state/scheduling.ts';
+import { showView } from '../../state/views.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
@@ -125,6 +127,10 @@ export function LessonStrip(): React.JSX.Element | null {
     makeRoomForLesson(true);
     return () => makeRoomForLesson(false);
   }, []);
+  useEffect(() => {
+    // A link to a scheduling decision keeps its view.
+    if (lesson && !useScheduling.getState().open) showView(lesson.view);
+  }, [lesson]);
   useEffect(() => {
     // The button that had the focus is gone.
     if (document.activeElement === document.body) place.current?.focus();

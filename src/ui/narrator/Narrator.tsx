@@ -6,6 +6,7 @@ import type { Narration, StoryFrame } from '../../protocol/index.ts';
 import { Button } from '../shared/Button.tsx';
 import { inspectMessage } from '../views/flow/inspect.ts';
 import { BackToStory, CaptionSign, CaptionText, StoryActions } from '../story/StoryCaption.tsx';
+import { Tour } from '../story/Tour.tsx';
 import { useFrame } from '../story/useFrame.ts';
 import { useSentence } from './sentence.ts';
 import styles from './Narrator.module.css';
@@ -49,6 +50,12 @@ function useToldFrame(): StoryFrame | undefined {
 
 /** One sentence for this beat, the way to its reason, and the way back along its causes. */
 export function Narrator(): React.JSX.Element {
+  const isIntroductory = useLesson(({ lesson, at }) => lesson?.introductory === true && at === 0);
+  const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
+  return isIntroductory && fresh ? <Tour /> : <Caption />;
+}
+
+function Caption(): React.JSX.Element {
   const { t } = useTranslation('narrator');
   const { text, message } = useSaid();
   const slow = useWorld((state) => state.slow && state.status === 'ready');

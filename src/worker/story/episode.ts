@@ -2,6 +2,7 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { Caption, Rail, RailStage, StoryStep, ViewId } from '../../protocol/index.ts';
 import { captionOf, exchangeCaption } from './captions.ts';
+import { nearestCause } from './causes.ts';
 import { groupMilestones } from './groups.ts';
 import type { Group, GroupKind } from './groups.ts';
 import { exchangeWaves, wavesOf } from './hops.ts';
@@ -56,7 +57,8 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
     // A long wait of the control plane is at none of the stages.
     stages: wait && !stages.includes('run') ? [] : stages,
     failure: failureOf(group),
-    messageId: request?.messageId ?? 0,
+    // The request, not its write to etcd, has the API server's stages.
+    messageId: (kind === 'store' && members[0] && nearestCause(kernel, members[0].entry, 'api-request')?.id) || (request?.messageId ?? 0),
   };
 }
 

@@ -6,6 +6,7 @@ import type { PodSummary } from '../../../protocol/index.ts';
 import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { Flight, ShownStep, WorldState } from '../../../state/store.ts';
+import { useViews } from '../../../state/views.ts';
 import { podTravel, waveDuration, wavesArrived } from '../../../view/flow/story.ts';
 import type { Mark, MarkStore } from '../../../view/mark-store.ts';
 import type { Model } from '../../../view/model.ts';
@@ -151,7 +152,8 @@ export function useFollowPlayback(): void {
 
 /** Whether an actor, by id or by kind, is at an end of a message on screen. */
 export function useStanding(actor: string): 'now' | 'failed' | undefined {
-  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : actors.has(actor) ? 'now' : undefined));
+  const isSpotlit = useViews(({ spotlight }) => spotlight === kindOf(actor));
+  return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : isSpotlit || actors.has(actor) ? 'now' : undefined));
 }
 
 /** Whether single messages are on screen, so that revisions, keys and queues are worth showing. */
