@@ -11,7 +11,8 @@ function listeningPorts(cluster: Cluster, pod: Pod): readonly number[] | undefin
   const running = [...(runtime?.containers.values() ?? [])].filter(
     ({ container }) => container.podUid === pod.metadata.uid && container.state === 'CONTAINER_RUNNING',
   );
-  if (running.length === 0) return undefined;
+  // A stand-in listens on whichever port its Service names.
+  if (running.length === 0 || running.some(({ plan }) => plan.isStandInServer)) return undefined;
   const ports = running.flatMap(({ plan, answers }) => {
     if (answers) return Object.keys(answers).map((address) => Number.parseInt(address, 10));
     return plan.listensFromUs === Infinity ? [] : plan.ports;
