@@ -1,4 +1,7 @@
-// Takes the visitor through a lesson: prepares its cluster, notices what has been done, and remembers where they are.
+// Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
+import { type ClusterInfo, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
+import { useCluster } from '../state/clusters/current.ts';
+import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
 import { configOf, withEtcdMembers } from '../state/config.ts';
 import { useScheduling } from '../state/scheduling.ts';
 import { useSelection } from '../state/selection.ts';
@@ -6,87 +9,68 @@ import { readStored, writeStored } from '../state/storage.ts';
 import { useWorld, world } from '../state/store.ts';
 import { LESSONS } from './content/index.ts';
 import { type Lesson, type Look, type Task, askedBy, inputOf } from './lesson.ts';
-import { FINISHED, LESSON, type Standing, askedLesson, useLesson } from './state.ts';
+import { FINISHED, type LessonState, setLessonInAddress, useLesson } from './state.ts';
 
-/** In the address, the number of the task. */
-const TASK = 'task';
-
-export const lessonOf = (id: string): Lesson | undefined => LESSONS.find((lesson) => lesson.id === id);
+export const lessonOf = (id: string | undefined): Lesson | undefined => LESSONS.find((lesson) => lesson.id === id);
 export const finishedLessons = (): ReadonlySet<string> => new Set(readStored(FINISHED)?.split(' '));
 
-const PREPARING = -1;
-const taskOf = ({ lesson, at }: Standing): Task | undefined => lesson?.tasks[at];
+const taskOf = ({ lesson, at }: LessonState): Task | undefined => lesson?.tasks[at];
 
-/** What the tab and its address say of the place in a lesson. */
-function note({ lesson, at }: Standing): void {
-  writeStored(LESSON, lesson?.id, 'tab');
-  const address = new URL(globalThis.location.href);
-  address.searchParams.delete(LESSON);
-  address.searchParams.delete(TASK);
-  if (lesson) address.searchParams.set(LESSON, lesson.id);
-  if (at > 0) address.searchParams.set(TASK, String(at + 1));
-  if (address.href !== globalThis.location.href) globalThis.history.replaceState(globalThis.history.state, '', address);
-}
-
-function goTo(lesson: Lesson | undefined, at: number): void {
+/** Shows the lesson and task of the open cluster, or none, on the page and in the address. */
+export function showClusterLesson(): void {
+  const progress = useCluster.getState().info?.lesson;
+  const lesson = lessonOf(progress?.id);
+  const at = Math.min(progress?.task ?? 0, lesson?.tasks.length ?? 0);
   reachedUs = Infinity;
   useLesson.setState({ lesson, at, hinted: false, solved: false, chosen: undefined });
-  note(useLesson.getState());
+  const address = new URL(globalThis.location.href);
+  setLessonInAddress(address, lesson && { id: lesson.id, task: at });
+  if (address.href !== globalThis.location.href) globalThis.history.replaceState(globalThis.history.state, '', address);
   checkSoon();
 }
 
-/** A new cluster, with what the lesson presupposes; the one before comes back with `leave`. */
-export async function begin(lesson: Lesson): Promise<void> {
-  if (!useLesson.getState().lesson) await world.setAside();
-  useLesson.setState({ lesson, at: PREPARING });
-  await world.reset(withEtcdMembers(configOf(lesson.nodes), lesson.etcdMembers ?? 1));
-  for (const act of lesson.before) {
-    // It has been left meanwhile, or another one begun.
-    if (useLesson.getState().lesson !== lesson) return;
-    await world.input(inputOf(act, lesson.files), false);
-    await world.step('quiet');
-  }
-  if (useLesson.getState().lesson === lesson) goTo(lesson, 0);
+function goToTask({ id }: Lesson, task: number): void {
+  saveLessonProgress({ id, task }, 'work');
+  showClusterLesson();
 }
 
-export async function leave(): Promise<void> {
-  goTo(undefined, 0);
-  await world.comeBack();
+/** Returns the cluster in which the user last worked on a lesson, unless they finished it there. */
+export function unfinishedCluster(lesson: Lesson, clusters: readonly ClusterInfo[]): ClusterInfo | undefined {
+  const last = lastChanged(clusters.filter((info) => info.lesson?.id === lesson.id));
+  return last?.lesson && last.lesson.task < lesson.tasks.length ? last : undefined;
+}
+
+/** Starts a lesson in a new cluster and runs its setup. */
+export async function begin(lesson: Lesson): Promise<void> {
+  const config = withEtcdMembers(configOf(lesson.nodes), lesson.etcdMembers ?? 1);
+  if ((await createCluster(config, { origin: 'lesson', lesson: { id: lesson.id, task: PREPARING } })) !== 'opened') return;
+  const { generation } = useCluster.getState();
+  const isOpen = (): boolean => useCluster.getState().generation === generation;
+  for (const act of lesson.before) {
+    if (isOpen()) await world.input(inputOf(act, lesson.files), false);
+    if (isOpen()) await world.step('quiet');
+  }
+  if (isOpen()) await saveCluster('playhead');
+  if (isOpen()) goToTask(lesson, 0);
 }
 
 export function next(): void {
   const { lesson, at } = useLesson.getState();
   if (!lesson) return;
   const { position, endPosition } = useWorld.getState().model;
-  // What is done at an earlier moment replaces all that came after it.
+  // An input at an earlier moment would replace everything after it.
   if (position < endPosition) void world.seek({ position: endPosition });
   if (at + 1 === lesson.tasks.length) writeStored(FINISHED, [...new Set([...finishedLessons(), lesson.id])].join(' '));
-  goTo(lesson, at + 1);
+  goToTask(lesson, at + 1);
 }
 
 export const askHint = (): void => useLesson.setState({ hinted: true });
 
-/** Answers a question; a wrong answer may be thought over. */
+/** Answers a question. A wrong answer can be changed. */
 export function choose(option: number): void {
   const task = taskOf(useLesson.getState());
   if (task?.kind === 'question') useLesson.setState({ chosen: option, solved: task.options[option]?.right === true });
 }
-
-/**
- * Goes on where the address or the tab says that the visitor was. `opened`: with the session of a link. Answers a lesson that
- * has yet to begin; 'unknown' if there is none of that name.
- */
-export function resume(opened: boolean): Lesson | 'unknown' | undefined {
-  const { searchParams } = new URL(globalThis.location.href);
-  const lesson = lessonOf(askedLesson() ?? '');
-  if (!lesson) return 'unknown';
-  if (!opened && readStored(LESSON, 'tab') !== lesson.id) return lesson;
-  const task = Math.round(Number(searchParams.get(TASK) ?? 1)) || 1;
-  goTo(lesson, Math.min(Math.max(0, task - 1), lesson.tasks.length));
-  return undefined;
-}
-
-// ---------------------------------------------------------------- noticing
 
 function isSeen(at: Look['at']): boolean {
   const { model } = useWorld.getState();
@@ -101,7 +85,7 @@ function isSeen(at: Look['at']): boolean {
   }
 }
 
-/** Asking takes time in its copy of the cluster. Until the visitor's own has come as far, they have yet to see what is said of it. */
+/** When the goal was met in the copy of the cluster that checks it. The task is done once playback has got that far. */
 let reachedUs = Infinity;
 
 async function isDone(task: Task): Promise<boolean> {
@@ -112,7 +96,7 @@ async function isDone(task: Task): Promise<boolean> {
   return reachedUs < Infinity && (model.nowUs >= reachedUs || !playing);
 }
 
-/** The cluster changes with every message; so often a person can see it. */
+/** The cluster changes with every message, so checks are throttled. */
 const CHECK_MS = 400;
 let checking: ReturnType<typeof setTimeout> | undefined;
 
@@ -126,7 +110,7 @@ async function check(): Promise<void> {
 function checkSoon(): void {
   if (!taskOf(useLesson.getState())) return;
   checking ??= setTimeout(() => {
-    // While a world opens, or after its worker has died, there is nobody to ask.
+    // The query fails while a cluster opens, or after the worker has died.
     check()
       .catch(() => undefined)
       .finally(() => {

@@ -1,9 +1,10 @@
-// Where the visitor is in a lesson. Small, because the page's frame shows it from the beginning; player.ts moves it.
+// The user's place in a lesson. The page's frame loads this file at once; player.ts, which changes it, loads on demand.
 import { create } from 'zustand';
+import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
 import type { Lesson } from './lesson.ts';
 
-export interface Standing {
+export interface LessonState {
   readonly lesson: Lesson | undefined;
   /** The task's index. Before the first one the lesson's cluster is being prepared; behind the last one it is over. */
   readonly at: number;
@@ -15,15 +16,25 @@ export interface Standing {
   readonly chosen: number | undefined;
 }
 
-export const useLesson = create<Standing>()(() => ({ lesson: undefined, at: 0, hinted: false, solved: false, chosen: undefined }));
+export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, hinted: false, solved: false, chosen: undefined }));
 
 /** Ids of the lessons that the visitor has finished, kept with a space between them. */
 export const FINISHED = 'lessons.finished';
 export const hasFinishedLessons = (): boolean => readStored(FINISHED) !== undefined;
 
-/** The lesson's name in the address and in the tab's storage. */
-export const LESSON = 'lesson';
+/** URL parameters: the lesson's id, and the number of its task counted from 1. */
+const LESSON = 'lesson';
+const TASK = 'task';
 
-/** The lesson that the page's address asks for, or that the tab was in before a reload. */
-export const askedLesson = (): string | undefined =>
-  new URLSearchParams(globalThis.location.search).get(LESSON) ?? readStored(LESSON, 'tab');
+/** Returns the lesson and task that an address names. */
+export function lessonInAddress({ searchParams }: URL): LessonProgress | undefined {
+  const id = searchParams.get(LESSON);
+  return id === null ? undefined : { id, task: Math.max(0, (Math.round(Number(searchParams.get(TASK) ?? 1)) || 1) - 1) };
+}
+
+export function setLessonInAddress({ searchParams }: URL, progress: LessonProgress | undefined): void {
+  searchParams.delete(LESSON);
+  searchParams.delete(TASK);
+  if (progress) searchParams.set(LESSON, progress.id);
+  if (progress && progress.task > 0) searchParams.set(TASK, String(progress.task + 1));
+}

@@ -65,4 +65,10 @@ export interface LifeSign {
   readonly type: 'alive';
   readonly lock: string;
 }
-export type FromWorker = ReplyEnvelope | LifeSign;
+/** Sent while `open` replays a session. */
+export interface ReplayProgressReport {
+  readonly type: 'replayProgress';
+  /** From 0 to 1. */
+  readonly fraction: number;
+}
+export type FromWorker = ReplyEnvelope | LifeSign | ReplayProgressReport;

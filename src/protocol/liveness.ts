@@ -16,18 +16,6 @@ export function holdWhileAlive(name: string): Promise<boolean> {
   });
 }
 
-/** Holds a lock while this page lives, unless another one does already: then `false`. Where there are none it is as if it was free. */
-export function holdIfFree(name: string): Promise<boolean> {
-  const locks = navigator.locks as LockManager | undefined;
-  if (!locks) return Promise.resolve(true);
-  return new Promise((resolve) => {
-    void locks.request(name, { ifAvailable: true }, (lock) => {
-      resolve(lock !== null);
-      return lock === null ? undefined : new Promise<never>(() => undefined);
-    });
-  });
-}
-
 /** The page's side: resolves when the holder of the lock is gone, and never after `signal` was aborted. */
 export async function whenGone(name: string, signal: AbortSignal): Promise<void> {
   try {

@@ -22,6 +22,8 @@ const ACTORS_PER_CHECKPOINT = 1_000;
  * checkpoint and replays; the trace keeps the known future until an input begins another one.
  */
 export class Session {
+  /** Observes a long run: called with the position at least once per checkpoint. */
+  onAdvance: ((position: number) => void) | undefined;
   readonly kernel: Kernel;
   private inputs: LoggedInput[] = [];
   /** How many of the inputs the world at the playhead has received. */
@@ -178,6 +180,7 @@ export class Session {
     const nextCheckpoint = (Math.floor(before / this.distance) + 1) * this.distance;
     this.kernel.run(untilUs, Math.min(position, this.inputs[this.given]?.position ?? Infinity, nextCheckpoint));
     if (this.position === nextCheckpoint) this.save();
+    this.onAdvance?.(this.position);
     return this.position > before;
   }
 

@@ -1,11 +1,11 @@
-// The browser's storage, which may be full, forbidden or absent: a preference that cannot be kept is not an error.
+// localStorage and sessionStorage, which may be full, denied or absent. Nothing here throws.
 
 const PREFIX = 'wheelhouse.';
-/** `tab`: what other tabs do not see; it outlives a reload and ends with the tab. */
+/** `browser` is localStorage. `tab` is sessionStorage: it survives a reload and ends with the tab. */
 type Area = 'browser' | 'tab';
 const storageOf = (area: Area): Storage => (area === 'tab' ? globalThis.sessionStorage : globalThis.localStorage);
 
-/** The stored text, or undefined where there is none or storage is unavailable. */
+/** Returns the stored text, or undefined if there is none or storage is unavailable. */
 export function readStored(key: string, area: Area = 'browser'): string | undefined {
   try {
     return storageOf(area).getItem(PREFIX + key) ?? undefined;
@@ -14,7 +14,7 @@ export function readStored(key: string, area: Area = 'browser'): string | undefi
   }
 }
 
-/** Stores a text, or removes it when undefined. Answers whether the browser kept it. */
+/** Stores a text, or removes it when undefined. Returns whether the browser accepted it. */
 export function writeStored(key: string, value: string | undefined, area: Area = 'browser'): boolean {
   try {
     if (value === undefined) storageOf(area).removeItem(PREFIX + key);
@@ -23,4 +23,46 @@ export function writeStored(key: string, value: string | undefined, area: Area =
   } catch {
     return false;
   }
+}
+
+function storedKeys(area: Area): readonly string[] {
+  try {
+    const keys = Object.keys(storageOf(area));
+    return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
+  } catch {
+    return [];
+  }
+}
+
+export interface KeyValueStore {
+  get(key: string): string | undefined;
+  set(key: string, value: string | undefined): void;
+  keys(): readonly string[];
+}
+
+/** Both areas as one tab sees them. */
+export type WebStorage = Readonly<Record<Area, KeyValueStore>>;
+
+const storeOf = (area: Area): KeyValueStore => ({
+  get: (key) => readStored(key, area),
+  set: (key, value) => void writeStored(key, value, area),
+  keys: () => storedKeys(area),
+});
+
+export const webStorage: WebStorage = { browser: storeOf('browser'), tab: storeOf('tab') };
+
+/** Returns a random identifier. `crypto.randomUUID` is missing over plain http. */
+export function randomId(): string {
+  return Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+let persistenceRequested = false;
+
+/** Asks the browser not to evict this site's data. Firefox shows a prompt, so call it only after the user has changed something. */
+export function requestPersistentStorage(): void {
+  if (persistenceRequested) return;
+  persistenceRequested = true;
+  // Missing over plain http, whatever the types say.
+  const manager = globalThis.navigator?.storage as Partial<StorageManager> | undefined;
+  manager?.persist?.().catch(() => undefined);
 }

@@ -13,7 +13,7 @@ import type {
   WorldConfig,
 } from '../protocol/index.ts';
 
-/** Thrown when the world refused or could not do what was asked; `what` is a code for the page to word. */
+/** Thrown when the worker refuses or fails a command. `what` is a code that the page translates. */
 export class WorldFailure extends Error {
   readonly what: string;
 
@@ -24,7 +24,7 @@ export class WorldFailure extends Error {
   }
 }
 
-/** What a command is answered with when its worker was replaced before it answered. */
+/** Rejects the commands that were pending when their worker was replaced. */
 export class Abandoned extends Error {
   constructor() {
     super('the worker was replaced');
@@ -44,18 +44,18 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** What the page does about a worker. Times in ms of the wall clock. */
-export interface WorkerCare {
+/** How the page creates a worker and reacts to its health. */
+export interface WorkerHooks {
   create(): WorkerLike;
-  /** The worker is gone; '' if nothing said why. */
+  /** The worker has died. `reason` is empty if unknown. */
   onDeath(reason: string): void;
-  /** Nothing has been answered for SLOW_MS although something was asked; false with the next answer. */
+  /** Called with true when no pending command has been answered for SLOW_MS, and with false on the next reply. */
   onSlow(slow: boolean): void;
   /** Resolves when whoever holds the lock is gone, unless aborted. */
   readonly whenGone?: (lock: string, signal: AbortSignal) => Promise<void>;
 }
 
-/** A worker that answers nothing for so long is computing, or stuck: it is said, and left to the visitor. */
+/** A worker that is silent for this long is computing or stuck. The user decides whether to stop it. */
 export const SLOW_MS = 4_000;
 
 /**
@@ -66,17 +66,20 @@ export class WorldClient {
   private worker: WorkerLike;
   private nextId = 1;
   private waiting = new Map<number, Waiting>();
-  private readonly care: WorkerCare;
+  private readonly hooks: WorkerHooks;
   private watching = new AbortController();
+  private onProgress: ((fraction: number) => void) | undefined;
   private slow = false;
   private slowTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(care: WorkerCare) {
-    this.care = care;
+  constructor(hooks: WorkerHooks) {
+    this.hooks = hooks;
     this.worker = this.start();
   }
 
-  open(config: WorldConfig, session: SavedSession | undefined): Promise<Update> {
+  /** `onProgress` receives the replayed part of the session, from 0 to 1. */
+  open(config: WorldConfig, session: SavedSession | undefined, onProgress?: (fraction: number) => void): Promise<Update> {
+    this.onProgress = onProgress;
     return this.update({ type: 'open', config, session });
   }
 
@@ -105,6 +108,7 @@ export class WorldClient {
 
   restart(): void {
     this.watching.abort();
+    this.worker.onmessage = null;
     this.worker.terminate();
     this.abandon(new Abandoned());
     this.worker = this.start();
@@ -112,9 +116,10 @@ export class WorldClient {
 
   private start(): WorkerLike {
     this.watching = new AbortController();
-    const worker = this.care.create();
+    const worker = this.hooks.create();
     worker.onmessage = ({ data }) => {
       if ('lock' in data) this.watch(data.lock);
+      else if ('fraction' in data) this.onProgress?.(data.fraction);
       else this.receive(data);
     };
     worker.onerror = (event) => this.died(event.message ?? '');
@@ -123,7 +128,7 @@ export class WorldClient {
 
   private watch(lock: string): void {
     const { signal } = this.watching;
-    (this.care.whenGone ?? whenGone)(lock, signal).then(
+    (this.hooks.whenGone ?? whenGone)(lock, signal).then(
       () => {
         if (!signal.aborted) this.died('');
       },
@@ -131,12 +136,12 @@ export class WorldClient {
     );
   }
 
-  /** Once for each worker: one that threw may close itself as well. */
+  /** Reports a death once per worker: one that threw may also close itself. */
   private died(reason: string): void {
     if (this.watching.signal.aborted) return;
     this.watching.abort();
     this.abandon(new Error(reason || 'the worker ended'));
-    this.care.onDeath(reason);
+    this.hooks.onDeath(reason);
   }
 
   private send(command: Command): Promise<Reply> {
@@ -154,14 +159,14 @@ export class WorldClient {
     this.answered();
     if (reply.type !== 'failure') return waiting?.resolve(reply);
     waiting?.reject(new WorldFailure(reply));
-    if (reply.what === 'crashed') this.care.onDeath(reply.detail);
+    if (reply.what === 'crashed') this.hooks.onDeath(reply.detail);
   }
 
   private startSlowTimer(): ReturnType<typeof setTimeout> {
     return setTimeout(() => this.setSlow(true), SLOW_MS);
   }
 
-  /** Any answer is a sign of life: what still waits has only just had its turn. */
+  /** Restarts the timer, since any reply shows that the worker is alive. */
   private answered(): void {
     clearTimeout(this.slowTimer);
     this.slowTimer = this.waiting.size > 0 ? this.startSlowTimer() : undefined;
@@ -171,7 +176,7 @@ export class WorldClient {
   private setSlow(slow: boolean): void {
     if (slow === this.slow) return;
     this.slow = slow;
-    this.care.onSlow(slow);
+    this.hooks.onSlow(slow);
   }
 
   private abandon(reason: Error): void {

@@ -4,12 +4,13 @@ import { DEFAULT_CONFIG } from './config.ts';
 import { startWorker, takeWorker } from './world-worker.ts';
 
 /** A worker as far as the page sees one. */
-class FakeWorker {
+class FakeWorker extends EventTarget {
   static readonly made: FakeWorker[] = [];
   readonly sent: unknown[] = [];
   onerror: (() => void) | null = null;
 
   constructor() {
+    super();
     FakeWorker.made.push(this);
   }
 

@@ -1,9 +1,9 @@
-// The worker that holds the world. Its script is by far the largest part of the page and a world takes a while to come up,
-// so the first one is begun with the page's first line, before anybody can ask it anything.
+// Creates the simulator's worker. Its script is the largest part of the page and a cluster takes time to boot, so the first
+// worker starts before the rest of the page loads.
 import type { Prepare } from '../protocol/index.ts';
 import { configFromAddress, DEFAULT_CONFIG } from './config.ts';
 
-/** A name of its own, because the worker's lock is known by it to every page from this place. */
+/** The name must be unique, because it also names the worker's lock, which all tabs of the origin can see. */
 function makeWorker(): Worker {
   return new Worker(new URL('../worker/worker.ts', import.meta.url), {
     type: 'module',
@@ -27,18 +27,18 @@ function reportMissingChunks(worker: Worker): void {
 
 let first: Worker | undefined;
 
-/** Lets the worker load, and the world that will most likely be opened come up, while the page loads. */
+/** Starts a worker and boots the cluster that is most likely to be opened. */
 export function startWorker(): void {
   const prepare: Prepare = { type: 'prepare', config: configFromAddress() ?? DEFAULT_CONFIG };
   first = makeWorker();
-  // Nobody listens yet: whoever takes it is given another one, whose failure is heard.
+  // No client is attached yet. Drop this worker, so that the client creates its own and sees the error.
   first.onerror = () => {
     first = undefined;
   };
   first.postMessage(prepare);
 }
 
-/** The worker that has begun to load, the first time; else a new one. */
+/** Returns the worker from `startWorker` on the first call, then new ones. */
 export function takeWorker(): Worker {
   const worker = first ?? makeWorker();
   first = undefined;

@@ -18,10 +18,7 @@ import { startPreferences, usePreferences } from './shared/preferences.ts';
 /** Resolves once the page can show something, in the visitor's language. */
 export async function startPage(root: HTMLElement): Promise<void> {
   await startPreferences();
-  void startPersistence(
-    () => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }),
-    () => notify(i18next.t('storage', { ns: 'errors' }), { kind: 'problem' }),
-  );
+  void startPersistence(() => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }));
   createRoot(root).render(
     <StrictMode>
       <App />

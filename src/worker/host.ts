@@ -181,7 +181,9 @@ export class WorldHost {
   }
 
   /** For a new world: gives saved inputs at the moments when they were given, then goes to the saved playhead. */
-  restore(saved: SavedSession): Divergence | undefined {
+  restore(saved: SavedSession, onProgress?: (fraction: number) => void): Divergence | undefined {
+    const end = Math.max(saved.position, saved.inputs.at(-1)?.position ?? 0, 1);
+    this.session.onAdvance = onProgress && ((reached) => onProgress(Math.min(1, reached / end)));
     const replay = new Replay(this.session);
     let skipped = 0;
     for (const given of saved.inputs) {
@@ -199,6 +201,7 @@ export class WorldHost {
     const missed = replay.isExact ? 0 : this.failed.countMissed(saved);
     this.failed.adopt(saved);
     if (savedAt?.position !== position || savedAt.atUs !== nowUs) replay.goToPlayhead({ position, atUs: nowUs });
+    this.session.onAdvance = undefined;
     this.isAhead = saved.ahead === true;
     return replay.diverged || missed > 0 ? { skipped, ...(missed > 0 && { missed }) } : undefined;
   }

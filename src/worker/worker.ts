@@ -8,6 +8,7 @@ import type {
   CommandEnvelope,
   FromPage,
   LifeSign,
+  ReplayProgressReport,
   Reply,
   ReplyEnvelope,
   SavedSession,
@@ -16,23 +17,34 @@ import type {
 } from '../protocol/index.ts';
 
 let host: WorldHost | undefined;
-/** A world that has come up and was not opened yet, and its WorldConfig in JSON. */
+/** A cluster booted ahead of the first `open`, with its configuration as JSON. */
 let prepared: { readonly config: string; readonly host: WorldHost } | undefined;
 
 function prepare(config: WorldConfig): void {
   try {
     prepared = { config: JSON.stringify(config), host: new WorldHost(config) };
   } catch {
-    // Whoever opens that world is told what is wrong with it.
+    // `open` reports the error.
     prepared = undefined;
   }
+}
+
+const PROGRESS_INTERVAL_MS = 100;
+
+function progressReporter(): (fraction: number) => void {
+  let reportedMs = -Infinity;
+  return (fraction) => {
+    if (performance.now() - reportedMs < PROGRESS_INTERVAL_MS) return;
+    reportedMs = performance.now();
+    self.postMessage({ type: 'replayProgress', fraction } satisfies ReplayProgressReport);
+  };
 }
 
 function open(config: WorldConfig, session: SavedSession | undefined): Update {
   const ready = prepared?.config === JSON.stringify(config) ? prepared.host : undefined;
   prepared = undefined;
   const opened = ready ?? new WorldHost(config);
-  const divergence = session && opened.restore(session);
+  const divergence = session && opened.restore(session, progressReporter());
   host = opened;
   return { ...host.jumped(), ...(divergence && { divergence }) };
 }
@@ -61,8 +73,8 @@ function handle({ id, command }: CommandEnvelope): void {
 const holding = holdWhileAlive(self.name);
 let alive: Promise<void> | undefined;
 
-/** The first word, once somebody listens: before the first command, which may take long, the page knows how to tell whether this worker lives. */
-function sayAlive(): Promise<void> {
+/** Sends the name of the liveness lock before the first command, which may take long. */
+function announceLock(): Promise<void> {
   const sign: LifeSign = { type: 'alive', lock: self.name };
   alive ??= holding.then((held) => {
     if (held) self.postMessage(sign);
@@ -77,7 +89,7 @@ self.addEventListener('message', ({ data }: MessageEvent<FromPage>) => {
   if ('type' in data) prepare(data.config);
   else
     last = last
-      .then(sayAlive)
+      .then(announceLock)
       .then(() => loadDocumentsFor(data.command))
       .then(() => handle(data));
 });

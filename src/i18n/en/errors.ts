@@ -16,8 +16,6 @@ export default {
   sessionText: 'The simulator stopped with an error: {{message}}',
   sessionEnded: 'The browser stopped the simulator’s worker without giving a reason, often a sign of low memory. The session is saved.',
   sessionRestore: 'Restore the session',
-  sessionRestoring: 'Restoring the session from its inputs',
-  storage: 'This browser does not let the page store files. Copy your text elsewhere before you leave.',
   world: {
     workerDied: 'The control plane stopped: {{detail}}',
     crashed: 'The control plane stopped: {{detail}}',
@@ -37,7 +35,7 @@ export default {
     skipped:
       'The simulator has changed since this session was saved, so the replay may differ. Steps skipped because they no longer apply: {{skipped}}. Check the result, then share a new link if needed.',
     missed: 'Commands that no longer found their target: {{missed}}. The terminal shows their errors.',
-    failed: 'This version cannot replay your saved session. Copy its link to keep it: your next change to this new cluster replaces it.',
+    failed: 'This version cannot replay your saved session, so a new cluster is open. The session stays in My clusters.',
     linkFailed: 'This version cannot replay the session in this link. Your own session is open instead. Ask the sender for a new link.',
     copy: 'Copy its link',
     copyFailed: 'The browser did not allow copying. Allow this page to use the clipboard, then try again.',

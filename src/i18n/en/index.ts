@@ -11,3 +11,4 @@ export { default as timeline } from './timeline.ts';
 export { default as narrator } from './narrator.ts';
 export { default as views } from './views.ts';
 export { default as story } from './story.ts';
+export { default as work } from './work.ts';

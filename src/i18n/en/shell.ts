@@ -43,9 +43,9 @@ export default {
   reset: {
     label: 'Reset',
     title: 'Reset the cluster?',
-    explain: 'The cluster and its history go back to the beginning of this session. Your files in the editor stay as they are.',
+    explain: 'A new cluster opens. This one is kept in My clusters, and your files in the editor stay as they are.',
     confirm: 'Start over',
-    done: 'The cluster has been reset',
+    done: 'The cluster has been reset. The previous one is in My clusters.',
     etcd: 'etcd members',
     members: { one: 'One', three: 'Three' },
     membersHint: { one: 'Fast, and enough for most uses.', three: 'They use Raft and tolerate the loss of one member.' },

@@ -19,3 +19,4 @@ export { default as inspector } from './inspector.ts';
 export { default as terminal } from './terminal.ts';
 export { default as views } from './views.ts';
 export { default as story } from './story.ts';
+export { default as work } from './work.ts';

@@ -42,9 +42,9 @@ export default {
   reset: {
     label: '重置',
     title: '让集群从头开始？',
-    explain: '集群和它的历史会回到本次会话的起点。编辑器里的文件保持不变。',
+    explain: '将打开一个新集群。当前集群会保留在“我的集群”里，编辑器里的文件保持不变。',
     confirm: '从头开始',
-    done: '集群已回到起点',
+    done: '集群已回到起点，原来的集群在“我的集群”里。',
     etcd: 'etcd 的成员',
     members: { one: '一个', three: '三个' },
     membersHint: { one: '启动快，大多数情况够用。', three: '通过 Raft 达成一致，少一个也照常工作。' },

@@ -1,50 +1,17 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { download, pickFiles } from '../files/actions.ts';
 import { foldEditor, showTerminal, useLayout } from '../frame/layout.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
-import { Menu, MenuItem } from '../shared/Menu.tsx';
+import { Menu, MenuItem, MenuLine } from '../shared/Menu.tsx';
+import { NameField } from '../shared/NameField.tsx';
 import { notify } from '../shared/notices.ts';
-import { activateFile, addFile, closeFile, type EditorFile, renameFile, reopenFile, useFiles } from './files.ts';
+import { activateFile, addFile, closeFile, type EditorFile, renameFile, reopenFile, useClosedFiles, useFiles } from './files.ts';
 import styles from './FileTabs.module.css';
 
 const NEW_FILE = 'untitled.yaml';
 
-function NameField({ file, onDone }: { readonly file: EditorFile; readonly onDone: () => void }): React.JSX.Element {
-  const { t } = useTranslation('editor');
-  const field = useRef<HTMLInputElement>(null);
-  const [name, setName] = useState(file.name);
-  useEffect(() => {
-    field.current?.focus();
-    field.current?.setSelectionRange(0, Math.max(0, file.name.lastIndexOf('.')));
-  }, [file.name]);
-  const keep = (): void => {
-    renameFile(file.id, name);
-    onDone();
-  };
-  const onKeyDown = (event: React.KeyboardEvent): void => {
-    if (event.key !== 'Enter' && event.key !== 'Escape') return;
-    event.preventDefault();
-    if (event.key === 'Enter') keep();
-    else onDone();
-  };
-  return (
-    <input
-      ref={field}
-      className={styles['field']}
-      aria-label={t('renamePrompt')}
-      data-testid="file-name"
-      value={name}
-      size={Math.max(8, name.length)}
-      spellCheck={false}
-      autoComplete="off"
-      onChange={(event) => setName(event.target.value)}
-      onBlur={keep}
-      onKeyDown={onKeyDown}
-    />
-  );
-}
-
-/** Scrolls a row so far that one of its parts is seen. `scrollIntoView` would also make Tab go on from there, past the top bar. */
+/** Scrolls a tab into view. `scrollIntoView` would also move the starting point of the Tab key past the top bar. */
 function bringIntoRow(part: HTMLElement): void {
   const row = part.parentElement;
   if (!row) return;
@@ -81,7 +48,17 @@ function Tab({
   return (
     <li ref={tab} className={styles['tab']} data-active={active || undefined} data-testid="file-tab">
       {renaming ? (
-        <NameField file={file} onDone={() => onRename(undefined)} />
+        <NameField
+          name={file.name}
+          selected={Math.max(0, file.name.lastIndexOf('.'))}
+          label={t('editor:renamePrompt')}
+          className={styles['field']}
+          testId="file-name"
+          onDone={(name) => {
+            if (name !== undefined) renameFile(file.id, name);
+            onRename(undefined);
+          }}
+        />
       ) : (
         <button
           type="button"
@@ -103,7 +80,51 @@ function Tab({
   );
 }
 
-/** The open files, a way to more of them, and the switch that folds the editor away. */
+function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; readonly onRename: (id: string) => void }): React.JSX.Element {
+  const { t } = useTranslation(['editor', 'work']);
+  const activeId = useFiles((state) => state.activeId);
+  const closed = useClosedFiles((state) => state.closed.at(-1));
+  return (
+    <Menu trigger={<Button icon="add" className={styles['square']} aria-label={t('editor:add')} data-testid="add-file" />}>
+      <MenuItem icon="file" testId="new-file" onSelect={() => addFile(NEW_FILE, '')}>
+        {t('editor:newFile')}
+      </MenuItem>
+      <MenuItem icon="samples" testId="open-samples" onSelect={onSamples}>
+        {t('editor:samples')}
+      </MenuItem>
+      <MenuItem icon="upload" testId="open-files" onSelect={() => pickFiles('files')}>
+        {t('work:files.open')}
+      </MenuItem>
+      <MenuItem icon="folder" testId="open-folder" onSelect={() => pickFiles('folder')}>
+        {t('work:files.openFolder')}
+      </MenuItem>
+      {closed !== undefined && (
+        <MenuItem icon="undo" testId="restore-file" onSelect={() => reopenFile(closed)}>
+          {t('work:files.reopen', { name: closed.file.name })}
+        </MenuItem>
+      )}
+      <MenuLine />
+      {activeId !== undefined && (
+        <>
+          <MenuItem icon="edit" testId="rename-file" onSelect={() => setTimeout(() => onRename(activeId))}>
+            {t('editor:rename')}
+          </MenuItem>
+          <MenuItem icon="download" testId="download-file" onSelect={() => download((files) => files.downloadActiveFile())}>
+            {t('work:files.download')}
+          </MenuItem>
+          <MenuItem icon="download" testId="download-files" onSelect={() => download((files) => files.downloadAllFiles())}>
+            {t('work:files.downloadAll')}
+          </MenuItem>
+        </>
+      )}
+      <MenuItem icon="download" testId="download-session" onSelect={() => download((files) => files.downloadSession())}>
+        {t('work:files.downloadSession')}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+/** The file tabs, the file menu, and the switches for the terminal and the editor. */
 export function FileTabs({ onSamples }: { readonly onSamples: () => void }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'shell']);
   const { files, activeId } = useFiles();
@@ -116,19 +137,7 @@ export function FileTabs({ onSamples }: { readonly onSamples: () => void }): Rea
           <Tab key={file.id} file={file} active={file.id === activeId} renaming={file.id === renaming} onRename={setRenaming} />
         ))}
       </ul>
-      <Menu trigger={<Button icon="add" className={styles['square']} aria-label={t('editor:add')} data-testid="add-file" />}>
-        <MenuItem icon="file" testId="new-file" onSelect={() => addFile(NEW_FILE, '')}>
-          {t('editor:newFile')}
-        </MenuItem>
-        <MenuItem icon="samples" testId="open-samples" onSelect={onSamples}>
-          {t('editor:samples')}
-        </MenuItem>
-        {activeId !== undefined && (
-          <MenuItem icon="edit" testId="rename-file" onSelect={() => setTimeout(() => setRenaming(activeId))}>
-            {t('editor:rename')}
-          </MenuItem>
-        )}
-      </Menu>
+      <FileMenu onSamples={onSamples} onRename={setRenaming} />
       <span className={styles['spring']} />
       <IconButton
         icon="terminal"

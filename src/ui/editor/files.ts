@@ -1,5 +1,6 @@
-// The files in the editor. Pure changes first, the store below; keeping them in the browser is persistence.ts.
+// The files in the editor. persistence.ts saves them.
 import { create } from 'zustand';
+import { randomId } from '../../state/storage.ts';
 
 export interface EditorFile {
   readonly id: string;
@@ -59,18 +60,18 @@ export function withoutFile(state: FilesState, id: string): FilesState {
 
 export const useFiles = create<FilesState>()(() => ({ files: [], activeId: undefined }));
 
-/** Editors that hold text back for a moment (large files) hand it over when called. */
-const handOvers = new Set<() => void>();
+/** Callbacks of editors that delay their updates, as they do for large files. */
+const flushers = new Set<() => void>();
 
-/** Registers a hand-over; the answer takes it away again. */
-export function onFlush(handOver: () => void): () => void {
-  handOvers.add(handOver);
-  return () => handOvers.delete(handOver);
+/** Registers a callback for `flushEdits` and returns a function that removes it. */
+export function onFlush(flush: () => void): () => void {
+  flushers.add(flush);
+  return () => flushers.delete(flush);
 }
 
 /** Makes the store hold exactly what is on screen. */
 export function flushEdits(): void {
-  for (const handOver of handOvers) handOver();
+  for (const flush of flushers) flush();
 }
 
 export function activeFile(state: FilesState): EditorFile | undefined {
@@ -103,9 +104,8 @@ export function activateNeighbour(step: 1 | -1): void {
   });
 }
 
-/** Adds a file, makes it the active one and answers its id. */
-export function addFile(name: string, text: string): string {
-  const id = crypto.randomUUID();
+/** Adds a file, activates it and returns its id. */
+export function addFile(name: string, text: string, id = randomId()): string {
   useFiles.setState((state) => withFile(state, { id, name, text }));
   return id;
 }
@@ -114,17 +114,44 @@ export function renameFile(id: string, name: string): void {
   useFiles.setState((state) => withName(state, id, name));
 }
 
-/** Closes a file; what is answered brings it back through `reopenFile`. */
+/** Files that the user deleted in this tab, the latest last. */
+export const useClosedFiles = create<{ readonly closed: readonly ClosedFile[] }>()(() => ({ closed: [] }));
+
+/** Removes a file without offering to undo it. */
+export function discardFile(id: string): void {
+  useFiles.setState((state) => withoutFile(state, id));
+}
+
+/** Deletes a file. `reopenFile` restores it from the result. */
 export function closeFile(id: string): ClosedFile | undefined {
   flushEdits();
   const { files } = useFiles.getState();
   const index = files.findIndex((file) => file.id === id);
   const file = files[index];
   if (file === undefined) return undefined;
-  useFiles.setState((state) => withoutFile(state, id));
-  return { file, index };
+  discardFile(id);
+  const entry = { file, index };
+  useClosedFiles.setState(({ closed }) => ({ closed: [...closed, entry] }));
+  return entry;
 }
 
-export function reopenFile(closed: ClosedFile): void {
-  useFiles.setState((state) => withFile(state, closed.file, closed.index));
+export function reopenFile(entry: ClosedFile): void {
+  if (!useClosedFiles.getState().closed.includes(entry)) return;
+  useClosedFiles.setState(({ closed }) => ({ closed: closed.filter((each) => each !== entry) }));
+  useFiles.setState((state) => {
+    // The file is back already if another tab edited it meanwhile.
+    const id = state.files.some((file) => file.id === entry.file.id) ? randomId() : entry.file.id;
+    return withFile(state, { ...entry.file, id }, entry.index);
+  });
 }
+
+/** Activates the file that has this name and text, adding it if there is none. */
+export function showFile(name: string, text: string): void {
+  const same = useFiles.getState().files.filter((file) => file.text === text);
+  const existing = same.find((file) => file.name === name) ?? same.find((file) => isNumberedCopy(file.name, name));
+  if (existing) activateFile(existing.id);
+  else addFile(name, text);
+}
+
+/** Whether `freeName` could have made `name` from `original`. */
+const isNumberedCopy = (name: string, original: string): boolean => name.replace(/-\d+(?=\.[^.]*$|$)/, '') === original;

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLesson } from '../../lessons/state.ts';
-import type { EtcdMembers } from '../../state/config.ts';
+import { type EtcdMembers, etcdMembersOf } from '../../state/config.ts';
+import { world } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
-import { useLive } from '../shared/live.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type { ShellPort } from './contract.ts';
 import styles from './ResetDialog.module.css';
@@ -14,12 +14,11 @@ const CHOICES = [
   [3, 'three'],
 ] as const;
 
-/** Asks before the cluster starts over, and how many members etcd is to have; a lesson has its own cluster. */
+/** Confirms a reset and asks for the number of etcd members, which a lesson sets itself. */
 export function ResetDialog({ port, onClose }: { readonly port: ShellPort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const isLesson = useLesson((state) => state.lesson !== undefined);
-  const { parts } = useLive(port.faults);
-  const [chosen, choose] = useState<EtcdMembers>(parts.some(({ id }) => id === 'etcd') ? 1 : 3);
+  const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));
   const reset = (): void => {
     onClose();
     port.reset(chosen).then(

@@ -1,12 +1,45 @@
 import { useTranslation } from 'react-i18next';
-import { Button } from '../shared/Button.tsx';
+import { useCluster } from '../../state/clusters/current.ts';
+import { openSavedCluster, stopReplay } from '../../state/clusters/open.ts';
+import { download } from '../files/actions.ts';
+import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { useLive } from '../shared/live.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type { ShellPort } from './contract.ts';
 import styles from './SessionBanner.module.css';
 
-/** Says that the control plane died, and brings the session back; absent while all is well. */
+/** Shows the progress of a long replay with a way to stop it, and afterwards what became of the session. */
+function ReplayBanner(): React.JSX.Element | null {
+  const { t } = useTranslation(['work', 'shell']);
+  const replay = useCluster((state) => state.replay);
+  const stopped = useCluster((state) => state.stopped);
+  if (replay?.isLong)
+    return (
+      <output className={styles['banner']} data-testid="replay">
+        {t('replay.progress')}
+        <progress className={styles['progress']} aria-label={t('replay.progress')} value={replay.fraction} />
+        <Button look="outlined" data-testid="replay-stop" onClick={() => void stopReplay()}>
+          {t('replay.stop')}
+        </Button>
+      </output>
+    );
+  if (!stopped) return null;
+  return (
+    <output className={styles['banner']} data-testid="replay-stopped">
+      <span className={styles['text']}>{t('replay.stopped')}</span>
+      <Button icon="download" onClick={() => download(({ downloadSession }) => downloadSession(stopped.id))}>
+        {t('files.downloadSession')}
+      </Button>
+      <Button look="outlined" data-testid="replay-again" onClick={() => void openSavedCluster(stopped.id)}>
+        {t('replay.again')}
+      </Button>
+      <IconButton icon="close" label={t('shell:dismiss')} onClick={() => useCluster.setState({ stopped: undefined })} />
+    </output>
+  );
+}
+
+/** Reports a long replay, or that the simulator died. Renders nothing while all is well. */
 export function SessionBanner({ port }: { readonly port: ShellPort }): React.JSX.Element | null {
   const { t } = useTranslation('errors');
   const status = useLive(port.status);
@@ -16,9 +49,8 @@ export function SessionBanner({ port }: { readonly port: ShellPort }): React.JSX
   switch (status.kind) {
     case 'starting':
     case 'running':
-      return null;
     case 'restoring':
-      return <output className={styles['banner']}>{t('sessionRestoring')}</output>;
+      return <ReplayBanner />;
     case 'failed':
       return (
         <div className={styles['banner']} role="alert" data-testid="session-failed">

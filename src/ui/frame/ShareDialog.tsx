@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { download } from '../files/actions.ts';
+import { Button } from '../shared/Button.tsx';
 import { CopyButton } from '../shared/CopyButton.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
 import { reasonOf } from '../shared/notices.ts';
@@ -11,7 +13,7 @@ const LONG_ADDRESS = 8_000;
 
 type Link = { readonly address: string } | { readonly problem: string } | undefined;
 
-/** Asks for the link when it appears, so that it is of the moment the visitor sees. */
+/** Creates the link on mount, so that it captures the moment on screen. */
 function LinkLine({ port }: { readonly port: ShellPort }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const [link, setLink] = useState<Link>();
@@ -56,10 +58,16 @@ function LinkLine({ port }: { readonly port: ShellPort }): React.JSX.Element {
 
 /** A link to this session at this moment. */
 export function ShareDialog({ port, onClose }: { readonly port: ShellPort; readonly onClose: () => void }): React.JSX.Element {
-  const { t } = useTranslation('shell');
+  const { t } = useTranslation(['shell', 'work']);
   return (
     <Dialog open onClose={onClose} title={t('share.title')} explain={t('share.explain')} testId="share-dialog">
       <LinkLine port={port} />
+      <div className={styles['file']}>
+        <p className={styles['note']}>{t('work:files.sessionHint')}</p>
+        <Button look="outlined" icon="download" data-testid="share-download" onClick={() => download((files) => files.downloadSession())}>
+          {t('work:files.downloadSession')}
+        </Button>
+      </div>
     </Dialog>
   );
 }

@@ -10,17 +10,20 @@ import { Notices } from '../shared/Notices.tsx';
 import { notify, reasonOf } from '../shared/notices.ts';
 import { setPreference, type Theme, usePreferences } from '../shared/preferences.ts';
 import { SMALL, useMediaQuery } from '../shared/useMediaQuery.ts';
+import { DropZone } from '../files/DropZone.tsx';
 import { usePorts } from '../ports.ts';
 import type { ShellPort } from './contract.ts';
 import { Facts } from './Facts.tsx';
 import { FaultsMenu } from './FaultsMenu.tsx';
 import { showHelp, showSearch, TOP_BAR_ID } from './layout.ts';
+import { SaveBanner } from './SaveBanner.tsx';
 import styles from './TopBar.module.css';
 import { Wordmark } from './Wordmark.tsx';
 
-// Dialogs come when they are asked for.
+// Dialogs load on demand.
 const ShareDialog = later(async () => (await import('./ShareDialog.tsx')).ShareDialog);
 const ResetDialog = later(async () => (await import('./ResetDialog.tsx')).ResetDialog);
+const ClustersDialog = later(async () => (await import('../clusters/ClustersDialog.tsx')).ClustersDialog);
 const LessonList = later(async () => (await import('../lessons/LessonList.tsx')).LessonList);
 
 const NOTHING = constant(undefined);
@@ -57,10 +60,11 @@ interface ActionProps {
   readonly ready: boolean;
   readonly onShare: () => void;
   readonly onReset: () => void;
+  readonly onClusters: () => void;
 }
 
-function WideActions({ ready, onShare, onReset }: ActionProps): React.JSX.Element {
-  const { t } = useTranslation('shell');
+function WideActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
+  const { t } = useTranslation(['shell', 'work']);
   const theme = usePreferences((state) => state.theme);
   const switchLanguage = useLanguageSwitch();
   return (
@@ -68,6 +72,7 @@ function WideActions({ ready, onShare, onReset }: ActionProps): React.JSX.Elemen
       <Button icon="share" unavailable={!ready} data-testid="share" onClick={onShare}>
         {t('share.label')}
       </Button>
+      <IconButton icon="clusters" label={t('work:clusters.title')} unavailable={!ready} data-testid="clusters" onClick={onClusters} />
       <span className={styles['gap']} />
       <Button className={styles['language']} hint={t('language.switchTo')} data-testid="language" onClick={switchLanguage}>
         {t('language.name')}
@@ -101,8 +106,8 @@ function PresenterButton(): React.JSX.Element {
   );
 }
 
-function NarrowActions({ ready, onShare, onReset }: ActionProps): React.JSX.Element {
-  const { t } = useTranslation('shell');
+function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
+  const { t } = useTranslation(['shell', 'work']);
   const switchLanguage = useLanguageSwitch();
   return (
     <>
@@ -110,6 +115,9 @@ function NarrowActions({ ready, onShare, onReset }: ActionProps): React.JSX.Elem
       <Menu align="end" trigger={<Button icon="more" className={styles['square']} aria-label={t('more')} data-testid="more" />}>
         <MenuItem icon="share" disabled={!ready} testId="share" onSelect={onShare}>
           {t('share.label')}
+        </MenuItem>
+        <MenuItem icon="clusters" disabled={!ready} testId="clusters" onSelect={onClusters}>
+          {t('work:clusters.title')}
         </MenuItem>
         <MenuItem icon="help" testId="help" onSelect={() => showHelp(true)}>
           {t('help.label')}
@@ -129,7 +137,7 @@ function NarrowActions({ ready, onShare, onReset }: ActionProps): React.JSX.Elem
   );
 }
 
-/** The way to the lessons, under the name of the one that is being taken. */
+/** Opens the list of lessons, and shows the title of the current one. */
 function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOnly: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const lesson = useLesson((state) => state.lesson);
@@ -151,36 +159,46 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
   );
 }
 
-/** Name, lesson, the cluster in three numbers, and what concerns the whole session. */
+/** The product name, the lesson, the cluster's counts and the actions on the whole session. */
 export function TopBar(): React.JSX.Element {
   const { t } = useTranslation('shell');
   const port = usePorts((ports) => ports.shell);
   const presenter = usePreferences((state) => state.presenter);
   const narrow = useMediaQuery(SMALL) || presenter;
-  const [dialog, setDialog] = useState<'share' | 'reset'>();
+  const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters'>();
   const close = (): void => setDialog(undefined);
-  const actions: ActionProps = { ready: port !== undefined, onShare: () => setDialog('share'), onReset: () => setDialog('reset') };
+  const actions: ActionProps = {
+    ready: port !== undefined,
+    onShare: () => setDialog('share'),
+    onReset: () => setDialog('reset'),
+    onClusters: () => setDialog('clusters'),
+  };
   return (
-    <header id={TOP_BAR_ID} className={styles['bar']} aria-label={t('product')} tabIndex={-1}>
-      <Wordmark name={t('product')} />
-      <Lessons ready={port !== undefined} iconOnly={narrow} />
-      <span className={styles['divider']} />
-      {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
-      <Notices />
-      <fieldset className={styles['actions']} aria-label={t('topBar')}>
-        <IconButton
-          icon="search"
-          label={t('search.title')}
-          unavailable={port === undefined}
-          data-testid="search"
-          onClick={() => showSearch(true)}
-        />
-        <FaultsMenu port={port} />
-        <UndoButton port={port} iconOnly={narrow} />
-        {narrow ? <NarrowActions {...actions} /> : <WideActions {...actions} />}
-      </fieldset>
-      {port !== undefined && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
-      {port !== undefined && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
-    </header>
+    <>
+      <header id={TOP_BAR_ID} className={styles['bar']} aria-label={t('product')} tabIndex={-1}>
+        <Wordmark name={t('product')} />
+        <Lessons ready={port !== undefined} iconOnly={narrow} />
+        <span className={styles['divider']} />
+        {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
+        <Notices />
+        <fieldset className={styles['actions']} aria-label={t('topBar')}>
+          <IconButton
+            icon="search"
+            label={t('search.title')}
+            unavailable={port === undefined}
+            data-testid="search"
+            onClick={() => showSearch(true)}
+          />
+          <FaultsMenu port={port} />
+          <UndoButton port={port} iconOnly={narrow} />
+          {narrow ? <NarrowActions {...actions} /> : <WideActions {...actions} />}
+        </fieldset>
+        {port !== undefined && dialog === 'share' && <ShareDialog port={port} onClose={close} />}
+        {port !== undefined && dialog === 'reset' && <ResetDialog port={port} onClose={close} />}
+        {dialog === 'clusters' && <ClustersDialog onClose={close} />}
+      </header>
+      <SaveBanner onShowClusters={actions.onClusters} />
+      <DropZone />
+    </>
   );
 }

@@ -1,9 +1,11 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CHAPTERS, LESSONS } from '../../lessons/content/index.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { finishedLessons } from '../../lessons/player.ts';
+import { finishedLessons, unfinishedCluster } from '../../lessons/player.ts';
 import { useLesson } from '../../lessons/state.ts';
+import type { ClusterInfo } from '../../state/clusters/cluster.ts';
+import { library } from '../../state/clusters/open.ts';
 import { Dialog } from '../shared/Dialog.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
@@ -13,11 +15,13 @@ import { startLesson } from './start.ts';
 interface ItemProps {
   readonly lesson: Lesson;
   readonly finished: boolean;
+  /** The index of the task at which the lesson continues. */
+  readonly task: number;
   readonly onStart: (lesson: Lesson) => void;
 }
 
-function Item({ lesson, finished, onStart }: ItemProps): React.JSX.Element {
-  const { t } = useTranslation('lessons');
+function Item({ lesson, finished, task, onStart }: ItemProps): React.JSX.Element {
+  const { t } = useTranslation(['lessons', 'work']);
   const language = usePreferences((state) => state.language);
   const isCurrent = useLesson((state) => state.lesson === lesson);
   return (
@@ -37,15 +41,20 @@ function Item({ lesson, finished, onStart }: ItemProps): React.JSX.Element {
       )}
       <strong>{lesson.title[language]}</strong>
       <span className={styles['about']}>{lesson.about[language]}</span>
+      {task > 0 && (
+        <span className={styles['continue']}>{t('work:lesson.continueAt', { task: task + 1, tasks: lesson.tasks.length })}</span>
+      )}
     </button>
   );
 }
 
-/** The course: a click begins a lesson. */
+/** The course: a click starts or continues a lesson. */
 export function LessonList({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
   const [finished] = useState(finishedLessons);
+  const [clusters, setClusters] = useState<readonly ClusterInfo[]>([]);
+  useEffect(() => void library.list().then(setClusters), []);
   const start = (lesson: Lesson): void => {
     onClose();
     void startLesson(lesson);
@@ -58,7 +67,12 @@ export function LessonList({ onClose }: { readonly onClose: () => void }): React
           <ol className={styles['list']} start={LESSONS.indexOf(lessons[0] as Lesson) + 1}>
             {lessons.map((lesson) => (
               <li key={lesson.id}>
-                <Item lesson={lesson} finished={finished.has(lesson.id)} onStart={start} />
+                <Item
+                  lesson={lesson}
+                  finished={finished.has(lesson.id)}
+                  task={unfinishedCluster(lesson, clusters)?.lesson?.task ?? 0}
+                  onStart={start}
+                />
               </li>
             ))}
           </ol>

@@ -1,48 +1,138 @@
-// A lesson and the editor: its files are laid out at the beginning and cleared away at the end, what the visitor wrote stays.
+// Starts, continues and leaves lessons. A lesson adds its files to the editor and removes those that the user did not edit.
 import './texts.ts';
 import i18next from 'i18next';
 import { type Lesson, appliedFile, filesBefore, inputOf } from '../../lessons/lesson.ts';
-import { begin, leave, next, resume } from '../../lessons/player.ts';
-import { askedLesson, useLesson } from '../../lessons/state.ts';
+import { begin, lessonOf, next, showClusterLesson, unfinishedCluster } from '../../lessons/player.ts';
+import { useLesson } from '../../lessons/state.ts';
+import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
+import { useCluster } from '../../state/clusters/current.ts';
+import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '../../state/clusters/open.ts';
 import { closeScheduling } from '../../state/scheduling.ts';
 import { world } from '../../state/store.ts';
 import type { FileText } from '../../protocol/index.ts';
-import { activateFile, addFile, closeFile, fileNamed, flushEdits, freeName, renameFile, useFiles, writeFile } from '../editor/files.ts';
+import {
+  activateFile,
+  addFile,
+  discardFile,
+  type EditorFile,
+  fileNamed,
+  flushEdits,
+  freeName,
+  renameFile,
+  setText,
+  useFiles,
+} from '../editor/files.ts';
+import { filesLoaded } from '../editor/persistence.ts';
 import { notify } from '../shared/notices.ts';
 import { closeInspector, foldEditor } from '../frame/layout.ts';
-import { useLog } from '../terminal/log.ts';
 
-/** Puts a file in front. Another one of its name steps aside. */
-function layOut({ name, text }: FileText): void {
+/** The original names of the user's files that were renamed to make room for a lesson's, by file id. */
+const displaced = new Map<string, string>();
+
+/** A lesson's files have fixed ids, so that it finds them again when it is continued. */
+const fileIdOf = (lesson: Lesson, name: string): string => `lesson-${lesson.id}-${name.replaceAll('/', '-')}`;
+const fileWithId = (id: string): EditorFile | undefined => useFiles.getState().files.find((file) => file.id === id);
+
+/** Whether a text is one that the lesson itself gives this file at some task. */
+function isLessonText(lesson: Lesson, name: string, text: string): boolean {
+  return [...lesson.tasks, undefined].some((_task, at) => filesBefore(lesson, at).some((file) => file.name === name && file.text === text));
+}
+
+/** Renames the file of this name, unless it is the one with `id`. */
+function freeUpName(name: string, id: string): void {
+  const other = fileNamed(name);
+  if (!other || other.id === id) return;
+  displaced.set(other.id, name);
+  renameFile(other.id, freeName(useFiles.getState().files, name));
+}
+
+/** Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version; otherwise that becomes a file of its own. */
+function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boolean): void {
+  const id = fileIdOf(lesson, name);
+  const earlier = fileWithId(id);
+  if (earlier && (keepEdits || isLessonText(lesson, name, earlier.text))) {
+    freeUpName(name, id);
+    renameFile(id, name);
+    if (!keepEdits) setText(id, text);
+    return activateFile(id);
+  }
+  if (earlier) {
+    discardFile(id);
+    addFile(earlier.name, earlier.text);
+  }
   const same = fileNamed(name);
   if (same?.text === text) return activateFile(same.id);
-  if (same) renameFile(same.id, freeName(useFiles.getState().files, name));
-  addFile(name, text);
+  freeUpName(name, id);
+  addFile(name, text, id);
 }
 
-/** Closes the files that say only what the lesson itself would have written by some task. */
-function clearAway(lesson: Lesson): void {
+function openLessonFiles(lesson: Lesson, task: number, keepEdits: boolean): void {
   flushEdits();
-  const given = [...lesson.tasks, undefined].flatMap((_task, at) => filesBefore(lesson, at));
-  for (const { id, name, text } of useFiles.getState().files)
-    if (given.some((file) => file.name === name && file.text === text)) closeFile(id);
+  const files = filesBefore(lesson, task);
+  for (const file of files) openLessonFile(lesson, file, keepEdits);
+  const first = files[0] && fileNamed(files[0].name);
+  if (!first) return;
+  activateFile(first.id);
+  foldEditor(false);
 }
 
-export async function startLesson(lesson: Lesson): Promise<void> {
-  const { lesson: last } = useLesson.getState();
-  if (last) clearAway(last);
+/** Removes the lesson's unedited files, and gives the user's files their names back. */
+function removeLessonFiles(lesson: Lesson): void {
+  flushEdits();
+  for (const { name } of lesson.files) {
+    const file = fileWithId(fileIdOf(lesson, name));
+    if (file?.name === name && isLessonText(lesson, name, file.text)) discardFile(file.id);
+  }
+  for (const [id, name] of displaced) {
+    if (fileNamed(name)) continue;
+    renameFile(id, name);
+    displaced.delete(id);
+  }
+}
+
+/** Shows the lesson of the cluster that has just been opened, or ends the previous one. */
+export function followCluster(): void {
+  const { lesson } = useLesson.getState();
+  if (lesson && lesson.id !== useCluster.getState().info?.lesson?.id) removeLessonFiles(lesson);
+  showClusterLesson();
+}
+
+async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
+  await filesLoaded;
+  const { lesson: previous } = useLesson.getState();
+  if (previous && previous !== lesson) removeLessonFiles(previous);
   closeInspector();
   closeScheduling();
-  for (const file of lesson.files) layOut(file);
-  if (lesson.files[0]) {
-    layOut(lesson.files[0]);
-    foldEditor(false);
-  }
-  useLog.setState({ entries: [] });
+  openLessonFiles(lesson, task, keepEdits);
+}
+
+/** Starts a lesson at its first task, in a new cluster. */
+export async function restartLesson(lesson: Lesson): Promise<void> {
+  await prepareEditor(lesson, 0, false);
   await begin(lesson);
 }
 
-/** The next task. Its file comes to the front. */
+/** Opens the files of a saved cluster's lesson, if it has one. */
+export async function restoreLessonFiles({ lesson: progress }: ClusterInfo): Promise<void> {
+  const lesson = lessonOf(progress?.id);
+  if (lesson && progress) await prepareEditor(lesson, progress.task, true);
+}
+
+/** Continues a lesson where the user left it, or starts it. */
+export async function startLesson(lesson: Lesson): Promise<void> {
+  const saved = unfinishedCluster(lesson, await library.list());
+  if (!saved) return restartLesson(lesson);
+  await restoreLessonFiles(saved);
+  const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
+  if (outcome === 'missing' || outcome === 'failed') return restartLesson(lesson);
+  const hasProgress = (saved.lesson?.task ?? 0) > 0 || saved.summary.inputs > lesson.before.length;
+  if (outcome === 'opened' && hasProgress)
+    notify(i18next.t('lesson.continued', { ns: 'work' }), {
+      action: { label: i18next.t('lesson.restart', { ns: 'work' }), run: () => void restartLesson(lesson) },
+    });
+}
+
+/** Goes to the next task and activates its file. */
 export function goOn(): void {
   next();
   const { lesson, at } = useLesson.getState();
@@ -53,27 +143,35 @@ export function goOn(): void {
 }
 
 export async function leaveLesson(): Promise<void> {
-  const { lesson } = useLesson.getState();
-  if (lesson) clearAway(lesson);
-  useLog.setState({ entries: [] });
-  await leave();
-  notify(i18next.t('left', { ns: 'lessons' }));
+  if ((await openOwnCluster()) !== 'opened') return;
+  const hasOwn = useCluster.getState().info?.revision !== '';
+  notify(hasOwn ? i18next.t('left', { ns: 'lessons' }) : i18next.t('lesson.leftToEmpty', { ns: 'work' }));
 }
 
-/** Does the task in the editor and in the cluster, for who is stuck. */
+/** Solves the current task in the editor and in the cluster. */
 export async function showSolution(): Promise<void> {
   const { lesson, at } = useLesson.getState();
   const task = lesson?.tasks[at];
   if (!lesson || task?.kind !== 'deed' || !task.solution) return;
   const files = filesBefore(lesson, at);
   const file = appliedFile(task.solution, files);
-  if (file) writeFile(file.name, file.text);
+  flushEdits();
+  if (file) {
+    const open = fileNamed(file.name);
+    // In a lesson that came from a link, a file of this name may be the user's own.
+    if (open && (open.id === fileIdOf(lesson, file.name) || isLessonText(lesson, file.name, open.text))) setText(open.id, file.text);
+    else openLessonFile(lesson, file, false);
+  }
   await world.input(inputOf(task.solution, files));
 }
 
-/** The lesson that the address or the tab names. `opened`: with the session of a link. */
-export async function openAskedLesson(opened: boolean): Promise<void> {
-  const fresh = resume(opened);
-  if (fresh === 'unknown') notify(i18next.t('unknown', { ns: 'lessons', id: askedLesson() }), { kind: 'problem' });
-  else if (fresh) await startLesson(fresh);
+/** Opens the lesson that the address named when the page loaded. */
+export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
+  const lesson = lessonOf(asked.id);
+  const open = useCluster.getState().info?.lesson;
+  if (!lesson) notify(i18next.t('unknown', { ns: 'lessons', id: asked.id }), { kind: 'problem' });
+  else if (open?.id !== lesson.id) return startLesson(lesson);
+  // The address is ahead after a reload that came before the progress was stored.
+  else if (asked.task > open.task) saveLessonProgress(asked, 'content');
+  showClusterLesson();
 }

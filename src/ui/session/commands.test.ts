@@ -31,7 +31,7 @@ const NO_MARKS: Update['marks'] = {
 };
 
 /** A world that ends each kubectl command at the next step, with what `said` holds. */
-class FakeWorker {
+class FakeWorker extends EventTarget {
   static said: Omit<CommandOutput, 'inputIndex'>;
   static refuse = false;
   onmessage: ((event: { readonly data: { readonly id: number; readonly reply: Reply } }) => void) | null = null;
@@ -58,7 +58,7 @@ class FakeWorker {
     if (command.type === 'open') this.inputs = [];
     if (command.type === 'undo') this.inputs = this.inputs.slice(0, -1);
     if (command.type === 'input') this.inputs = [...this.inputs, { position: 0, atUs: 0, input: command.input }];
-    this.ended = command.type === 'step';
+    this.ended = command.type === 'step' || command.type === 'story';
     return this.update();
   }
 

@@ -1,24 +1,27 @@
-// Opens the session and connects the frame of the page and the editor to it.
+// Opens the first cluster, and connects the page's frame and the editor to whichever cluster is open.
 import i18next from 'i18next';
-import { configFromAddress, etcdMembersOf, withEtcdMembers } from '../../state/config.ts';
+import { useCluster } from '../../state/clusters/current.ts';
+import { library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
+import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
+import { configFromAddress, etcdMembersOf, isAlike, withEtcdMembers } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
-import { askedLesson, useLesson } from '../../lessons/state.ts';
+import { lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
-import type { SavedSession, UserInput } from '../../protocol/index.ts';
+import type { SessionInput, UserInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
-import { activateFile, addFile, useFiles } from '../editor/files.ts';
-import { connectPorts } from '../ports.ts';
+import { connectPorts, usePorts } from '../ports.ts';
 import { nameStep } from '../frame/useViewAddress.ts';
 import type { Fault, ShellPort } from '../frame/contract.ts';
 import { liveOf } from '../shared/live.ts';
-import { notify } from '../shared/notices.ts';
+import { notify, notifyUntilRead } from '../shared/notices.ts';
+import { useLog } from '../terminal/log.ts';
 import { editorPort } from './commands.ts';
 import { clusterFacts, faultTargets, lastInput, statusOf } from './facts.ts';
 import { failureText, takeFailure } from './failures.ts';
-import { tellReplayProblems } from './replay-problems.ts';
+import { linkTo, openLink, reportBadLink, takeLinkFromAddress } from './links.ts';
+import { reportReplayProblems } from './replay-problems.ts';
 
-const LINK_PREFIX = '#s=';
 const SERVER = 'kube-apiserver';
 const US_PER_MS = 1_000;
 
@@ -62,41 +65,37 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
   return (spec?.containers ?? []).map((container) => container.name);
 }
 
-/** Links are rare, and packing one needs a library: it comes when it is needed. */
-const links = () => import('../../state/share.ts');
-
-async function linkTo(session: SavedSession): Promise<URL> {
-  const { encodeSession } = await links();
-  const address = new URL(globalThis.location.href);
-  address.hash = `s=${encodeSession(session)}`;
-  return address;
-}
-
 async function share(): Promise<string> {
-  const address = await linkTo(await world.save());
+  const address = await linkTo(await world.save(), useCluster.getState().info?.lesson);
   nameStep(address);
   return address.href;
 }
 
 const lessons = () => import('../lessons/start.ts');
 
-/** The beginning of a lesson is more than an empty cluster. */
+/** Opens a new cluster; in a lesson, one that is set up for its first task. */
 async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config)): Promise<void> {
   const { lesson } = useLesson.getState();
-  await (lesson ? (await lessons()).startLesson(lesson) : world.reset(withEtcdMembers(world.config, etcdMembers)));
+  await (lesson ? (await lessons()).restartLesson(lesson) : world.reset(withEtcdMembers(world.config, etcdMembers)));
 }
 
-/** What the store could not do becomes an error with words. */
+/** Turns a failure in the store into a rejection with a translated message. */
 async function orFail(work: Promise<unknown>): Promise<void> {
   await work;
   if (useWorld.getState().failure !== undefined && useWorld.getState().status !== 'dead') throw new Error(takeFailure());
 }
 
+/** During a replay, the model still shows the previous cluster. */
+function undoableInputs({ model }: WorldState): readonly SessionInput[] {
+  const replayed = useCluster.getState().replay?.inputs ?? [];
+  return replayed.length > 0 ? replayed : model.inputs;
+}
+
 const shellPort: ShellPort = {
   status: liveOf(useWorld, (state) => statusOf(state.status, state.failure?.detail ?? '', state.restored)),
   facts: liveOf(useWorld, clusterFacts),
-  // What a lesson presupposes is not the visitor's to undo.
-  undoable: liveOf(useWorld, (state) => lastInput(state.model.inputs, useLesson.getState().lesson?.before.length ?? 0)),
+  // A lesson's setup cannot be undone.
+  undoable: liveOf(useWorld, (state) => lastInput(undoableInputs(state), useLesson.getState().lesson?.before.length ?? 0)),
   faults: liveOf(useWorld, faultTargets),
   containersOf,
   undo: () => orFail(world.undo()),
@@ -106,27 +105,8 @@ const shellPort: ShellPort = {
   restore: () => orFail(world.restart()),
 };
 
-/** The session in the address, taken out of it once read; else what is wrong with it, which stays. */
-async function sessionFromAddress(): Promise<SavedSession | 'broken' | 'version' | 'tooLarge' | undefined> {
-  const { hash, href } = globalThis.location;
-  if (!hash.startsWith(LINK_PREFIX)) return undefined;
-  const { decodeSession } = await links();
-  const session = decodeSession(hash.slice(LINK_PREFIX.length));
-  globalThis.history.replaceState(globalThis.history.state, '', href.slice(0, href.indexOf('#')));
-  return session;
-}
-
-/** Who follows a link finds in the editor what was sent last; files of their own stay. */
-function showLastFile({ inputs }: SavedSession): void {
-  const last = inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : [])).at(-1);
-  if (!last) return;
-  const same = useFiles.getState().files.find(({ text }) => text === last.text);
-  if (same) activateFile(same.id);
-  else addFile(last.name, last.text);
-}
-
-/** Failures that no caller waits for, such as those while playing, are told here. */
-function tellFailure({ failure, status, busy }: WorldState): void {
+/** Reports failures that no caller is waiting for, such as those during playback. */
+function reportFailure({ failure, status, busy }: WorldState): void {
   if (failure === undefined || status === 'dead' || busy) return;
   setTimeout(() => {
     if (useWorld.getState().failure !== failure) return;
@@ -135,45 +115,92 @@ function tellFailure({ failure, status, busy }: WorldState): void {
   });
 }
 
-function tellFailures(): void {
-  tellFailure(useWorld.getState());
+function reportProblems(): void {
+  reportFailure(useWorld.getState());
   useWorld.subscribe((state, before) => {
-    if (state.failure !== before.failure) tellFailure(state);
+    if (state.failure !== before.failure) reportFailure(state);
+  });
+  reportReplayProblems();
+  useCluster.subscribe(({ copies }, before) => {
+    if (copies > before.copies) notifyUntilRead({ kind: 'done', text: i18next.t('clusters.copied', { ns: 'work' }) });
   });
 }
 
-/** What was taken back, or belongs to another cluster, has no output any more. */
-function forgetAnswers(): void {
+/** Removes `?nodes=` and `?etcd.members=` if the open cluster has another shape: a reload would otherwise start a new one. */
+function dropShapeFromAddress(): void {
+  const wanted = configFromAddress();
+  if (!wanted || isAlike(world.config, wanted)) return;
+  const address = new URL(globalThis.location.href);
+  address.searchParams.delete('nodes');
+  address.searchParams.delete('etcd.members');
+  globalThis.history.replaceState(globalThis.history.state, '', address);
+}
+
+/** Keeps the rest of the page in step with the open cluster. */
+function followClusters(shown: Promise<void>): void {
   useWorld.subscribe(({ model }, before) => {
     if (model.inputs.length < before.model.inputs.length) clearAnswer();
+  });
+  useCluster.subscribe(({ generation, info, replay }, before) => {
+    // Reset, Undo and Lessons must not wait for a long replay.
+    if (replay?.isLong && !usePorts.getState().shell) connectPorts({ shell: shellPort });
+    if (generation === before.generation) return;
+    if (before.info) useLog.setState({ entries: [] });
+    dropShapeFromAddress();
+    if (info?.lesson || before.info?.lesson) void shown.then(lessons).then(({ followCluster }) => followCluster());
+  });
+}
+
+/** Handles a link that is pasted into this tab: if only the fragment differs, the browser does not load the page again. */
+async function openPastedLink(): Promise<void> {
+  const link = await takeLinkFromAddress();
+  if (typeof link === 'string') reportBadLink(link);
+  else if (link) await openLink(link);
+}
+
+function saveOnLeaving(): void {
+  globalThis.addEventListener('pagehide', () => {
+    const { status, model } = useWorld.getState();
+    library.leave(status === 'ready' ? model : undefined);
+  });
+  globalThis.addEventListener('pageshow', () => library.renewLease());
+  setInterval(() => library.renewLease(), LEASE_RENEW_MS);
+  document.addEventListener('visibilitychange', () => {
+    if (document.visibilityState === 'hidden') void saveCluster('playhead');
+  });
+}
+
+/** Resolves once no cluster is being opened. */
+function whenOpened(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (useWorld.getState().status === 'opening' && !useWorld.getState().failure) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = useWorld.subscribe(check);
+    check();
   });
 }
 
 /**
- * Opens the session of the address, else the kept one, else a new one; then everything on the page works. The world comes
- * up while the page does; `shown` is when there is a page, in a language, to tell problems on.
+ * Opens the link in the address, else the saved cluster, else a new one. The cluster boots while the page loads.
+ * @param shown resolves once the page can show messages in the user's language
  */
 export async function connectSession(shown: Promise<void>): Promise<void> {
-  const linked = await sessionFromAddress();
-  const given = typeof linked === 'string' ? undefined : linked;
-  const opened = world.open(given, configFromAddress());
+  const lesson = lessonInAddress(new URL(globalThis.location.href));
+  followClusters(shown);
+  saveOnLeaving();
+  const link = await takeLinkFromAddress();
+  globalThis.addEventListener('hashchange', () => void openPastedLink());
+  const opening = typeof link === 'object' ? openLink(link) : resumeCluster(configFromAddress());
   await shown;
-  tellFailures();
-  tellReplayProblems(linkTo);
-  forgetAnswers();
-  if (typeof linked === 'string') notify(i18next.t(`link.${linked}`, { ns: 'errors' }), { kind: 'problem' });
-  await opened;
+  reportProblems();
+  if (typeof link === 'string') reportBadLink(link);
+  const outcome = await opening;
+  await whenOpened();
   connectPorts({ shell: shellPort, editor: editorPort });
-  if (given !== undefined) {
-    showLastFile(given);
-    await world.keep();
-  }
-  if (askedLesson() !== undefined)
-    await (await lessons()).openAskedLesson(given !== undefined && useWorld.getState().replayProblem?.kind !== 'failed');
+  if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
   const hot = import.meta.hot;
   if (hot) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
-  globalThis.addEventListener('pagehide', () => world.leave());
-  document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'hidden') void world.keep();
-  });
 }

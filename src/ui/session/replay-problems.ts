@@ -1,18 +1,19 @@
-// Tells the visitor when a saved session is not shown as it was saved.
+// Tells the user when a session is not shown as it was saved.
 import i18next from 'i18next';
 import { useWorld } from '../../state/store.ts';
 import type { ReplayProblem } from '../../state/store.ts';
-import type { SavedSession } from '../../protocol/index.ts';
 import { copyText } from '../shared/clipboard.ts';
 import { dismissNotice, notify, notifyUntilRead } from '../shared/notices.ts';
 import type { Notice } from '../shared/notices.ts';
+import { linkTo } from './links.ts';
 
-type LinkTo = (session: SavedSession) => Promise<URL>;
-
-function noticeOf(problem: ReplayProblem, linkTo: LinkTo): Notice {
+function noticeOf(problem: ReplayProblem): Notice {
   const t = i18next.getFixedT(null, 'errors');
-  if (problem.kind === 'diverged')
-    return { kind: 'problem', text: problem.skipped > 0 ? t('replay.skipped', { skipped: problem.skipped }) : t('replay.diverged') };
+  if (problem.kind === 'diverged') {
+    const { skipped, missed } = problem;
+    const text = skipped > 0 ? t('replay.skipped', { skipped }) : t('replay.diverged');
+    return { kind: 'problem', text: missed ? `${text} ${t('replay.missed', { missed })}` : text };
+  }
   if (problem.isLink) return { kind: 'problem', text: t('replay.linkFailed') };
   const copy = async (): Promise<void> => {
     try {
@@ -26,17 +27,17 @@ function noticeOf(problem: ReplayProblem, linkTo: LinkTo): Notice {
   return { kind: 'problem', text: t('replay.failed'), action };
 }
 
-/** From now on. That a session differs is said only while it is open; that one failed stays, also if a lesson then begins anew. */
-export function tellReplayProblems(linkTo: LinkTo): void {
-  let ofOpenSession: Notice | undefined;
-  const tell = (problem: ReplayProblem | undefined): void => {
-    if (ofOpenSession) dismissNotice(ofOpenSession);
-    const notice = problem && noticeOf(problem, linkTo);
+/** Reports replay problems from now on. A divergence is shown only while its session is open; a failure stays until it is read. */
+export function reportReplayProblems(): void {
+  let divergence: Notice | undefined;
+  const report = (problem: ReplayProblem | undefined): void => {
+    if (divergence) dismissNotice(divergence);
+    const notice = problem && noticeOf(problem);
     if (notice) notifyUntilRead(notice);
-    ofOpenSession = problem?.kind === 'diverged' ? notice : undefined;
+    divergence = problem?.kind === 'diverged' ? notice : undefined;
   };
-  tell(useWorld.getState().replayProblem);
+  report(useWorld.getState().replayProblem);
   useWorld.subscribe(({ replayProblem }, before) => {
-    if (replayProblem !== before.replayProblem) tell(replayProblem);
+    if (replayProblem !== before.replayProblem) report(replayProblem);
   });
 }

@@ -16,7 +16,7 @@ startTranslations();
 await import('./texts.ts');
 
 /** The real world without a thread of its own. */
-class WorkerHere {
+class WorkerHere extends EventTarget {
   onmessage: ((event: { readonly data: { readonly id: number; readonly reply: Reply } }) => void) | null = null;
   onerror: (() => void) | null = null;
   private host: WorldHost | undefined;

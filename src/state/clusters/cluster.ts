@@ -1,0 +1,50 @@
+import type { SavedSession } from '../../protocol/index.ts';
+
+export interface LessonProgress {
+  readonly id: string;
+  /** The index of the current task: `PREPARING` before the first, the number of tasks after the last. */
+  readonly task: number;
+}
+
+/** The task index while a lesson's cluster is being set up. */
+export const PREPARING = -1;
+
+/** What the list of clusters shows without replaying them. */
+export interface ClusterSummary {
+  readonly nodes: number;
+  readonly inputs: number;
+  /** Names of the workloads that have pods. Unknown until the cluster has been replayed. */
+  readonly workloads?: readonly string[];
+}
+
+export interface ClusterInfo {
+  readonly id: string;
+  /** Set by the user. Without one, the cluster is named after its origin and number. */
+  readonly name?: string;
+  /** Assigned when the cluster is first stored; 0 until then. */
+  readonly number: number;
+  /** `copy`: split from a cluster that another tab was using. */
+  readonly origin: 'new' | 'link' | 'file' | 'lesson' | 'copy';
+  readonly lesson?: LessonProgress;
+  readonly summary: ClusterSummary;
+  /** When its content was last stored, in ms since 1970. */
+  readonly savedAt: number;
+  /** Orders clusters by the user's last change: the highest is the latest. 0 if it was only viewed. */
+  readonly changeOrder: number;
+  /** Changes whenever the inputs or the lesson's progress are stored. Empty until the cluster is first stored. */
+  readonly revision: string;
+}
+
+export interface StoredCluster {
+  readonly info: ClusterInfo;
+  readonly session: SavedSession;
+}
+
+export function summaryOf({ config, inputs }: SavedSession): ClusterSummary {
+  return { nodes: config.nodes.length, inputs: inputs.length };
+}
+
+/** Returns the cluster that the user changed last. */
+export function lastChanged(clusters: readonly ClusterInfo[]): ClusterInfo | undefined {
+  return clusters.filter(({ changeOrder }) => changeOrder > 0).toSorted((a, b) => b.changeOrder - a.changeOrder)[0];
+}

@@ -1,0 +1,31 @@
+// The cluster that this tab has open, for the page to follow.
+import { create } from 'zustand';
+import type { SessionInput } from '../../protocol/index.ts';
+import type { ClusterInfo } from './cluster.ts';
+
+export interface ReplayProgress {
+  readonly inputs: readonly SessionInput[];
+  /** From 0 to 1; undefined while the cluster boots. */
+  readonly fraction: number | undefined;
+  /** It has taken long enough to show progress and a way to stop it. */
+  readonly isLong: boolean;
+}
+
+export interface ClusterState {
+  readonly info: ClusterInfo | undefined;
+  /** Increases whenever another cluster is opened. */
+  readonly generation: number;
+  readonly replay: ReplayProgress | undefined;
+  /** The cluster whose replay the user stopped. An empty one is open in its place. */
+  readonly stopped: ClusterInfo | undefined;
+  /** Increases whenever a change went to a copy because another tab was using the cluster. */
+  readonly copies: number;
+}
+
+export const useCluster = create<ClusterState>()(() => ({
+  info: undefined,
+  generation: 0,
+  replay: undefined,
+  stopped: undefined,
+  copies: 0,
+}));

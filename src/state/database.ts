@@ -1,0 +1,88 @@
+// A connection to an IndexedDB database that other tabs, and other releases, use at the same time.
+import { openDB } from 'idb';
+import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
+
+/** `blocked`: a tab of an older release holds the database. `outdated`: a newer release has upgraded it. */
+export type SaveProblem = 'full' | 'denied' | 'blocked' | 'outdated';
+
+export function saveProblemOf(error: unknown): SaveProblem {
+  const name: unknown = typeof error === 'object' && error !== null ? Reflect.get(error, 'name') : undefined;
+  if (name === 'QuotaExceededError') return 'full';
+  return name === 'VersionError' ? 'outdated' : 'denied';
+}
+
+interface DatabaseOptions<S extends DBSchema> {
+  readonly name: string;
+  readonly version: number;
+  readonly stores: StoreNames<S>[];
+  upgrade(db: IDBPDatabase<S>, oldVersion: number): void;
+  /** Reports what happens between transactions; undefined when a blocked upgrade has gone through. */
+  onProblem(problem: SaveProblem | undefined): void;
+  /** The database was deleted, for example by clearing the site's data. */
+  onCleared(): void;
+}
+
+export type Transaction<S extends DBSchema> = IDBPTransaction<S, StoreNames<S>[], 'readwrite'>;
+
+export class Database<S extends DBSchema> {
+  private readonly options: DatabaseOptions<S>;
+  private connection: Promise<IDBPDatabase<S>> | undefined;
+
+  constructor(options: DatabaseOptions<S>) {
+    this.options = options;
+  }
+
+  /** Runs `work` in one transaction over all stores. Resolves once it is committed; if `work` throws, nothing is written. */
+  async transact<T>(work: (transaction: Transaction<S>) => Promise<T>): Promise<T> {
+    const transaction = (await this.connect()).transaction(this.options.stores, 'readwrite');
+    const committed = transaction.done.then(
+      () => true,
+      () => false,
+    );
+    let result: T;
+    try {
+      result = await work(transaction);
+    } catch (error) {
+      // A request of an aborted transaction only reports the abort; the transaction has the cause.
+      if (transaction.error) throw transaction.error;
+      transaction.abort();
+      throw error;
+    }
+    if (!(await committed)) throw transaction.error ?? new Error('the transaction was aborted');
+    return result;
+  }
+
+  private async connect(): Promise<IDBPDatabase<S>> {
+    try {
+      return await (this.connection ??= this.open());
+    } catch (error) {
+      this.connection = undefined;
+      throw error;
+    }
+  }
+
+  private async open(): Promise<IDBPDatabase<S>> {
+    const { options } = this;
+    let wasBlocked = false;
+    const db = await openDB<S>(options.name, options.version, {
+      upgrade: (upgrading, oldVersion) => options.upgrade(upgrading, oldVersion),
+      blocked: () => {
+        wasBlocked = true;
+        options.onProblem('blocked');
+      },
+      // The `versionchange` event. The other tab waits until this connection is closed.
+      blocking: (_current, wanted) => {
+        db.close();
+        this.connection = undefined;
+        if (wanted === null) options.onCleared();
+        else options.onProblem('outdated');
+      },
+      terminated: () => {
+        this.connection = undefined;
+        options.onCleared();
+      },
+    });
+    if (wasBlocked) options.onProblem(undefined);
+    return db;
+  }
+}

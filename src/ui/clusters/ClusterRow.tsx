@@ -1,0 +1,105 @@
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { lessonOf } from '../../lessons/player.ts';
+import type { ClusterInfo } from '../../state/clusters/cluster.ts';
+import { download } from '../files/actions.ts';
+import { Button, IconButton } from '../shared/Button.tsx';
+import { Icon, type IconName } from '../shared/Icon.tsx';
+import { NameField } from '../shared/NameField.tsx';
+import { usePreferences } from '../shared/preferences.ts';
+import styles from './Clusters.module.css';
+
+interface ClusterRowProps {
+  readonly info: ClusterInfo;
+  readonly isOpen: boolean;
+  readonly onOpen: () => void;
+  readonly onRename: (name: string) => void;
+  readonly onDelete: () => void;
+}
+
+const ICONS: Readonly<Record<ClusterInfo['origin'], IconName>> = {
+  new: 'clusters',
+  link: 'share',
+  file: 'file',
+  lesson: 'lesson',
+  copy: 'copy',
+};
+
+function useDescription({ name, number, origin, lesson: progress, summary, savedAt }: ClusterInfo): { title: string; details: string } {
+  const { t } = useTranslation('work');
+  const language = usePreferences((state) => state.language);
+  const lesson = lessonOf(progress?.id);
+  const [task, tasks] = [Math.max(progress?.task ?? 0, 0) + 1, lesson?.tasks.length ?? 0];
+  const details = [
+    origin !== 'new' && (origin !== 'lesson' || !lesson) && t(`clusters.origin.${origin}`),
+    lesson !== undefined && (task > tasks ? t('lesson.finished') : t('lesson.progress', { task, tasks })),
+    summary.inputs === 0 ? t('clusters.empty') : summary.workloads?.join(', ') || t('clusters.commands', { count: summary.inputs }),
+    t('clusters.nodes', { count: summary.nodes }),
+    new Date(savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+  ];
+  return {
+    title: name ?? lesson?.title[language] ?? (number > 0 ? t('clusters.numbered', { number }) : t('clusters.unsaved')),
+    details: details.filter((detail) => detail !== false).join(' · '),
+  };
+}
+
+/** One saved cluster. Renaming and the question before deleting happen in place. */
+export function ClusterRow({ info, isOpen, onOpen, onRename, onDelete }: ClusterRowProps): React.JSX.Element {
+  const { t } = useTranslation(['work', 'shell']);
+  const { title: name, details } = useDescription(info);
+  const [mode, setMode] = useState<'renaming' | 'deleting' | 'done'>();
+  const row = useRef<HTMLLIElement>(null);
+  useEffect(() => {
+    // The control that had the focus is gone.
+    if (mode === 'deleting' || mode === 'done') row.current?.querySelector('button')?.focus();
+  }, [mode]);
+  const rename = (next: string | undefined): void => {
+    setMode('done');
+    if (next !== undefined && next.trim() !== '' && next.trim() !== name) onRename(next.trim());
+  };
+  const confirmDelete = (event: React.MouseEvent): void => {
+    // The button appears under the pointer, where the second click of a double click would hit it.
+    if (event.detail < 2) onDelete();
+  };
+  return (
+    <li ref={row} className={styles['row']} aria-current={isOpen || undefined} data-testid="cluster" data-origin={info.origin}>
+      <Icon name={ICONS[info.origin]} size={20} />
+      <div className={styles['words']}>
+        {mode === 'renaming' ? (
+          <NameField name={name} label={t('clusters.nameField')} className={styles['field']} testId="cluster-name" onDone={rename} />
+        ) : (
+          <strong>{name}</strong>
+        )}
+        <span className={styles['details']}>{mode === 'deleting' ? t('clusters.deleteQuestion') : details}</span>
+      </div>
+      {mode === 'deleting' ? (
+        <div key="question" className={styles['actions']}>
+          <Button onClick={() => setMode('done')}>{t('shell:cancel')}</Button>
+          <Button look="outlined" className={styles['danger']} data-testid="cluster-delete-confirm" onClick={confirmDelete}>
+            {t('clusters.deleteConfirm')}
+          </Button>
+        </div>
+      ) : (
+        <div key="actions" className={styles['actions']}>
+          <Button look={isOpen ? 'quiet' : 'outlined'} className={styles['open']} data-testid="cluster-open" onClick={onOpen}>
+            {isOpen && <Icon name="check" />}
+            {isOpen ? t('clusters.current') : t('clusters.open')}
+          </Button>
+          <IconButton icon="edit" label={t('clusters.rename', { name })} data-testid="cluster-rename" onClick={() => setMode('renaming')} />
+          <IconButton
+            icon="download"
+            label={t('clusters.download', { name })}
+            data-testid="cluster-download"
+            onClick={() => download(({ downloadSession }) => downloadSession(info.id, name))}
+          />
+          <IconButton
+            icon="trash"
+            label={t('clusters.delete', { name })}
+            data-testid="cluster-delete"
+            onClick={() => setMode('deleting')}
+          />
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,73 @@
+// Puts picked or dropped files into the editor, and opens session files as new clusters.
+import i18next from 'i18next';
+import { importCluster, library } from '../../state/clusters/open.ts';
+import { activateFile, flushEdits, showFile, useFiles } from '../editor/files.ts';
+import { filesLoaded } from '../editor/persistence.ts';
+import { foldEditor } from '../frame/layout.ts';
+import { notify, notifyUntilRead } from '../shared/notices.ts';
+import { filesInFolders } from './folders.ts';
+import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type PickedFile, type ReadFiles, readFiles } from './read-files.ts';
+import type { SessionFile } from './session-file.ts';
+
+const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
+const REFUSALS_SHOWN = 2;
+
+/** Adds files and activates the first. Nothing is overwritten: a file whose name is taken gets a number. */
+async function addToEditor(files: SessionFile['files']): Promise<void> {
+  if (files.length === 0) return;
+  await filesLoaded;
+  flushEdits();
+  let first: string | undefined;
+  for (const { name, text } of files) {
+    showFile(name, text);
+    first ??= useFiles.getState().activeId;
+  }
+  if (first !== undefined) activateFile(first);
+  foldEditor(false);
+}
+
+/** Adds all clusters to the library and opens the first. */
+async function openClusters([first, ...others]: SessionFile['clusters']): Promise<void> {
+  if (!first) return;
+  for (const { session, ...about } of others) library.add(session, { ...about, origin: 'file' });
+  const { session, ...about } = first;
+  await importCluster(session, { ...about, origin: 'file' });
+}
+
+function describe({ files, sessions, refused, skipped }: ReadFiles): string {
+  const t = i18next.getFixedT(null, 'work');
+  const guessed = files.find((file) => file.guessed);
+  const clusters = sessions.flatMap((session) => session.clusters).length;
+  return [
+    ...refused.slice(0, REFUSALS_SHOWN).map(({ name, reason }) => t(`open.refused.${reason}`, { name, ...LIMITS })),
+    refused.length > REFUSALS_SHOWN && t('open.moreRefused', { count: refused.length - REFUSALS_SHOWN }),
+    sessions.length > 0 && t('open.session', { count: clusters }),
+    files.length === 1 && t('open.one', { name: files[0]?.name }),
+    files.length > 1 && t('open.several', { files: files.length }),
+    files.length + sessions.length + refused.length === 0 && t('open.nothing'),
+    guessed !== undefined && t('open.guessed', { name: guessed.name, encoding: guessed.guessed }),
+    files.length > 0 && skipped > 0 && t('open.skipped', { count: skipped }),
+  ]
+    .filter((sentence) => sentence !== false)
+    .join(' ');
+}
+
+async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
+  const read = picked === 'tooMany' ? picked : await readFiles(picked);
+  if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
+  await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);
+  const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
+  if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });
+  else notify(describe(read));
+  // A replay that fails or differs replaces that notice with its own.
+  await openClusters(read.sessions.flatMap(({ clusters }) => clusters));
+}
+
+export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
+  const inFolders = await filesInFolders(folders);
+  await open(
+    inFolders === 'tooMany'
+      ? inFolders
+      : [...files.map((file) => ({ path: file.webkitRelativePath || file.name, blob: file })), ...inFolders],
+  );
+}
