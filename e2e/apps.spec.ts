@@ -1,0 +1,74 @@
+import type { Locator, Page } from '@playwright/test';
+import { BROKEN, STATEFUL, deployment, service } from '../src/testing/apps-manifests.ts';
+import { expect, expectAccessible, openPage, test } from './support.ts';
+import { setSpeed, writeFile } from './world.ts';
+
+const SLOW = { timeout: 30_000 };
+
+async function applyInAppsView(page: Page, text: string): Promise<void> {
+  await openPage(page, '?view=apps');
+  await expect(page.getByTestId('apps')).toContainText('Your application appears here', SLOW);
+  await writeFile(page, text);
+  await setSpeed(page, 'realtime 10');
+  await page.getByTestId('apply').click();
+}
+
+const runningPods = (page: Page): Locator => page.locator('[data-testid^="object-Pod-"][data-phase="Running"]');
+
+test('the controls on a card scale, update, undo and label through visible commands', async ({ page }) => {
+  await applyInAppsView(page, deployment('web', 2) + service('web', 'web'));
+  const web = page.getByTestId('object-Deployment-web');
+  const log = page.getByTestId('terminal-log');
+  await expect(runningPods(page)).toHaveCount(2, SLOW);
+
+  await web.getByTestId('scale-up').click();
+  await expect(log).toContainText('kubectl scale deployment/web --replicas=3');
+  await expect(page.getByTestId('object-Service-web')).toContainText('3 ready endpoints', SLOW);
+
+  await web.getByTestId('set-image').click();
+  await page.getByLabel('Container nginx').fill('nginx: 1.28');
+  await expect(page.getByTestId('edit-dialog')).toContainText('is empty or has a space');
+  await page.getByLabel('Container nginx').fill('nginx:1.28');
+  await page.keyboard.press('Enter');
+  await expect(runningPods(page).filter({ hasText: '1.28' })).toHaveCount(3, SLOW);
+  await expect(page.getByTestId('rollout-chart')).toContainText('at most 4');
+
+  await web.getByTestId('rollout-undo').click();
+  await expect(runningPods(page).filter({ hasText: '1.27' })).toHaveCount(3, SLOW);
+
+  await web.getByTestId('card-menu').click();
+  await page.getByTestId('card-labels').click();
+  await page.getByTestId('edit-dialog').getByRole('textbox').fill("team=a;b'c");
+  await page.getByTestId('edit-run').click();
+  await expect(log).toContainText(String.raw`kubectl label deployment/web 'team=a;b'\''c'`);
+  await expect(log).toContainText('invalid label value');
+
+  await page.getByTestId('object-Service-web').getByTestId('card-menu').click();
+  await page.getByTestId('card-delete').click();
+  await expect(page.getByTestId('object-Service-web')).toHaveCount(0, SLOW);
+});
+
+test('the partition can be dragged, broken links are explained, and selection follows the editor', async ({ page }) => {
+  await applyInAppsView(page, STATEFUL + BROKEN);
+  await expect(page.getByTestId('object-Pod-db-2')).toHaveAttribute('data-phase', 'Running', SLOW);
+  await expect(page.getByTestId('missing-Pod')).toContainText('Nearest: app=api in Deployment api');
+  await expect(page.getByTestId('missing-ConfigMap-absent')).toContainText('Does not exist');
+  await expect(page.getByTestId('object-Service-closed')).toContainText('Nothing listens on port 8080');
+  await expectAccessible(page, '[data-testid=apps]');
+
+  await page.getByTestId('partition-db').dragTo(page.getByTestId('object-Pod-db-2'), { targetPosition: { x: 60, y: 1 } });
+  await expect(page.getByTestId('terminal-log')).toContainText('{"partition":2}');
+  await expect(page.getByTestId('partition-db')).toHaveAttribute('aria-valuenow', '2', SLOW);
+
+  const editor = page.getByTestId('monaco-editor');
+  await editor.click();
+  await page.keyboard.press('ControlOrMeta+Home');
+  await expect(page.getByTestId('object-Service-db')).toHaveAttribute('data-selected');
+  await page.getByTestId('object-Ingress-lost').click();
+  await expect(editor).toContainText('nowhere');
+  await expect(editor.locator('.view-overlays [class*="_selected"]').first()).toBeVisible();
+
+  await page.getByTestId('apps-as-list').click();
+  await expect(page.getByTestId('list-Deployment-worker')).toContainText('uses ConfigMap absent (broken)');
+  await expectAccessible(page, '[data-testid=apps]');
+});
