@@ -26,7 +26,7 @@ type PhraseCode =
   | 'jobFailed'
   | 'suspended'
   | 'endpoints'
-  | 'headless'
+  | 'ports'
   | 'keys'
   | 'autoscaleRange'
   | 'metric'

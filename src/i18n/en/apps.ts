@@ -37,7 +37,7 @@ export default {
     suspended: 'Suspended',
     endpoints_one: '{{count}} ready endpoint',
     endpoints_other: '{{count}} ready endpoints',
-    headless: 'Headless {{ports}}',
+    ports: 'port {{ports}}',
     keys_one: '{{count}} key',
     keys_other: '{{count}} keys',
     autoscaleRange: '{{min}} to {{max}} replicas',

@@ -1,6 +1,6 @@
 export default {
   label: '你的对象',
-  namespace: 'Namespace',
+  namespace: '命名空间',
   clusterWide: '集群级对象',
   emptyNamespace: '还没有对象',
   empty: { title: '你的应用会显示在这里', text: '应用一份清单，就能看到其中的对象以及它们之间的关系。' },
@@ -34,7 +34,7 @@ export default {
     jobFailed: '完成 {{succeeded}}/{{completions}} · 失败 {{failed}}',
     suspended: '已挂起',
     endpoints_other: '{{count}} 个就绪端点',
-    headless: 'Headless {{ports}}',
+    ports: '端口 {{ports}}',
     keys_other: '{{count}} 个键',
     autoscaleRange: '{{min}} 到 {{max}} 个副本',
     metric: '{{name}} {{current}} · 目标 {{target}}',

@@ -2,7 +2,7 @@
 import type { AppLink } from '../../protocol/index.ts';
 import type { BandLayout } from './band-layout.ts';
 import type { LinkIndex } from './bands.ts';
-import { type Box, GUTTER, SHORT_HEIGHT, bottomOf, rightOf } from './geometry.ts';
+import { type Box, COLUMN, GUTTER, SHORT_HEIGHT, bottomOf, rightOf } from './geometry.ts';
 
 export interface Edge extends Pick<AppLink, 'type' | 'state'> {
   readonly id: string;
@@ -29,7 +29,7 @@ const RADIUS = 6;
 const STATE_RANK = { idle: 0, ok: 1, broken: 2 } as const;
 
 /** Lines attach near the top of a tall card, so that they stay put when it grows. */
-const portY = ({ y, height }: Box): number => y + Math.min(height / 2, SHORT_HEIGHT / 2 + 7);
+const portY = ({ y, height }: Box): number => y + Math.min(height / 2, SHORT_HEIGHT / 2 + 5);
 
 function curve([x1, y1]: Point, [x2, y2]: Point): string {
   const middle = (x1 + x2) / 2;
@@ -62,7 +62,8 @@ function routeInColumn(from: Anchor, to: Anchor, type: AppLink['type']): string 
   const [a, b] = [from.box, to.box];
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const [left, right] = [Math.max(a.x, b.x), Math.min(rightOf(a), rightOf(b))];
-  if (type !== 'uses' && from.layout === to.layout && !isBlocked(from.layout, left, right, bottomOf(upper), lower.y)) {
+  const isChain = type === 'uses' && (a.x !== from.layout.span(COLUMN.pod).x);
+  if ((type !== 'uses' || isChain) && from.layout === to.layout && !isBlocked(from.layout, left, right, bottomOf(upper), lower.y)) {
     const [fromY, toY] = a === upper ? [bottomOf(a), b.y] : [a.y, bottomOf(b)];
     return `M${(left + right) / 2} ${fromY}V${toY}`;
   }

@@ -45,31 +45,47 @@ const CHIP_HEIGHT = 20;
 const GAUGE_HEIGHT = 20;
 const PROGRESS_HEIGHT = 14;
 const MAX_WRAPPED_LINES = 6;
-const [MIN_STRETCH, MAX_STRETCH] = [0.94, 1.35];
+const [MIN_STRETCH, MAX_STRETCH] = [0.9, 1.35];
 
 export interface Column {
   readonly x: number;
   readonly width: number;
 }
 
-function naturalWidth(first: number): { readonly cards: number; readonly spaces: number } {
-  const widths = COLUMN_WIDTHS.slice(first);
-  return { cards: widths.reduce((sum, each) => sum + each, 0), spaces: GUTTER * (widths.length - 1) + 2 * (MARGIN + PADDING) };
+/**
+ * For each column, the place from the left in which it is drawn; -1 if it has none. In a narrow view entries share the place of
+ * Services, and ReplicaSets that of their Deployment.
+ */
+const ARRANGEMENTS = {
+  withServices: [
+    [0, 1, 2, 3, 4],
+    [0, 0, 1, 2, 3],
+    [0, 0, 1, 2, 2],
+  ],
+  withoutServices: [
+    [0, 1, 2, 3, 4],
+    [0, 0, 1, 2, 3],
+    [-1, -1, 0, 1, 2],
+    [-1, -1, 0, 1, 1],
+  ],
+} as const;
+
+function fitColumns(places: readonly number[], width: number): { readonly columns: readonly Column[]; readonly fits: boolean } {
+  const widths = COLUMN_WIDTHS.filter((_, column) => places[column] !== -1 && places[column] !== places[column + 1]);
+  const room = width - GUTTER * (widths.length - 1) - 2 * (MARGIN + PADDING);
+  const stretch = room / widths.reduce((sum, each) => sum + each);
+  const stretched = widths.map((natural) => Math.floor(natural * Math.min(MAX_STRETCH, Math.max(MIN_STRETCH, stretch))));
+  const columns = places.map((place) => ({
+    x: stretched.slice(0, Math.max(0, place)).reduce((x, each) => x + each + GUTTER, MARGIN + PADDING),
+    width: stretched[place] ?? 0,
+  }));
+  return { columns, fits: stretch >= MIN_STRETCH };
 }
 
-/** Fits the columns to a width. Empty columns on the left keep their room unless the width is too small for them. */
-export function columnsFor(width: number, firstUsed: number): readonly Column[] {
-  const stretchFrom = (first: number): number => (width - naturalWidth(first).spaces) / naturalWidth(first).cards;
-  let first = 0;
-  while (first < Math.min(firstUsed, COLUMN.pod) && stretchFrom(first) < MIN_STRETCH) first++;
-  const stretch = Math.min(MAX_STRETCH, Math.max(MIN_STRETCH, stretchFrom(first)));
-  let x = MARGIN + PADDING;
-  return COLUMN_WIDTHS.map((natural, index) => {
-    if (index < first) return { x, width: 0 };
-    const column = { x, width: Math.floor(natural * stretch) };
-    x += column.width + GUTTER;
-    return column;
-  });
+/** Returns the roomiest columns that fit a width, or else the narrowest. Empty columns keep their room while there is enough. */
+export function columnsFor(width: number, hasServices: boolean): readonly Column[] {
+  const options = ARRANGEMENTS[hasServices ? 'withServices' : 'withoutServices'].map((places) => fitColumns(places, width));
+  return (options.find(({ fits }) => fits) ?? options.at(-1))?.columns ?? [];
 }
 
 export type Format = (phrase: Phrase) => string;
@@ -103,7 +119,7 @@ export function cardHeight(object: AppObject, width: number, format: Format): nu
     wrapped.reduce((sum, phrase) => sum + wrappedLines(format(phrase), width), 0);
   return (
     CARD_PADDING +
-    lines * TEXT_LINE +
+    Math.max(2, lines) * TEXT_LINE +
     selector.length * CHIP_HEIGHT +
     gauges.length * GAUGE_HEIGHT +
     (controller?.job ? PROGRESS_HEIGHT : 0) +

@@ -70,11 +70,13 @@ function placeOrdinals(layout: BandLayout, set: AppObject, pods: readonly AppObj
   const rows = Math.max(1, replicas, ...used.map((ordinal) => ordinal - start + 1));
   if (!(rows <= MAX_ORDINALS) || pods.some((pod) => ordinalOf(pod) < start)) return false;
   const top = layout.nextY(COLUMN.pod);
-  const step = Math.max(SHORT_HEIGHT, claimTemplates.length * (CLAIM_HEIGHT + GAP) - GAP) + PARTITION_HEIGHT;
+  // In a narrow view each volume is below its claim.
+  const cardsPerClaim = layout.span(COLUMN.manager).x === layout.span(COLUMN.owner).x ? 2 : 1;
+  const step = Math.max(SHORT_HEIGHT, claimTemplates.length * cardsPerClaim * (CLAIM_HEIGHT + GAP) - GAP) + PARTITION_HEIGHT;
   const { workload } = layout;
   for (let row = 0; row < rows; row++) {
     const y = top + row * step + PARTITION_HEIGHT;
-    const box = podBox(layout, y + (claimTemplates.length > 0 ? (CLAIM_HEIGHT - SHORT_HEIGHT) / 2 : 0), SHORT_HEIGHT);
+    const box = podBox(layout, y + (claimTemplates.length > 0 ? INSET : 0), SHORT_HEIGHT);
     const pod = pods.find((each) => ordinalOf(each) === start + row);
     const label = `${set.name}-${start + row}`;
     const reason = row < replicas ? 'waiting' : 'scaledDown';

@@ -3,8 +3,8 @@ import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
 import { BandLayout, LINK_GAP, type LayoutContext } from './band-layout.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, edgesOf } from './edges.ts';
-import { type Box, COLUMN, type Card, type Format, GAP, LINE_HEIGHT, MARGIN, PADDING, SHORT_HEIGHT } from './geometry.ts';
-import { cardHeight, columnsFor } from './geometry.ts';
+import { type Box, COLUMN, type Card, type Format, GAP, LINE_HEIGHT, MARGIN, PADDING, SHORT_HEIGHT, cardHeight, columnsFor } from './geometry.ts';
+
 import { placePods } from './pod-layout.ts';
 
 export interface Scene {
@@ -60,9 +60,8 @@ function layOutBand(band: Band, context: LayoutContext, top: number): BandLayout
   const stackAll = (column: number, test: (object: AppObject) => boolean): void => {
     for (const object of layout.remaining(test)) layout.stack(object, column);
   };
-  stackAll(COLUMN.entry, ({ kind }) => kind === 'Gateway');
-  stackAll(COLUMN.entry, ({ role }) => role === 'entry');
-  stackAll(COLUMN.service, ({ role }) => role === 'service');
+  for (const object of layout.remaining(({ role }) => role === 'entry' || role === 'service'))
+    layout.stack(object, object.role === 'entry' ? COLUMN.entry : COLUMN.service);
   stackAll(COLUMN.pod, ({ role }) => role === 'pod');
   stackAll(COLUMN.owner, ({ role }) => role === 'owner');
   const governed = layout.remaining(({ role }) => role === 'policy');
@@ -89,7 +88,7 @@ function layOutGroup(bands: readonly Band[], context: LayoutContext, top: number
     const last = layouts.at(-1);
     const single = singleOf(band);
     const column = last && singleOf(last.band) && SINGLE_COLUMNS[last.cards.length];
-    if (single && column) last.stack(single, column);
+    if (single && column && last.nextY(column) === last.top) last.stack(single, column);
     else layouts.push(layOutBand(band, context, last ? last.bottom + BAND_GAP : top));
   }
   return layouts;
@@ -114,8 +113,8 @@ function framesOf({ frame, band, workload, cards }: BandLayout): Scene['frames']
 export function sceneOf(graph: AppsAnswer, viewport: { readonly width: number; readonly height: number }, format: Format): Scene {
   const index = new LinkIndex(graph);
   const bands = bandsOf(graph, index);
-  const roles = new Set(graph.objects.map(({ role }) => role));
-  const columns = columnsFor(viewport.width, roles.has('entry') ? COLUMN.entry : roles.has('service') ? COLUMN.service : COLUMN.pod);
+  const hasServices = graph.objects.some(({ role }) => role === 'entry' || role === 'service');
+  const columns = columnsFor(viewport.width, hasServices);
   const maxRows = Math.min(8, Math.max(4, Math.floor((viewport.height - OTHER_HEIGHT) / (SHORT_HEIGHT + GAP))));
   const right = Math.max(viewport.width - MARGIN, ...columns.map(({ x, width }) => x + width + PADDING));
   const layouts: BandLayout[] = [];

@@ -125,17 +125,16 @@ function formatPerson({ kind, name }: { readonly kind: string; readonly name: st
 
 function describeService({ spec, status }: Api.Service): Partial<AppObject> {
   if (spec?.type === 'ExternalName') return { facts: [text('ExternalName'), text(spec.externalName)] };
-  const ports = (spec?.ports ?? []).map(({ port, targetPort = port, nodePort }) =>
-    [nodePort, port, targetPort === port ? undefined : targetPort].filter((each) => each !== undefined).join('→'),
-  );
-  const address = status?.loadBalancer?.ingress?.[0]?.ip;
-  return {
-    facts: [
-      spec?.clusterIP === 'None' ? phrase('headless', { ports: ports.join(', ') }) : text(`${spec?.type} ${ports.join(', ')}`),
-      ...(address === undefined ? [] : [text(address)]),
-    ],
-    selector: Object.entries(spec?.selector ?? {}).map(([key, value]) => `${key}=${value}`),
-  };
+  const selector = Object.entries(spec?.selector ?? {}).map(([key, value]) => `${key}=${value}`);
+  const ports = (spec?.ports ?? []).map(({ port, targetPort = port }) => (targetPort === port ? port : `${port}→${targetPort}`)).join(', ');
+  switch (spec?.type) {
+    case 'NodePort':
+      return { selector, facts: [text(`NodePort ${spec.ports?.map(({ nodePort }) => nodePort).join(', ')}`), phrase('ports', { ports })] };
+    case 'LoadBalancer':
+      return { selector, facts: [text('LoadBalancer'), text(`${status?.loadBalancer?.ingress?.[0]?.ip ?? '<pending>'}:${ports}`)] };
+    default:
+      return { selector, facts: [text(`${spec?.clusterIP === 'None' ? 'Headless' : 'ClusterIP'} ${ports}`)] };
+  }
 }
 
 function ingressRules({ spec }: Api.Ingress): readonly string[] {
@@ -144,7 +143,8 @@ function ingressRules({ spec }: Api.Ingress): readonly string[] {
   const paths = rules.flatMap(({ host, http }) =>
     (http?.paths ?? []).map(({ path, backend }) => `${hosts.size > 1 ? (host ?? '') : ''}${path ?? '/'} → ${backend.service?.name ?? ''}`),
   );
-  return hosts.size === 1 ? [...hosts, ...paths] : paths;
+  const fallback = spec?.defaultBackend?.service?.name;
+  return [...(hosts.size === 1 ? hosts : []), ...paths, ...(fallback === undefined ? [] : [`* → ${fallback}`])];
 }
 
 function autoscalerFacts({ spec, status }: Api.HorizontalPodAutoscaler): readonly Phrase[] {

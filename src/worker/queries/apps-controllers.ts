@@ -12,6 +12,9 @@ import { type Cluster, type Stored, phrase, templateOf, text } from './apps-clus
 type Description = Pick<AppObject, 'facts' | 'problem'> & { readonly controller: Controller };
 type Conditions = readonly { readonly type: string; readonly status: string; readonly message?: string }[] | undefined;
 
+/** Puts `node-2` before `node-10`. */
+const NODE_ORDER = new Intl.Collator('en', { numeric: true });
+
 /** Returns undefined for kinds without a pod template. */
 export function describeController(stored: Stored, cluster: Cluster): Description | undefined {
   const { object } = stored;
@@ -108,7 +111,7 @@ function describeDaemonSet(stored: Stored, cluster: Cluster): Description {
   const set = stored.object as Api.DaemonSet;
   const nodes = cluster
     .list('Node')
-    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: fit(set, object as Api.Node).run }));
+    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: fit(set, object as Api.Node).run })).sort((a, b) => NODE_ORDER.compare(a.name, b.name));
   const { numberReady: ready = 0, desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0 } = set.status ?? {};
   const canUndo = controllerRevisions(stored, cluster).length > 1;
   const updating = canUndo && updated < desired;

@@ -68,7 +68,7 @@ function useReveal(scroller: Scroller, scene: Scene, zoom: number): void {
   const hasFocusCard = focus !== undefined && cardsOf(scene, focus).length > 0;
   useEffect(() => {
     if (selected !== undefined) show([selected]);
-  }, [selected]);
+  }, [selected, scene.width]);
   useEffect(() => {
     if (hasFocusCard) show(focus);
   }, [focus, hasFocusCard]);
