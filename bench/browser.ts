@@ -4,6 +4,7 @@ import { chromium } from '@playwright/test';
 import type { Browser, Locator, Page } from '@playwright/test';
 import { build, preview } from 'vite';
 import { setSpeed, writeFile } from '../e2e/world.ts';
+import type { ViewId } from '../src/protocol/index.ts';
 import { findBrowser } from '../tools/find-browser.mjs';
 import { median, percentile } from './lib.ts';
 
@@ -131,10 +132,10 @@ spec:
 `;
 
 /** The 95th percentile of a frame's time while the first file is rolled out at the usual pace on three nodes. */
-export function defaultSceneMs(): Promise<number> {
+export function defaultSceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-    await page.goto(url);
+    await page.goto(`${url}?view=${view}`);
     await usable(page);
     await page.getByTestId('apply').click();
     return percentile(await frameTimes(page, FRAMES_MS), 95);
@@ -146,11 +147,11 @@ const PODS = 1000;
 const MORE_PODS = 20;
 
 /** The same with 1,000 running pods on 100 nodes, while a few more come. */
-export function busySceneMs(): Promise<number> {
+export function busySceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     page.setDefaultTimeout(PATIENCE_MS);
-    await page.goto(`${url}?nodes=${NODES}`);
+    await page.goto(`${url}?nodes=${NODES}&view=${view}`);
     await usable(page, NODES);
     const usual = await page.getByTestId('speed').inputValue();
     await setSpeed(page, 'realtime 10');

@@ -82,7 +82,7 @@ const BOOTSTRAPPED = new Set([
 ]);
 const CONTROL_PLANE_MANAGER = /^(?:kube-|kubeadm$|kubelet$)|-controller$/;
 
-function isBuiltIn({ kind, metadata: { name = '', namespace = '', labels, managedFields = [] } }: ApiObject): boolean {
+export function isBuiltIn({ kind, metadata: { name = '', namespace = '', labels, managedFields = [] } }: ApiObject): boolean {
   if (labels?.['kubernetes.io/bootstrapping'] !== undefined) return true;
   switch (kind) {
     case 'Namespace':

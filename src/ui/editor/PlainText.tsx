@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useAnswers } from './answers.ts';
 import { type EditorFile, setText } from './files.ts';
 import { leavePlainView } from './plainView.ts';
-import { offsetsOf } from './textRange.ts';
+import { offsetsOf } from '../../base/text-range.ts';
 import styles from './PlainText.module.css';
 
 const INDENT = '  ';

@@ -6,7 +6,7 @@ import i18next from 'i18next';
 import type { Progress } from '../../protocol/index.ts';
 import type { ApplyAnswer, DiffAnswer, FieldProblem } from './contract.ts';
 import { activeFile, type EditorFile, flushEdits, setText, useFiles } from './files.ts';
-import type { TextRange } from './textRange.ts';
+import type { TextRange } from '../../base/text-range.ts';
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;
@@ -59,7 +59,7 @@ export const SHOWN_AT_MOST = 40;
 /** Finds the places of the problems that are shown. The YAML library is loaded only now: most answers have no problems. */
 export async function locateProblems(text: string, problems: readonly FieldProblem[]): Promise<readonly LocatedProblem[]> {
   if (problems.length === 0) return [];
-  const { locateField } = await import('./locateField.ts');
+  const { locateField } = await import('../../base/locate-field.ts');
   return problems.map((problem, index) => {
     if (index >= SHOWN_AT_MOST) return { problem };
     const { line, column } = problem;

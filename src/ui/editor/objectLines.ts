@@ -1,6 +1,6 @@
 // Matches the documents of a file to the objects in the cluster.
 import type { Model } from '../../view/model.ts';
-import { type LocatedObject, locateObjects } from './locateField.ts';
+import { type LocatedObject, locateObjects } from '../../base/locate-field.ts';
 
 type Objects = Pick<Model, 'pods' | 'objects'>;
 

@@ -12,7 +12,12 @@ test('commands name the namespace, and the group of a custom resource', () => {
 test('the label command adds, overwrites and removes only what changed', () => {
   const before = { app: 'web', tier: 'front', old: 'x' };
   expect(labelCommand(WEB, before, before)).toBeUndefined();
-  expect(labelCommand(WEB, before, { app: 'web', tier: 'back', team: 'a' })?.slice(4)).toEqual(['tier=back', 'team=a', 'old-', '--overwrite']);
+  expect(labelCommand(WEB, before, { app: 'web', tier: 'back', team: 'a' })?.slice(4)).toEqual([
+    'tier=back',
+    'team=a',
+    'old-',
+    '--overwrite',
+  ]);
 });
 
 test('labels are read line by line, and a bad line is named', () => {

@@ -62,7 +62,7 @@ function routeInColumn(from: Anchor, to: Anchor, type: AppLink['type']): string 
   const [a, b] = [from.box, to.box];
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const [left, right] = [Math.max(a.x, b.x), Math.min(rightOf(a), rightOf(b))];
-  const isChain = type === 'uses' && (a.x !== from.layout.span(COLUMN.pod).x);
+  const isChain = type === 'uses' && a.x !== from.layout.span(COLUMN.pod).x;
   if ((type !== 'uses' || isChain) && from.layout === to.layout && !isBlocked(from.layout, left, right, bottomOf(upper), lower.y)) {
     const [fromY, toY] = a === upper ? [bottomOf(a), b.y] : [a.y, bottomOf(b)];
     return `M${(left + right) / 2} ${fromY}V${toY}`;

@@ -6,7 +6,13 @@ import { type Box, bottomOf, rightOf } from './geometry.ts';
 import { type Scene, sceneOf } from './scene.ts';
 
 const DESKTOP = { width: 998, height: 660 };
-const VIEWPORTS = [DESKTOP, { width: 800, height: 250 }, { width: 590, height: 310 }, { width: 360, height: 500 }, { width: 1900, height: 1000 }];
+const VIEWPORTS = [
+  DESKTOP,
+  { width: 800, height: 250 },
+  { width: 590, height: 310 },
+  { width: 360, height: 500 },
+  { width: 1900, height: 1000 },
+];
 
 const format = ({ code, params }: Phrase): string => `${code} ${Object.values(params).join(' ')}`;
 const overlap = (a: Box, b: Box): boolean => a.x < rightOf(b) && b.x < rightOf(a) && a.y < bottomOf(b) && b.y < bottomOf(a);

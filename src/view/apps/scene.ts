@@ -3,7 +3,19 @@ import type { AppObject, AppsAnswer } from '../../protocol/index.ts';
 import { BandLayout, LINK_GAP, type LayoutContext } from './band-layout.ts';
 import { type Band, LinkIndex, bandsOf } from './bands.ts';
 import { type Edge, edgesOf } from './edges.ts';
-import { type Box, COLUMN, type Card, type Format, GAP, LINE_HEIGHT, MARGIN, PADDING, SHORT_HEIGHT, cardHeight, columnsFor } from './geometry.ts';
+import {
+  type Box,
+  COLUMN,
+  type Card,
+  type Format,
+  GAP,
+  LINE_HEIGHT,
+  MARGIN,
+  PADDING,
+  SHORT_HEIGHT,
+  cardHeight,
+  columnsFor,
+} from './geometry.ts';
 
 import { placePods } from './pod-layout.ts';
 

@@ -1,12 +1,12 @@
 // Describes the built-in workload kinds for the Apps view: what each wants, and how far it has come.
 import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
-import { imageTag } from '../../sim/api/image-name.ts';
 import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
 import { timetableOf } from '../../sim/controllers/cronjob/sync.ts';
 import { HASH_LABEL, fit } from '../../sim/controllers/daemonset/template.ts';
 import { revisionOf, sameTemplate } from '../../sim/controllers/deployment/replica-sets.ts';
 import { desiredReplicas, maxSurge } from '../../sim/controllers/deployment/sizes.ts';
+import { versionOf } from '../../catalog/images/reference.ts';
 import { type Cluster, type Stored, phrase, templateOf, text } from './apps-cluster.ts';
 
 type Description = Pick<AppObject, 'facts' | 'problem'> & { readonly controller: Controller };
@@ -64,10 +64,7 @@ function describeDeployment(stored: Stored, cluster: Cluster): Description {
 }
 
 export function describeRevision(replicaSet: Api.ReplicaSet): NonNullable<Controller['revision']> {
-  return {
-    number: revisionOf(replicaSet) ?? 0,
-    version: imageTag(replicaSet.spec?.template?.spec?.containers[0]?.image ?? '') || 'latest',
-  };
+  return { number: revisionOf(replicaSet) ?? 0, version: versionOf(replicaSet.spec?.template?.spec?.containers[0]?.image ?? '') };
 }
 
 /** Also describes a ReplicationController, which has the same fields. */
@@ -111,7 +108,8 @@ function describeDaemonSet(stored: Stored, cluster: Cluster): Description {
   const set = stored.object as Api.DaemonSet;
   const nodes = cluster
     .list('Node')
-    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: fit(set, object as Api.Node).run })).sort((a, b) => NODE_ORDER.compare(a.name, b.name));
+    .map(({ object }) => ({ name: object.metadata.name ?? '', eligible: fit(set, object as Api.Node).run }))
+    .sort((a, b) => NODE_ORDER.compare(a.name, b.name));
   const { numberReady: ready = 0, desiredNumberScheduled: desired = 0, updatedNumberScheduled: updated = 0 } = set.status ?? {};
   const canUndo = controllerRevisions(stored, cluster).length > 1;
   const updating = canUndo && updated < desired;

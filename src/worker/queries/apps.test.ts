@@ -89,7 +89,12 @@ describe('the graph of a cluster with every kind', () => {
       { name: 'node-2', eligible: false },
     ]);
     expect(find(graph, 'Job', 'import')?.controller?.job).toEqual({ completions: 2, succeeded: 2, active: 0 });
-    expect(find(graph, 'ResourceQuota', 'limits')?.gauges).toContainEqual({ name: 'requests.cpu', used: '500m', limit: '2', fraction: 0.25 });
+    expect(find(graph, 'ResourceQuota', 'limits')?.gauges).toContainEqual({
+      name: 'requests.cpu',
+      used: '500m',
+      limit: '2',
+      fraction: 0.25,
+    });
     const untilNextRunUs = (find(graph, 'CronJob', 'report')?.controller?.cron?.nextRunUs ?? 0) - cluster.advance(0).nowUs;
     expect(untilNextRunUs).toBeGreaterThan(0);
     expect(untilNextRunUs).toBeLessThanOrEqual(60e6);
@@ -110,7 +115,11 @@ kind: HTTPRoute
 metadata: {name: books}
 spec: {parentRefs: [{name: edge}], rules: [{backendRefs: [{name: web, port: 81}]}]}`);
   expect(linksOf(cluster.graph())).toEqual(
-    expect.arrayContaining(['Shop/books owns Deployment/web', 'Gateway/edge routes HTTPRoute/books', 'HTTPRoute/books routes Service/web broken']),
+    expect.arrayContaining([
+      'Shop/books owns Deployment/web',
+      'Gateway/edge routes HTTPRoute/books',
+      'HTTPRoute/books routes Service/web broken',
+    ]),
   );
 });
 

@@ -3,6 +3,7 @@ import { isSystemNamespace } from '../../base/workload.ts';
 import type { AppsAnswer } from '../../protocol/index.ts';
 import { byKind } from '../../sim/api/kinds/index.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { isBuiltIn } from '../object-summary.ts';
 import type { Picture } from '../picture.ts';
 import { roleOf } from './apps-cards.ts';
 import { Cluster, type Stored } from './apps-cluster.ts';
@@ -34,9 +35,7 @@ const LINKERS: Readonly<Record<string, (graph: Graph, stored: Stored) => void>> 
 };
 
 function isSystem({ object }: Stored): boolean {
-  const { namespace = '', name, managedFields = [] } = object.metadata;
-  if (namespace === '') return !managedFields.some(({ manager }) => manager?.startsWith('kubectl'));
-  return isSystemNamespace(namespace) || name === 'kube-root-ca.crt' || name === 'kubernetes' || name === 'default';
+  return isSystemNamespace(object.metadata.namespace ?? '') || isBuiltIn(object);
 }
 
 function linkObject(graph: Graph, stored: Stored): void {

@@ -17,7 +17,7 @@ import type { Edits } from '../../sim/scheduler/what-if.ts';
 import type { Session } from '../../sim/session.ts';
 import { parseManifest } from '../../kubectl/manifest.ts';
 import { asksOf, nodesOf } from './attempt-facts.ts';
-import { lineOfField } from '../field-line.ts';
+import { lineOfField } from '../../base/locate-field.ts';
 import { attemptMoment } from '../moments.ts';
 import type { AttemptMoment } from '../moments.ts';
 import { narrate } from '../presenters/index.ts';

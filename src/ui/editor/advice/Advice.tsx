@@ -5,7 +5,7 @@ import styles from '../AnswerStrip.module.css';
 import { mendProblem, revealRange } from '../answers.ts';
 import type { FieldProblem } from '../contract.ts';
 import { useFiles } from '../files.ts';
-import type { TextRange } from '../textRange.ts';
+import type { TextRange } from '../../../base/text-range.ts';
 import { adviceAt } from './advice.ts';
 import { remedyFor } from './remedies.ts';
 

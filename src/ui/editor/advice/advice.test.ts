@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { startTranslations } from '../../../i18n/index.ts';
 import { customKinds } from '../customKinds.ts';
 import { type ApiSchema, editorSchema } from '../schema.ts';
-import { rangeOf } from '../textRange.ts';
+import { rangeOf } from '../../../base/text-range.ts';
 import { adviceAt } from './advice.ts';
 import { setSchema } from './documents.ts';
 

@@ -1,5 +1,5 @@
 // What to do about a problem whose words say only what is wrong.
-import type { TextRange } from '../textRange.ts';
+import type { TextRange } from '../../../base/text-range.ts';
 import { type Advice, meantAt } from './documents.ts';
 import { sentenceOf, slipNear } from './slips.ts';
 

@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { kindsOf } from '../schema.ts';
-import { offsetsOf, rangeOf, type TextRange } from '../textRange.ts';
+import { offsetsOf, rangeOf, type TextRange } from '../../../base/text-range.ts';
 import { edited, insert } from './edits.ts';
 import { explainKind, type KnownKind } from './kinds.ts';
 import { isText, type Misfit, Reading, spanOf } from './misfits.ts';

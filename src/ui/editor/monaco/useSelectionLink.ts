@@ -55,7 +55,12 @@ export function useSelectionLink(editor: CodeEditor | undefined, file: EditorFil
     const lines = editor && key !== undefined ? findLines({ text: editor.getValue() }, key) : undefined;
     if (!editor || !lines) return undefined;
     const range = new monaco.Range(lines.start, 1, lines.end, 1);
-    const highlight = editor.createDecorationsCollection([{ range, options: { isWholeLine: true, className: styles['selected'] ?? '', linesDecorationsClassName: styles['selectedMargin'] ?? '' } }]);
+    const highlight = editor.createDecorationsCollection([
+      {
+        range,
+        options: { isWholeLine: true, className: styles['selected'] ?? '', linesDecorationsClassName: styles['selectedMargin'] ?? '' },
+      },
+    ]);
     editor.revealRangeNearTopIfOutsideViewport(range);
     return () => highlight.clear();
   }, [editor, key, file.id]);

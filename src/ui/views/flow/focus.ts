@@ -166,11 +166,12 @@ export function useWait(): ShownStep | undefined {
   return useWorld(({ story }) => (story?.step.wait ? story : undefined));
 }
 
-/** Whether the inspector is open on this object key or actor. */
+/** Whether the inspector is open on this object key or actor, or the editor's cursor is in its manifest. */
 export function useIsInspected(id: string): boolean {
   const isOpen = useLayout((state) => state.inspectorOpen);
   const isSelected = useSelection(({ selection }) =>
     selection?.type === 'object' ? selection.key === id : selection?.type === 'component' && selection.actor === id,
   );
-  return isOpen && isSelected;
+  const fromEditor = useSelection((state) => state.fromEditor);
+  return (isOpen || fromEditor) && isSelected;
 }

@@ -1,7 +1,7 @@
 import { parseAllDocuments } from 'yaml';
 import { describe, expect, test } from 'vitest';
-import { parseFieldPath } from './fieldPath.ts';
-import { locateField, splitDocuments } from './locateField.ts';
+import { parseFieldPath } from './field-path.ts';
+import { locateField, splitDocuments } from './locate-field.ts';
 
 const FILE = `# two objects
 apiVersion: v1

@@ -1,7 +1,7 @@
 // From a field that the API server names to the place in the text that the visitor wrote.
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
-import { parseFieldPath, type PathStep } from './fieldPath.ts';
-import { rangeOf, type TextRange } from './textRange.ts';
+import { parseFieldPath, type PathStep } from './field-path.ts';
+import { rangeOf, type TextRange } from './text-range.ts';
 
 export interface Located extends TextRange {
   /** False where the field itself is not in the text and its nearest parent is marked. */
@@ -111,6 +111,11 @@ export function locateField(text: string, documentIndex: number, fieldPath: stri
   const offsets = best && offsetsOf(best, byName);
   if (offsets === undefined) return { ...wholeDocument, exact: false };
   return { ...rangeOf(text, [offsets[0] + slice.start, offsets[1] + slice.start]), exact };
+}
+
+/** Returns the line of a field in a file with one document, or of its nearest parent if it is missing. */
+export function lineOfField(text: string, fieldPath: string): number {
+  return locateField(text, 0, fieldPath, true)?.startLine ?? 1;
 }
 
 /** Counted from 1, both ends included. */
