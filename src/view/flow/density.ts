@@ -34,6 +34,7 @@ const SIZES: readonly Size[] = [
   { density: 'line', width: 124, widest: 200, height: 20, gap: 3 },
   { density: 'line', width: 124, widest: 200, height: 16, gap: 1 },
   { density: 'suffix', width: 58, widest: 72, height: 20, gap: 2 },
+  { density: 'suffix', width: 58, widest: 72, height: 16, gap: 1 },
   CHIP,
   { density: 'many', width: 12, height: 12, gap: 1 },
   CROWD,

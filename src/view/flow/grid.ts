@@ -38,7 +38,7 @@ interface Grid {
 
 const ZONE_LABEL_HEIGHT = 18;
 /** The smallest cell holds a number and one row of pods. More than `most` nodes are drawn on a canvas. */
-const CELL = { widest: 84, narrowest: 44, highest: 64, lowest: 34, gap: 3, most: 60 } as const;
+const CELL = { widest: 84, narrowest: 34, highest: 64, lowest: 34, gap: 3, most: 60 } as const;
 const DOT = { largest: 32, smallest: 3 } as const;
 /** Up to this many nodes are drawn as large as possible, without zones. */
 const FEW = 12;

@@ -36,7 +36,7 @@ export interface Layout {
 const VARIANTS = [
   { variant: 'wide', width: 820, height: 440 },
   { variant: 'narrow', width: 590, height: 450 },
-  { variant: 'low', width: 590, height: 200 },
+  { variant: 'low', width: 590, height: 196 },
 ] as const;
 /** A space larger than this is filled by zooming in. */
 const USUAL = { width: 1010, height: 620 } as const;
@@ -120,7 +120,11 @@ function lowLayout({ width, height }: Frame): Layout {
   const [edge, padding, titleHeight, gap] = isRoomy ? [6, 6, 26, 32] : [3, 5, 21, 20];
   const clientWidth = width < 900 ? 60 : 84;
   const left = edge + clientWidth + 14;
-  const zones = zonesIn({ x: left, y: edge, width: width - edge - left, height: height - 2 * edge }, clamp(Math.round((width - 400) / 14), 18, 44), 0.59);
+  const zones = zonesIn(
+    { x: left, y: edge, width: width - edge - left, height: height - 2 * edge },
+    clamp(Math.round((width - 400) / 14), 18, 44),
+    0.59,
+  );
   const inner = inside(zones.controlPlane, padding, titleHeight);
   const api = { ...inner, height: isRoomy ? 54 : 48 };
   const row = { y: api.y + api.height + gap, height: inner.height - api.height - gap };

@@ -70,6 +70,12 @@ describe.each(SCREENS)('on %s', (_, frame, letterPx) => {
   });
 });
 
+it('keeps 18 px text, and the components and a named pod on three nodes, beside both the editor and a lesson', () => {
+  const frame = frameFor(895, 298, true);
+  const { level, tile } = sceneFor(cluster(3), frame);
+  expect([12 * frame.viewport.zoom, level, podGridFor(1, tile.pods).density]).toEqual([18, 'parts', 'line']);
+});
+
 describe('the component list', () => {
   it('gives each listed instance a card of its own', () => {
     const scene = sceneFor(

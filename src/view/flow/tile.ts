@@ -17,16 +17,17 @@ export interface TileLayout {
 }
 
 const STACKED_FROM = { width: 186, height: 104 } as const;
-const INLINE_FROM = { width: 272, height: 58 } as const;
+const INLINE_FROM_WIDTH = 272;
+/** Room for a name, the components and one line of pods. */
+const LOWEST = 52;
 const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
 
 export const partName = (kind: string): string => PART_NAMES[kind] ?? kind;
 
 function styleFor(width: number, height: number): TileLayout['style'] {
   if (width >= STACKED_FROM.width && height >= STACKED_FROM.height) return 'stacked';
-  if (height < INLINE_FROM.height) return 'bare';
-  if (width >= INLINE_FROM.width) return 'inline';
-  return width >= STACKED_FROM.width ? 'squeezed' : 'bare';
+  if (height < LOWEST || width < STACKED_FROM.width) return 'bare';
+  return width >= INLINE_FROM_WIDTH ? 'inline' : 'squeezed';
 }
 
 export const hasRoomForParts = (width: number, height: number): boolean => styleFor(width, height) !== 'bare';
@@ -42,7 +43,10 @@ export function tileLayoutFor(width: number, height: number, kinds: readonly str
   });
   if (style === 'bare') return { ...frame(19, 19, 4), parts: [] };
   if (style === 'squeezed')
-    return { ...frame(36, clamp(height - 38, 38, 48), 4), parts: partsIn({ x: 4, y: 20, width: width - 8, height: 16 }, kinds) };
+    return {
+      ...frame(33, clamp(height - 38, 34, 48), 4),
+      parts: partsIn({ x: 4, y: height < 72 ? 17 : 20, width: width - 8, height: 16 }, kinds),
+    };
   if (style === 'inline') {
     const nameWidth = Math.max(60, width - 270);
     const row = { x: nameWidth, y: 4, width: width - nameWidth - 44, height: 18 };

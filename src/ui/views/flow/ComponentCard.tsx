@@ -78,14 +78,16 @@ function Reconciled(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const focus = useFocus((state) => state.objects);
   const object = useWorld(({ model }) => reconciledWorkload(model, focus));
+  const pods = useWorld(({ model }) => model.pods);
   if (!object?.replicas) return <p className={styles['status']}>{focus.size === 0 && t('controllers.idle')}</p>;
+  // The workload's status lags behind the pods that exist.
+  const current = [...pods.values()].filter(
+    (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating',
+  ).length;
+  const counts = t('controllers.replicas', { desired: object.replicas.desired, current });
   return (
-    <p
-      className={styles['status']}
-      data-identity={identityOf(object.workload)}
-      title={`${object.name}: ${t('controllers.replicas', object.replicas)}`}
-    >
-      <b>{object.name}</b> <span>{t('controllers.replicas', object.replicas)}</span>
+    <p className={styles['status']} data-identity={identityOf(object.workload)} title={`${object.name}: ${counts}`}>
+      <b>{object.name}</b> <span>{counts}</span>
     </p>
   );
 }

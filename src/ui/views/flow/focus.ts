@@ -156,9 +156,9 @@ export function useStanding(actor: string): 'now' | 'failed' | undefined {
   return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : isSpotlit || actors.has(actor) ? 'now' : undefined));
 }
 
-/** Whether single messages are on screen, so that revisions, keys and queues are worth showing. */
+/** Whether playback is at a deeper level, where revisions, keys and queues are shown. */
 export function useIsDetailed(): boolean {
-  return useWorld((state) => state.flight !== undefined && state.story === undefined);
+  return useWorld((state) => state.level !== 'story');
 }
 
 /** The story step if it is a wait. */
