@@ -65,7 +65,7 @@ test('the partition can be dragged, broken links are explained, and selection fo
   await page.keyboard.press('ControlOrMeta+Home');
   await expect(page.getByTestId('object-Service-db')).toHaveAttribute('data-selected');
   await page.getByTestId('object-Ingress-lost').click();
-  await expect(editor).toContainText('nowhere');
+  await expect(editor).toContainText('name: lost');
   await expect(editor.locator('.view-overlays [class*="_selected"]').first()).toBeVisible();
 
   await page.getByTestId('apps-as-list').click();

@@ -18,8 +18,9 @@ import { useFormat } from './texts.ts';
 
 /** Makes the smallest text 18 px. */
 const PRESENTER_ZOOM = 1.5;
-/** In a lower view the charts float over a corner instead of taking a row. */
+/** In a lower view the charts float over the corner below the owners, if the view is wide enough for that to hide no pod. */
 const DOCK_MIN_HEIGHT = 440;
+const FLOAT_MIN_WIDTH = 760;
 const DOCK_HEIGHT = 140;
 
 /** The user's objects at the playhead and how they are connected. */
@@ -37,10 +38,13 @@ export function AppsView(): React.JSX.Element {
   const [isList, setList] = useState(false);
   const [wantsChart, setWantsChart] = useState<boolean>();
   const hasRoom = scene !== undefined && scene.height + DOCK_HEIGHT <= height;
-  const showsChart = wantsChart ?? (hasRoom || deployment?.controller?.rollout?.canUndo === true);
+  const isLow = height < DOCK_MIN_HEIGHT;
+  const floats = isLow && width >= FLOAT_MIN_WIDTH;
+  const hasRolledOut = deployment?.controller?.rollout?.canUndo === true;
+  const showsChart = wantsChart ?? (hasRoom || (hasRolledOut && (floats || !isLow)));
   const isEmpty = scene?.groups.length === 0;
   return (
-    <div ref={view} className={styles['view']} data-testid="apps" data-low={height < DOCK_MIN_HEIGHT || undefined}>
+    <div ref={view} className={styles['view']} data-testid="apps" data-floating={floats || undefined}>
       {scene && !isEmpty && (
         <div className={styles['toolbar']} style={{ zoom }}>
           {deployment && (
