@@ -4,47 +4,45 @@ import { outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import type { CommandLine, RunCommand, RunOutput, TypeInto } from '../kubectl/messages.ts';
-import { parse } from '../ui/terminal/parse.ts';
-import { Shell } from '../ui/terminal/shell.ts';
+import { parseLine } from '../shell/parser.ts';
+import { ShellState, runScript } from '../ui/terminal/host.ts';
+import type { Surroundings } from '../ui/terminal/programs.ts';
 import { TestCluster } from './clusters.ts';
 
 /** Somebody at the terminal of a cluster of two machines. */
 class Learner {
   readonly cluster = new TestCluster(1, 2, undefined, ['metrics-server', 'cloud-controller-manager']);
   readonly files = new Map<string, string>();
-  private readonly variables = new Map<string, string>();
+  private readonly state = new ShellState();
   private into: readonly string[] = [];
 
   /** What a line prints; `into` is typed one after the other into the shell that it opens. */
   async types(line: string, ...into: readonly string[]): Promise<string> {
     this.into = into;
-    const parsed = parse(line);
+    const parsed = parseLine(line);
     if (parsed.kind !== 'script') throw new Error(`${parsed.kind}: ${line}`);
     const ask = (asked: CommandLine): Promise<RunOutput> => Promise.resolve(this.run(asked));
     const { files } = this;
-    const shell = new Shell(
-      {
-        kubectl: ask,
-        glance: ask,
-        clear: () => undefined,
-        help: () => '',
-        minikube: (text) => text,
-        unknown: (name) => `${name}: not found`,
-        files: {
-          all: () => Array.from(files, ([name, text]) => ({ name, text })),
-          write: (name, text) => files.set(name, text),
-          remove: (name) => files.delete(name),
-          open: (name) => files.set(name, ''),
-          absent: (address, name) => `${address} belongs into ${name}`,
-        },
+    const around: Surroundings = {
+      kubectl: ask,
+      glance: ask,
+      clear: () => undefined,
+      help: () => '',
+      minikube: (text) => text,
+      unknown: (name) => `${name}: not found`,
+      files: {
+        all: () => Array.from(files, ([name, text]) => ({ name, text })),
+        write: (name, text) => files.set(name, text),
+        remove: (name) => files.delete(name),
+        open: (name) => files.set(name, ''),
+        absent: (address, name) => `${address} belongs into ${name}`,
       },
-      this.variables,
-    );
+    };
     let shown = '';
     const show = (said: readonly { readonly stdout: string; readonly stderr: string }[]): void => {
       shown = said.map(({ stdout, stderr }) => stdout + stderr).join('');
     };
-    await shell.run(parsed.script, show, new AbortController().signal);
+    await runScript(parsed.script, { around, state: this.state, signal: new AbortController().signal }, show);
     return shown.replaceAll('\r\n', '\n');
   }
 

@@ -56,7 +56,13 @@ Tab completes a word, the up arrow recalls earlier commands, Ctrl+C interrupts a
   folders: '{{name}}: All files are editor tabs, so there is no directory to change to. A file name can include a path: cat conf/a.yaml',
   nothingToRead: '{{name}}: There is no input to read. For example: get pods -o name | while read POD; do echo $POD; done',
   syntax:
-    'This line cannot be parsed: unexpected “{{near}}”. Pipes, quotes, ;, &&, ||, > and $( ) work, and so do for, while and if; functions do not.',
+    'This line cannot be parsed: unexpected “{{near}}”. Pipes, quotes, ;, &&, ||, > and $( ) work, and so do for, while, if, case and functions.',
+  limit: {
+    text: 'The command was stopped: a variable, file or pipe grew beyond 16 million characters. Check for a loop that never ends.',
+    words: 'The command was stopped: the braces expand to more than 100,000 words. Use a shorter range.',
+    depth: 'The command was stopped: it is nested more than 400 levels deep. Check for a function or alias that calls itself.',
+    jobs: 'The command was stopped: it started more than 200 background jobs. Remove the & or use a shorter loop.',
+  },
   past: 'The page is showing an earlier moment, so nothing new happens. Go to the latest moment to follow the cluster.',
   onlyReads: 'watch can only repeat read-only commands.',
 };

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useWorld, type WorldState } from '../../state/store.ts';
 import { activeFile, useFiles } from '../editor/files.ts';
-import { quote } from './parse.ts';
+import { quote } from '../../shell/tokens.ts';
 import { submit } from './session.ts';
 import styles from './Terminal.module.css';
 

@@ -7,7 +7,7 @@ import type { CommandLine, CommandOutput, SessionInput, UserInput } from '../../
 import { takeFailure } from '../session/failures.ts';
 import { ended } from '../session/outputs.ts';
 import { addEntry, changeEntry, putLast, removeEntry } from './log.ts';
-import { quote } from './parse.ts';
+import { quote } from '../../shell/tokens.ts';
 import type { Said } from './said.ts';
 
 type Kubectl = Extract<UserInput, { readonly type: 'kubectl' }>;

@@ -1,6 +1,6 @@
 // The terminal's files are the editor's tabs. A folder is there as soon as a name begins with it, and what an address of the web
 // names is the tab of the same name: the page loads nothing from elsewhere.
-import { readArgs } from '../../base/programs/args.ts';
+import { readArgs } from '../../shell/programs/args.ts';
 import type { FileText } from '../../protocol/index.ts';
 import { type Ended, SILENT, failed, out } from './said.ts';
 

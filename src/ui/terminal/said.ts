@@ -17,3 +17,6 @@ export type Ended = Said & { readonly exitCode: number };
 export const SILENT: Ended = { stdout: '', stderr: '', exitCode: 0 };
 export const out = (stdout: string, exitCode = 0): Ended => ({ stdout, stderr: '', exitCode });
 export const failed = (stderr: string, exitCode = 1): Ended => ({ stdout: '', stderr: `${stderr}\n`, exitCode });
+
+/** The exit code of a command that Ctrl+C ended. */
+export const EXIT_CODE_INTERRUPTED = 130;

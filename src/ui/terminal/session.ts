@@ -1,5 +1,7 @@
 // The lines that are typed: run one after the other, ended by Control-C, read by the commands that want them.
 import i18next from 'i18next';
+import { parseLine } from '../../shell/parser.ts';
+import type { ShellNode } from '../../shell/syntax.ts';
 import { world } from '../../state/store.ts';
 import { WorldFailure } from '../../state/worker-client.ts';
 import { activateFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../editor/files.ts';
@@ -8,14 +10,24 @@ import { reasonOf } from '../shared/notices.ts';
 import { kubectl, readerOf, stopCommand, typeInto } from './commands.ts';
 import { edit } from './edit.ts';
 import { remember } from './history.ts';
+import { ShellState, runScript } from './host.ts';
 import { addEntry, changeEntry, clearLog } from './log.ts';
 import type { MinikubeText } from './minikube.ts';
-import { type Script, parse } from './parse.ts';
+import { LimitError } from './limits.ts';
+import type { Surroundings } from './programs.ts';
 import type { Said } from './said.ts';
-import { Shell, type Surroundings } from './shell.ts';
 
 const t = (
-  key: 'help' | 'offline' | 'listens' | `minikube.${MinikubeText}` | 'unknown' | (typeof ELSEWHERE)[number][1] | 'syntax' | 'onlyReads',
+  key:
+    | 'help'
+    | 'offline'
+    | 'listens'
+    | `minikube.${MinikubeText}`
+    | 'unknown'
+    | (typeof ELSEWHERE)[number][1]
+    | 'syntax'
+    | 'onlyReads'
+    | `limit.${LimitError['limit']}`,
   values: Readonly<Record<string, string>> = {},
 ): string => i18next.t(key, { ns: 'terminal', ...values });
 
@@ -47,8 +59,7 @@ const files: Surroundings['files'] = {
   absent: (address, name) => t('offline', { address, name }),
 };
 
-/** They stay from one line to the next. */
-const variables = new Map<string, string>();
+const state = new ShellState();
 
 /** Nobody outside of a cluster knows its names, or comes to addresses inside of it: curl ends with 6 or 28. */
 const withHint = (name: string, said: Said): Said =>
@@ -59,45 +70,44 @@ const withHint = (name: string, said: Said): Said =>
 /** Whose ports only this terminal finds. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
-function shellFor(entry: number): Shell {
-  return new Shell(
-    {
-      files,
-      clear: () => clearLog(entry),
-      help: () => t('help'),
-      unknown: (name) => t(ELSEWHERE.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
-      minikube: (text) => t(`minikube.${text}`),
-      async kubectl(line, hear, signal) {
-        const { program, args } = line;
-        if (program) return withHint(program, await kubectl(entry, line, hear, signal));
-        // The next line may ask the port: it waits until that is open.
-        const told = (said: Said): void =>
-          hear(
-            said.exitCode === undefined && said.stdout !== ''
-              ? { ...said, stderr: `${said.stderr}${t('listens')}\n` }
-              : { ...said, follows: false },
-          );
-        const run = (asked: readonly string[]): Promise<Said> =>
-          kubectl(entry, { ...line, args: asked }, LISTENERS.has(args[0] ?? '') ? told : hear, signal);
-        return args[0] === 'edit' ? edit(args.slice(1), run) : run(args);
-      },
-      async glance(line) {
-        const { output } = await world.query({ ...line, type: 'look' });
-        return output ?? { stdout: '', stderr: `${t('onlyReads')}\n`, exitCode: 1 };
-      },
+function surroundingsOf(entry: number): Surroundings {
+  return {
+    files,
+    clear: () => clearLog(entry),
+    help: () => t('help'),
+    unknown: (name) => t(ELSEWHERE.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
+    minikube: (text) => t(`minikube.${text}`),
+    async kubectl(line, hear, signal) {
+      const { program, args } = line;
+      if (program) return withHint(program, await kubectl(entry, line, hear, signal));
+      // The next line may ask the port: it waits until that is open.
+      const told = (said: Said): void =>
+        hear(
+          said.exitCode === undefined && said.stdout !== ''
+            ? { ...said, stderr: `${said.stderr}${t('listens')}\n` }
+            : { ...said, follows: false },
+        );
+      const run = (asked: readonly string[]): Promise<Said> =>
+        kubectl(entry, { ...line, args: asked }, LISTENERS.has(args[0] ?? '') ? told : hear, signal);
+      return args[0] === 'edit' ? edit(args.slice(1), run) : run(args);
     },
-    variables,
-  );
+    async glance(line) {
+      const { output } = await world.query({ ...line, type: 'look' });
+      return output ?? { stdout: '', stderr: `${t('onlyReads')}\n`, exitCode: 1 };
+    },
+  };
 }
 
 /** What Control-C would end, the newest last. */
 const running = new Map<number, AbortController>();
 
-const wordsOf = (error: unknown): string =>
-  error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
+function messageOf(error: unknown): string {
+  if (error instanceof LimitError) return t(`limit.${error.limit}`);
+  return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
+}
 
 /** Resolves when the next line may run: at the end, or as soon as this one only follows what happens. */
-function run(entry: number, script: Script): Promise<void> {
+function run(entry: number, script: ShellNode): Promise<void> {
   const control = new AbortController();
   running.set(entry, control);
   changeEntry(entry, { state: 'running' });
@@ -108,9 +118,8 @@ function run(entry: number, script: Script): Promise<void> {
       changeEntry(entry, { said });
       if (said.some(({ follows, exitCode }) => follows === true && exitCode === undefined)) free();
     };
-    shellFor(entry)
-      .run(script, show, control.signal)
-      .catch((error: unknown) => changeEntry(entry, { said: [...last, { stdout: '', stderr: `${wordsOf(error)}\n`, exitCode: 1 }] }))
+    runScript(script, { around: surroundingsOf(entry), state, signal: control.signal }, show)
+      .catch((error: unknown) => changeEntry(entry, { said: [...last, { stdout: '', stderr: `${messageOf(error)}\n`, exitCode: 1 }] }))
       .finally(() => {
         running.delete(entry);
         changeEntry(entry, { state: 'ended' });
@@ -126,10 +135,10 @@ export const submit = (text: string): boolean => typeInto(`${text}\n`) || start(
 
 /** Runs a line after what was typed before, even if somebody is logged in somewhere; answers as `submit`. */
 export function start(text: string): boolean {
-  const parsed = parse(text);
+  const parsed = parseLine(text);
   if (parsed.kind === 'unfinished') return false;
   remember(text);
-  if (parsed.kind === 'refused') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
+  if (parsed.kind === 'invalid') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
   else {
     const entry = addEntry(text, 'waiting');
     turn = turn.then(() => run(entry, parsed.script));

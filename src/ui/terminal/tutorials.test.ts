@@ -6,46 +6,41 @@ import { KUBECTL } from '../../kubectl/messages.ts';
 import type { TypeInto } from '../../kubectl/messages.ts';
 import { TestCluster } from '../../testing/clusters.ts';
 import type { CommandLine } from '../../protocol/index.ts';
-import { parse } from './parse.ts';
+import { parseLine } from '../../shell/parser.ts';
+import { ShellState, runScript } from './host.ts';
+import type { Surroundings } from './programs.ts';
 import type { Said } from './said.ts';
-import { Shell } from './shell.ts';
 
 /** Somebody at the terminal. What follows the cluster, or reads what is typed, goes on behind the next line. */
 class Learner {
   readonly cluster = new TestCluster(1, 3, undefined, ['metrics-server', 'cloud-controller-manager']);
   readonly files = new Map<string, string>();
   private newest = 0;
-  private readonly shell = new Shell(
-    {
-      kubectl: (line) => Promise.resolve(this.give(line)),
-      glance: (line) => Promise.resolve(this.give(line)),
-      clear: () => undefined,
-      help: () => '',
-      unknown: (name) => name,
-      minikube: (text) => text,
-      files: {
-        all: () => Array.from(this.files, ([name, text]) => ({ name, text })),
-        write: (name, text) => this.files.set(name, text),
-        open: () => undefined,
-        remove: (name) => this.files.delete(name),
-        absent: (address) => `copy ${address}`,
-      },
+  private readonly state = new ShellState();
+  private readonly around: Surroundings = {
+    kubectl: (line) => Promise.resolve(this.give(line)),
+    glance: (line) => Promise.resolve(this.give(line)),
+    clear: () => undefined,
+    help: () => '',
+    unknown: (name) => name,
+    minikube: (text) => text,
+    files: {
+      all: () => Array.from(this.files, ([name, text]) => ({ name, text })),
+      write: (name, text) => this.files.set(name, text),
+      open: () => undefined,
+      remove: (name) => this.files.delete(name),
+      absent: (address) => `copy ${address}`,
     },
-    new Map(),
-  );
+  };
 
   /** What a line has printed by its end, or so far. */
   async type(text: string): Promise<string> {
-    const parsed = parse(text);
+    const parsed = parseLine(text);
     if (parsed.kind !== 'script') throw new Error(parsed.kind);
     let shown: readonly Said[] = [];
-    await this.shell.run(
-      parsed.script,
-      (said) => {
-        shown = said;
-      },
-      new AbortController().signal,
-    );
+    await runScript(parsed.script, { around: this.around, state: this.state, signal: new AbortController().signal }, (said) => {
+      shown = said;
+    });
     return shown.map(({ stdout, stderr }) => stdout + stderr).join('');
   }
 

@@ -1,7 +1,7 @@
 // The controller of ingress-nginx, in a pod like any other program: it watches Ingresses, Services and EndpointSlices as its service
 // account may, makes a configuration for the nginx beside it, and writes into Ingresses where they can be reached.
 import { instanceOf } from '../../../base/actor-id.ts';
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import type { Ingress, IngressClass, IngressLoadBalancerIngress, Service } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import { SERVICES } from '../../api/resources.ts';

@@ -1,7 +1,7 @@
 // The controller of NGINX Gateway Fabric, in a pod like any other program. For each Gateway it makes an nginx with a Service in front,
 // tells it what the routes say, and writes into all of them what came of it.
 import { instanceOf } from '../../../base/actor-id.ts';
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { by } from '../../../base/order.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Deployment, Namespace, Pod, Service } from '../../api/generated/types.ts';

@@ -1,6 +1,6 @@
 // crictl: what the container runtime of a machine has, asked past the kubelet.
-import { readArgs } from '../../../base/programs/args.ts';
-import type { Args } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
+import type { Args } from '../../../shell/programs/args.ts';
 import { alignCells } from '../../../go/tab-writer.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import { parseDurationUs } from '../process/behavior.ts';

@@ -1,6 +1,6 @@
 // journalctl: what the services of a machine have said.
-import { readArgs } from '../../../base/programs/args.ts';
-import type { Args } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
+import type { Args } from '../../../shell/programs/args.ts';
 import { formatDate, parseTime } from '../../../base/time.ts';
 import type { JournalLine, ProgramProcess } from '../shell/process.ts';
 import { give } from './services.ts';

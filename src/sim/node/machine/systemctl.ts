@@ -1,5 +1,5 @@
 // systemctl, as far as people need it for the services of a node.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { linesOf } from './journalctl.ts';

@@ -1,6 +1,6 @@
 // Programs in containers that ask others: what they send, and what they print of the answer and of there being none.
 import { byteLength } from '../../../base/base64.ts';
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import { absolute } from '../shell/files.ts';
 import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases.ts';

@@ -1,9 +1,9 @@
 // The clients of databases, as far as people use them to look whether something is there: redis-cli with a small store, mysql
 // without tables, and Cassandra's nodetool.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { absolute } from '../shell/files.ts';
-import { globOf } from '../shell/globs.ts';
+import { globOf } from '../../../shell/globs.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, because, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 

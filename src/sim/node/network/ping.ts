@@ -1,5 +1,5 @@
 // busybox's ping: an echo a second, until it is stopped or has sent as many as it should.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { because, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 

@@ -1,6 +1,6 @@
 // What programs of installations ask the API server for before they go on or end, written as scripts: other pods wait for the Secrets
 // that they make. kube-webhook-certgen, whose jobs come with ingress-nginx, also has its certificate trusted.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { encodeBytes } from '../../../base/base64.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';

@@ -1,10 +1,10 @@
-// What a shell does itself, but for what starts, ends or repeats other commands.
-import { linearPattern } from '../../../base/programs/linear-pattern.ts';
+// A container's built-in commands, except those that start, end or repeat other commands.
+import { changeVariables, matchPattern } from '../../../shell/builtins.ts';
 import { parseDurationUs } from '../process/behavior.ts';
 import { absolute } from './files.ts';
-import { globOf } from './globs.ts';
+import { globOf } from '../../../shell/globs.ts';
 import type { ToolProcess } from './process.ts';
-import type { Variables } from './variables.ts';
+import type { Variables } from '../../../shell/variables.ts';
 
 export interface BuiltinShell extends ToolProcess {
   readonly variables: Variables;
@@ -29,6 +29,8 @@ export const BUILTINS = new Set(
 /** Its exit code, or undefined if it is no such command. */
 export function runBuiltin(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
   const { variables } = shell;
+  if (name === 'export' && args.every((word) => word === '-p')) shell.emit(exported(shell));
+  if (changeVariables(name, args, variables)) return 0;
   switch (name) {
     case 'true':
     case ':':
@@ -48,22 +50,6 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
       if (args.includes('pipefail')) variables.set('-o pipefail', '');
       if (args[0] === '--') variables.arguments = args.slice(1);
       return 0;
-    case 'shift':
-      variables.arguments = variables.arguments.slice(Number(args[0] ?? 1));
-      return 0;
-    case 'export':
-      if (args.every((word) => word === '-p')) shell.emit(exported(shell));
-      for (const word of args) variables.export(...(word.split(/=(.*)/s) as [string, string?]));
-      return 0;
-    case 'local':
-    case 'declare':
-    case 'readonly':
-      if (name === 'readonly') for (const word of args) variables.set(`readonly ${word.split('=')[0]}`, '');
-      for (const word of args) if (word.includes('=')) variables.set(...(word.split(/=(.*)/s) as [string, string]));
-      return 0;
-    case 'unset':
-      for (const word of args) variables.delete(word);
-      return 0;
     case 'read':
       return readLine(
         args.filter((word) => !word.startsWith('-')),
@@ -78,7 +64,7 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
     case 'killall':
       return kill(name, args, shell);
     case '[[':
-      return matches(args.slice(0, -1), variables);
+      return matchPattern(args.slice(0, -1), variables);
     default:
       return undefined;
   }
@@ -157,30 +143,6 @@ function sleep(args: readonly string[], shell: BuiltinShell): number {
   if (args[0] === 'infinity' || args[0] === 'inf') shell.goOn();
   else shell.pass(totalUs);
   return 0;
-}
-
-const CLASSES: Readonly<Record<string, string>> = { space: String.raw`\s`, digit: String.raw`\d`, alnum: 'a-zA-Z0-9', alpha: 'a-zA-Z' };
-
-/** What `[[` answers to a pattern that is no expression. */
-const NO_EXPRESSION = 2;
-
-function expressionIn(pattern: string): RegExp | undefined {
-  try {
-    return linearPattern(pattern.replaceAll(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole));
-  } catch {
-    return undefined;
-  }
-}
-
-/** `[[ TEXT == PATTERN ]]` and `[[ TEXT =~ EXPRESSION ]]`, which leaves what it found in BASH_REMATCH; undefined for other tests. */
-function matches(words: readonly string[], variables: Variables): number | undefined {
-  const [text = '', operator = '', pattern = ''] = words;
-  if (operator === '==' || operator === '=' || operator === '!=') return globOf(pattern).test(text) === (operator !== '!=') ? 0 : 1;
-  if (operator !== '=~') return undefined;
-  const found = expressionIn(pattern)?.exec(text);
-  if (found === undefined) return NO_EXPRESSION;
-  for (const [i, part] of (found ?? []).entries()) variables.set(`BASH_REMATCH[${i}]`, part ?? '');
-  return found ? 0 : 1;
 }
 
 /** `/data/*.log` as the paths that match, or as it is if none does. */

@@ -1,5 +1,5 @@
 // The small programs that make, copy, move and remove files, and what they say when they cannot.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { complain, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';

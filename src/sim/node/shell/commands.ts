@@ -1,5 +1,4 @@
-// The commands of a shell: which program a word means, and what a shell does itself. How a script gets from one to the next stands in
-// shell.ts.
+// Resolves a simple command in a container to a function, a built-in or a program, and runs it.
 import { parseDurationUs } from '../process/behavior.ts';
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { BUILTINS, matchingPaths, runBuiltin } from './builtins.ts';
@@ -8,17 +7,18 @@ import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import type { ShellHost } from './host.ts';
 import { isBusyWork, runStress } from './load.ts';
-import { isUnfinished, parseShell } from './parser.ts';
-import type { ShellNode } from './parser.ts';
+import { parseShell } from '../../../shell/parser.ts';
+import { isUnfinished } from '../../../shell/tokens.ts';
+import type { ShellNode } from '../../../shell/syntax.ts';
 import { notFound, runProgram } from './programs.ts';
 import type { ProgramProcess } from './process.ts';
 import { StreamedProcess } from './streams.ts';
 import { runTool } from './tools.ts';
-import { ASSIGNMENT, Variables, environmentIn } from './variables.ts';
+import { ASSIGNMENT, Variables, environmentIn } from '../../../shell/variables.ts';
 import type { Variable } from '../../wire/cri.ts';
-import { expandText, expandWord } from './words.ts';
-import type { ShellScope } from './words.ts';
-import { xargsCommands } from './xargs.ts';
+import { expandText, expandWord } from '../../../shell/words.ts';
+import type { ShellScope } from '../../../shell/words.ts';
+import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../../shell/programs/xargs.ts';
 import { hasOwn, isAbsent, isInstalled, isSimulated, lacks } from '../images/userland.ts';
 
 export const COMMAND_US = 3_000;
@@ -26,8 +26,6 @@ const NOT_FOUND = 127;
 const NOT_EXECUTABLE = 126;
 const FORMAT_ERROR = 255;
 const EXIT_CODE_SIGTERM = 143;
-/** What xargs says when one of its commands has failed. */
-const XARGS_FAILED = 123;
 /** What a shell says of a command that Control-C ended. */
 export const EXIT_CODE_SIGINT = 130;
 /** What a shell ends with that cannot read its script. */
@@ -43,10 +41,10 @@ const OF_IMAGE = /^\/(?:usr\/(?:local\/)?)?s?bin\//;
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`);
 
 export abstract class CommandingProcess extends StreamedProcess implements ProgramProcess, BuiltinShell, ShellScope {
-  protected exitCode: number | undefined;
-  /** What has been left before its end: a turn of a loop, the loop, or a function. */
-  protected leaving: 'break' | 'continue' | 'return' | undefined;
-  protected functions: ReadonlyMap<string, ShellNode> = new Map();
+  readonly dialect = 'container';
+  exitCode: number | undefined;
+  leaving: 'break' | 'continue' | 'return' | undefined;
+  functions: ReadonlyMap<string, ShellNode> = new Map();
   /** How many functions are under way. */
   private calling = 0;
   protected lastCode = 0;
@@ -69,7 +67,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     this.ahead = host.from?.way;
   }
 
-  protected abstract run(node: ShellNode): number;
+  abstract run(node: ShellNode): number;
 
   /** Variables that are set before a command are for that command alone. */
   protected simple(words: readonly string[], noErrors: boolean): number {
@@ -117,7 +115,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   }
 
   /** A star without quotes stands for the paths that it matches. */
-  protected expand(word: string): readonly string[] {
+  expand(word: string): readonly string[] {
     const words = expandWord(word, this);
     return word.includes('*') && !/['"\\]/.test(word)
       ? words.flatMap((each) => (each.includes('*') ? matchingPaths(each, this) : [each]))
@@ -489,7 +487,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     const lines: string[] = [];
     for (let line = this.nextLine(); line !== undefined; line = this.nextLine()) lines.push(line.replace(/\n$/, ''));
     if (this.over) return 0;
-    return xargsCommands(args, lines).filter((each) => this.command(each) !== 0).length > 0 ? XARGS_FAILED : 0;
+    return xargsCommands(args, lines).filter((each) => this.command(each) !== 0).length > 0 ? EXIT_CODE_XARGS_FAILED : 0;
   }
 
   protected exit(code: string | undefined): number {

@@ -1,6 +1,6 @@
 // ls and readlink, with the output of busybox. Links are known only where the kubelet makes them: what it publishes of a ConfigMap,
 // a Secret or the downward API lies in a folder named after the time, and the names that containers see lead there.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
 import type { Access } from '../../wire/files.ts';

@@ -2,7 +2,7 @@
 import { parseDurationUs } from '../process/behavior.ts';
 import { growthAt, memoryAt } from '../process/memory.ts';
 import type { MemoryStep } from '../process/memory.ts';
-import type { ShellNode } from './parser.ts';
+import type { ShellNode } from '../../../shell/syntax.ts';
 
 /** Thousandths of a core that are busy from one moment to another, counted from the start of the container's process. */
 export interface BusySpan {

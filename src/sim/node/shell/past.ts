@@ -3,8 +3,8 @@
 import type { Dial, Dialled } from '../../wire/network.ts';
 import type { InputPlace } from './input.ts';
 import type { ProcessLoad } from './load.ts';
-import type { ShellNode } from './parser.ts';
-import type { VariablesPoint } from './variables.ts';
+import type { ShellNode } from '../../../shell/syntax.ts';
+import type { VariablesPoint } from '../../../shell/variables.ts';
 
 /** Times count from the start of the container's process. */
 export interface Heard extends Dialled {

@@ -1,7 +1,7 @@
 // Programs that images bring along: servers that take the foreground, clients that ask them, and what nobody knows.
-import { readArgs } from '../../../base/programs/args.ts';
-import { piTo } from '../../../base/programs/pi.ts';
-import { runPython } from '../../../base/programs/python.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
+import { piTo } from '../../../shell/programs/pi.ts';
+import { runPython } from '../../../shell/programs/python.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from './files.ts';

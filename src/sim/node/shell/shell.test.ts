@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isUnfinished } from './parser.ts';
+import { isUnfinished } from '../../../shell/tokens.ts';
 import { runCommand } from './shell.ts';
 import type { ShellHost, ShellRun } from './host.ts';
 import { OPEN_INPUT } from './input.ts';

@@ -1,17 +1,18 @@
-// Runs commands and little scripts on virtual time: when they end and how, which files they make, what they read and print.
-// Of the files only those are known that some command made or a volume brought. Who asks others over the network waits for what it hears.
+// Hosts the shell in containers and on nodes. It runs scripts in virtual time and reports when and how they end, which files
+// they change, and what they print. A command that uses the network waits for the response.
 import { COMMAND_US, CommandingProcess, EXIT_CODE_SIGINT } from './commands.ts';
 import { absolute } from './files.ts';
-import { globOf } from './globs.ts';
+import { interpretSync } from '../../../shell/interpreter.ts';
+import type { InterpreterHost, ListControl, LoopControl } from '../../../shell/interpreter.ts';
 import { InputReader, NO_INPUT, readerOf } from './input.ts';
 import { isEndless } from './load.ts';
-import { parseShell } from './parser.ts';
-import type { Redirects, ShellNode } from './parser.ts';
+import { parseShell } from '../../../shell/parser.ts';
+import type { NodeOf, Redirects, ShellNode } from '../../../shell/syntax.ts';
 import type { PrintedPart, ShellHost, ShellRun } from './host.ts';
 import type { ShellPoint } from './past.ts';
 import { close, sinkAt } from './sinks.ts';
-import { Variables } from './variables.ts';
-import { expandText } from './words.ts';
+import { Variables } from '../../../shell/variables.ts';
+import { expandText } from '../../../shell/words.ts';
 
 /** A running command is followed this far, or so many turns of a loop ahead; what loops longer loops for ever. */
 const HORIZON_US = 31 * 86_400_000_000;
@@ -43,7 +44,7 @@ export function signalShell(argv: readonly string[], host: ShellHost, atUs: numb
   return machine.farewell(atUs);
 }
 
-type Command = Extract<ShellNode, { kind: 'command' }>;
+type Command = NodeOf<'command'>;
 
 /** A command in the background, as its shell remembers it. */
 interface Job {
@@ -70,12 +71,11 @@ function countUntil(momentsUs: readonly number[], untilUs: number): number {
 /** A script that calls itself again and again takes ever more memory, like any other program. */
 const DEPTH_MAX = 400;
 
-class Machine extends CommandingProcess {
+class Machine extends CommandingProcess implements InterpreterHost {
   private readonly points: ShellPoint[] = [];
   /** How many parts of the script are being run, each inside the one before. */
   private depth = 0;
-  /** How many conditions are being worked out. */
-  private testing = 0;
+  conditionDepth = 0;
   private hasTurns = false;
   /** How much had been printed, and done to files, at the newest point. */
   private noted = 0;
@@ -144,14 +144,7 @@ class Machine extends CommandingProcess {
     );
   }
 
-  /** A turn of a loop is over: true if it was the last one because of `break`. */
-  private broken(): boolean {
-    const { leaving } = this;
-    if (leaving !== 'return') this.leaving = undefined;
-    return leaving === 'break';
-  }
-
-  protected run(node: ShellNode): number {
+  run(node: ShellNode): number {
     if (this.depth === DEPTH_MAX) this.hoard();
     if (this.over) return 0;
     this.depth++;
@@ -161,60 +154,19 @@ class Machine extends CommandingProcess {
         ? node.body && !node.background && !node.isSubshell && node.redirects.input === undefined
         : node.kind === 'sequence' || node.kind === 'while';
     if (!isKept) this.way = undefined;
-    const code = this.inside(node);
+    const code = interpretSync(node, this);
     this.depth--;
     if (node.kind === 'pipe' || node.kind === 'not') this.lastCode = code;
     this.way = way;
     return code;
   }
 
-  private inside(node: ShellNode): number {
-    switch (node.kind) {
-      case 'command':
-        return this.plain(node);
-      case 'pipe':
-        return this.pipe(node.nodes);
-      case 'sequence':
-        return this.sequence(node);
-      case 'not':
-        return this.test(node.node) === 0 ? 1 : 0;
-      case 'while':
-        return this.loop(node);
-      case 'for': {
-        let code = 0;
-        for (const word of node.words.flatMap((each) => this.expand(each))) {
-          if (this.over) break;
-          this.variables.set(node.variable, word);
-          code = this.run(node.body);
-          if (this.broken()) break;
-        }
-        return code;
-      }
-      case 'case': {
-        const word = expandText(node.word, this);
-        const branch = node.branches.find(({ patterns }) => patterns.some((pattern) => globOf(expandText(pattern, this)).test(word)));
-        return branch ? this.run(branch.body) : 0;
-      }
-      case 'mistake':
-        return this.fail(node.message);
-      case 'function':
-        this.functions = new Map(this.functions).set(node.name, node.body);
-        return 0;
-      case 'if':
-        return this.test(node.condition) === 0 ? this.run(node.body) : node.otherwise ? this.run(node.otherwise) : 0;
-    }
+  expandText(word: string): string {
+    return expandText(word, this);
   }
 
-  /** What fails as a condition does not end a shell with `set -e`. */
-  private test(node: ShellNode): number {
-    this.testing++;
-    const code = this.run(node);
-    this.testing--;
-    return code;
-  }
-
-  /** One after the other: what one prints is what the next reads. */
-  private pipe(nodes: readonly ShellNode[]): number {
+  /** Runs the stages in turn; each reads the previous one's output. */
+  runPipe(nodes: readonly ShellNode[]): number {
     const outer = this.plumbing;
     let [input, code, failed] = [outer.input, 0, 0];
     for (const [i, node] of nodes.entries()) {
@@ -230,25 +182,20 @@ class Machine extends CommandingProcess {
     return this.variables.get('-o pipefail') === undefined ? code : failed;
   }
 
-  private sequence(node: Extract<ShellNode, { kind: 'sequence' }>): number {
-    const way = this.way;
-    const first = this.ahead?.[0];
+  beginList(): ListControl {
+    const { way } = this;
+    const resumeAt = this.ahead?.[0];
     this.ahead = this.ahead?.slice(1);
-    let code = 0;
-    for (const [i, item] of node.items.entries()) {
-      if (this.over) break;
-      this.way = way && [...way, i];
-      if (!(first !== undefined && i <= first ? i === first : item.when === 'always' || (item.when === 'ok') === (code === 0))) continue;
-      code = this.run(item.node);
-      const isLast = (node.items[i + 1]?.when ?? 'always') === 'always';
-      const isPlain = item.node.kind === 'command' || item.node.kind === 'pipe';
-      if (code !== 0 && isLast && isPlain && this.testing === 0 && this.variables.get('-e') !== undefined) this.exitCode ??= code;
-    }
-    this.way = way;
-    return code;
+    return {
+      resumeAt,
+      onItem: (index) => {
+        this.way = way && [...way, index];
+      },
+    };
   }
 
-  private loop(node: Extract<ShellNode, { kind: 'while' }>): number {
+  /** Follows a loop as far as its outcome is needed, and extrapolates one that does not end. */
+  beginLoop(node: NodeOf<'while'>): LoopControl {
     if (this.ahead) this.restore();
     const way = this.way;
     const {
@@ -267,21 +214,26 @@ class Machine extends CommandingProcess {
       this.nowUs < HORIZON_US &&
       (this.host.record !== undefined || (ahead < LOOPS_MAX && !this.files.isFull)) &&
       (i < LOOPS_MAX || !isBusy());
-    for (let i = 0; isFollowed(i); i++) {
-      if (this.nowUs >= (this.host.nowUs ?? 0)) ahead++;
-      if (way) this.note(way);
-      this.way = undefined;
-      if ((this.test(node.condition) === 0) === node.until || this.over) return 0;
-      this.run(node.body);
-      if (this.broken() || this.over) return 0;
-    }
-    // A loop that took no time is one whose condition cannot be followed here: let it end. Others go on and on.
-    if (this.nowUs - startUs <= LOOPS_MAX * COMMAND_US * 2 && !isEndless(node) && !this.files.isFull) return 0;
-    this.load.repeat(startUs, this.nowUs, this.load.idleUs - idleUs);
-    if (isBusy()) this.nowUs = startUs;
-    else if (this.files.made.length > changes) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, this.nowUs);
-    this.goOn();
-    return 0;
+    const extrapolate = (): void => {
+      // A loop that took no time has a condition that cannot be simulated, so it ends here.
+      if (this.nowUs - startUs <= LOOPS_MAX * COMMAND_US * 2 && !isEndless(node) && !this.files.isFull) return;
+      this.load.repeat(startUs, this.nowUs, this.load.idleUs - idleUs);
+      if (isBusy()) this.nowUs = startUs;
+      else if (this.files.made.length > changes) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, this.nowUs);
+      this.goOn();
+    };
+    return {
+      proceed: (iteration) => {
+        if (!isFollowed(iteration)) {
+          extrapolate();
+          return false;
+        }
+        if (this.nowUs >= (this.host.nowUs ?? 0)) ahead++;
+        if (way) this.note(way);
+        this.way = undefined;
+        return true;
+      },
+    };
   }
 
   /** A turn of the outermost loop begins: after it has heard from the network, printed or written much, it need not be worked out from its start again. */
@@ -359,7 +311,7 @@ class Machine extends CommandingProcess {
     job.noted = this.files.made.length;
     const settledUs = at ? this.nowUs : -1;
     this.files.settledUs = settledUs;
-    job.plain({ ...node, background: false });
+    job.runCommand({ ...node, background: false });
     this.files.settledUs = -1;
     this.files.renew();
     const printsUs = this.adopt(job, settledUs);
@@ -385,7 +337,7 @@ class Machine extends CommandingProcess {
     return parts.map(({ atUs }) => atUs).sort((a, b) => a - b);
   }
 
-  private plain(node: Command): number {
+  runCommand(node: Command): number {
     const { words, redirects, background, body, isSubshell } = node;
     if (background) {
       this.inBackground(node);

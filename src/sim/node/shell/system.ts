@@ -1,8 +1,8 @@
 // Small programs that tell of the machine, its processes and its disks, with the output of busybox.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
 import { absolute } from './files.ts';
-import { globOf } from './globs.ts';
+import { globOf } from '../../../shell/globs.ts';
 import type { MachineView, ProcessEntry, Tool, ToolProcess } from './process.ts';
 /** Where nobody has said what the machine is like. */
 export const NO_MACHINE: MachineView = {

@@ -1,6 +1,6 @@
 // The small programs that read text, from files or from what comes, and print it or a part of it.
-import { filesOf, filters, isInPlace } from '../../../base/programs/filters.ts';
-import type { Filtered } from '../../../base/programs/filters.ts';
+import { filesOf, filters, isInPlace } from '../../../shell/programs/filters.ts';
+import type { Filtered } from '../../../shell/programs/filters.ts';
 import { complain, missing, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';

@@ -1,6 +1,7 @@
 // The small programs that every image with a shell has: they print, read, make, copy and pack files.
-import { formatted, unescaped } from '../../../base/programs/printf.ts';
-import { counted, filters } from '../../../base/programs/filters.ts';
+import { echoText } from '../../../shell/builtins.ts';
+import { formatted } from '../../../shell/programs/printf.ts';
+import { counted, filters } from '../../../shell/programs/filters.ts';
 import { complain, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { change, CHANGING_TOOLS } from './changes.ts';
@@ -18,7 +19,7 @@ const NOT_FOUND = 127;
 
 const TOOLS: Readonly<Record<string, Tool>> = {
   ...SYSTEM_TOOLS,
-  echo,
+  echo: (args, process) => print(process, echoText(args), ''),
   printf: (args, process) => print(process, formatted(args), ''),
   date,
   env: (_, process) => print(process, [...process.environment].map(([key, value]) => `${key}=${value}\n`).join(''), ''),
@@ -90,13 +91,6 @@ function printVariables(process: ToolProcess, names: readonly string[]): number 
     '',
   );
   return values.includes(undefined) ? 1 : 0;
-}
-
-function echo(args: readonly string[], process: ToolProcess): number {
-  const first = args.findIndex((word) => !/^-[neE]+$/.test(word));
-  const options = args.slice(0, first < 0 ? undefined : first).join('');
-  const text = args.slice(first < 0 ? args.length : first).join(' ');
-  return print(process, options.includes('e') ? unescaped(text) : text, options.includes('n') ? '' : '\n');
 }
 
 // ---- archives ----

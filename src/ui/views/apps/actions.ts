@@ -4,7 +4,7 @@ import type { AppObject } from '../../../protocol/index.ts';
 import { clearSelection, select } from '../../../state/selection.ts';
 import { closeInspector, openInspector, showTerminal } from '../../frame/layout.ts';
 import { notify, reasonOf } from '../../shared/notices.ts';
-import { quote } from '../../terminal/parse.ts';
+import { quote } from '../../../shell/tokens.ts';
 
 export function commandLine(args: readonly string[]): string {
   return ['kubectl', ...args].map(quote).join(' ');

@@ -1,15 +1,16 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandLine } from '../../protocol/index.ts';
-import { parse } from './parse.ts';
+import { parseLine } from '../../shell/parser.ts';
+import { ShellState, runScript } from './host.ts';
+import type { Surroundings } from './programs.ts';
 import type { Said } from './said.ts';
-import { Shell, type Surroundings } from './shell.ts';
 
 const PODS = 'NAME   READY\nweb-1  1/1\ndb-1   1/1\nweb-2  0/1\n';
 
 let files: Map<string, string>;
 let asked: CommandLine[];
 let around: Surroundings;
-let shell: Shell;
+let state: ShellState;
 
 /** Answers `get pods` with a table and everything else with its own arguments. */
 function answer(line: CommandLine): Promise<Said> {
@@ -43,20 +44,16 @@ beforeEach(() => {
       absent: (address, name) => `${address} belongs into ${name}`,
     },
   };
-  shell = new Shell(around, new Map());
+  state = new ShellState();
 });
 
 async function type(text: string, signal = new AbortController().signal): Promise<string> {
-  const parsed = parse(text);
+  const parsed = parseLine(text);
   if (parsed.kind !== 'script') throw new Error(parsed.kind);
   let shown = '';
-  await shell.run(
-    parsed.script,
-    (said) => {
-      shown = said.map(({ stdout, stderr }) => stdout + (stderr && `! ${stderr}`)).join('');
-    },
-    signal,
-  );
+  await runScript(parsed.script, { around, state, signal }, (said) => {
+    shown = said.map(({ stdout, stderr }) => stdout + (stderr && `! ${stderr}`)).join('');
+  });
   return shown;
 }
 
@@ -153,7 +150,7 @@ describe('the shell', () => {
     expect(await type('for f in a-{x,y}; do echo $f; done')).toBe('a-x\na-y\n');
     expect(await type('while ! cat done.txt 2>/dev/null; do seq 2 > done.txt; done')).toBe('1\n2\n');
     expect(await type('until true; do echo never; done')).toBe('');
-    expect(parse('for i in 1 2; do echo $i;')).toEqual({ kind: 'unfinished' });
+    expect(parseLine('for i in 1 2; do echo $i;')).toEqual({ kind: 'unfinished' });
   });
 
   it('decides, compares and knows other names', async () => {
@@ -201,12 +198,10 @@ describe('the shell', () => {
       return Promise.resolve({ stdout: PODS, stderr: '', exitCode: 0 });
     };
     for (const line of ['get pods -w | grep web', 'get pods -w | sort']) {
-      const parsed = parse(line);
+      const parsed = parseLine(line);
       if (parsed.kind === 'script')
-        await new Shell({ ...around, kubectl: growing }, new Map()).run(
-          parsed.script,
-          (said) => shown.push(said.map(({ stdout }) => stdout).join('')),
-          new AbortController().signal,
+        await runScript(parsed.script, { around: { ...around, kubectl: growing }, state, signal: new AbortController().signal }, (said) =>
+          shown.push(said.map(({ stdout }) => stdout).join('')),
         );
     }
     expect(shown).toEqual([
@@ -227,4 +222,58 @@ describe('the shell', () => {
     setTimeout(() => control.abort(), 20);
     expect(await watching).toBe(`Every 2.0s: kubectl get pods\n\n${PODS}`);
   });
+});
+
+describe('syntax that tutorials use', () => {
+  it.each([
+    [String.raw`echo "{range .items[*]}{\"\n\"}" a\ b x="" '$y'`, '{range .items[*]}{"\\n"} a b x= $y\n'],
+    ['echo a \\\n  --port=8\\\n0 "b\\\nc" \'d\\\ne\'', 'a --port=80 bc d\\\ne\n'],
+    ['echo\u3000a\u00a0b a#b $ 100% # comment', 'a b a#b $ 100%\n'],
+    ['echo "$(echo ")" | tr ")" x)" `echo y`', 'x y\n'],
+    ['x=1; cat <<EOF\na: "$x" \\$x \\"\nb: $(echo "p q" | tr -d " ")\n  EOF\nEOF\necho end', 'a: "1" $x \\"\nb: pq\n  EOF\nend\n'],
+    ["cat <<'END-1' | cat\n$same it's \\\nnext\nEND-1", "$same it's \\\nnext\n"],
+    ['cat <<-EOF\n\ta\n\tEOF\ncat <<EOF | wc -c\nEOF', 'a\n0\n'],
+    ["x=$(cat <<EOF\nit's\nEOF\n); echo $x", "it's\n"],
+    ["echo 'cat <<EOF\na\nEOF'", 'cat <<EOF\na\nEOF\n'],
+    ['drain &> out.txt; cat out.txt; drain 2>&1 >/dev/null | wc -l', 'Error: no\n1\n'],
+    ['! echo a | grep b; echo $?', '0\n'],
+    ['echo a b | awk "{print $2}"; echo ~/.kube', 'b\n~/.kube\n'],
+    ['j=\'{"a":1,"b":2}\'; export k=$(echo 1 2); echo $j "$k"', '{"a":1,"b":2} 1 2\n'],
+    ['echo a & echo b', 'a\nb\n'],
+    ['i=0; while [ $i -lt 3 ]; do echo $((i++)) $(echo x); done; echo ${none:-d}', '0 x\n1 x\n2 x\nd\n'],
+    ['for i in 1 2 3 4; do case $i in 2) continue;; 4) break;; esac; echo $i; done', '1\n3\n'],
+    ['f() { printf "%s|" "$@"; return 3; echo no; }; f "a b" c; echo $?', 'a b|c|3\n'],
+    ['x=1; (x=2; echo $x); x=3 true; echo $x $((1/0))', '2\n! sh: divide by zero\n'],
+    ['seq 2 | while read n; do kubectl label $n; done', 'label 1\nlabel 2\n'],
+  ])('%s', async (line, expected) => expect(await type(line)).toBe(expected));
+});
+
+describe('limits', () => {
+  it.each([
+    'i=0; while [ $i -lt 3 ]; do echo $i; done',
+    'until false; do :; done',
+    'x=$(while true; do :; done)',
+    'f() { while :; do echo a >&2; done; }; f &',
+  ])('an interrupt ends %s', async (line) => {
+    const control = new AbortController();
+    // The timer fires only if the loop returns to the event loop.
+    setTimeout(() => control.abort(), 20);
+    await type(line, control.signal);
+    expect(await type('echo $?')).toBe('130\n');
+  });
+
+  it('keeps only the end of a loop’s output', async () => {
+    const shown = await type('for i in $(seq 1000); do printf "%-2000s\\n" $i; done');
+    expect(shown.length).toBeLessThan(400_000);
+    expect(shown.trimEnd().endsWith('\n1000')).toBe(true);
+  });
+
+  it.each([
+    ['x=a; while true; do x=$x$x; done', 'text'],
+    ['echo a > f; while true; do cat f f > f; done', 'text'],
+    ['echo {1..9999}{1..9999}', 'words'],
+    ['f() { f; }; f', 'depth'],
+    ['alias a=b b=a; a', 'depth'],
+    ['while true; do watch true & done', 'jobs'],
+  ])('stops %s', (line, limit) => expect(type(line)).rejects.toMatchObject({ limit }));
 });

@@ -1,36 +1,40 @@
-// What a shell makes of a word before a command sees it: quotes, variables, the output of other commands, sums.
-
-import { linearPattern } from '../../../base/programs/linear-pattern.ts';
+// Word expansion: quotes, variables, command substitution and arithmetic.
+import { perDialect } from './dialect.ts';
+import type { Dialect } from './dialect.ts';
+import { linearPattern } from './programs/linear-pattern.ts';
 import { globOf } from './globs.ts';
 
-/** What the expansions of a word ask of the shell that reads it. */
+/** The shell's state, as expansion needs it. */
 export interface ShellScope {
+  readonly dialect: Dialect;
   variable(name: string): string | undefined;
-  /** What a script prints: `$(…)`. */
+  /** Runs the script of a `$(…)` and returns its output. */
   outputOf(script: string): string;
   assign(name: string, value: string): void;
   /** Whether an option of the shell is set: `-u`. */
   has(option: string): boolean;
-  /** The word cannot be expanded. */
+  /** Reports that the word cannot be expanded. */
   fail(message: string): void;
 }
 
-/** `$(…)` and `$((…))`, with two more brackets inside at most. */
-export const SUBSTITUTION = /\$\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)|`[^`]*`/.source;
-const EXPANSION = `${SUBSTITUTION}|\\$\\{[^}]*\\}|\\$(?:\\w+|[?#$@*!])`;
-/** Quoted parts, expansions, and what stands for itself. */
-const PART = new RegExp(`'([^']*)'|"((?:\\\\.|${SUBSTITUTION}|[^"\\\\])*)"|\\\\(.)|(${EXPANSION})|([^'"\\\\\`$]+|.)`, 'gs');
-const INSIDE_QUOTES = new RegExp(`\\\\([$\`"\\\\])|(${EXPANSION})`, 'gs');
+const PATTERNS = perDialect((substitution) => {
+  const expansion = `${substitution}|\\$\\{[^}]*\\}|\\$(?:\\w+|[?#$@*!])`;
+  return {
+    /** Captures single-quoted text, double-quoted text, an escaped character, an expansion, or literal text. */
+    part: new RegExp(`'([^']*)'|"((?:\\\\.|${substitution}|[^"\\\\])*)"|\\\\(.)|(${expansion})|([^'"\\\\\`$]+|.)`, 'gs'),
+    insideQuotes: new RegExp(`\\\\([$\`"\\\\])|(${expansion})`, 'gs'),
+  };
+});
 
 const withHome = (word: string): string => word.replace(/^~(?=\/|$)/, '$HOME');
 
-/** The words that a word becomes: an expansion without quotes may be several, or none. */
+/** Expands a word and splits its unquoted expansions, which may give several words or none. */
 export function expandWord(word: string, scope: ShellScope): readonly string[] {
   const [, array] = /^"\$\{(\w+)\[@\]\}"$/.exec(word) ?? [];
   if (array !== undefined) return itemsOf(array, scope);
   const words: string[] = [];
   let current: string | undefined;
-  for (const [, single, double, escaped, expansion, plain = ''] of withHome(word).matchAll(PART)) {
+  for (const [, single, double, escaped, expansion, plain = ''] of withHome(word).matchAll(PATTERNS[scope.dialect].part)) {
     if (expansion === undefined) {
       current = (current ?? '') + (single ?? (double === undefined ? (escaped ?? plain) : insideQuotes(double, scope)));
       continue;
@@ -47,9 +51,9 @@ export function expandWord(word: string, scope: ShellScope): readonly string[] {
   return words;
 }
 
-/** A word that stays one: what is assigned, or the name of a file. */
+/** Expands without splitting, for an assignment or a file name. */
 export function expandText(word: string, scope: ShellScope): string {
-  return [...withHome(word).matchAll(PART)]
+  return [...withHome(word).matchAll(PATTERNS[scope.dialect].part)]
     .map(([, single, double, escaped, expansion, plain = '']) =>
       expansion === undefined
         ? (single ?? (double === undefined ? (escaped ?? plain) : insideQuotes(double, scope)))
@@ -59,7 +63,10 @@ export function expandText(word: string, scope: ShellScope): string {
 }
 
 function insideQuotes(text: string, scope: ShellScope): string {
-  return text.replaceAll(INSIDE_QUOTES, (_, escaped: string | undefined, expansion: string) => escaped ?? expanded(expansion, scope));
+  return text.replaceAll(
+    PATTERNS[scope.dialect].insideQuotes,
+    (_, escaped: string | undefined, expansion: string) => escaped ?? expanded(expansion, scope),
+  );
 }
 
 function expanded(text: string, scope: ShellScope): string {
@@ -84,7 +91,7 @@ function expanded(text: string, scope: ShellScope): string {
 
 const PARAMETER = /^\$\{(#?)(\w+(?:\[[^\]]+\])?|[?#$@*])(:?[-+=?]|%%?|##?|\/\/?|:)?(.*)\}$/s;
 
-/** `a[i+1]` by its number; all items are `a[@]`. */
+/** Evaluates the index in `a[i+1]`; `a[*]` becomes `a[@]`. */
 function atIndex(name: string, scope: ShellScope): string {
   const [, array, index = ''] = /^(\w+)\[(.+)\]$/.exec(name) ?? [];
   return array === undefined ? name : `${array}[${/^[@*]$/.test(index) ? '@' : arithmetic(index, scope)}]`;
@@ -96,7 +103,7 @@ function itemsOf(array: string, scope: ShellScope): readonly string[] {
   return items;
 }
 
-/** After `set -u` a variable has to be there. */
+/** After `set -u`, an unset variable is an error. */
 function unset(name: string, scope: ShellScope): string {
   if (scope.has('-u') && !/^[@*]$/.test(name)) scope.fail(`${name}: parameter not set`);
   return '';
@@ -117,7 +124,7 @@ function partOf(value: string, operator: string, rest: string, scope: ShellScope
     return value.replace(found, () => expandText(replacement, scope));
   }
   const cuts = Array.from({ length: value.length + 1 }, (_, i) => i);
-  // The shortest part is taken away, or the longest.
+  // `%` and `#` remove the shortest match, `%%` and `##` the longest.
   if (operator === '%' || operator === '##') cuts.reverse();
   const isEnd = operator.startsWith('%');
   const cut = cuts.find((at) => glob.test(isEnd ? value.slice(at) : value.slice(0, at)));
@@ -213,7 +220,7 @@ function arithmetic(expression: string, scope: ShellScope): number {
 /** As in C: `0x10` and `010`. */
 const numberOf = (digits: string): number => Number.parseInt(digits, digits.startsWith('0x') ? 16 : digits.startsWith('0') ? 8 : 10);
 
-/** The value of `i`, or of `i++`, which it has until then. */
+/** Returns the value of `i`, and applies `i++` or `i--` afterwards. */
 function counted(token: string, scope: ShellScope): number {
   const name = token.replace(/[-+]+$/, '');
   const value = Number(scope.variable(name) ?? 0) || 0;

@@ -1,14 +1,14 @@
 // Programs that read text and print text: what stands between the bars of a pipeline. Only the options that people type.
-import { compare } from '../order.ts';
+import { compare } from '../../base/order.ts';
 import { runAwk } from './awk.ts';
-import { decodeBytes, encodeBytes, latin1Text } from '../base64.ts';
-import { bytesOfText, textOfBytes } from '../byte-text.ts';
+import { decodeBytes, encodeBytes, latin1Text } from '../../base/base64.ts';
+import { bytesOfText, textOfBytes } from '../../base/byte-text.ts';
 import { readArgs } from './args.ts';
 import type { Args } from './args.ts';
 import { linearPattern } from './linear-pattern.ts';
 import { unescaped } from './printf.ts';
 import { expressionSource, runSed } from './sed.ts';
-import { sha256Hex } from '../sha256.ts';
+import { sha256Hex } from '../../base/sha256.ts';
 
 /** What such a program printed, and its exit code. */
 export interface Filtered {

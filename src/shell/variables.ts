@@ -12,7 +12,7 @@ function placeOf(name: string): number {
 
 export const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s;
 
-/** `env -i A=1 COMMAND`: what is set, and what is run; alone it lists the variables. */
+/** Parses `env -i A=1 COMMAND`. Without a command, env lists the variables. */
 export function environmentIn(args: readonly string[]): {
   readonly isBare: boolean;
   readonly given: readonly Variable[];
@@ -28,14 +28,14 @@ export function environmentIn(args: readonly string[]): {
   return { isBare, given, command: first < 0 ? ['env'] : words.slice(first) };
 }
 
-/** All variables at one time. */
+/** A snapshot of all variables. */
 export interface VariablesPoint {
   readonly environment: readonly Variable[];
   readonly own: readonly Variable[];
   readonly arguments: readonly string[];
 }
 
-/** What a shell knows by name: what was handed down to it and is handed on, and its own. */
+/** A shell's exported and unexported variables, and its arguments. */
 export class Variables {
   readonly environment: Map<string, string>;
   private readonly own = new Map<string, string>();
@@ -79,19 +79,19 @@ export class Variables {
     }
   }
 
-  /** Whether they are a shell's, which counts how deep it is in others. */
+  /** Whether these belong to a shell, which sets SHLVL. */
   get isShell(): boolean {
     return this.environment.has('SHLVL');
   }
 
-  /** What programs find that are started from here. A shell keeps its variables by a sum of their letters, and that is their order. */
+  /** The environment of a child process, in the order of ash's hash table. */
   get handedDown(): ReadonlyMap<string, string> {
     if (!this.isShell) return this.environment;
     const places = new Map([...this.environment.keys()].map((name) => [name, placeOf(name)]));
     return new Map([...this.environment].sort(([a], [b]) => (places.get(a) ?? 0) - (places.get(b) ?? 0)));
   }
 
-  /** An array: its items are variables of their own, and so are its first one and all together. */
+  /** Stores an array as the variables `name[0]`, `name[1]`…, `name[@]` and `name`. */
   setItems(name: string, items: readonly string[]): 0 {
     for (const each of this.own.keys()) if (each.startsWith(`${name}[`)) this.own.delete(each);
     for (const [i, item] of items.entries()) this.own.set(`${name}[${i}]`, item);
@@ -104,7 +104,7 @@ export class Variables {
     (this.environment.has(name) ? this.environment : this.own).set(name, value);
   }
 
-  /** What a shell that is started from here knows. Names that it cannot use it does not hand on. */
+  /** The variables of a child shell, which drops invalid names. */
   handedOn(folder: string): Variables {
     const environment = this.point.environment.filter(({ name }) => /^[A-Za-z_]\w*$/.test(name));
     const shell = Variables.at({ environment, own: [], arguments: [] });
@@ -113,7 +113,7 @@ export class Variables {
     return shell;
   }
 
-  /** Does something with variables in the environment that are gone, or as they were, afterwards. */
+  /** Sets environment variables for the duration of `act`. */
   with<T>(given: readonly Variable[], act: () => T): T {
     const before = given.map(({ name }) => [name, this.environment.get(name)] as const);
     for (const { name, value } of given) this.environment.set(name, value);

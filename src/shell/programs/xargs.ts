@@ -1,7 +1,9 @@
-// What xargs makes of what it reads.
-import { readArgs } from '../../../base/programs/args.ts';
+import { readArgs } from './args.ts';
 
-/** The commands that it runs: one with all words, with `-n` so many at a time, or with `-I` one for each line, in place of a mark. */
+/** xargs exits with this if any command failed. */
+export const EXIT_CODE_XARGS_FAILED = 123;
+
+/** Builds the commands to run: one with all words, one for every `-n` words, or with `-I` one for each line. */
 export function xargsCommands(args: readonly string[], lines: readonly string[]): readonly (readonly string[])[] {
   const command = args.findIndex((word, i) => !word.startsWith('-') && !/^-[nIPLs]$/.test(args[i - 1] ?? ''));
   const options = readArgs(command < 0 ? args : args.slice(0, command), 'nIPLs', []);

@@ -1,4 +1,4 @@
-import { linearPattern } from '../../../base/programs/linear-pattern.ts';
+import { linearPattern } from './programs/linear-pattern.ts';
 
 /** A set, a character after a backslash, or any other one. */
 const PIECES = /\[[!^]?\]?(?:\[:\w+:\]|[^\]])*\]|\\[^]|[^]/g;

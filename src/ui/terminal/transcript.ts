@@ -1,0 +1,84 @@
+// The output of a script: one slot for each command, so that a background command keeps growing in its place.
+import { checkLength } from './limits.ts';
+import type { Said } from './said.ts';
+
+export interface Slot {
+  /** Replaces what the command has printed so far. */
+  update(said: Said): void;
+  /** Without output, it gives up the slot. */
+  finish(said?: Said): void;
+}
+
+/** With more slots than this, the finished ones are merged, so that a loop does not add a slot for each iteration. */
+const SLOTS_MAX = 50;
+/** How many of a loop's last characters stay on screen. Each line of stderr is an element of its own. */
+const SHOWN_STDOUT_MAX = 200_000;
+const SHOWN_STDERR_MAX = 20_000;
+
+function lastLines(text: string, length: number): string {
+  if (text.length <= length) return text;
+  const tail = text.slice(-length);
+  return tail.slice(tail.indexOf('\n') + 1) || tail;
+}
+
+/** Joins the streams of several commands; the other fields are those of the last one. */
+export function merged(outputs: readonly Said[]): Said {
+  let [stdout, stderr] = ['', ''];
+  for (const said of outputs) [stdout, stderr] = [stdout + said.stdout, stderr + said.stderr];
+  return { exitCode: 0, ...outputs.at(-1), stdout, stderr };
+}
+
+interface Entry {
+  said: Said | undefined;
+  isFinished: boolean;
+}
+
+export class Transcript {
+  private entries: Entry[] = [];
+  private readonly destination: 'screen' | 'pipe';
+  private readonly onChange: () => void;
+
+  /** The screen forgets old output. A pipe or file needs all of it, and throws LimitError when it is too long. */
+  constructor(destination: 'screen' | 'pipe', onChange: () => void) {
+    this.destination = destination;
+    this.onChange = onChange;
+  }
+
+  get outputs(): readonly Said[] {
+    return this.entries.flatMap(({ said }) => said ?? []);
+  }
+
+  open(): Slot {
+    if (this.entries.length >= SLOTS_MAX) this.compact();
+    const entry: Entry = { said: undefined, isFinished: false };
+    this.entries.push(entry);
+    return {
+      update: (said) => {
+        entry.said = this.bounded(said);
+        this.onChange();
+      },
+      finish: (said) => {
+        [entry.said, entry.isFinished] = [said, true];
+        if (said) this.onChange();
+      },
+    };
+  }
+
+  private compact(): void {
+    const compacted: Entry[] = [];
+    for (const entry of this.entries) {
+      const last = compacted.at(-1);
+      if (last?.isFinished && last.said && entry.isFinished && entry.said) last.said = merged([last.said, entry.said]);
+      else if (entry.said || !entry.isFinished) compacted.push(entry);
+    }
+    for (const entry of compacted) if (entry.isFinished && entry.said) entry.said = this.bounded(entry.said);
+    this.entries = compacted;
+  }
+
+  private bounded(said: Said): Said {
+    if (this.destination === 'screen')
+      return { ...said, stdout: lastLines(said.stdout, SHOWN_STDOUT_MAX), stderr: lastLines(said.stderr, SHOWN_STDERR_MAX) };
+    checkLength(said.stdout.length + said.stderr.length);
+    return said;
+  }
+}
