@@ -47,6 +47,11 @@ test('a session of another simulator says that it may differ, and one that canno
 
   // That simulator came up with fewer messages.
   await follow(page, { ...saved, inputs: saved.inputs.map((given) => ({ ...given, position: given.position - 7 })) });
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  await expect(notice).toHaveCount(0);
+
+  // That simulator gave the pods other names.
+  await follow(page, { ...saved, config: { ...saved.config, seed: 2 } });
   await expect(notice).toContainText('The simulator has changed since this session was saved');
   await expect(pods(page, 'Running')).toHaveCount(3);
   await expectAccessible(page, '[data-testid="notice"]');

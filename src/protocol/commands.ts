@@ -30,6 +30,8 @@ export type Command =
   | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }
   /** Cuts off the known future here, so that another can begin. */
   | { readonly type: 'fork' }
+  /** Continue after a pause at the memory budget. */
+  | { readonly type: 'raiseMemoryBudget' }
   | { readonly type: 'save' }
   | { readonly type: 'query'; readonly query: Query };
 

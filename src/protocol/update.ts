@@ -61,4 +61,15 @@ export interface Update extends PictureChange {
   readonly answers?: readonly TerminalAnswer[];
   /** Only where a saved session has just been opened and went another way. */
   readonly divergence?: Divergence;
+  /** The command stopped at the memory budget. */
+  readonly memoryPause?: MemoryPause;
+}
+
+export interface MemoryPause {
+  /** `requested`: workloads ask for too many pods. `used`: too many objects exist. */
+  readonly reason: 'requested' | 'used';
+  /** How many pods the workloads ask for. */
+  readonly pods: number;
+  readonly estimatedMib: number;
+  readonly budgetMib: number;
 }

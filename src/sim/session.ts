@@ -25,6 +25,8 @@ export class Session {
   /** Observes a long run: called with the position at least once per checkpoint. */
   onAdvance: ((position: number) => void) | undefined;
   readonly kernel: Kernel;
+  /** Called before events that have never been simulated. It may throw, which leaves the session where it is. */
+  guard: (() => void) | undefined;
   private inputs: LoggedInput[] = [];
   /** How many of the inputs the world at the playhead has received. */
   private given = 0;
@@ -84,6 +86,7 @@ export class Session {
 
   /** Delivers one event (and the inputs due before it); returns its id, 0 when nothing is pending. */
   step(): MessageId {
+    this.checkGuard();
     this.deliverInputs();
     const id = this.kernel.step();
     if (this.kernel.delivered % this.distance === 0 && id !== 0) this.save();
@@ -175,6 +178,7 @@ export class Session {
 
   /** Delivers the inputs that are due and then events: up to `untilUs`, `position`, the next input or checkpoint. False if none was left. */
   private advance(untilUs: number, position: number): boolean {
+    this.checkGuard();
     this.deliverInputs();
     const before = this.position;
     const nextCheckpoint = (Math.floor(before / this.distance) + 1) * this.distance;
@@ -182,6 +186,10 @@ export class Session {
     if (this.position === nextCheckpoint) this.save();
     this.onAdvance?.(this.position);
     return this.position > before;
+  }
+
+  private checkGuard(): void {
+    if (this.position >= this.kernel.trace.lastPosition) this.guard?.();
   }
 
   /** Restores and replays up to an input, without giving it. */

@@ -2,6 +2,7 @@ import { by } from '../base/order.ts';
 import type {
   CommandOutput,
   ComponentFacts,
+  MemoryPause,
   Narration,
   NodeSummary,
   ObjectSummary,
@@ -30,6 +31,7 @@ export interface Model {
   readonly inputs: readonly SessionInput[];
   readonly outputs: readonly CommandOutput[];
   readonly quiet: boolean;
+  readonly memoryPause?: MemoryPause | undefined;
   /** Keys that the last update changed, for the one glow that a change gets; empty after a jump. */
   readonly changed: ReadonlySet<string>;
 }
@@ -82,6 +84,7 @@ export function applyUpdate(model: Model, update: Update): Model {
     inputs: update.inputs ?? model.inputs,
     outputs: outputsAfter(update.full ? [] : model.outputs, update.outputs),
     quiet: update.quiet,
+    memoryPause: update.memoryPause,
     changed: update.full
       ? NO_KEYS
       : new Set([

@@ -18,6 +18,7 @@ import { referencesOf, resolveReferences } from './input-references.ts';
 import { NO_INPUT, translate } from './inputs.ts';
 import { openApi } from './documents.ts';
 import { collectMarks } from './marks.ts';
+import { MemoryBudget, MemoryBudgetError } from './memory-budget.ts';
 import { narrate } from './presenters/index.ts';
 import { Picture } from './picture.ts';
 import { Replay, momentOf } from './replay.ts';
@@ -74,6 +75,7 @@ export class WorldHost {
   /** What clients outside have been told already happens after the playhead, which is on its way there; nobody has gone back. */
   private isAhead = false;
   private readonly story: LiveStory;
+  private readonly budget = new MemoryBudget();
 
   constructor(config: WorldConfig, saved?: SavedSession) {
     this.config = config;
@@ -87,7 +89,22 @@ export class WorldHost {
     if (saved) this.restore(saved);
   }
 
+  /** Commands respect the memory budget. A replay does not, because a saved session must open whole. */
   handle(command: Exclude<Command, { readonly type: 'open' }>): Reply {
+    this.session.guard = () => this.budget.check(this.session.kernel);
+    try {
+      return this.dispatch(command);
+    } catch (error) {
+      if (!(error instanceof MemoryBudgetError)) throw error;
+      this.story.interrupt();
+      if (command.type === 'query' || command.type === 'input') return { type: 'failure', what: 'memoryBudget', detail: error.message };
+      return { ...this.jumped(), memoryPause: error.pause };
+    } finally {
+      this.session.guard = undefined;
+    }
+  }
+
+  private dispatch(command: Exclude<Command, { readonly type: 'open' }>): Reply {
     if (MOVES_PLAYHEAD.has(command.type)) this.story.interrupt();
     switch (command.type) {
       case 'story':
@@ -112,6 +129,9 @@ export class WorldHost {
         return this.goBack(() => this.seek(command.to));
       case 'fork':
         return this.fork();
+      case 'raiseMemoryBudget':
+        this.budget.raise();
+        return this.update(NOTHING_MOVED);
       case 'save':
         return { type: 'saved', session: this.save() };
       case 'query':

@@ -1,18 +1,19 @@
 /**
  * The layers of src/, as data. Imports point left only:
  *
- *     base ← go ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
+ *     base ← go ← shell ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside view.
  * Tests and test support may import everything, and nothing else may import them.
  */
-const FOUNDATION = ['base', 'go', 'catalog'];
+const FOUNDATION = ['base', 'go', 'shell', 'catalog'];
 const SIMULATOR = ['sim', 'kubectl'];
 
 /** @type {Record<string, {values: string[], types: string[]}>} */
 const LAYERS = {
   base: { values: [], types: [] },
   go: { values: ['base'], types: [] },
+  shell: { values: ['base', 'go'], types: [] },
   catalog: { values: ['base', 'go'], types: [] },
   sim: { values: FOUNDATION, types: [] },
   kubectl: { values: [...FOUNDATION, 'sim'], types: [] },

@@ -16,7 +16,16 @@ export default {
   sessionText: 'The simulator stopped with an error: {{message}}',
   sessionEnded: 'The browser stopped the simulator’s worker without giving a reason, often a sign of low memory. The session is saved.',
   sessionRestore: 'Restore the session',
+  memory: {
+    title: 'Paused at the memory budget',
+    requested:
+      'Your workloads ask for {{pods}} pods, which would need about {{estimate}} GiB. The budget is {{budget}} GiB. If you continue, this tab may become slow or crash.',
+    used: 'The cluster now needs about {{estimate}} GiB and has reached its budget of {{budget}} GiB. If you continue, this tab may become slow or crash.',
+    undo: 'Undo',
+    continue: 'Continue',
+  },
   world: {
+    memoryBudget: 'The cluster has reached its memory budget. Press Play, then choose Undo or Continue.',
     workerDied: 'The control plane stopped: {{detail}}',
     crashed: 'The control plane stopped: {{detail}}',
     notOpen: 'The control plane is still starting. Try again in a moment.',

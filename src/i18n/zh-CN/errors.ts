@@ -15,7 +15,16 @@ export default {
   sessionText: '模拟器因错误结束：{{message}}',
   sessionEnded: '浏览器结束了它的 Worker，没有给出原因；常见原因是内存不足。会话仍然保存着。',
   sessionRestore: '恢复会话',
+  memory: {
+    title: '已达到内存预算，模拟已暂停',
+    requested:
+      '你的工作负载共要求 {{pods}} 个 Pod，预计需要约 {{estimate}} GiB 内存，而预算是 {{budget}} GiB。继续运行可能导致此标签页卡顿或崩溃。',
+    used: '集群目前约占用 {{estimate}} GiB 内存，已达到 {{budget}} GiB 的预算。继续运行可能导致此标签页卡顿或崩溃。',
+    undo: '撤销',
+    continue: '继续',
+  },
   world: {
+    memoryBudget: '集群已达到内存预算。请点击播放，再选择撤销或继续。',
     workerDied: '控制平面已停止：{{detail}}',
     crashed: '控制平面已停止：{{detail}}',
     notOpen: '控制平面还在启动，请稍后再试。',

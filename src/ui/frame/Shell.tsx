@@ -31,6 +31,7 @@ import {
   useLayout,
 } from './layout.ts';
 import type { Places } from './places.ts';
+import { useMemoryPause } from '../../state/memory-pause.ts';
 import { SessionBanner } from './SessionBanner.tsx';
 import styles from './Shell.module.css';
 import { TopBar } from './TopBar.tsx';
@@ -233,6 +234,7 @@ function EditorColumn({ editor, terminal: Terminal }: { readonly editor: ReactNo
 
 const LessonStrip = later(async () => (await import('../lessons/LessonStrip.tsx')).LessonStrip);
 const SearchDialog = later(async () => (await import('../search/SearchDialog.tsx')).SearchDialog);
+const MemoryDialog = later(async () => (await import('./MemoryDialog.tsx')).MemoryDialog);
 const ShortcutSheet = later(async () => (await import('./ShortcutSheet.tsx')).ShortcutSheet);
 
 /** The one screen: top bar, editor, stage with narrator, timeline, and the inspector that slides over. */
@@ -242,6 +244,7 @@ export function Shell({ places, editor }: { readonly places: Places; readonly ed
   const inspecting = useLayout((state) => state.inspectorSettled);
   const helping = useLayout((state) => state.helpOpen);
   const searching = useLayout((state) => state.searchOpen);
+  const memoryPause = useMemoryPause((state) => state.pause);
   useViewAddress();
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const port = usePorts((ports) => ports.shell);
@@ -293,6 +296,7 @@ export function Shell({ places, editor }: { readonly places: Places; readonly ed
         <Inspector place={places.inspector} />
         <div id={OVERLAYS_ID} />
       </main>
+      {memoryPause && <MemoryDialog pause={memoryPause} />}
       {helping && <ShortcutSheet onClose={() => showHelp(false)} />}
       {searching && <SearchDialog onClose={() => showSearch(false)} />}
     </div>

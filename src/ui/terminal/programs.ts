@@ -177,7 +177,7 @@ function defineAliases(args: readonly string[], aliases: Map<string, string>): E
     const [, name, value = ''] = /^([\w-]+)=(.*)$/s.exec(word) ?? [];
     if (name !== undefined) aliases.set(name, value);
   }
-  return out(args.length > 0 ? '' : [...aliases].map(([name, value]) => `${name}='${value}'\n`).join(''));
+  return out(args.length > 0 ? '' : [...aliases].map(([name, value]) => `alias ${name}='${value}'\n`).join(''));
 }
 
 /** Assigns the words of the next line to the named variables; the last one gets the rest. */
