@@ -1,4 +1,7 @@
-import type { Variable } from '../../wire/cri.ts';
+interface Variable {
+  readonly name: string;
+  readonly value: string;
+}
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

@@ -98,7 +98,7 @@ export class WorldHost {
       if (!(error instanceof MemoryBudgetError)) throw error;
       this.story.interrupt();
       if (command.type === 'query' || command.type === 'input') return { type: 'failure', what: 'memoryBudget', detail: error.message };
-      return { ...this.jumped(), memoryPause: error.pause };
+      return { ...this.jumped(), quiet: false, memoryPause: error.pause };
     } finally {
       this.session.guard = undefined;
     }
