@@ -46,7 +46,7 @@ async function bundle(): Promise<string> {
     sourcemap: true,
     external: ['esbuild', 'vite', '@playwright/test', '@axe-core/playwright'],
     logLevel: 'error',
-    banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+    banner: { js: "import { createRequire as bundleRequire } from 'node:module'; const require = bundleRequire(import.meta.url);" },
   });
   return `${OUT_DIR}/main.mjs`;
 }
