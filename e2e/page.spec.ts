@@ -58,6 +58,7 @@ for (const [language, theme] of [
       },
       'in each part of the scheduling view': async (page) => {
         await page.getByTestId('open-scheduling-card').click();
+        await page.getByTestId('scheduling-details').click();
         await expect(page.getByTestId('score-matrix')).toBeVisible();
         await settled(page);
         await expectAccessible(page);

@@ -87,6 +87,7 @@ test('a cluster without nodes says so, and takes its first node', async ({ page 
   await expect(page.getByTestId('clock')).not.toHaveText('0:00.000');
   await expect(page.getByTestId('stage-no-nodes')).toContainText('no pod can run');
   await page.getByTestId('open-scheduling-card').click();
+  await page.getByTestId('scheduling-details').click();
   await expect(page.getByTestId('scheduling')).toContainText('The cluster has no nodes');
   await expectAccessible(page);
   await setSpeed(page, 'beats 256');

@@ -175,6 +175,7 @@ test(
       await page.getByTestId('apply').click();
       await expect(pods(page, 'Running')).toHaveCount(3);
       await page.getByTestId('open-scheduling-card').click();
+      await page.getByTestId('scheduling-details').click();
       await expect(page.getByTestId('score-matrix')).toBeVisible();
       const seconds = await page
         .getByTestId('score-matrix')
@@ -214,6 +215,7 @@ test(
       };
       await inspect();
       await page.getByTestId('open-scheduling-card').click();
+      await page.getByTestId('scheduling-details').click();
       await expect(inspector).not.toBeInViewport();
       await page.keyboard.press('ControlOrMeta+K');
       await page.getByTestId('search-input').fill('node-2');
@@ -226,6 +228,7 @@ test(
       await inspect();
       await expect(close).toHaveCount(0);
       await page.getByTestId('open-scheduling').click();
+      await page.getByTestId('scheduling-details').click();
       await close.click({ trial: true });
       await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
       await page.getByTestId('scheduling-beside').click();
@@ -233,6 +236,7 @@ test(
     },
     'beside a decision the whole stage is visible, and the editor returns afterwards': async (page) => {
       await page.getByTestId('open-scheduling-card').click();
+      await page.getByTestId('scheduling-details').click();
       await page.getByTestId('scheduling-beside').click();
       await expect(page.getByTestId('unfold-editor')).toBeVisible();
       await settled(page);
@@ -249,6 +253,7 @@ test(
       // A window with no room for both says so.
       await page.setViewportSize({ width: 1024, height: 768 });
       await page.getByTestId('open-scheduling-card').click();
+      await page.getByTestId('scheduling-details').click();
       await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
     },
   }),

@@ -51,6 +51,8 @@ export interface AttemptNode {
   readonly name: string;
   readonly zone: string;
   readonly pods: number;
+  /** The pods on the node, with their requests in millicores and bytes. */
+  readonly residents: readonly { readonly key: string; readonly workload: string; readonly cpu: number; readonly memory: number }[];
   readonly cpu: NodeRoom;
   readonly memory: NodeRoom;
   readonly taints: readonly string[];

@@ -10,7 +10,7 @@ export interface SchedulingPlace {
   readonly number: number;
   readonly tab: SchedulingTab;
 }
-export type SchedulingTab = 'steps' | 'pending' | 'whatIf' | 'history' | 'configuration';
+export type SchedulingTab = 'picture' | 'steps' | 'pending' | 'whatIf' | 'history' | 'configuration';
 
 interface SchedulingState {
   readonly open: boolean;
@@ -24,12 +24,18 @@ interface SchedulingState {
 export const useScheduling = create<SchedulingState>(() => ({
   open: false,
   beside: false,
-  place: { pod: '', messageId: 0, number: 0, tab: 'steps' },
+  place: { pod: '', messageId: 0, number: 0, tab: 'picture' },
   step: -1,
 }));
 
+/** The view opens on the picture, and stays in Details while the user is there. */
+function defaultTab(): SchedulingTab {
+  const { open, place } = useScheduling.getState();
+  return open && place.tab !== 'picture' ? 'steps' : 'picture';
+}
+
 /** Opens the view on a pod (`namespace/name`) and one of its attempts. */
-export function openScheduling({ pod = '', messageId = 0, number = 0, tab = 'steps' }: Partial<SchedulingPlace> = {}): void {
+export function openScheduling({ pod = '', messageId = 0, number = 0, tab = defaultTab() }: Partial<SchedulingPlace> = {}): void {
   useScheduling.setState({ open: true, place: { pod, messageId, number, tab } });
 }
 

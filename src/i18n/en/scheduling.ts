@@ -1,4 +1,7 @@
+import picture from './decision.ts';
+
 export default {
+  picture,
   title: 'Scheduling',
   close: 'Back to the stage',
   beside: 'Beside the stage',

@@ -1,4 +1,7 @@
+import picture from './decision.ts';
+
 export default {
+  picture,
   title: '调度',
   close: '回到舞台',
   beside: '与舞台并排显示',

@@ -6,14 +6,14 @@ import { showView, useViews } from '../../state/views.ts';
 import { VIEW_IDS } from '../views/registry.ts';
 
 const VIEW = 'scheduling';
-const TABS: readonly SchedulingTab[] = ['steps', 'pending', 'whatIf', 'history', 'configuration'];
+const TABS: readonly SchedulingTab[] = ['picture', 'steps', 'pending', 'whatIf', 'history', 'configuration'];
 
 /** Adds what the address does not follow at every step. */
 export function nameStep({ searchParams }: URL): void {
   const { open, place, step } = useScheduling.getState();
   if (!open) return;
   searchParams.set('tab', place.tab);
-  searchParams.set('step', String(step + 1));
+  if (place.tab !== 'picture') searchParams.set('step', String(step + 1));
 }
 
 function write(): void {
@@ -42,7 +42,10 @@ export function useViewAddress(): void {
     const view = VIEW_IDS.find((id) => id === searchParams.get('view'));
     if (view === VIEW) {
       useScheduling.setState({ step: Number(searchParams.get('step') ?? 0) - 1 });
-      openScheduling({ pod: searchParams.get('pod') ?? '', tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? 'steps' });
+      openScheduling({
+        pod: searchParams.get('pod') ?? '',
+        tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? (searchParams.has('step') ? 'steps' : 'picture'),
+      });
     } else if (view) showView(view);
     return () => stops.forEach((stop) => stop());
   }, []);

@@ -94,6 +94,7 @@ const nodes = ['a', 'b', 'c', 'd', 'e'].map((name, i) => ({
   taints: [],
   labels: {},
   counted: {},
+  residents: [],
 }));
 
 test('a refusal that only counts because of nominated pods is a refusal, and an obstacle', () => {

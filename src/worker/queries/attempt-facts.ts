@@ -1,4 +1,5 @@
 // What a pod asked for and what each node offered when an attempt began, before any plugin had said anything.
+import { workloadOf } from '../../base/workload.ts';
 import type {
   LabelSelector,
   NodeSelectorTerm,
@@ -106,6 +107,12 @@ export function nodesOf({ cache }: SchedulerState, pod: Pod): readonly AttemptNo
       name,
       zone: labels[ZONE] ?? '',
       pods: pods.length,
+      residents: pods.map(({ key, pod: resident, requests }) => ({
+        key,
+        workload: workloadOf(resident),
+        cpu: requests.get('cpu'),
+        memory: requests.get('memory'),
+      })),
       cpu: roomOn(info, 'cpu'),
       memory: roomOn(info, 'memory'),
       taints: (node?.spec?.taints ?? []).map(taintText),

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
-import { closeScheduling, openScheduling, showBeside, useScheduling } from '../../../state/scheduling.ts';
+import { closeScheduling, openScheduling, showBeside, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary } from '../../../protocol/index.ts';
 import { Button, IconButton } from '../../shared/Button.tsx';
@@ -43,6 +43,7 @@ export function Header({
   const keys = usePodKeys(pod);
   const told = useWalk(isTold);
   const outcome = useOutcome();
+  const details = useScheduling((state) => state.place.tab !== 'picture');
   const newer = shown && attempts.find((each) => !each.later && each.messageId > shown.messageId);
   const name = (each: AttemptSummary): string =>
     t(each.later ? 'attemptLater' : 'attemptName', { number: each.attempts, time: formatVirtualTime(each.atUs) });
@@ -81,7 +82,7 @@ export function Header({
           ))}
         </select>
       )}
-      {shown && (
+      {shown && details && (
         <p className={styles['outcome']} data-outcome={told ? shown.outcome : 'hidden'} data-testid="scheduling-outcome">
           {told ? outcome(shown) : t('outcome.hidden')}
         </p>
@@ -108,6 +109,7 @@ function onResize(listener: () => void): () => void {
 function PaneButtons(): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const beside = useScheduling((state) => state.beside);
+  const details = useScheduling((state) => state.place.tab !== 'picture');
   const roomy = useLayout((state) => state.editorFolded && state.timelineFolded);
   const room = (): void => {
     foldEditor(!roomy);
@@ -126,6 +128,15 @@ function PaneButtons(): React.JSX.Element {
   };
   return (
     <>
+      <Button
+        small
+        look="outlined"
+        aria-pressed={details}
+        data-testid="scheduling-details"
+        onClick={() => showSchedulingTab(details ? 'picture' : 'steps')}
+      >
+        {t('picture.details')}
+      </Button>
       <IconButton icon="fit" label={t(roomy ? 'lessRoom' : 'room')} aria-pressed={roomy} data-testid="scheduling-room" onClick={room} />
       <IconButton
         icon={beside ? 'unfoldLeft' : 'foldLeft'}

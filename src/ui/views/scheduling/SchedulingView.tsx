@@ -15,6 +15,7 @@ import { useAttempt, useAttempts } from './data.ts';
 import { Header } from './Header.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
 import { PendingTab } from './PendingTab.tsx';
+import { Picture } from './picture/Picture.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
 import { StepsTab } from './StepsTab.tsx';
@@ -78,6 +79,7 @@ function Decision({
 }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const found = useAttempt(messageId);
+  const picture = useScheduling((state) => state.place.tab === 'picture');
   useEffect(() => {
     if (found && found !== 'gone') takeUp(messageId, found);
   }, [messageId, found]);
@@ -100,6 +102,7 @@ function Decision({
         {t('loading')}
       </p>
     );
+  if (picture) return <Picture key={messageId} found={found} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }
 
@@ -114,11 +117,11 @@ function DecisionTabs({ found, messageId, attempts }: DecisionProps): React.JSX.
   const wanted = useScheduling((state) => state.place.tab);
   const told = useWalk(isTold);
   const pending = found.attempt.outcome !== 'scheduled';
-  const tabs: readonly SchedulingTab[] =
+  const tabs: readonly Exclude<SchedulingTab, 'picture'>[] =
     pending && told ? ['steps', 'pending', 'whatIf', 'history', 'configuration'] : ['steps', 'whatIf', 'history', 'configuration'];
   // These would give away what is still to be predicted.
   const isClosed = (each: SchedulingTab): boolean => !told && (each === 'whatIf' || each === 'history');
-  const tab = tabs.includes(wanted) && !isClosed(wanted) ? wanted : 'steps';
+  const tab = tabs.find((each) => each === wanted && !isClosed(each)) ?? 'steps';
   return (
     <Tabs.Root
       className={styles['tabs']}

@@ -99,7 +99,7 @@ function useStepKeys(): void {
   }, []);
 }
 
-function isElsewhere({ target, key }: KeyboardEvent): boolean {
+export function isElsewhere({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement) || isTyping(target)) return true;
   if (target.closest('[role=menu],[role=dialog],[role=listbox],[role=tablist],[role=separator],[role=slider]')) return true;
   const here = target === document.body || target.closest('[data-testid=scheduling],#panel-stage') !== null;
