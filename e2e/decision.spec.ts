@@ -24,4 +24,7 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', 'chosen');
   await expect(page.getByTestId('decision-caption')).toContainText('You were right.');
+  await page.getByTestId('decision-what-if').click();
+  await page.getByTestId('decision-request-cpu').fill('4500');
+  await expect(page.getByTestId('decision-node-node-3')).toContainText('0.5 CPU short');
 });

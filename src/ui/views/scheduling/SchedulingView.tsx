@@ -102,7 +102,7 @@ function Decision({
         {t('loading')}
       </p>
     );
-  if (picture) return <Picture key={messageId} found={found} />;
+  if (picture) return <Picture key={messageId} messageId={messageId} found={found} />;
   return <DecisionTabs found={found} messageId={messageId} attempts={attempts} />;
 }
 

@@ -8,6 +8,7 @@ import { isElsewhere } from '../StepsTab.tsx';
 import { useLabel } from './labels.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { PodCard } from './PodCard.tsx';
+import { WhatIf } from './WhatIf.tsx';
 import styles from './Picture.module.css';
 
 const MAX_CARDS = 8;
@@ -96,16 +97,45 @@ function Rail({ steps, index, goTo }: RailProps): React.JSX.Element {
   );
 }
 
+function StepButtons({ steps, index, goTo }: RailProps): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const last = steps.length - 1;
+  return (
+    <>
+      {' '}
+      <IconButton icon="chevronLeft" label={t('picture.back')} unavailable={index === 0} onClick={() => goTo(Math.max(0, index - 1))} />
+      <IconButton
+        icon="chevronRight"
+        label={t('picture.next')}
+        unavailable={index === last}
+        onClick={() => goTo(Math.min(last, index + 1))}
+      />
+    </>
+  );
+}
+
 const focusOnMount = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
+interface Props {
+  readonly found: FoundAttempt;
+  readonly messageId: number;
+}
+
 /** A scheduling attempt drawn on the nodes, one step at a time. */
-export function Picture({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
+export function Picture({ found: actual, messageId }: Props): React.JSX.Element {
+  const [whatIf, setWhatIf] = useState<FoundAttempt>();
+  const found = whatIf ?? actual;
   const { t } = useTranslation('scheduling');
   const steps = sceneSteps(found.attempt, found.filters);
   const last = steps.length - 1;
-  const [index, goTo] = useStep(last);
+  const [step, goTo] = useStep(last);
+  const index = whatIf ? last : step;
   // Undefined while not predicting, and empty until a node is picked.
   const [guess, setGuess] = useState<string>();
+  const predict = (node: string | undefined): void => {
+    setGuess(node);
+    goTo(node ? 1 : 0);
+  };
   const asking = guess === '' && index === 0;
   const scene = sceneOf(found.attempt, found.nodes, steps.slice(0, index + 1));
   const caption = useCaption(found, steps[index], scene);
@@ -115,22 +145,15 @@ export function Picture({ found }: { readonly found: FoundAttempt }): React.JSX.
   const right = guess === found.attempt.node || found.attempt.detail?.best.includes(guess ?? '');
   return (
     <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision">
-      <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />
+      {!whatIf && <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
       <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
+      {whatIf && <WhatIf found={actual} messageId={messageId} onResult={setWhatIf} />}
       <div className={styles['stage']}>
         <div className={styles['nodes']}>
           {ordered.slice(0, many ? ENLARGED : undefined).map((each) => (
             <NodeCard key={each.node.name} scene={each} ghost={ghost}>
               {asking && (
-                <button
-                  type="button"
-                  className={styles['pick']}
-                  aria-label={each.node.name}
-                  onClick={() => {
-                    setGuess(each.node.name);
-                    goTo(1);
-                  }}
-                />
+                <button type="button" className={styles['pick']} aria-label={each.node.name} onClick={() => predict(each.node.name)} />
               )}
               {guess === each.node.name && <em>{t('picture.guess')}</em>}
             </NodeCard>
@@ -139,26 +162,25 @@ export function Picture({ found }: { readonly found: FoundAttempt }): React.JSX.
         {many && <Tiles scene={ordered.slice(ENLARGED)} />}
       </div>
       <div className={styles['caption']}>
-        <IconButton icon="chevronLeft" label={t('picture.back')} unavailable={index === 0} onClick={() => goTo(Math.max(0, index - 1))} />
-        <IconButton
-          icon="chevronRight"
-          label={t('picture.next')}
-          unavailable={index === last}
-          onClick={() => goTo(Math.min(last, index + 1))}
-        />
+        {!whatIf && <StepButtons steps={steps} index={index} goTo={goTo} />}
         <p aria-live="polite" data-testid="decision-caption">
           {asking ? t('picture.ask') : caption}{' '}
-          {guess && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
+          {guess && !whatIf && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
         </p>
-        {!many && (
+        <Button
+          look="outlined"
+          aria-pressed={!!whatIf}
+          data-testid="decision-what-if"
+          onClick={() => setWhatIf(whatIf ? undefined : actual)}
+        >
+          {t('tabs.whatIf')}
+        </Button>
+        {!many && !whatIf && (
           <Button
             look="outlined"
             aria-pressed={guess !== undefined}
             data-testid="decision-predict"
-            onClick={() => {
-              setGuess(guess === undefined ? '' : undefined);
-              goTo(0);
-            }}
+            onClick={() => predict(guess === undefined ? '' : undefined)}
           >
             {t('picture.predict')}
           </Button>
