@@ -31,3 +31,9 @@ export async function openDecision(page: Page, name: string): Promise<void> {
   await page.getByTestId('scheduling-pod').selectOption(`default/${name}`);
   await expect(page.getByTestId('walk-says')).not.toBeEmpty({ timeout: 20_000 });
 }
+
+/** Switches to Details, unless the view reopened there. */
+export async function showDetails(page: Page): Promise<void> {
+  const details = page.getByTestId('scheduling-details');
+  if ((await details.getAttribute('aria-pressed')) !== 'true') await details.click();
+}

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { apply, node, openDecision, pod } from './decisions.ts';
+import { apply, node, openDecision, pod, showDetails } from './decisions.ts';
 import { steps, test } from './journey.ts';
 import { expect, settled } from './support.ts';
 import { openMessages, pods, setSpeed } from './world.ts';
@@ -175,7 +175,7 @@ test(
       await page.getByTestId('apply').click();
       await expect(pods(page, 'Running')).toHaveCount(3);
       await page.getByTestId('open-scheduling-card').click();
-      await page.getByTestId('scheduling-details').click();
+      await showDetails(page);
       await expect(page.getByTestId('score-matrix')).toBeVisible();
       const seconds = await page
         .getByTestId('score-matrix')
@@ -215,7 +215,7 @@ test(
       };
       await inspect();
       await page.getByTestId('open-scheduling-card').click();
-      await page.getByTestId('scheduling-details').click();
+      await showDetails(page);
       await expect(inspector).not.toBeInViewport();
       await page.keyboard.press('ControlOrMeta+K');
       await page.getByTestId('search-input').fill('node-2');
@@ -228,7 +228,6 @@ test(
       await inspect();
       await expect(close).toHaveCount(0);
       await page.getByTestId('open-scheduling').click();
-      await page.getByTestId('scheduling-details').click();
       await close.click({ trial: true });
       await expect(page.getByTestId('component-kube-scheduler')).toBeVisible();
       await page.getByTestId('scheduling-beside').click();
@@ -236,7 +235,7 @@ test(
     },
     'beside a decision the whole stage is visible, and the editor returns afterwards': async (page) => {
       await page.getByTestId('open-scheduling-card').click();
-      await page.getByTestId('scheduling-details').click();
+      await showDetails(page);
       await page.getByTestId('scheduling-beside').click();
       await expect(page.getByTestId('unfold-editor')).toBeVisible();
       await settled(page);
@@ -253,7 +252,7 @@ test(
       // A window with no room for both says so.
       await page.setViewportSize({ width: 1024, height: 768 });
       await page.getByTestId('open-scheduling-card').click();
-      await page.getByTestId('scheduling-details').click();
+      await showDetails(page);
       await expect(page.getByTestId('scheduling-beside')).toHaveAttribute('aria-disabled', 'true');
     },
   }),
