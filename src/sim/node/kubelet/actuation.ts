@@ -1,5 +1,5 @@
-// Gives running containers the resources that were allocated to their pod (models kuberuntime doPodResizeAction). The
-// pod's own cgroup is the kubelet's affair and makes no message.
+// Applies a pod's allocated resources to its running containers (models kuberuntime doPodResizeAction). The kubelet updates the pod-level
+// cgroup itself, so that step sends no message.
 import { formatTime } from '../../../base/time.ts';
 import type { Container, PodSpec } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
@@ -25,7 +25,9 @@ import {
 } from './resources.ts';
 import type { ContainerView, KubeletState, PodWorker, ResizeProgress } from './state.ts';
 
-/** A condition that is there keeps its generation, and its reason unless there is a new one. Returns whether it changed. */
+/**
+ * Sets PodResizeInProgress. An existing condition keeps its generation, and its reason unless given a new one. Returns whether it changed.
+ */
 function noteProgress(worker: PodWorker, reason: string, message: string, ctx: Context): boolean {
   const old = worker.resizeInProgress;
   if (old && reason === '') return false;
@@ -40,7 +42,7 @@ function noteProgress(worker: PodWorker, reason: string, message: string, ctx: C
   return worker.resizeInProgress !== old;
 }
 
-/** At the start of a sync: is there still something to be done of a resize? */
+/** Checks at the start of a sync whether a resize is still in progress. */
 export function reviewResize(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.resize = undefined;
   if (isResizing(worker)) {
@@ -53,7 +55,7 @@ export function reviewResize(state: KubeletState, worker: PodWorker, ctx: Contex
   podEvent(state, ctx, worker.pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', worker.pod, done.observedGeneration ?? 0));
 }
 
-/** Begins to change what can be changed without a restart; false when there is no such thing. */
+/** Starts the resource updates that need no restart. Returns false if there are none. */
 export function beginResize(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const updates = resizeUpdates(worker);
   if (updates.length === 0) return false;
@@ -105,7 +107,7 @@ export function updateAnswered(state: KubeletState, worker: PodWorker, { error }
   updateNext(state, worker, ctx);
 }
 
-/** What is left is tried again with the next sync. */
+/** Fails the resize. The next sync retries the remaining updates. */
 function fail(state: KubeletState, worker: PodWorker, message: string, ctx: Context): void {
   worker.resize = { updates: [] };
   worker.syncError = true;
@@ -120,7 +122,7 @@ function fail(state: KubeletState, worker: PodWorker, message: string, ctx: Cont
   );
 }
 
-// ---- memory that is in use cannot be taken away ----
+// ---- a memory limit cannot drop below current usage ----
 
 /** The limit of the pod's cgroup; Infinity unless the pod or every container has one. */
 function podMemoryLimit(spec: PodSpec): number {
@@ -131,7 +133,7 @@ function podMemoryLimit(spec: PodSpec): number {
   return total ? Number(quantityValue(total)) : Infinity;
 }
 
-/** The container's new limit, if that is less than it has. */
+/** Returns the container's new memory limit if it is lower than the current one. */
 function lowerLimit(worker: ReadonlyWorker, view: ContainerView): number | undefined {
   const limit = amountOf(resourcesFor(worker.pod, specOf(worker.pod, view)), 'limits', 'memory');
   const now = amountOf(view.actuated, 'limits', 'memory') || Infinity;
@@ -149,7 +151,7 @@ export function statsAnswered(state: KubeletState, worker: PodWorker, response: 
   else fail(state, worker, message, ctx);
 }
 
-/** validateMemoryResizeAction, which names the pod's use for its containers too. */
+/** Models validateMemoryResizeAction, which reports the pod's usage in its container errors too. */
 function refusalOf(worker: ReadonlyWorker, { containers }: ReadMemoryResponse): string {
   const used = containers.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   const errors: string[] = [];

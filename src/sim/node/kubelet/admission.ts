@@ -11,7 +11,7 @@ export interface Rejection {
   readonly message: string;
 }
 
-/** The first reason why `pod` does not fit beside `others`; undefined: admitted. */
+/** Returns the first reason why `pod` does not fit alongside `others`, or undefined if it is admitted. */
 export function rejectionOf(pod: Pod, node: Node, others: readonly Pod[]): Rejection | undefined {
   return resourceRejection(pod, node, others) ?? predicateRejection(pod, node, others);
 }
@@ -23,10 +23,10 @@ function outOf(resource: string, requested: number, used: number, capacity: numb
   };
 }
 
-/** What a pod's spec asks for, whatever it holds while it is resized. */
+/** Returns the requests in the pod's spec, ignoring the resources it still holds during a resize. */
 export const specRequests = (pod: Pod): Resources => podRequests({ ...pod, status: {} }, { nonMissing: [], podLevel: true });
 
-/** Others count with what they hold while they are resized, the pod itself with what its spec asks for. */
+/** During a resize, other pods count with the resources they hold, and this pod with the requests in its spec. */
 function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Rejection | undefined {
   const allocatable = node.status?.allocatable ?? {};
   const pods = value(allocatable['pods'] ?? 0);
@@ -35,7 +35,7 @@ function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Reject
   const used = new Resources();
   for (const other of others) used.add(requestsOf(other));
   for (const name of ['cpu', 'memory', 'ephemeral-storage', ...(wanted.scalar?.keys() ?? [])]) {
-    // Extended resources that the node does not have are somebody else's to check.
+    // Skip extended resources that the node does not advertise. Another component checks them.
     const capacity = allocatable[name] ?? (isScalarResource(name) ? undefined : 0);
     if (capacity === undefined) continue;
     const [amount, taken, all] = [wanted.get(name), used.get(name), amountOf(name, capacity)];

@@ -1,5 +1,5 @@
-// The allocation manager: which pods this node takes, and which of them may grow or shrink in place. A resize that does not
-// fit waits until others have given something back (models pkg/kubelet/allocation).
+// The allocation manager admits pods and in-place resizes. A resize that does not fit is deferred until other pods release resources
+// (models pkg/kubelet/allocation).
 import { formatTime } from '../../../base/time.ts';
 import type { Pod, PodCondition } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -17,10 +17,10 @@ import type { KubeletState, NodeTimer, PodWorker } from './state.ts';
 import { hasEnded, requestSync } from './sync.ts';
 import { sysctlRejection } from './sysctls.ts';
 
-/** Resizes that wait are looked at again when nothing else has made the kubelet do so. */
+/** Retry interval for pending resizes when nothing else triggers a retry. */
 const RETRY_US = 180_000_000;
 
-/** Why a pod, as it is or as it wants to be, does not fit beside those that were admitted and have not ended. */
+/** Returns why a pod, at its current or desired size, does not fit alongside the active admitted pods. */
 export function rejectionBy(state: KubeletState, pod: Pod): Rejection | undefined {
   const others: Pod[] = [];
   for (const worker of state.pods.values()) {
@@ -30,7 +30,7 @@ export function rejectionBy(state: KubeletState, pod: Pod): Rejection | undefine
   return pressureRejection(state, pod) ?? sysctlRejection(pod) ?? (state.node && rejectionOf(pod, state.node, others));
 }
 
-/** A pod asks for other resources than it was given, or no longer does. Returns whether that was news. */
+/** Handles a new or withdrawn resize request. Returns whether anything changed. */
 export function considerResize(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const { desired, pod, resizePending } = worker;
   if (desired === pod) {
@@ -49,7 +49,7 @@ export function queueResize(state: KubeletState, { uid }: PodWorker): void {
   state.pendingResizes = workers.toSorted(byUrgency).map((worker) => worker.uid);
 }
 
-/** What needs nothing more comes first, then priority, then Guaranteed pods, then who has waited longest. */
+/** Orders resizes: those that increase no request first, then by priority, then Guaranteed pods, then the longest pending. */
 function byUrgency(a: Readonly<PodWorker>, b: Readonly<PodWorker>): number {
   const grows = ({ pod, desired }: Readonly<PodWorker>): number => Number(isLess(specRequests(pod), specRequests(desired)));
   const isBurstable = ({ pod }: Readonly<PodWorker>): number => Number(qosClassOf(pod) !== 'Guaranteed');
@@ -109,7 +109,7 @@ function decide(state: KubeletState, worker: PodWorker, ctx: Context): void {
     podEvent(state, ctx, desired, 'Warning', 'ResizeDeferred', resizeMessage(rejection.reason, desired, generation, rejection.message));
 }
 
-/** Resizes that wait are looked at again when another pod has ended or holds less than before (HandlePodReconcile). */
+/** Retries pending resizes when another pod terminates or shrinks (HandlePodReconcile). */
 export function retryAfter(state: KubeletState, before: Pod | undefined, after: Pod | undefined, ctx: Context): void {
   if (state.pendingResizes.length === 0 || !before || !after || before === after) return;
   const hasFinished = isTerminal(after.status?.phase) && !isTerminal(before.status?.phase);
@@ -118,7 +118,7 @@ export function retryAfter(state: KubeletState, before: Pod | undefined, after: 
 
 // ---- after a restart of the kubelet ----
 
-/** What the pod had been given: the real kubelet reads it from a file, this one from the status that it wrote last. */
+/** Recovers the pod's allocation from its last reported status. The real kubelet reads it from a checkpoint file. */
 export function lastAllocation(pod: Pod): Pod {
   const { spec, status } = pod;
   if (!spec || !status?.containerStatuses) return pod;

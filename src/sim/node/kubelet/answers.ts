@@ -1,4 +1,4 @@
-// Answers of the runtime and of the storage plugin, and events of containers: each goes to the pod that waits for it.
+// Dispatches runtime responses, storage plugin responses and container events to the pod workers that wait for them.
 import { unreachable } from '../../../base/assert.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type {
@@ -31,7 +31,7 @@ import { advance, claimsArrived, hasEnded, listed, mountNow, requestSync, sandbo
 
 export function onNodeAnswer(state: KubeletState, message: NodeResponse, ctx: Context): void {
   const call = takeCall(state, message.requestId);
-  // A sandbox that was given up for lost is there after all: it must not keep its address beside the pod's next one.
+  // The call timed out but the sandbox was created. It must not keep its IP alongside the pod's next sandbox.
   if (!call && message.type === 'cri-run-pod-sandbox-response' && message.sandbox) onLateSandbox(state, message.sandbox, ctx);
   if (!call) return;
   switch (message.type) {
@@ -167,19 +167,19 @@ function onCommand(state: KubeletState, worker: PodWorker, call: Call, response:
   else onProbe(state, worker, call, response, ctx);
 }
 
-/** A changed result shows in the status at once; what it means for the containers is for the next sync. */
+/** Updates the status as soon as a probe result changes. The next sync acts on the containers. */
 function onProbe(state: KubeletState, worker: PodWorker, call: Call, response: ExecSyncResponse | ConnectResponse, ctx: Context): void {
   const changed = onProbeAnswer(state, worker, call, response, ctx);
   if (changed === undefined) return;
   if (call.detail === 'startup') setStarted(state, worker, call.view, changed === 'success', ctx);
   else refreshStatus(state, worker, ctx);
   if (call.detail === 'readiness') {
-    // The sync that follows has it probed again at once; a pod that ends is not synced any more.
+    // The following sync would probe again immediately, but a terminating pod is no longer synced.
     if (worker.phase !== 'terminating') syncProbes(worker, ctx);
   } else requestSync(state, worker, ctx);
 }
 
-/** `NetworkReady=false reason:… message:…`, as the real condition prints itself. */
+/** Formats a runtime condition as the real kubelet does: `NetworkReady=false reason:… message:…`. */
 function conditionText(name: string, { ready, reason, message }: RuntimeCondition): string {
   return ready
     ? ''
@@ -189,12 +189,12 @@ function conditionText(name: string, { ready, reason, message }: RuntimeConditio
 function onStatus(state: KubeletState, message: StatusResponse, ctx: Context): void {
   if (message.error) return;
   state.runtimeVersion = message.version;
-  // What happened while the runtime could not be heard is found by listing everything again.
+  // Relist to catch up on events missed while the runtime was unreachable.
   if (state.listed && state.runtimeTrouble !== '') relist(state, ctx);
   setTroubles(state, conditionText('RuntimeReady', message.runtimeReady), conditionText('NetworkReady', message.networkReady), ctx);
 }
 
-/** What is there when the kubelet starts: kept until the pods are known. */
+/** Stores the runtime's contents at kubelet startup until the pods are known. */
 function onList(state: KubeletState, message: ListResponse, ctx: Context): void {
   if (message.error) return;
   state.listed = true;
@@ -208,7 +208,7 @@ function onList(state: KubeletState, message: ListResponse, ctx: Context): void 
 /** Until the API server has said which pods belong here, nothing in the runtime is an orphan (SourcesReady). */
 const knowsPods = ({ client }: KubeletState): boolean => client.informers.get('pods')?.synced ?? false;
 
-/** Notes the latest state of something whose pod is not known yet. */
+/** Records the latest state of a sandbox or container whose pod is not known yet. */
 function keepFound(state: KubeletState, part: RuntimeSandbox | RuntimeContainer): void {
   const { sandboxes = [], containers = [] } = state.found.get(part.podUid) ?? {};
   const isOther = ({ id }: { readonly id: string }): boolean => id !== part.id;
@@ -239,7 +239,7 @@ function onRelist(state: KubeletState, { sandboxes, containers, error }: ListRes
   for (const uid of changed) resync(state, uid, ctx);
 }
 
-/** Takes over what the runtime says of a sandbox; one that the worker does not know is left for removal. */
+/** Updates the worker from the runtime's sandbox state. A sandbox unknown to the worker is marked for removal. */
 function adoptSandbox(worker: PodWorker, sandbox: RuntimeSandbox): boolean {
   if (worker.sandbox?.id === sandbox.id) {
     if (worker.sandbox.state === sandbox.state) return false;
@@ -266,7 +266,7 @@ export function onContainerEvent(state: KubeletState, { container }: ContainerEv
   else if (adoptContainer(state, worker, container, ctx)) resync(state, worker.uid, ctx);
 }
 
-/** The list of every second, if a container has ended since the last one. */
+/** Runs the once-per-second relist. Only scheduled if a container has exited since the last one. */
 export function onRelistTimer(state: KubeletState, ctx: Context): void {
   for (const uid of new Set(state.exits.map(({ podUid }) => podUid))) {
     const worker = state.pods.edit(uid);

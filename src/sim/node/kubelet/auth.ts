@@ -1,5 +1,5 @@
-// Who may ask the kubelet what: it has the API server judge the token of a visitor, and then what that user may do with this node
-// (models pkg/kubelet/server auth.go and its webhooks, without their caches).
+// Kubelet authentication and authorization: the API server reviews the client's token, then the user's access to this node (models
+// pkg/kubelet/server auth.go and its webhooks, without their caches).
 import type { JsonObject } from '../../api/generated/types.ts';
 import { SUBJECT_ACCESS_REVIEWS, TOKEN_REVIEWS } from '../../api/resources.ts';
 import type { ApiResponse } from '../../wire/api.ts';
@@ -16,7 +16,7 @@ import { receiveVisitor } from './visitors.ts';
 
 const VERBS: Readonly<Record<string, string | undefined>> = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' };
 
-/** Subresources of nodes of which a visitor needs one, the finer one first (GetRequestAttributes, KubeletFineGrainedAuthz). */
+/** Node subresources that authorize each path, most specific first. One suffices (GetRequestAttributes, KubeletFineGrainedAuthz). */
 const NEEDED: readonly (readonly [path: RegExp, subresources: readonly string[]])[] = [
   [/^\/(?:running)?pods(?:\/|$)/, ['pods', 'proxy']],
   [/^\/healthz(?:\/|$)/, ['healthz', 'proxy']],
@@ -34,7 +34,7 @@ interface ReviewedUser {
   readonly extra?: JsonObject;
 }
 
-/** Somebody connects to a port of the kubelet. */
+/** Handles an incoming connection to a kubelet port. */
 export function onVisit(state: KubeletState, message: NetConnect, ctx: Context): void {
   const { requestId, port, asked, secure = false } = message;
   const isOpen = port === HEALTH_PORT;
@@ -64,7 +64,7 @@ export function onTokenReviewed(state: KubeletState, id: number, { body }: ApiRe
   else answerWith(state, id, UNAUTHORIZED, ctx);
 }
 
-/** Asks for one of the subresources that would do. */
+/** Sends a SubjectAccessReview for the candidate subresource at `index`. */
 function reviewAccess(state: KubeletState, id: number, { username = '', ...user }: ReviewedUser, index: number, ctx: Context): void {
   const asked = state.visitors.get(id)?.asked;
   if (!asked) return;
@@ -85,7 +85,7 @@ function reviewAccess(state: KubeletState, id: number, { username = '', ...user 
   state.client.request(ctx, createRequest(SUBJECT_ACCESS_REVIEWS, review, ''), { kind: 'access-review', uid: `${id}/${index}` });
 }
 
-/** `which` is the visitor, and the subresource that was asked for. */
+/** `which` is the request ID and the index of the reviewed subresource, joined by a slash. */
 export function onAccessReviewed(state: KubeletState, which: string, { body }: ApiResponse, ctx: Context): void {
   const [id = 0, index = 0] = which.split('/').map(Number);
   const { spec, status } = body as {

@@ -3,7 +3,7 @@ import type { BackoffEntry } from './state.ts';
 
 const INITIAL_US = 10_000_000;
 const MAX_US = 300_000_000;
-/** Ten minutes without trouble begin anew. */
+/** The back-off resets after ten minutes without a failure. */
 const FORGET_US = 2 * MAX_US;
 
 /** Microseconds that are left of the back-off that began at `sinceUs`; 0 when it is over. */

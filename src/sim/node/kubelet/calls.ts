@@ -1,4 +1,4 @@
-// Calls of the kubelet to the other parts of its node: numbering, what waits for the answer, and deadlines.
+// Tracks the kubelet's calls to other node components: request IDs, pending calls and deadlines.
 import type { ActorId, Context } from '../../kernel/actor.ts';
 import type { DraRequest, DraResponse } from '../../wire/dra.ts';
 import type { CriRequest, CriResponse } from '../../wire/cri.ts';
@@ -7,14 +7,14 @@ import type { RpcError } from '../../wire/rpc.ts';
 import { csiNodeId, runtimeId } from '../../wire/actors.ts';
 import type { Call, CallKind, KubeletState } from './state.ts';
 
-/** An answer of another part of the node. */
+/** A response from another node component. */
 export type NodeResponse = CriResponse | CsiResponse | DraResponse;
 
-/** --runtime-request-timeout; RunPodSandbox gets twice that, and a stop the grace period besides. */
+/** --runtime-request-timeout. RunPodSandbox gets twice this, and stopping a container adds the grace period. */
 const REQUEST_TIMEOUT_US = 120_000_000;
-/** Pulls and hooks take as long as they take; after this the connection is taken to be broken. */
+/** Pulls and hooks have no deadline of their own. After this long the connection is considered broken. */
 const SLOW_TIMEOUT_US = 900_000_000;
-/** Calls whose answers take long by nature: their silence says nothing about the runtime. */
+/** Calls that are expected to be slow, so a missing response does not mean that the runtime is down. */
 const SLOW: ReadonlySet<CallKind> = new Set<CallKind>(['pull', 'stop', 'post-start', 'pre-stop', 'stage']);
 
 function timeoutOf(kind: CallKind): number {
@@ -22,13 +22,10 @@ function timeoutOf(kind: CallKind): number {
   return kind === 'pull' || kind === 'post-start' || kind === 'pre-stop' ? SLOW_TIMEOUT_US : REQUEST_TIMEOUT_US;
 }
 
-/** A runtime that has not answered for so long is down (maxWaitForContainerRuntime). */
+/** The runtime is considered down after this long without a response (maxWaitForContainerRuntime). */
 export const RUNTIME_SILENT_US = 30_000_000;
 
-/**
- * Registers a call and returns its number, which the request must carry.
- * @param graceSeconds how long the call may take before its timeout begins
- */
+/** Registers a call and returns its request ID. `graceSeconds` is added to its timeout. */
 export function newCall(
   state: KubeletState,
   ctx: Context,
@@ -55,14 +52,14 @@ function send(ctx: Context, to: ActorId, request: CriRequest | CsiRequest | DraR
   ctx.send(to, request);
 }
 
-/** Takes the call that a response answers; undefined if nobody waits for it any more. */
+/** Removes and returns the pending call for a response, or undefined if it is no longer pending. */
 export function takeCall(state: KubeletState, requestId: number): Call | undefined {
   const call = state.calls.get(requestId);
   state.calls.delete(requestId);
   return call;
 }
 
-/** Whether a call that should be quick has been out for so long that the runtime must be called down. */
+/** Whether a normally fast call has been pending long enough to consider the runtime down. */
 export function isRuntimeSilent(state: KubeletState, nowUs: number): boolean {
   for (const call of state.calls.values()) if (!SLOW.has(call.kind) && nowUs - call.sentUs >= RUNTIME_SILENT_US) return true;
   return false;
@@ -70,7 +67,7 @@ export function isRuntimeSilent(state: KubeletState, nowUs: number): boolean {
 
 const DEADLINE: RpcError = { code: 'DeadlineExceeded', message: 'context deadline exceeded' };
 
-/** The answers that gRPC makes up for calls whose deadline has passed. */
+/** Returns the gRPC DeadlineExceeded responses for calls that have timed out. */
 export function expiredCalls(state: KubeletState, nowUs: number): readonly NodeResponse[] {
   const responses: NodeResponse[] = [];
   for (const [requestId, call] of state.calls) {
@@ -139,7 +136,7 @@ function deadlineResponse(kind: CallKind, requestId: number): NodeResponse {
   }
 }
 
-/** As the kubelet prints an error that came over gRPC. */
+/** Formats a gRPC error as the kubelet prints it. */
 export function errorText(error: RpcError): string {
   return `rpc error: code = ${error.code} desc = ${error.message}`;
 }

@@ -4,7 +4,7 @@ import type { ContainerKind } from './state.ts';
 
 export type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>;
 
-/** They are there only while they hold. */
+/** These conditions are present only while they are true. */
 export const RESIZE_CONDITIONS: readonly string[] = ['PodResizePending', 'PodResizeInProgress'];
 export const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
   'PodScheduled',
@@ -37,7 +37,7 @@ export interface StatusOf {
 
 const UNREADY: readonly string[] = [];
 
-/** Names of the containers of which something does not hold, in the order of the spec. */
+/** Returns the names of the containers that fail a check, in spec order. */
 function namesWhere(list: readonly StatusOf[], fails: (each: StatusOf) => boolean): readonly string[] {
   let names: string[] | undefined;
   for (const each of list) if (fails(each)) (names ??= []).push(each.name);
@@ -81,10 +81,7 @@ export function initialized(list: readonly StatusOf[], phase: PodStatus['phase']
   return started ? TRUE : falseBecause('ContainersNotInitialized', `containers with incomplete status: ${goList(incomplete)}`);
 }
 
-/**
- * A condition as it is to be written: the transition time stays unless the status changes.
- * @param now RFC 3339
- */
+/** Builds a condition, keeping the transition time unless the status changes. `now` is in RFC 3339 format. */
 export function condition(
   type: string,
   verdict: Verdict,
@@ -110,7 +107,7 @@ export function condition(
   return made;
 }
 
-/** A resize that waits or is under way: its transition time stays as long as its reason. */
+/** Builds a resize condition, keeping the transition time unless the reason changes. */
 export function resizeCondition(
   type: 'PodResizePending' | 'PodResizeInProgress',
   reason: string,

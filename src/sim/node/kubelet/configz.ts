@@ -1,11 +1,10 @@
-// The configuration that a kubelet works with, as /configz tells it: that of its file (see machine/files.ts), and the defaults of
-// kubelet.config.k8s.io/v1beta1 for the rest.
+// The kubelet configuration served at /configz: the config file (see machine/files.ts) over the kubelet.config.k8s.io/v1beta1 defaults.
 import { CLUSTER_DOMAIN } from '../../net/names.ts';
 import { CRI_SOCKET, STATIC_PODS } from '../machine/files.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import type { KubeletState } from './state.ts';
 
-/** In the order of the real fields. What depends on the machine is put in its place below. */
+/** Fields are in the real kubelet's order. Node-specific values are filled in below. */
 const DEFAULTS = {
   enableServer: true,
   staticPodPath: `/${STATIC_PODS}`,

@@ -1,5 +1,5 @@
-// The status of one container as the API shows it (models convertToAPIContainerStatuses): what the runtime says now and
-// said before, else what the API said last, and why a container waits.
+// Builds a container's API status (models convertToAPIContainerStatuses) from its current and previous runtime state and its waiting
+// reason, falling back to the last API status.
 import { mapped } from '../../../base/mapped.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Container, ContainerState, ContainerStatus, ContainerUser, Pod, VolumeMountStatus } from '../../api/generated/types.ts';
@@ -43,7 +43,7 @@ export function stateOf(container: RuntimeContainer): ContainerState {
 
 const mountsOf = new WeakMap<object, readonly VolumeMountStatus[]>();
 
-/** Shared by all statuses of containers with the very same mounts. */
+/** Cached, so that containers with the same volumeMounts array share one result. */
 function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined {
   if (!spec.volumeMounts || spec.volumeMounts.length === 0) return undefined;
   let mounts = mountsOf.get(spec.volumeMounts);
@@ -61,7 +61,7 @@ function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined
   return mounts;
 }
 
-/** Whom the container runs as: what it says itself comes before what the pod says of all. */
+/** Returns the user that the container runs as. Its own securityContext overrides the pod's. */
 export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly linux: UserView } {
   if (!spec.securityContext && !pod.spec?.securityContext) return ROOT;
   const {
@@ -74,7 +74,7 @@ export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly li
   return uid === 0 && gid === 0 && groups.length === 1 ? ROOT : { linux: { uid, gid, supplementalGroups: [...new Set(groups)] } };
 }
 
-/** A container that the runtime knows. */
+/** Builds the status of a container that exists in the runtime. */
 function known(pod: Pod, view: ContainerView, current: RuntimeContainer, spec: Container, old: ContainerStatus | undefined): MutableStatus {
   const lastState = isExited(view.previous) ? stateOf(view.previous) : (old?.lastState ?? NO_STATE);
   const mounts = volumeMounts(spec);
@@ -97,7 +97,7 @@ function known(pod: Pod, view: ContainerView, current: RuntimeContainer, spec: C
   return status;
 }
 
-/** A container that the runtime does not know: not made yet, or lost. */
+/** Builds the status of a container that is not in the runtime: not yet created, or lost. */
 function unknown(
   view: ContainerView,
   spec: Container,
@@ -133,7 +133,7 @@ function unknown(
   return status;
 }
 
-/** If the container is to be started and the last attempt failed, the state says why; what was before is lastState. */
+/** If the container is due to start and the last attempt failed, sets the waiting reason and moves the old state to lastState. */
 function addWaiting(worker: ReadonlyWorker, view: ContainerView, status: MutableStatus): void {
   if (!view.waiting || !shouldBeRestarted(worker.pod, view)) return;
   if (view.kind === 'init' && isExited(view.current) && view.current.exitCode === 0) return;
@@ -156,7 +156,7 @@ function isReady(view: ContainerView, spec: Container, status: ContainerStatus, 
   return spec.readinessProbe === undefined || resultOf(view, 'readiness') === 'success';
 }
 
-/** @param old the same container in the status before */
+/** @param old the container's previous status */
 export function containerStatus(worker: ReadonlyWorker, view: ContainerView, old: ContainerStatus | undefined): ContainerStatus {
   const spec = specOf(worker.pod, view);
   const hasInit = worker.containers[0]?.kind !== 'container';
@@ -164,7 +164,7 @@ export function containerStatus(worker: ReadonlyWorker, view: ContainerView, old
     ? known(worker.pod, view, view.current, spec, old)
     : unknown(view, spec, old, hasInit, worker.pod.metadata.deletionTimestamp !== undefined, removedStatus(worker, old));
   addWaiting(worker, view, status);
-  // Nobody waits for an ephemeral container: it is never said to have started or to be ready.
+  // An ephemeral container is never reported as started or ready.
   if (view.kind === 'ephemeral') {
     delete status.started;
     return status;

@@ -1,4 +1,4 @@
-// Questions about the containers of one pod, answered from its spec and what the runtime said.
+// Queries on a pod's containers, based on its spec and the runtime state.
 import { mapped } from '../../../base/mapped.ts';
 import type { Container, ContainerRestartRule, Pod, PodSpec, PodStatus } from '../../api/generated/types.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
@@ -7,7 +7,7 @@ import type { ContainerView, PodWorker, ProbeState, ProbeType } from './state.ts
 export type ReadonlyWorker = Readonly<PodWorker>;
 type ExitedContainer = RuntimeContainer & { readonly state: 'CONTAINER_EXITED' };
 
-/** Where the containers of each kind stand in a pod's spec and in its status. */
+/** The spec and status fields that hold each kind of container. */
 export const LISTS = {
   init: { spec: 'initContainers', status: 'initContainerStatuses' },
   sidecar: { spec: 'initContainers', status: 'initContainerStatuses' },
@@ -15,7 +15,7 @@ export const LISTS = {
   ephemeral: { spec: 'ephemeralContainers', status: 'ephemeralContainerStatuses' },
 } as const satisfies Readonly<Record<ContainerView['kind'], { readonly spec: keyof PodSpec; readonly status: keyof PodStatus }>>;
 
-/** Views of a pod's containers, init containers first; ephemeral ones are last, because they come later. */
+/** Creates views of a pod's containers: init containers first, and ephemeral containers last because they are added later. */
 export function newViews(pod: Pod): ContainerView[] {
   const view = (container: Container, kind: ContainerView['kind'], index: number): ContainerView => ({
     name: container.name,
@@ -53,20 +53,20 @@ export function isExited(container: RuntimeContainer | undefined): container is 
   return container?.state === 'CONTAINER_EXITED';
 }
 
-/** The first of the container's own rules that is about the exit code. */
+/** Returns the container's first restart rule that matches the exit code. */
 export function matchingRule({ restartPolicyRules }: Container, exitCode: number): ContainerRestartRule | undefined {
   return restartPolicyRules?.find(
     ({ exitCodes }) => exitCodes && (exitCodes.operator === 'In') === (exitCodes.values?.includes(exitCode) ?? false),
   );
 }
 
-/** podutil.ContainerShouldRestart: the container's own rules and policy come before the pod's. */
+/** Models podutil.ContainerShouldRestart. The container's rules and policy override the pod's. */
 export function restartsAfter(pod: Pod, view: ContainerView, exitCode: number): boolean {
   if (view.kind === 'ephemeral') return false;
   const spec = specOf(pod, view);
   const { restartPolicy } = spec;
   if (restartPolicy !== undefined && matchingRule(spec, exitCode)) return true;
-  // An init container's policy Always on the pod means: until it succeeds.
+  // For an init container, the pod policy Always means restart until it succeeds.
   const policy =
     restartPolicy ?? (view.kind === 'init' && pod.spec?.restartPolicy !== 'Never' ? 'OnFailure' : pod.spec?.restartPolicy) ?? 'Always';
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
@@ -88,7 +88,7 @@ export function probeOf(view: ContainerView, type: ProbeType): ProbeState | unde
   return view.probes.find((probe) => probe.type === type);
 }
 
-/** What the results manager holds for the running container. */
+/** Returns the cached probe result for the running container. */
 export function resultOf(view: ContainerView, type: ProbeType): ProbeState['result'] {
   const probe = probeOf(view, type);
   return probe && probe.containerId === view.current?.id ? probe.result : undefined;

@@ -1,10 +1,10 @@
 import { LazyMap } from '../../../base/lazy-map.ts';
 
-/** Marks who may change a record in place; cloning takes the right away from both sides. */
+/** Ownership token for in-place changes to a record. Cloning revokes it for both copies. */
 export interface RecordOwner {
   readonly owner: true;
 }
-/** A mutable record that knows whose it is. */
+/** A mutable record tagged with its owner. */
 export interface Owned {
   owner: RecordOwner;
 }
@@ -31,7 +31,7 @@ export class CowRecords<T extends Owned> {
     return this.entries.get(key);
   }
 
-  /** The record to be changed now; do not keep it beyond the message at hand. */
+  /** Returns a writable record. Do not keep it after handling the current message. */
   edit(key: string): T | undefined {
     const record = this.entries.get(key);
     if (!record || record.owner === this.owner) return record;

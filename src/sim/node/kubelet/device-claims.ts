@@ -1,5 +1,5 @@
-// Devices that pods of this node have claimed: their drivers prepare them before a pod's sandbox is made, and take them back
-// when its containers have stopped (models pkg/kubelet/cm/dra).
+// Dynamic resource allocation: drivers prepare a pod's claimed devices before its sandbox is created, and unprepare them after its
+// containers stop (models pkg/kubelet/cm/dra).
 import type { Container, Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { claimOf, foreignResourceClaim, isReservedFor, notCreatedYet } from '../../api/resource-claims.ts';
@@ -13,7 +13,7 @@ import type { Call, KubeletState, PodWorker, PreparedClaim } from './state.ts';
 
 export type Preparation = 'ready' | 'waiting' | { readonly problem: string };
 
-/** The pod's claims as the API server has them now. */
+/** Fetches the pod's ResourceClaims from the API server. */
 function readClaims(
   state: KubeletState,
   { pod, uid }: PodWorker,
@@ -46,11 +46,11 @@ function claimProblem(pod: Pod, claim: ResourceResourceClaim, isGenerated: boole
   return `pod ${name} (${uid}) is not allowed to use ResourceClaim ${claim.metadata.name} (${claim.metadata.uid})`;
 }
 
-/** Has the drivers prepare what is not prepared for another pod already; the pod is taken up again with each answer. */
+/** Asks the drivers to prepare claims that no other pod has prepared. Each response resumes the pod's sync. */
 export function prepareClaims(state: KubeletState, worker: PodWorker, ctx: Context): Preparation {
   const claims = readClaims(state, worker, ctx);
   if (claims === 'waiting') return claims;
-  // The next pod may have been added to its users in the meantime.
+  // Drop the cached claims, because another pod may be added to their consumers before the next read.
   for (const entry of worker.pod.spec?.resourceClaims ?? [])
     forgetObject(state, 'resourceclaims', worker.pod.metadata.namespace ?? '', claimOf(worker.pod, entry)?.name ?? '');
   if ('problem' in claims) return claims;
@@ -74,7 +74,7 @@ function referenceOf({ metadata: { namespace = '', name = '', uid = '' }, status
   return { namespace, name, uid, devices: status?.allocation?.devices?.results ?? [] };
 }
 
-/** What a container sees of its pod's claims: all devices of a claim, or those of one request. */
+/** Returns the devices that a container gets from the pod's claims: a whole claim, or one request of it. */
 export function devicesOf(state: KubeletState, { pod }: PodWorker, { resources }: Container): readonly DeviceClaimReference[] {
   return (resources?.claims ?? []).flatMap(({ name, request }) => {
     const entry = pod.spec?.resourceClaims?.find((each) => each.name === name);
@@ -84,7 +84,7 @@ export function devicesOf(state: KubeletState, { pod }: PodWorker, { resources }
   });
 }
 
-/** True if the claim is new on this node: nobody has prepared it. */
+/** Adds the pod to the claim's users. Returns true if the claim is new on this node and needs preparing. */
 function addUser(state: KubeletState, claim: ResourceResourceClaim, uid: string): boolean {
   const known = state.claims.get(keyOf(claim));
   if (known && known.reference.uid === claim.metadata.uid) {
@@ -96,20 +96,20 @@ function addUser(state: KubeletState, claim: ResourceResourceClaim, uid: string)
   return true;
 }
 
-/** The driver has answered: which pods may go on, and with what problem. */
+/** Handles a driver's prepare response. Returns the pods that were waiting for it. */
 export function onPrepared(state: KubeletState, { uid, detail: driver }: Call, error: RpcError | undefined): readonly string[] {
   const waiting = new Set<string>();
   for (const [key, claim] of state.claims) {
     if (claim.users[0] !== uid || !claim.awaits.includes(driver)) continue;
     for (const user of claim.users) waiting.add(user);
-    // Without an answer the next attempt begins anew.
+    // On error, forget the claim so that the next attempt starts over.
     if (error) state.claims.delete(key);
     else state.claims.set(key, { ...claim, awaits: claim.awaits.filter((name) => name !== driver) });
   }
   return [...waiting];
 }
 
-/** Gives back what no other pod of the node uses; true if there is an answer to wait for. */
+/** Unprepares the claims that no other pod on the node uses. Returns true if a response is pending. */
 export function unprepareClaims(state: KubeletState, uid: string, ctx: Context): boolean {
   if (state.claims.size === 0) return false;
   const left: PreparedClaim[] = [];

@@ -1,4 +1,4 @@
-// Devices whose driver is gone are not offered any longer (models DRAPluginManager of pkg/kubelet/cm/dra/plugin).
+// Removes the ResourceSlices of a disconnected driver (models DRAPluginManager of pkg/kubelet/cm/dra/plugin).
 import { RESOURCE_SLICES } from '../../api/resources.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import { NO_OPTIONS, deleteRequest } from '../../client/requests.ts';
@@ -6,12 +6,12 @@ import type { Context } from '../../kernel/actor.ts';
 import type { DriverConnection } from '../../wire/dra.ts';
 import type { KubeletState, WipeTimer } from './state.ts';
 
-/** Time for a driver to be updated. */
+/** Grace period that allows a driver to be upgraded. */
 const WIPING_DELAY_US = 30_000_000;
 const FIRST_RETRY_US = 1_000_000;
 const MAX_RETRY_US = 300_000_000;
 
-/** A driver comes or goes, or has been away for too long. */
+/** Handles a driver connecting or disconnecting, or its grace period expiring. */
 export function onDriverMessage(state: KubeletState, message: DriverConnection | WipeTimer, ctx: Context): void {
   if (message.type === 'wipe-timer') wipe(state, message.driver, ctx);
   else onConnection(state, message, ctx);
@@ -37,7 +37,7 @@ function wipe({ client, nodeName }: KubeletState, driver: string, ctx: Context):
 
 export function onWiped(state: KubeletState, driver: string, { code }: ApiResponse, ctx: Context): void {
   const pending = state.wipes.get(driver);
-  // The driver has come back in the meantime.
+  // The driver has reconnected in the meantime.
   if (!pending) return;
   if (code === 200 || code === 404) state.wipes.delete(driver);
   else wipeAfter(state, driver, pending.retryUs, Math.min(2 * pending.retryUs, MAX_RETRY_US), ctx);

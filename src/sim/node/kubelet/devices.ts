@@ -1,5 +1,5 @@
-// Volumes of CSI drivers on this node: wait until the node's status says that they are attached, stage each once, and
-// publish it to every pod that uses it; then back again.
+// CSI volumes on this node: waits until the node status lists a volume as attached, stages it once, and publishes it to each pod that uses
+// it. Teardown runs in reverse.
 import type { Context } from '../../kernel/actor.ts';
 import type { Call, KubeletState, PodWorker, StagedDevice, VolumeView } from './state.ts';
 import { errorText, newCall, toCsi } from './calls.ts';
@@ -19,7 +19,7 @@ function targetPath(worker: Readonly<PodWorker>, volume: VolumeView): string {
 
 const podUidIn = (path: string): string => path.split('/')[5] ?? '';
 
-/** What a restarted kubelet finds mounted counts as in use from the start (models the volume manager's reconstruction). */
+/** Marks volumes that a restarted kubelet finds mounted as in use (models the volume manager's reconstruction). */
 export function reconstructVolumes(state: KubeletState, { mounted }: NodeGetInfoResponse): void {
   for (const { driver, handle, targetPaths } of mounted) {
     const name = uniqueVolumeName(driver, handle);
@@ -28,7 +28,7 @@ export function reconstructVolumes(state: KubeletState, { mounted }: NodeGetInfo
   }
 }
 
-/** Unmounts what was reconstructed for pods that have ended or gone. */
+/** Unmounts the reconstructed volumes of pods that have terminated or been deleted. */
 export function unpublishInherited(state: KubeletState, hasEnded: (podUid: string) => boolean, ctx: Context): void {
   for (const [name, device] of state.devices) {
     const { driver, handle, inherited, phase } = device;
@@ -52,7 +52,7 @@ function isAttached(state: KubeletState, volume: VolumeView): boolean {
   );
 }
 
-/** Takes each CSI volume of a pod as far as it can go. */
+/** Advances each of a pod's CSI volumes through attach, stage and publish. */
 export function advanceDevices(state: KubeletState, worker: PodWorker, ctx: Context): void {
   for (const volume of worker.volumes) {
     if (volume.phase === 'waitingForAttach') {
@@ -103,7 +103,7 @@ function publish(state: KubeletState, worker: PodWorker, volume: VolumeView, ctx
   });
 }
 
-/** Returns the pods whose volumes may go on. */
+/** Returns the pods that were waiting for the volume to be staged. */
 export function onStaged(state: KubeletState, call: Call, error: RpcError | undefined, ctx: Context): readonly string[] {
   const device = state.devices.get(call.detail);
   if (!device) return [];
@@ -140,7 +140,7 @@ function failed(
   mountSoon(worker, ctx);
 }
 
-/** Takes the pod's CSI volumes down; true if there is anything to wait for. */
+/** Unpublishes the pod's CSI volumes. Returns true if a response is pending. */
 export function unpublishVolumes(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   if (state.devices.size > 0) unpublishInherited(state, (uid) => uid === worker.uid, ctx);
   let waits = false;
@@ -170,7 +170,7 @@ export function onUnpublished(state: KubeletState, call: Call, ctx: Context): vo
   if (worker && volume) release(state, worker, volume, ctx);
 }
 
-/** The pod needs the device no more; without users it is unstaged. */
+/** Releases the pod's use of a device, and unstages the device if no users remain. */
 function release(state: KubeletState, worker: PodWorker, volume: VolumeView, ctx: Context): void {
   setVolume(worker, volume.name, { phase: 'unmounted' });
   const device = state.devices.get(volume.uniqueName);
@@ -195,7 +195,7 @@ function unstage(state: KubeletState, uniqueName: string, device: StagedDevice, 
   });
 }
 
-/** Unmounted from the node: the node's status shall stop naming it, so that it can be detached. */
+/** Drops an unstaged volume from the node status so that it can be detached. */
 export function onUnstaged(state: KubeletState, call: Call, ctx: Context): void {
   state.devices.delete(call.detail);
   requestNodeStatus(state, ctx);

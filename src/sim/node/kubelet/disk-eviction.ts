@@ -1,5 +1,5 @@
-// The eviction manager when the disk is nearly full: first it takes away what nobody uses, then it ends one pod after the other
-// until there is room (models pkg/kubelet/eviction and the image garbage collector).
+// Eviction under disk pressure: removes dead containers and unused images, then evicts pods one at a time until enough space is free
+// (models pkg/kubelet/eviction and the image garbage collector).
 import type { Container, Pod } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue, value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -15,7 +15,7 @@ import type { KubeletState, PodWorker } from './state.ts';
 
 /** imageMinimumGCAge. */
 const IMAGE_MIN_AGE_US = 120_000_000;
-/** What an idle container has on the disk: the folders of its layer, and its log. */
+/** Disk usage of an idle container: the directories of its writable layer, and its log. */
 const IDLE_CONTAINER_BYTES = 36 * 1024;
 const STORAGE = 'ephemeral-storage';
 
@@ -28,7 +28,7 @@ export function onDiskLow(state: KubeletState, ctx: Context): void {
   toRuntime(state, ctx, { type: 'cri-image-fs-info', requestId: newCall(state, ctx, 'image-fs-info', '', 0) });
 }
 
-/** Logs of what has ended are lost with it. */
+/** Removing a dead container also deletes its logs. */
 function removeDeadContainers(state: KubeletState, ctx: Context): void {
   for (const uid of state.pods.keys()) {
     const dead = state.pods.get(uid)?.containers.flatMap(({ current, previous }) => [current, previous].filter(isExited)) ?? [];
@@ -37,7 +37,7 @@ function removeDeadContainers(state: KubeletState, ctx: Context): void {
   }
 }
 
-/** Images that were seen for the first time a little while ago may be about to be used. */
+/** Keeps recently detected images, which may be about to be used. */
 function removeUnusedImages(state: KubeletState, ctx: Context): void {
   const used = new Set<string>();
   for (const { containers } of state.pods.values())
@@ -52,7 +52,7 @@ function removeUnusedImages(state: KubeletState, ctx: Context): void {
   state.imagesSeenUs = new Map(state.images.map(({ ref }) => [ref, seenUs(ref)]));
 }
 
-/** How it is after that. */
+/** Rechecks free space after garbage collection, and evicts a pod if it is still too low. */
 export function onImageFsInfo(state: KubeletState, { availableBytes, pods, error }: ImageFsInfoResponse, ctx: Context): void {
   if (error || availableBytes >= EVICTION_IMAGEFS_BYTES) return;
   const used = new Map(pods.map((pod) => [pod.podUid, pod]));
@@ -72,7 +72,7 @@ function candidate(worker: Readonly<PodWorker>, used: PodStorage | undefined): C
   return { worker, overBytes: usedBytes + IDLE_CONTAINER_BYTES - request };
 }
 
-/** A disk has blocks. */
+/** Disk sizes are rounded down to whole blocks. */
 const BLOCK_BYTES = 4096;
 const inUnits = (bytes: number): string => formatQuantity(quantityFromValue(Math.floor(bytes / BLOCK_BYTES) * BLOCK_BYTES, 'BinarySI'));
 

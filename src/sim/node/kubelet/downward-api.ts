@@ -1,17 +1,17 @@
-// What containers can be told of their pod (the downward API): fields of the pod, and the resources of its containers.
+// The downward API: exposes pod fields and container resources to containers.
 import type { Container, ResourceFieldSelector } from '../../api/generated/types.ts';
 import { milliValue, value } from '../../api/quantity.ts';
 import { internalIpOf } from '../args.ts';
 import { isStatic } from './mirror-pods.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
-/** The text of a field by its path; of labels and annotations one, or all as lines. */
+/** Resolves a field path. For labels and annotations, returns one value, or all entries one per line. */
 export function fieldOf(state: KubeletState, { pod, sandbox, status }: PodWorker, path: string): string {
   const { args, nodeName } = state;
   const { metadata, spec } = pod;
   const [, map = '', key = ''] = /^metadata\.(labels|annotations)(?:\['(.*)'\])?$/s.exec(path) ?? [];
   if (map !== '') {
-    // The kubelet notes in its own copy where it has the pod from, and since when.
+    // The kubelet annotates its own copy of the pod with the config source and the time it was first seen.
     const noted = { 'kubernetes.io/config.seen': status?.startTime ?? '', 'kubernetes.io/config.source': 'api' };
     const annotations = isStatic(state, pod) ? metadata.annotations : { ...metadata.annotations, ...noted };
     const members: Readonly<Record<string, string>> = (map === 'labels' ? metadata.labels : annotations) ?? {};
@@ -44,7 +44,7 @@ export function fieldOf(state: KubeletState, { pod, sandbox, status }: PodWorker
   }
 }
 
-/** A request or limit in units of the divisor, rounded up; without a limit it is what the node has for pods. */
+/** Returns a request or limit in units of the divisor, rounded up. A missing limit defaults to the node's allocatable. */
 export function resourceOf(
   { node }: KubeletState,
   container: Container | undefined,

@@ -1,4 +1,4 @@
-// The environment of a container: its variables with their values, and what is missing that they refer to.
+// Resolves a container's environment variables and reports missing references.
 import type { ConfigMap, Container, EnvVar } from '../../api/generated/types.ts';
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
 import { decodeUtf8 } from '../../api/utf8.ts';
@@ -24,7 +24,7 @@ interface Source {
   readonly optional: boolean;
 }
 
-/** A later variable takes the place of an earlier one of its name. Problems are worded as CreateContainerConfigError shows them. */
+/** A later variable overrides an earlier one of the same name. Errors are worded as in CreateContainerConfigError. */
 export function environmentOf(state: KubeletState, worker: PodWorker, spec: Container, ctx: Context): Environment {
   const links = serviceVariables(state, worker.pod.metadata.namespace ?? '', worker.pod.spec?.enableServiceLinks !== false);
   if (!spec.env && !spec.envFrom) return { variables: links };
@@ -76,7 +76,7 @@ function valueOf(
   if (valueFrom?.fileKeyRef) {
     const { volumeName } = valueFrom.fileKeyRef;
     const { containers = [], initContainers = [] } = worker.pod.spec ?? {};
-    // The runtime's side of the machine has the files, but only of volumes that some container mounts.
+    // The runtime reads the file, and only has the volumes that some container mounts.
     const isThere = [...containers, ...initContainers].some(({ volumeMounts = [] }) =>
       volumeMounts.some((each) => each.name === volumeName),
     );
@@ -93,7 +93,7 @@ function valueOf(
   return { values: { [name]: withVariables(value, (each) => before.get(each)) } };
 }
 
-/** All values of the source, or the one that is asked for; a text when something is missing that may not be. */
+/** Returns all values of the source or the requested key, or an error message if a required one is missing. */
 function valuesOf(state: KubeletState, worker: PodWorker, source: Source, ctx: Context): Found {
   const namespace = worker.pod.metadata.namespace ?? '';
   const found = fetchObject(state, ctx, source.kind === 'Secret' ? SECRETS : CONFIG_MAPS, namespace, source.name, worker.uid);
@@ -106,13 +106,13 @@ function valuesOf(state: KubeletState, worker: PodWorker, source: Source, ctx: C
   return source.optional ? NOTHING : { problem: `couldn't find key ${source.key} in ${source.kind} ${namespace}/${source.name}` };
 }
 
-/** What a ConfigMap or Secret holds, as text. */
+/** Returns the decoded data of a ConfigMap or Secret. */
 export function dataOf({ kind, data = {}, binaryData = {} }: Pick<ConfigMap, 'kind' | 'data' | 'binaryData'>): Values {
   const decoded = (encoded: Values): Values => Object.fromEntries(Object.entries(encoded).map(([key, value]) => [key, decodeUtf8(value)]));
   return (kind as string) === 'Secret' ? decoded(data) : { ...data, ...decoded(binaryData) };
 }
 
-/** A part of a volume must not be named after what is not there. */
+/** Checks that subPathExpr refers only to defined variables. */
 export function missingVariable({ volumeMounts = [] }: Container, variables: readonly Variable[]): string | undefined {
   if (!volumeMounts.some(({ subPathExpr }) => subPathExpr)) return undefined;
   const names = volumeMounts.flatMap(({ subPathExpr = '' }) => [...subPathExpr.matchAll(/\$\((\w+)\)/g)].map(([, name = '']) => name));
@@ -120,7 +120,7 @@ export function missingVariable({ volumeMounts = [] }: Container, variables: rea
   return missing.length === 0 ? undefined : `missing value for ${[...new Set(missing)].toSorted().join(', ')}`;
 }
 
-/** `$(NAME)` in values, commands and arguments; `$$` is a dollar sign, and what is not known stays as it is. */
+/** Expands `$(NAME)` in values, commands and arguments. `$$` is a literal dollar sign, and unknown names are left as they are. */
 export function withVariables(text: string, valueOfName: ValueOfName): string {
   return text.includes('$')
     ? text.replaceAll(/\$(?:\$|\(([^)]*)\))/g, (whole, name?: string) => (name === undefined ? '$' : (valueOfName(name) ?? whole)))

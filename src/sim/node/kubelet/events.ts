@@ -1,4 +1,4 @@
-// What the kubelet records about its node and its pods: one place through which every event goes.
+// Records all of the kubelet's node and pod events.
 import type { Container, Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Identity } from '../../client/client.ts';
@@ -8,7 +8,7 @@ import type { ContainerView, KubeletState, NodeTimer } from './state.ts';
 
 type EventType = 'Normal' | 'Warning';
 
-/** Events have their own client: --event-qps and --event-burst do not hold the kubelet's other requests back. */
+/** Events use a separate client, so that --event-qps and --event-burst do not throttle the kubelet's other requests. */
 const eventIdentities = new WeakMap<Identity, Identity>();
 function eventIdentity(identity: Identity): Identity {
   let own = eventIdentities.get(identity);
@@ -45,7 +45,7 @@ export function containerEvent(
   sendEvents(state, ctx);
 }
 
-/** Sends what the recorder has ready; events leave one after the other. */
+/** Sends the recorder's next event. Events are sent one at a time. */
 export function sendEvents(state: KubeletState, ctx: Context): void {
   const request = state.recorder.next(ctx);
   if (!request) return;
@@ -62,7 +62,7 @@ export function onEventAnswer(state: KubeletState, code: number, ctx: Context): 
   else sendEvents(state, ctx);
 }
 
-/** What a resize is about, as JSON behind a few words (models pkg/kubelet/events resize.go). */
+/** Formats a resize event message: a short prefix, then the resources as JSON (models pkg/kubelet/events resize.go). */
 export function resizeMessage(what: string, { spec }: Pod, generation: number, error = ''): string {
   const summary = (containers: readonly Container[]): readonly unknown[] =>
     containers.map(({ name, resources: { limits, requests, claims } = {} }) => ({

@@ -1,5 +1,5 @@
-// The eviction manager: says that the node is short of something, and ends one pod after the other until it no longer is (models
-// pkg/kubelet/eviction). Here is what is the same for all, and memory; disk-eviction.ts has the disk.
+// The eviction manager reports node pressure and evicts pods one at a time until it ends (models pkg/kubelet/eviction). This file has the
+// shared logic and memory eviction. See disk-eviction.ts for disk eviction.
 import type { Pod, Taint } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue, value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -16,20 +16,20 @@ import type { KubeletState, NodeTimer, PodWorker, Pressure } from './state.ts';
 import { passedLimit } from './storage-limits.ts';
 import { hasEnded, requestEnd } from './sync.ts';
 
-/** evictionPressureTransitionPeriod: for so long after the last time the condition stays. */
+/** evictionPressureTransitionPeriod: how long a condition stays set after pressure was last observed. */
 const TRANSITION_US = 300_000_000;
 /** immediateEvictionGracePeriodSeconds. */
 const GRACE_SECONDS = 1;
 const PAGE_BYTES = 4096;
 const SYSTEM_CRITICAL_PRIORITY = 2_000_000_000;
 
-/** A pod, and how much more it uses than it has asked for. */
+/** A pod, and its usage above its request. */
 export interface Candidate {
   readonly worker: Readonly<PodWorker>;
   readonly overBytes: number;
 }
 
-/** The node has too little of something: it says so until that has been over for a while. */
+/** Sets a node pressure condition and restarts its transition period. */
 export function underPressure(state: KubeletState, what: Pressure, ctx: Context): void {
   if (state.pressures[what] !== 0) ctx.cancel(state.pressures[what]);
   const timer: NodeTimer = { type: 'node-timer', what };
@@ -42,7 +42,7 @@ export function pressureIsOver(state: KubeletState, what: Pressure, ctx: Context
   requestNodeStatus(state, ctx);
 }
 
-/** The pod that was evicted last has yet to go. */
+/** Whether an evicted pod is still terminating. */
 export function isEvicting(state: KubeletState): boolean {
   return [...state.pods.values()].some(({ failure, phase }) => failure?.reason === 'Evicted' && phase !== 'terminated');
 }
@@ -62,7 +62,7 @@ export function onMemoryLow(state: KubeletState, message: MemoryLow, ctx: Contex
   if (worker) evict(state, worker, evictionMessage(worker.pod, message), true, ctx);
 }
 
-/** A pod has been measured that has limits on local storage. */
+/** Evicts a pod whose measured usage exceeds its local storage limits. */
 export function onStorageUsed(state: KubeletState, used: StorageUsed, ctx: Context): void {
   const worker = state.pods.edit(used.podUid);
   const message = worker && !hasEnded(worker) && !isCritical(state, worker.pod) ? passedLimit(worker.pod, used) : undefined;
@@ -78,7 +78,7 @@ function candidate(worker: Readonly<PodWorker>, { containers }: MemoryLow): Cand
   return { worker, overBytes: usedBytes - requestsOf(worker.pod).memory };
 }
 
-/** Who uses more than was asked for goes first, then lower priority, then who uses most beyond that. */
+/** Eviction order: pods above their request first, then lowest priority, then highest usage above the request. */
 export function byRank(a: Candidate, b: Candidate): number {
   return (
     Number(b.overBytes > 0) - Number(a.overBytes > 0) ||
@@ -87,7 +87,7 @@ export function byRank(a: Candidate, b: Candidate): number {
   );
 }
 
-/** Memory is counted in pages. */
+/** Memory sizes are rounded down to whole pages. */
 const inPages = (bytes: number): string => formatQuantity(quantityFromValue(Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES, 'BinarySI'));
 
 function evictionMessage({ metadata, spec }: Pod, { availableBytes, containers }: MemoryLow): string {
@@ -110,7 +110,7 @@ export function evict(state: KubeletState, worker: PodWorker, message: string, i
   requestEnd(state, worker, ctx);
 }
 
-/** While the disk is full, no pod comes in; while memory is short, those that ask for nothing don't, unless they tolerate that. */
+/** DiskPressure rejects all non-critical pods. MemoryPressure rejects BestEffort pods that do not tolerate it. */
 export function pressureRejection(state: KubeletState, pod: Pod): Rejection | undefined {
   const { MemoryPressure: memory, DiskPressure: disk } = state.pressures;
   if ((memory === 0 && disk === 0) || isCritical(state, pod)) return undefined;

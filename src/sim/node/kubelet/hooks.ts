@@ -1,4 +1,4 @@
-// postStart and preStop hooks: a command, a request, a connection, or a sleep (models pkg/kubelet/lifecycle handlers.go).
+// postStart and preStop hooks: exec, httpGet, tcpSocket or sleep (models pkg/kubelet/lifecycle handlers.go).
 import type { Container, LifecycleHandler } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ConnectResponse, ExecSyncResponse } from '../../wire/cri.ts';
@@ -13,7 +13,7 @@ export function portOf(spec: Container, port: number | string | undefined): numb
   return named ?? (Number(port) || 0);
 }
 
-/** Starts a hook; the answer comes as a call of that kind or as a pod timer. */
+/** Starts a hook. It completes with the response to a call of that kind, or with a pod timer. */
 export function runHook(
   state: KubeletState,
   worker: PodWorker,
@@ -46,13 +46,13 @@ export function runHook(
   });
 }
 
-/** A hook fails when its command does, or when nobody answers; the status of an HTTP answer does not matter. */
+/** A hook fails if its command fails or the connection gets no response. The HTTP status code is ignored. */
 export function hookSucceeded(response: ExecSyncResponse | ConnectResponse): boolean {
   if (response.error) return false;
   return response.type === 'cri-exec-sync-response' ? response.exitCode === 0 : response.outcome === 'answered';
 }
 
-/** What the pod's status says of a postStart hook that failed. */
+/** Returns the status message for a failed postStart hook. */
 export function hookFailure(
   worker: PodWorker,
   view: ContainerView,

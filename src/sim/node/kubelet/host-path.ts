@@ -1,4 +1,4 @@
-// The type of a hostPath: whether the machine has there what the pod expects (models hostPathTypeChecker).
+// Checks a hostPath volume's type against the node's filesystem (models hostPathTypeChecker).
 import type { HostPathVolumeSource } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { FindPathResponse } from '../../wire/cri.ts';
@@ -13,7 +13,7 @@ const NAMES: Readonly<Record<string, string>> = {
   BlockDevice: 'block device',
 };
 
-/** Asks the machine for what a volume must find there, unless that is being done. */
+/** Looks up a volume's path on the node, unless a lookup is already pending. */
 export function findPath(
   state: KubeletState,
   worker: PodWorker,
@@ -30,7 +30,7 @@ export function findPath(
   });
 }
 
-/** What is wrong with what the machine has there; undefined if nothing is. */
+/** Returns the hostPath type check error, or undefined if the check passes. */
 export function hostPathProblem({ path, type = '' }: HostPathVolumeSource, found: FindPathResponse['found']): string | undefined {
   const wanted = type.startsWith('Directory') ? 'folder' : type.startsWith('File') ? 'file' : 'anything';
   if (found !== '' && (found === 'anything' || found === wanted)) return undefined;

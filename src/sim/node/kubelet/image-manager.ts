@@ -15,7 +15,7 @@ import { requestNodeStatus } from './node-status.ts';
 import { fetchObject, isMissing } from './objects.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, PullJob } from './state.ts';
 
-/** What came of a step: go on, wait for an answer, or the container cannot start for this reason. */
+/** Result of an image step: the image is present, a response is pending, or the container cannot start. */
 export type ImageOutcome =
   | { readonly kind: 'present' }
   | { readonly kind: 'waiting'; readonly step: 'inspectingImage' | 'pullingImage' }
@@ -32,7 +32,7 @@ function pullPolicy(spec: Container): 'Always' | 'IfNotPresent' | 'Never' {
   return typeof reference !== 'string' && reference.tag === 'latest' ? 'Always' : 'IfNotPresent';
 }
 
-/** Asks whether the image is there, or pulls it at once when the policy says Always. */
+/** Checks whether the image is present, or pulls it immediately if the policy is Always. */
 export function ensureImage(state: KubeletState, worker: PodWorker, index: number, ctx: Context): ImageOutcome {
   const view = worker.containers[index] as ContainerView;
   const spec = specOf(worker.pod, view);
@@ -81,7 +81,7 @@ export function onImageStatus(
   return failed('ErrImageNeverPull', message);
 }
 
-/** Images are pulled without a secret that is missing; who needs it hears why that may fail. */
+/** Warns about missing image pull secrets. The pull proceeds without them. */
 export function lookForPullSecrets(state: KubeletState, { pod, uid }: PodWorker, ctx: Context): void {
   if (!pod.spec?.imagePullSecrets) return;
   const { namespace = '' } = pod.metadata;
@@ -123,7 +123,7 @@ function sendPull(state: KubeletState, job: PullJob, ctx: Context): void {
   ctx.cause = before;
 }
 
-/** A pull has ended: the next in line begins. Returns the job. */
+/** Returns the finished pull job and starts the next one in the queue. */
 export function nextPull(state: KubeletState, ctx: Context): PullJob | undefined {
   const [done, next] = state.pulls;
   state.pulls = state.pulls.slice(1);
@@ -147,14 +147,14 @@ export function onPulled(
     if (view.pullError !== '') setView(worker, call.view, { pullError: '' });
     return PRESENT;
   }
-  // The code Unknown says nothing and is left out.
+  // Omit the uninformative code Unknown.
   const text = error === undefined ? '' : error.code === 'Unknown' ? error.message : errorText(error);
   containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Failed to pull image "${job.image}": ${text}`);
   setView(worker, call.view, { pullBackoff: nextBackoff(view.pullBackoff, ctx.unixUs, ctx.unixUs), pullError: `ErrImagePull: ${text}` });
   return failed('ErrImagePull', text);
 }
 
-/** ImageGCPeriod: the image garbage collector looks so often what there is. */
+/** ImageGCPeriod: the interval at which the image garbage collector lists images. */
 const IMAGE_GC_PERIOD_US = 300_000_000;
 const nextImageGc = ({ startedUs }: KubeletState, nowUs: number): number =>
   startedUs + Math.ceil((nowUs - startedUs) / IMAGE_GC_PERIOD_US) * IMAGE_GC_PERIOD_US;

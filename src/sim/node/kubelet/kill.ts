@@ -12,7 +12,7 @@ import { relistPod } from './pleg.ts';
 import type { KillAction } from './pod-actions.ts';
 import type { ContainerView, KillProgress, KubeletState, PodTimer, PodWorker } from './state.ts';
 
-/** Every container gets this long to end by itself (minimumGracePeriodInSeconds). */
+/** Minimum time for a container to exit after the stop signal (minimumGracePeriodInSeconds). */
 const MINIMUM_GRACE_SECONDS = 2;
 
 function graceSeconds(worker: PodWorker, view: ContainerView, reason: KillAction['reason']): number {
@@ -62,7 +62,7 @@ function changeKill(worker: PodWorker, index: number, change: Partial<KillProgre
   worker.kills = worker.kills.map((kill) => (kill.view === index && kill.step !== 'stopped' ? { ...kill, ...change } : kill));
 }
 
-/** What is left of the grace period goes to the stop signal. */
+/** Stops the container with the remaining grace period. */
 function stop(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const kill = worker.kills.find((each) => each.view === index && each.step !== 'stopped');
   if (!kill) return;
@@ -77,7 +77,7 @@ function stop(state: KubeletState, worker: PodWorker, index: number, ctx: Contex
   });
 }
 
-/** @param response undefined: a sleep is over, or the grace period is */
+/** @param response undefined if a sleep hook finished or the grace period expired */
 export function preStopAnswered(
   state: KubeletState,
   worker: PodWorker,
@@ -90,19 +90,19 @@ export function preStopAnswered(
   const view = worker.containers[index] as ContainerView;
   if (response && !hookSucceeded(response))
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
-  // A hook that took longer than the grace period was ended with its container.
+  // A hook that outlasted the grace period was killed with its container.
   if (kill.step !== 'preStop') return;
   changeKill(worker, index, { step: 'ordering' });
   takeTurns(state, worker, ctx);
 }
 
-/** The grace period of a container that runs its hook or waits for its turn is over. */
+/** Stops a container whose grace period expired during its preStop hook or while waiting for other containers to stop. */
 export function graceExpired(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const kill = worker.kills.find((each) => each.view === index && (each.step === 'preStop' || each.step === 'ordering'));
   if (kill && ctx.nowUs - kill.startedUs >= kill.graceSeconds * 1_000_000) stop(state, worker, index, ctx);
 }
 
-/** Kills all running containers of a pod that ends; sidecars wait for the others, and for the sidecars behind them. */
+/** Kills all running containers of a terminating pod. Sidecars stop last, in reverse order. */
 export function killAll(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const ordered = worker.containers.some((view) => view.kind === 'sidecar');
   const running = worker.containers.flatMap((view, index) => (isRunning(view) ? [index] : []));
@@ -138,7 +138,7 @@ export function stopAnswered(state: KubeletState, worker: PodWorker, index: numb
   takeTurns(state, worker, ctx);
 }
 
-/** Of an evicted pod nothing is kept, not even the logs (ShouldPodContentBeRemoved). */
+/** Removes all containers of an evicted pod, including their logs (ShouldPodContentBeRemoved). */
 export function removeContainers(state: KubeletState, worker: Readonly<PodWorker>, ctx: Context): void {
   worker.containers.forEach(({ current, previous }, index) => {
     for (const container of [previous, current])
@@ -153,7 +153,7 @@ export function areKilled(worker: Readonly<PodWorker>): boolean {
   return worker.kills.every((kill) => kill.step === 'stopped');
 }
 
-/** The grace period became shorter while the pod was ending: the runtime is told again. */
+/** Sends the runtime a new stop request when the grace period is shortened during termination. */
 export function shortenGrace(state: KubeletState, worker: PodWorker, seconds: number, ctx: Context): void {
   for (const kill of worker.kills) {
     if (kill.step === 'stopped' || kill.graceSeconds <= seconds) continue;

@@ -1,5 +1,5 @@
-// The kubelet: registers its node and keeps it reported, watches the pods bound to it, and brings each to what its spec
-// says with the help of the container runtime, the network plugin (through the runtime) and the storage plugin.
+// The kubelet registers its node, reports its status, watches the pods bound to it, and reconciles each with its spec using the container
+// runtime, the network plugin (through the runtime) and the storage plugin.
 import { instanceOf } from '../../../base/actor-id.ts';
 import { unreachable } from '../../../base/assert.ts';
 import { LazyMap } from '../../../base/lazy-map.ts';
@@ -217,7 +217,7 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
   }
 }
 
-/** The kubelet's own server: what it is asked, and what the runtime answers for it. */
+/** Handles requests to the kubelet's server, and the runtime's responses to them. */
 function serve(
   state: KubeletState,
   message: KubeletServerRequest | NetConnect | StreamPart | ListContainerStatsResponse,
@@ -238,7 +238,7 @@ function serve(
 }
 
 function start(state: KubeletState, ctx: Context): void {
-  // Message ids never come again, so an answer to an earlier life cannot be taken for one to this life.
+  // Message IDs are never reused, so a response from before a restart cannot match a new call.
   state.nextCallId = ctx.messageId;
   state.startedUs = ctx.nowUs;
   state.bootId = bootIdOf(state.nodeName, state.args.restarted?.bootUs ?? ctx.nowUs);
@@ -343,7 +343,7 @@ function onClientEvent(state: KubeletState, event: ClientEvent<KubeletTag>, ctx:
       else onPodChange(state, event.change, ctx);
       return;
     case 'synced':
-      // Pods come after the node: admission needs it.
+      // Watch pods only after the node has synced, because admission needs it.
       if (event.informer === 'nodes') {
         state.client.watch(ctx, { name: 'services', gvr: SERVICES });
         state.client.watch(ctx, { name: 'pods', gvr: PODS, options: { fieldSelector: `spec.nodeName=${state.nodeName}` } });
@@ -431,13 +431,13 @@ function resume(state: KubeletState, worker: PodWorker | undefined, ctx: Context
   }
 }
 
-/** The node's own object: its pod CIDR, and the volumes that the attach-detach controller has attached. */
+/** Handles changes to this Node: its pod CIDR, and the volumes that the attach-detach controller has attached. */
 function onNodeChange(state: KubeletState, change: Change, ctx: Context): void {
   if (change.type === 'deleted') return;
   const before = state.node;
   adoptNode(state, change.object as ApiObject as Node);
   configureNetwork(state, ctx);
-  // Somebody else has changed what the kubelet reports: the node was given up while it could not be heard.
+  // Another writer changed the kubelet's status, as happens when an unreachable node is marked Unknown.
   if (state.node && (!sameReadiness(state, state.node) || isSchedulable(state.node) !== state.isNodeSchedulable))
     requestNodeStatus(state, ctx);
   const [old, now] = [before?.status, state.node?.status];
@@ -445,7 +445,7 @@ function onNodeChange(state: KubeletState, change: Change, ctx: Context): void {
   mountAttached(state, before, ctx);
 }
 
-/** The news that a volume is attached comes by the watch or with the answer to a status update, whichever is first. */
+/** Mounts newly attached volumes. The change arrives by the watch or in a status update response, whichever is first. */
 function mountAttached(state: KubeletState, before: Node | undefined, ctx: Context): void {
   const [old, now] = [before?.status, state.node?.status];
   if (old?.volumesAttached === now?.volumesAttached && old?.volumesInUse === now?.volumesInUse) return;

@@ -1,5 +1,5 @@
-// The node's lease in kube-node-lease, its heartbeat (models component-helpers apimachinery/lease): an idle node costs
-// its renewal every ten seconds.
+// The node's heartbeat Lease in kube-node-lease (models component-helpers apimachinery/lease). An idle node costs one renewal every ten
+// seconds.
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Lease, Status } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -18,7 +18,7 @@ const LEASE_SECONDS = 40;
 const LEASE_NAMESPACE = 'kube-node-lease';
 const LEASE_TIMER: NodeTimer = { type: 'node-timer', what: 'lease' };
 
-/** Heartbeats have a client of their own that no rate limit holds back. */
+/** Heartbeats use a separate client with no rate limit. */
 const heartbeats = new WeakMap<Identity, Identity>();
 export function heartbeat(state: KubeletState): Identity {
   const { identity } = state.client;
@@ -50,7 +50,6 @@ function leaseObject(state: KubeletState, ctx: Context): Lease {
   };
 }
 
-/** Renews the lease. */
 export function onLeaseTimer(state: KubeletState, ctx: Context): void {
   ctx.after(LEASE_RENEW_US + ctx.random.below(LEASE_JITTER_US), LEASE_TIMER);
   if (!state.registered) return;

@@ -1,4 +1,4 @@
-// What the kubelet writes into its log, in klog's form. The real one says far more; here are troubles, and what a reader looks for.
+// The kubelet's log, in klog format. Only errors and commonly searched lines are written, far fewer than by the real kubelet.
 import { klogLine } from '../../../base/klog.ts';
 import type { Severity } from '../../../base/klog.ts';
 import { goQuote } from '../../../go/format.ts';
@@ -7,7 +7,7 @@ import { runtimeId } from '../../wire/actors.ts';
 import type { JournalEntry } from '../../wire/machine.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
-/** Its process after every start of the machine: it is one of the first programs. */
+/** The kubelet starts early in boot, so it always has the same low PID. */
 export const KUBELET_PID = 812;
 
 /** `text`: the message in quotes, and its `key="value"` pairs. */
@@ -20,7 +20,7 @@ export function log(state: KubeletState, severity: Severity, source: string, tex
   ctx.send(runtimeId(state.nodeName), entry);
 }
 
-/** The sync of a pod has failed; it is tried again later. */
+/** Logs a failed pod sync, which is retried later. */
 export function logSyncError(state: KubeletState, { pod: { metadata }, uid }: PodWorker, error: string, ctx: Context): void {
   const text = `"Error syncing pod, skipping" err=${goQuote(error)} pod="${metadata.namespace}/${metadata.name}" podUID="${uid}"`;
   log(state, 'E', 'pod_workers.go:1324', text, ctx);

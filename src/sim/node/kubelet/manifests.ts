@@ -1,4 +1,4 @@
-// Reads the manifest of a static pod and makes of it the pod that this node runs (models pkg/kubelet/config common.go).
+// Parses a static pod manifest into the pod that this node runs (models pkg/kubelet/config common.go).
 import { formatMicroTime } from '../../../base/time.ts';
 import { internalPackage, interpret, splitGroupVersion } from '../../api/decode-body.ts';
 import { decodeDocument } from '../../api/decode.ts';
@@ -17,7 +17,7 @@ const CONFIG_HASH = 'kubernetes.io/config.hash';
 export const CONFIG_SOURCE = 'kubernetes.io/config.source';
 export const CONFIG_SEEN = 'kubernetes.io/config.seen';
 const UID_DIGITS = 32;
-/** Static pods stay where their node has problems. */
+/** Static pods tolerate all NoExecute taints. */
 const STAYS: Toleration = { operator: 'Exists', effect: 'NoExecute' };
 
 /** @param path of the file, which the pod's UID depends on */
@@ -33,7 +33,7 @@ export function readManifest(path: string, text: string, nodeName: string, unixU
   return reference === undefined ? { text, pod, problem: '' } : refuse(`static pods may not reference ${reference}`);
 }
 
-/** The pod as it is written, or why it is none. */
+/** Returns the decoded pod, or an error message. */
 function decode(text: string): Partial<Pod> | string {
   const read = readYaml(text);
   if (!read.ok) return read.message;
@@ -50,8 +50,8 @@ function decode(text: string): Partial<Pod> | string {
 }
 
 /**
- * applyDefaults: the pod gets a name of this node's own, and a UID that changes with what is written. One that stands in the file,
- * because somebody has copied it from the API, is not taken: another pod may have it.
+ * Models applyDefaults: adds the node name to the pod's name and derives the UID from the manifest. A UID in the file, for example one
+ * copied from the API, is ignored because another pod may have it.
  */
 function placed(pod: Pod, path: string, nodeName: string, unixUs: number): Pod {
   const { name = '', namespace = 'default', annotations } = pod.metadata;

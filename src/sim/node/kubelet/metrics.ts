@@ -1,5 +1,5 @@
-// The kubelet's metrics, in Prometheus' text form: /metrics, /metrics/resource (models collectors/resource_metrics.go) and
-// /metrics/cadvisor. Of the real ones those are here that the simulated node knows.
+// The kubelet's metrics in Prometheus text format: /metrics, /metrics/resource (models collectors/resource_metrics.go) and
+// /metrics/cadvisor. Only metrics for which the simulated node has data are included.
 import { metricText } from '../../../base/prometheus.ts';
 import type { Sample } from '../../../base/prometheus.ts';
 import { value } from '../../api/quantity.ts';

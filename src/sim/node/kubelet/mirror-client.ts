@@ -1,4 +1,4 @@
-// Makes and deletes the mirrors of static pods (models pkg/kubelet/pod mirror_client.go, and tryReconcileMirrorPods).
+// Creates and deletes mirror pods (models pkg/kubelet/pod mirror_client.go, and tryReconcileMirrorPods).
 import type { Pod } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -11,7 +11,7 @@ import { log } from './log.ts';
 import { adoptMirror, isMirrored } from './mirror-pods.ts';
 import type { KubeletState, StaticPod } from './state.ts';
 
-/** Each sync of a static pod sees to it that the API has its mirror. Other pods have none. */
+/** Ensures on each sync that a static pod has a mirror pod. Does nothing for other pods. */
 export function reconcileMirror(state: KubeletState, key: string, ctx: Context): void {
   const known = state.staticPods.get(key);
   if (!known?.pod || known.isAsked || isMirrored(known) || state.client.informers.get('pods')?.synced !== true) return;
@@ -54,7 +54,7 @@ function change({ staticPods }: KubeletState, key: string, part: Partial<StaticP
   if (known) staticPods.set(key, { ...known, ...part });
 }
 
-/** Returns whether the API server has done it; what it has refused is tried again with the next regular sync. */
+/** Returns whether the request succeeded. A rejected request is retried on the next periodic sync. */
 export function onMirrorAnswer(
   state: KubeletState,
   kind: 'mirror-create' | 'mirror-delete',

@@ -1,4 +1,4 @@
-// What stands for static pods in the API: their mirrors, in which the kubelet reports their status.
+// Mirror pods represent static pods in the API, and carry the status that the kubelet reports for them.
 import type { Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -11,12 +11,12 @@ export function isMirror({ metadata }: ApiObject): boolean {
   return metadata.annotations?.[mirrorAnnotation] !== undefined;
 }
 
-/** Whether a file on this machine says that the pod runs here. */
+/** Whether the pod comes from a manifest file on this node. */
 export function isStatic({ staticPods }: KubeletState, pod: Pod): boolean {
   return staticPods.get(keyOf(pod))?.pod?.metadata.uid === pod.metadata.uid;
 }
 
-/** Whether the API has the mirror that a static pod should have; one of an earlier version of its file is none. */
+/** Whether the static pod has an up-to-date mirror pod. A mirror of an earlier manifest does not count. */
 export function isMirrored({ pod, mirror }: StaticPod = ORPHAN): boolean {
   return (
     pod !== undefined &&
@@ -25,13 +25,13 @@ export function isMirrored({ pod, mirror }: StaticPod = ORPHAN): boolean {
   );
 }
 
-/** A pod as the API has it (TranslatePodUID); undefined for a static pod without its mirror. */
+/** Returns the pod's API object (TranslatePodUID), or undefined for a static pod that has no mirror pod. */
 export function inApi({ staticPods }: KubeletState, { key, pod }: Readonly<PodWorker>): Pod | undefined {
   const known = staticPods.get(key);
   return known ? (isMirrored(known) ? known.mirror : undefined) : pod;
 }
 
-/** Takes over a version of a mirror; older ones, from a watch that lags behind, are left alone. */
+/** Stores a newer version of a mirror pod. Ignores stale versions from a lagging watch. */
 export function adoptMirror({ staticPods }: KubeletState, mirror: Pod): void {
   const known = staticPods.get(keyOf(mirror)) ?? ORPHAN;
   if (Number(mirror.metadata.resourceVersion) > Number(known.mirror?.metadata.resourceVersion ?? 0))

@@ -1,4 +1,4 @@
-// The Node object of a machine: what the kubelet registers, and what it reports from then on.
+// Builds the Node object that the kubelet registers, and the status that it reports.
 import { formatTime } from '../../../base/time.ts';
 import type { Node, NodeCondition, NodeStatus, NodeSystemInfo } from '../../api/generated/types.ts';
 import {
@@ -52,7 +52,7 @@ function uuidOf(text: string): string {
   return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-8${digits.slice(17, 20)}-${digits.slice(20, 32)}`;
 }
 
-/** Changes with every start of the machine. */
+/** Returns the boot ID, which changes on every boot. */
 export function bootIdOf(nodeName: string, startedUs: number): string {
   return uuidOf(`${nodeName} boot ${startedUs}`);
 }
@@ -85,7 +85,7 @@ function nodeLabels({ machine }: NodeArgs): Resources {
   };
 }
 
-/** The object that is POSTed when the node registers. The provider of the machine gives it its pod CIDR. */
+/** Builds the Node that is POSTed at registration. The machine's provider assigns the pod CIDR. */
 export function initialNode(state: KubeletState, unixUs: number): Node {
   const { args } = state;
   const podCidr = podCidrOf(args.index);
@@ -103,7 +103,7 @@ export function initialNode(state: KubeletState, unixUs: number): Node {
   };
 }
 
-/** Of 1.36, by which the scheduler and the API server know what pods may ask for here. */
+/** Declared node features of 1.36. They tell the scheduler and the API server which pod features this node supports. */
 const DECLARED = [
   'ExtendWebSocketsToKubelet',
   'InPlacePodLevelResourcesVerticalScaling',
@@ -117,7 +117,7 @@ type Fixed = Pick<
 >;
 const fixedParts = new WeakMap<NodeArgs, Fixed>();
 
-/** What is so for as long as the machine is what it is. A thousand kubelets report every ten seconds. */
+/** Returns the status fields that never change for a machine. Cached, because a thousand kubelets may report every ten seconds. */
 function fixedPart(args: NodeArgs): Fixed {
   let fixed = fixedParts.get(args);
   if (!fixed) {
@@ -142,7 +142,7 @@ function fixedPart(args: NodeArgs): Fixed {
   return fixed;
 }
 
-/** What somebody has written into the node's capacity that no machine has by itself can be used as a whole. */
+/** Keeps extended resources that were patched into the node's capacity, and makes them fully allocatable. */
 function withExtended(fixed: Fixed, { capacity: before = {} }: NodeStatus = {}): Fixed {
   const names = Object.keys(before).filter(isExtendedResource);
   if (names.length === 0) return fixed;
@@ -150,7 +150,7 @@ function withExtended(fixed: Fixed, { capacity: before = {} }: NodeStatus = {}):
   return { ...fixed, capacity: { ...fixed.capacity, ...extended }, allocatable: { ...fixed.allocatable, ...extended } };
 }
 
-/** Everything that the kubelet reports; `old` is the status that the API has. */
+/** Builds the full node status. `old` is the status currently in the API. */
 export function nodeStatus(state: KubeletState, old: NodeStatus | undefined, unixUs: number): NodeStatus {
   const inUse = volumesInUse(state);
   return {
@@ -186,7 +186,7 @@ const PRESSURES = [
 /** The events that announce the first three conditions. */
 export const PRESSURE_EVENTS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const;
 
-/** The CSINode belongs to the Node, so it can't be there before it. */
+/** The CSINode is owned by the Node, so it cannot be created first. */
 const noCsiNode = ({ nodeName }: KubeletState): string =>
   `failed to initialize CSINode: error updating CSINode annotation: timed out waiting for the condition; caused by: nodes ${JSON.stringify(nodeName)} not found`;
 

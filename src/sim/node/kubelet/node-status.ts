@@ -1,4 +1,4 @@
-// The node's own business with the API server: registration, status, CSINode (models kubelet_node_status.go).
+// Node registration, node status and the CSINode (models kubelet_node_status.go).
 import { extend } from '../../../base/extend.ts';
 import type { CSINode, JsonObject, Node, NodeStatus } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -28,11 +28,11 @@ const STATUS_REPORT_US = 300_000_000;
 
 const nodeTimer = (what: NodeTimer['what']): NodeTimer => ({ type: 'node-timer', what });
 
-/** systemd starts the kubelet when the runtime is up; until that answers it is asked again (updateRuntimeUp). */
+/** systemd starts the kubelet after the runtime. The kubelet polls the runtime until it responds (updateRuntimeUp). */
 const RUNTIME_FIRST_US = 500_000;
 const RUNTIME_CHECK_US = 5_000_000;
 
-/** A connection of an earlier life is given up; then the runtime is waited for. */
+/** Drops any API connection from before the restart, then waits for the runtime. */
 export function startKubelet(state: KubeletState, ctx: Context): void {
   const hello: ToApiServer = { type: 'api-connect' };
   ctx.send(API_SERVER, hello);
@@ -41,7 +41,7 @@ export function startKubelet(state: KubeletState, ctx: Context): void {
   startLease(ctx);
 }
 
-/** Asks the runtime how it is and what it holds. */
+/** Requests the runtime's status and lists its contents. */
 export function askRuntime(state: KubeletState, ctx: Context): void {
   if (state.listed) return;
   for (const [requestId, { kind }] of state.calls)
@@ -90,8 +90,8 @@ export function onRegistered(state: KubeletState, response: ApiResponse, ctx: Co
 }
 
 /**
- * The container manager starts with the Node that the API has; where there is none yet, one is made first, and its conditions
- * told. A Node that was given up gets its new status before it is registered again.
+ * Records the registration events. The container manager starts with the Node from the API. If there is none, an initial Node is built
+ * first and its conditions are recorded. A Node that was marked Unknown gets its new status before it is registered again.
  */
 function announceRegistration(state: KubeletState, node: Node, isNew: boolean, isRebooted: boolean, ctx: Context): void {
   const wasReady = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
@@ -106,8 +106,8 @@ function announceRegistration(state: KubeletState, node: Node, isNew: boolean, i
 }
 
 /**
- * What a Node that was there before its kubelet lacks: the labels and the annotation that a kubelet gives it, and the
- * provider's pod CIDR. undefined if it has all of that.
+ * Builds a patch that adds the kubelet's labels and annotation and the provider's pod CIDR to a pre-existing Node. Returns undefined if
+ * none is missing.
  */
 function reconcilePatch(state: KubeletState, { metadata: { labels = {}, annotations = {} }, spec }: Node): JsonObject | undefined {
   const { metadata, spec: own } = initialNode(state, 0);
@@ -149,7 +149,7 @@ function writeCsiNode(state: KubeletState, ctx: Context): void {
 
 // ---- status ----
 
-/** Something of the node's status changed that can wait for the next tick. */
+/** Schedules a node status update for the next tick. */
 export function requestNodeStatus(state: KubeletState, ctx: Context): void {
   const sinceUs = ctx.nowUs - state.startedUs;
   const dueUs = state.startedUs + (Math.floor(sinceUs / STATUS_TICK_US) + 1) * STATUS_TICK_US;
@@ -158,7 +158,7 @@ export function requestNodeStatus(state: KubeletState, ctx: Context): void {
   state.nodeStatusTimer = ctx.after(dueUs - ctx.nowUs, nodeTimer('status'));
 }
 
-/** The periodic report, or a tick that was asked for. */
+/** Handles the periodic report or a requested update. */
 export function onStatusTimer(state: KubeletState, ctx: Context): void {
   if (ctx.messageId === state.nodeStatusTimer) state.nodeStatusTimer = 0;
   else ctx.after(STATUS_REPORT_US, nodeTimer('status'));
@@ -172,7 +172,7 @@ const HEARTBEAT_ONLY = (status: NodeStatus): NodeStatus => ({
 
 export const isSchedulable = ({ spec }: Node): boolean => spec?.unschedulable !== true;
 
-/** Somebody has cordoned the node, or allows pods again: the kubelet says so when it works out the status. */
+/** Records an event when the node has been cordoned or uncordoned. Runs when the status is computed. */
 function announceSchedulability(state: KubeletState, ctx: Context): void {
   if (!state.node || isSchedulable(state.node) === state.isNodeSchedulable) return;
   state.isNodeSchedulable = !state.isNodeSchedulable;
@@ -204,7 +204,7 @@ export function writeNodeStatus(state: KubeletState, ctx: Context): void {
   );
 }
 
-/** What the kubelet records when one of these conditions changes, by the new status. */
+/** Event reasons for condition changes, by condition type and new status. */
 const ANNOUNCED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   MemoryPressure: { True: 'NodeHasInsufficientMemory', False: 'NodeHasSufficientMemory' },
   DiskPressure: { True: 'NodeHasDiskPressure', False: 'NodeHasNoDiskPressure' },
@@ -223,11 +223,11 @@ export function onNodeStatusWritten(state: KubeletState, response: ApiResponse, 
   state.nodeStatusInFlight = false;
   if (response.code === 200) adoptNode(state, response.body as ApiObject as Node);
   else requestNodeStatus(state, ctx);
-  // What changed while the write was under way.
+  // Readiness may have changed while the write was in flight.
   if (response.code === 200 && state.node && !sameReadiness(state, state.node)) writeNodeStatus(state, ctx);
 }
 
-/** Whether the API says of the node's readiness what the kubelet thinks. */
+/** Whether the Node's Ready condition matches the kubelet's own state. */
 export function sameReadiness(state: KubeletState, node: Node): boolean {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
   return ready === (state.runtimeTrouble === '' && state.networkTrouble === '');
@@ -237,7 +237,7 @@ export function adoptNode(state: KubeletState, node: Node): void {
   if (Number(node.metadata.resourceVersion ?? 0) >= Number(state.node?.metadata.resourceVersion ?? 0)) state.node = node;
 }
 
-/** Whether there is an answer, and when, says how the runtime is. */
+/** Requests the runtime's status. A late or missing response shows that it is unhealthy. */
 export function askStatus(state: KubeletState, ctx: Context): void {
   toRuntime(state, ctx, { type: 'cri-status', requestId: newCall(state, ctx, 'status', '', 0) });
 }
@@ -245,7 +245,7 @@ export function askStatus(state: KubeletState, ctx: Context): void {
 /** ContainerGCPeriod. */
 const GC_US = 60_000_000;
 
-/** Every minute the kubelet looks for dead containers. That is only noticed when there is no runtime that could tell of them. */
+/** Schedules container garbage collection, which runs every minute. It has a visible effect only when the runtime is down. */
 export function waitForGc(state: KubeletState, ctx: Context): void {
   ctx.after(GC_US - ((ctx.nowUs - state.startedUs) % GC_US), nodeTimer('container-gc'));
 }
@@ -257,7 +257,7 @@ export function collectContainers(state: KubeletState, ctx: Context): void {
   waitForGc(state, ctx);
 }
 
-/** Asks again when the runtime has not answered for half a minute, and says so in the node's status. */
+/** If the runtime has not responded for 30 seconds, polls it again and reports it down in the node status. */
 export function watchRuntime(state: KubeletState, ctx: Context): void {
   if (!isRuntimeSilent(state, ctx.nowUs)) return;
   askStatus(state, ctx);
@@ -275,7 +275,7 @@ function silence(state: KubeletState, { nowUs }: Context): string {
   return `[${DOWN}, PLEG is not healthy: pleg was last seen active ${formatDuration(silentUs)} ago; threshold is ${formatDuration(PLEG_US)}]`;
 }
 
-/** Takes over what is wrong with the runtime and the network ('' is nothing) and reports a change at once. */
+/** Sets the runtime and network errors ('' for none) and reports a change immediately. */
 export function setTroubles(state: KubeletState, runtime: string, network: string, ctx: Context): void {
   if (state.runtimeTrouble === runtime && state.networkTrouble === network) return;
   if (runtime !== '') log(state, 'E', 'kubelet.go:2475', `"Skipping pod synchronization" err=${goQuote(runtime)}`, ctx);

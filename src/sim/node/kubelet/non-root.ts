@@ -4,12 +4,12 @@ import { findRepository } from '../../../catalog/images/aliases.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { formatPod } from './containers.ts';
 
-/** Official images whose own user has a name and no number; the others run as root. */
+/** Official images with a non-numeric user. The other official images run as root. */
 const NAMED_USERS: Readonly<Record<string, string | undefined>> = { 'docker.io/library/memcached': 'memcache' };
 
 /**
- * Why a container that must not run as root cannot start (models verifyRunAsNonRoot); undefined if it can. Of images that
- * are not official nobody knows here as whom they run: they are let in.
+ * Returns why a runAsNonRoot container cannot start, or undefined if it can (models verifyRunAsNonRoot). Unofficial images are allowed
+ * because their user is unknown.
  */
 export function rootProblem(pod: Pod, { name, image = '', securityContext }: Container): string | undefined {
   const { runAsNonRoot, runAsUser } = { ...pod.spec?.securityContext, ...securityContext };

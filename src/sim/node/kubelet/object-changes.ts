@@ -1,6 +1,5 @@
-// ConfigMaps and Secrets that volumes hold are watched, each for itself, while a pod has it mounted. A change comes into the
-// files with the next regular sync of the pod (models the watching managers of pkg/kubelet/util/manager, and the remounts that
-// follow from each SyncPod).
+// Each ConfigMap and Secret used by a volume has its own watch while a pod mounts it. A change reaches the files on the pod's next periodic
+// sync (models the watching managers of pkg/kubelet/util/manager, and the remounts that follow from each SyncPod).
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { watchName } from './objects.ts';
@@ -22,7 +21,7 @@ function usersOf(state: KubeletState, watch: string): readonly string[] {
     .map(({ uid }) => uid);
 }
 
-/** What is in the files of an object that is gone stays there. */
+/** The files of a deleted object stay in the volume. */
 export function onObjectChange(state: KubeletState, { type, informer, object }: Change, ctx: Context): void {
   const before = state.objects.get(informer)?.object;
   if (type === 'deleted') state.objects.delete(informer);
@@ -36,7 +35,7 @@ export function onObjectChange(state: KubeletState, { type, informer, object }: 
   }
 }
 
-/** A pod is gone, and perhaps with it the last that had some object mounted. */
+/** Stops watching objects that no pod mounts any more. Called when a pod is removed. */
 export function unwatchObjects(state: KubeletState, ctx: Context): void {
   for (const name of state.client.informers.keys())
     if (name.includes('/') && usersOf(state, name).length === 0) state.client.unwatch(ctx, name);

@@ -1,5 +1,5 @@
-// Objects that pods refer to: ConfigMaps, Secrets, claims, volumes. They are read when needed and believed for a minute; those
-// whose data is in a volume are watched as long as it is mounted.
+// Cache of the objects that pods refer to: ConfigMaps, Secrets, claims and volumes. They are fetched on demand and cached for a minute.
+// Objects that back a volume are watched while it is mounted.
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { getRequest } from '../../client/requests.ts';
@@ -7,14 +7,14 @@ import type { Context } from '../../kernel/actor.ts';
 import type { CachedObject, KubeletState } from './state.ts';
 
 const FOUND_US = 60_000_000;
-/** Shorter than the first retry: what is missing is asked for again each time. */
+/** Shorter than the first retry delay, so that every retry fetches a missing object again. */
 const MISSING_US = 400_000;
 
 function keyOf(resource: string, namespace: string, name: string): string {
   return `${resource}/${namespace}/${name}`;
 }
 
-/** The informer of one object has the name under which the object is known. */
+/** A single-object informer is named after the object's cache key. */
 export const watchName = keyOf;
 
 export function watchObject(state: KubeletState, gvr: GroupVersionResource, namespace: string, name: string, ctx: Context): void {
@@ -23,7 +23,7 @@ export function watchObject(state: KubeletState, gvr: GroupVersionResource, name
     state.client.watch(ctx, { name: key, gvr, namespace, options: { fieldSelector: `metadata.name=${name}` } });
 }
 
-/** The object if it is known, else 'waiting': it was asked for, and the pod is taken up again when the answer comes. */
+/** Returns the cached object, or requests it and returns 'waiting'. The response resumes the pod's sync. */
 export function fetchObject(
   state: KubeletState,
   ctx: Context,
@@ -42,23 +42,23 @@ export function fetchObject(
   return 'waiting';
 }
 
-/** The object as it was when it was last read; undefined if it never was. */
+/** Returns the last fetched version of the object, if any. */
 export function knownObject(state: KubeletState, resource: string, namespace: string, name: string): ApiObject | undefined {
   return state.objects.get(keyOf(resource, namespace, name))?.object;
 }
 
-/** What must be read anew next time. */
+/** Evicts an object from the cache, so that the next use fetches it again. */
 export function forgetObject(state: KubeletState, resource: string, namespace: string, name: string): void {
   state.objects.delete(keyOf(resource, namespace, name));
 }
 
-/** Whether the last answer was that there is none. */
+/** Whether the last fetch returned no object. */
 export function isMissing(state: KubeletState, resource: string, namespace: string, name: string): boolean {
   const known = state.objects.get(keyOf(resource, namespace, name));
   return known !== undefined && !known.object;
 }
 
-/** Files the answer; returns the pods that waited for it. */
+/** Caches the response and returns the pods that were waiting for it. */
 export function onObject(state: KubeletState, request: ApiRequest, response: ApiResponse, ctx: Context): readonly string[] {
   const key = keyOf(request.resource, request.namespace, request.name);
   const singular = request.resource.slice(0, -1);

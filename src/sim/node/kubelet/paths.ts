@@ -1,5 +1,5 @@
-// What the kubelet's own server says of itself and of its node: health, configuration, pods, measurements (models the other half
-// of pkg/kubelet/server). Who asks comes through the API server, at nodes/NAME/proxy, or over the network.
+// The kubelet server's health, configuration, pod and stats endpoints (models the other half of pkg/kubelet/server). Requests arrive
+// through the API server at nodes/NAME/proxy, or over the network.
 import { MEDIA_TYPE } from '../../../base/prometheus.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -30,7 +30,7 @@ const NOT_ALLOWED: Answer = { status: 405, text: '405: Method Not Allowed' };
 const CHECKS = ['ping', 'log', 'syncloop'];
 const ALL_PASSED = `${CHECKS.map((name) => `[+]${name} ok\n`).join('')}healthz check passed\n`;
 
-/** Paths that tell what the kubelet knows without asking anybody. */
+/** Endpoints served from the kubelet's own state. */
 const KNOWN: Readonly<Record<string, (state: KubeletState, ctx: Context, query: string) => Answer>> = {
   '/healthz': (_state, _ctx, query) => text(parseQuery(query).has('verbose') ? ALL_PASSED : 'ok'),
   ...Object.fromEntries(CHECKS.map((name) => [`/healthz/${name}`, () => text('ok')])),
@@ -40,7 +40,7 @@ const KNOWN: Readonly<Record<string, (state: KubeletState, ctx: Context, query: 
   '/metrics': (state, ctx) => text(kubeletMetrics(state, ctx), MEDIA_TYPE),
 };
 
-/** Paths that tell what the runtime measures when they are asked. */
+/** Endpoints that fetch stats from the runtime on each request. */
 const MEASURED: Readonly<Record<string, (state: KubeletState, stats: ListContainerStatsResponse, ctx: Context) => Answer>> = {
   '/stats/summary': (state, stats, ctx) => json(statsSummary(state, stats, ctx)),
   '/metrics/resource': (state, stats) => text(resourceMetrics(state, stats), MEDIA_TYPE),
@@ -60,7 +60,7 @@ export function onHttpRequest(state: KubeletState, { requestId, method, path: as
   else toRuntime(state, { type: 'cri-list-container-stats', requestId, path }, ctx);
 }
 
-/** What was measured just now: metrics-server gets the numbers themselves, others what they have asked for. */
+/** Responds with fresh stats: raw numbers for metrics-server, and the endpoint's format for other clients. */
 export function onStats(state: KubeletState, stats: ListContainerStatsResponse, ctx: Context): void {
   const answer = MEASURED[stats.path]?.(state, stats, ctx);
   state.measured = stats;
@@ -83,7 +83,7 @@ function containerLogs(state: KubeletState, requestId: number, named: Named, que
     return refuse(404, `container ${JSON.stringify(named.container)} not found in pod ${JSON.stringify(named.pod)}`);
   try {
     const { log = WHOLE_LOG } = logOptions(parseQuery(query));
-    // What is passed on comes as a whole, and so nobody can follow.
+    // A proxied response is delivered in one piece, so `follow` is not supported.
     onServerRequest(state, { type: 'kubelet-logs', requestId, ...named, options: { ...log, follow: false } }, ctx);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
@@ -98,7 +98,7 @@ const podList = (items: readonly object[]): object => ({
   items: items.length === 0 ? null : items,
 });
 
-/** As its source has it, and which that is; the status of a static pod is known here alone. */
+/** Returns the pod as its config source has it, annotated with that source. A static pod's status is known only to the kubelet. */
 function podOf(state: KubeletState, { pod, status, addedUs }: Readonly<PodWorker>, ctx: Context): object {
   const { kind: _kind, apiVersion: _version, ...shown } = pod as Pod & { readonly kind?: string; readonly apiVersion?: string };
   if (isStatic(state, pod)) return { ...shown, status: status ?? pod.status };
@@ -107,7 +107,7 @@ function podOf(state: KubeletState, { pod, status, addedUs }: Readonly<PodWorker
   return { ...shown, metadata: { ...pod.metadata, annotations } };
 }
 
-/** What the runtime says of a pod whose sandbox is there. */
+/** Returns the runtime's view of a pod that has a ready sandbox. */
 function runningPod({ uid, pod: { metadata }, sandbox, containers }: Readonly<PodWorker>): readonly object[] {
   if (sandbox?.state !== 'SANDBOX_READY') return [];
   const running = containers.flatMap(({ name, current }) =>

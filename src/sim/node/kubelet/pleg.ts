@@ -1,6 +1,6 @@
-// What the kubelet knows of containers in the runtime (models pkg/kubelet/pleg generic.go). The real one lists them every second,
-// and those of one pod as soon as something was done for it. Here the runtime tells of each change: what a container does by itself
-// is kept back until the next list.
+// The pod lifecycle event generator (models pkg/kubelet/pleg generic.go). The real one relists all containers every second, and one pod's
+// containers right after acting on it. Here the runtime pushes each change, and changes that the kubelet did not cause are held until the
+// next relist.
 import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
 import { newCall, toRuntime } from './calls.ts';
@@ -9,33 +9,33 @@ import type { KubeletState, NodeTimer, PodWorker } from './state.ts';
 
 const RELIST_US = 1_000_000;
 
-/** Until the containers of all pods are listed again. */
+/** Returns the time until the next full relist. */
 export function untilRelistUs({ startedUs }: KubeletState, { nowUs }: Context): number {
   return RELIST_US - ((nowUs - startedUs) % RELIST_US);
 }
 
-/** A container has ended by itself: that is seen with the next list. */
+/** Queues a container's own exit, to be observed at the next relist. */
 export function exited(state: KubeletState, container: RuntimeContainer, ctx: Context): void {
   const timer: NodeTimer = { type: 'node-timer', what: 'relist' };
   if (state.exits.length === 0) ctx.after(untilRelistUs(state, ctx), timer);
   state.exits = [...state.exits, container];
 }
 
-/** Looks at the containers of one pod now. Returns whether any has changed. */
+/** Relists one pod's containers now. Returns whether any has changed. */
 export function relistPod(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const found = state.exits.filter(({ podUid }) => podUid === worker.uid);
   if (found.length > 0) state.exits = state.exits.filter(({ podUid }) => podUid !== worker.uid);
   return found.filter((container) => adoptContainer(state, worker, container, ctx)).length > 0;
 }
 
-/** Of the dead containers of one name the last is kept for its logs (MaxPerPodContainerCount). */
+/** Removes an older dead container. Only the latest of each name is kept, for its logs (MaxPerPodContainerCount). */
 function removeDead(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const containerId = worker.containers[index]?.previous?.id ?? '';
   setView(worker, index, { previous: undefined });
   toRuntime(state, ctx, { type: 'cri-remove-container', requestId: newCall(state, ctx, 'remove', worker.uid, index), containerId });
 }
 
-/** A container changed in the runtime. Returns whether the pod must be looked at. */
+/** Applies a container change from the runtime. Returns whether the pod needs a sync. */
 export function adoptContainer(state: KubeletState, worker: PodWorker, container: RuntimeContainer, ctx: Context): boolean {
   const index = worker.containers.findIndex((view) => view.name === container.name);
   const view = worker.containers[index];

@@ -1,4 +1,4 @@
-// What is to be done for a pod (models kuberuntime computePodActions): compare the spec with what runs. Pure.
+// Computes a pod's actions by comparing its spec with the running containers (models kuberuntime computePodActions). Pure.
 import type { Explanation } from '../../kernel/actor.ts';
 import { isExited, isRunning, restartsAfter, restartsOnFailure, resultOf, shouldBeRestarted, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
@@ -36,7 +36,7 @@ export function computePodActions(worker: ReadonlyWorker): PodActions {
   return withSandbox(worker, sandbox.attempt);
 }
 
-/** Everything starts anew in a new sandbox, unless nothing is left to run. */
+/** Restarts all containers in a new sandbox, unless none is left to run. */
 function withNewSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
   const { pod, containers } = worker;
   const stop: PodActions = { killPod: true, createSandbox: false, attempt, start: NOTHING, kill: NOTHING };
@@ -56,7 +56,7 @@ function withNewSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
 function withSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
   const { pod, containers } = worker;
   const kill: KillAction[] = [];
-  // Somebody wants to look around, even if the pod never gets past its init containers.
+  // Start ephemeral containers even if the pod never gets past its init containers.
   const start: number[] = [];
   containers.forEach((view, index) => {
     if (view.kind === 'ephemeral' && !view.current && !view.previous) start.push(index);
@@ -101,7 +101,9 @@ interface KillReason {
   readonly resizes?: boolean;
 }
 
-/** Why a running container must go: another image, a failed liveness or startup probe, or resources that it gets only by that. */
+/**
+ * Returns why a running container must be killed: a changed image, a failed liveness or startup probe, or a resize that needs a restart.
+ */
 function killReason(worker: ReadonlyWorker, view: ContainerView, noun: string): KillReason | undefined {
   if (view.current && specOf(worker.pod, view).image !== view.current.image)
     return { message: `${noun} ${view.name} definition changed`, reason: '', always: true };
@@ -163,7 +165,7 @@ function sidecarStep(worker: ReadonlyWorker, view: ContainerView, index: number,
 
 const NOTHING_TO_DO: PodActionsExplanation['actions'] = [{ code: 'nothing', params: {} }];
 
-/** The actions in the page's codes, in the order in which they are done. */
+/** Converts the actions to explanation codes for the UI, in execution order. */
 export function explainActions(worker: ReadonlyWorker, actions: PodActions): PodActionsExplanation {
   const list: { code: string; params: Record<string, string | number> }[] = [];
   if (actions.killPod && worker.sandbox?.state === 'SANDBOX_READY') list.push({ code: 'killPod', params: {} });
@@ -193,6 +195,6 @@ export function explainActions(worker: ReadonlyWorker, actions: PodActions): Pod
       },
     });
   }
-  // The list is kept as it is here, without the room that it has got for more.
+  // The list is retained, so copy it to drop the array's spare capacity.
   return { about: 'podActions', pod: worker.key, actions: list.length === 0 ? NOTHING_TO_DO : list.slice() };
 }

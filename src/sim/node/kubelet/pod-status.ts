@@ -134,7 +134,7 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
   return status;
 }
 
-/** The status of every container; the very object of before where nothing changed. */
+/** Returns the status of every container, reusing the previous object where nothing changed. */
 function statusesOf(worker: ReadonlyWorker, old: PodStatus): readonly StatusOf[] {
   return mapped(worker.containers, (view): StatusOf => {
     const before = old[LISTS[view.kind].status]?.find(({ name }) => name === view.name);

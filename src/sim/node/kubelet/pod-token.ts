@@ -1,5 +1,5 @@
-// The tokens of a pod's service account, which its volumes bring (models pkg/kubelet/token). They are asked for with the first
-// container in which somebody could read them, and not renewed: the API server lets those for itself live for a year.
+// Service account tokens for a pod's volumes (models pkg/kubelet/token). They are requested when the first container that can read them
+// starts. They are never renewed, because the API server extends tokens for its own audience to a year.
 import type { Container, ServiceAccountTokenProjection } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { SERVICE_ACCOUNTS } from '../../api/resources.ts';
@@ -11,7 +11,7 @@ import { resolveImage } from '../../../catalog/images/registry.ts';
 import type { KubeletState, PodTokens, PodWorker } from './state.ts';
 
 export const TOKEN_VOLUME = 'kube-api-access-';
-/** What a volume that the API server has added asks for. */
+/** The token request of the volume that the API server injects. */
 const USUAL: Asked = { audiences: [], expirationSeconds: 3607 };
 const HOUR_SECONDS = 3600;
 
@@ -31,13 +31,13 @@ const askedBy = ({ audience, expirationSeconds = HOUR_SECONDS }: ServiceAccountT
   expirationSeconds,
 });
 
-/** A token that has been asked for and come; without a projection the usual one. */
+/** Returns the fetched token for a projection, or the default token if no projection is given. */
 export function tokenOf({ tokens }: PodWorker, projection?: ServiceAccountTokenProjection): string | undefined {
   const found = tokens[keyOf(projection ? askedBy(projection) : USUAL)];
   return typeof found === 'object' ? found.text : undefined;
 }
 
-/** Whether all that a container's volumes need is there; if not, the pod is taken up again when it comes. */
+/** Whether all tokens for a container's volumes have been fetched. If not, requests them, and the response resumes the pod's sync. */
 export function hasTokens(state: KubeletState, worker: PodWorker, spec: Container, ctx: Context): boolean {
   const wanted = hasReaders(state, spec) ? wantedBy(worker, spec) : NONE;
   for (const each of wanted) if (worker.tokens[keyOf(each)] === undefined) ask(state, worker, each, ctx);
@@ -46,7 +46,7 @@ export function hasTokens(state: KubeletState, worker: PodWorker, spec: Containe
 
 const NONE: readonly Asked[] = [];
 
-/** Of an image without any programs nobody can read a file, unless what acts for it does. */
+/** An image with no programs cannot read files, unless an actor simulates it. */
 function hasReaders({ args }: KubeletState, { image = '' }: Container): boolean {
   const found = resolveImage(image, args.options);
   return 'image' in found && (found.image.bare !== true || found.image.actor !== undefined);

@@ -1,5 +1,5 @@
-// Pods of this node as the API server tells of them: admission, new workers, changes, deletions (models HandlePodAdditions,
-// HandlePodUpdates, HandlePodRemoves and the clean-up of what nobody asks for any more).
+// Handles API changes to this node's pods: admission, new workers, updates and deletions (models HandlePodAdditions, HandlePodUpdates,
+// HandlePodRemoves and orphan cleanup).
 import type { Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -29,7 +29,7 @@ export function onPodChange(state: KubeletState, change: Change, ctx: Context): 
       addPod(state, pod, ctx);
       return;
     case 'updated': {
-      // Deleted and made anew under the same name while the watch was away.
+      // The pod was deleted and recreated with the same name while the watch was disconnected.
       const before = change.old?.metadata.uid;
       if (before !== undefined && before !== uid) {
         podGone(state, before, ctx);
@@ -84,7 +84,7 @@ function newWorker(state: KubeletState, pod: Pod, ctx: Context): PodWorker {
   return state.pods.add(uid, worker);
 }
 
-/** What an earlier life of the kubelet, or of the machine, left in the runtime. */
+/** Adopts the sandboxes and containers left in the runtime from before a kubelet restart or a reboot. */
 function takeOver(worker: PodWorker, sandboxes: readonly RuntimeSandbox[], containers: readonly RuntimeContainer[]): void {
   const byAttempt = sandboxes.toSorted((a, b) => b.attempt - a.attempt);
   worker.sandbox = byAttempt[0];
@@ -126,7 +126,7 @@ export function addPod(state: KubeletState, pod: Pod, ctx: Context): void {
   rejectPod(state, worker, rejection.reason, rejection.message, ctx);
 }
 
-/** A pod that had ended before this kubelet saw it: what is left of it is taken down. */
+/** Cleans up a pod that had terminated before this kubelet saw it. */
 function addEnded(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.status = worker.pod.status;
   if (worker.sandbox?.state === 'SANDBOX_READY') {
@@ -154,7 +154,7 @@ function updatePod(state: KubeletState, pod: Pod, ctx: Context): void {
   }
   retryAfter(state, before, worker.pod, ctx);
   const gated = (pod.spec?.readinessGates ?? []).length > 0 && before !== worker.pod;
-  // Files of the downward API tell of these.
+  // Downward API files expose labels and annotations.
   const renamed =
     !sameJson(before.metadata.labels, worker.pod.metadata.labels) ||
     !sameJson(before.metadata.annotations, worker.pod.metadata.annotations);
@@ -163,7 +163,7 @@ function updatePod(state: KubeletState, pod: Pod, ctx: Context): void {
   else reconcileStatus(state, worker, ctx);
 }
 
-/** Nobody asks for the pod any more. What the API server has forgotten is ended without delay; -1: in the time that the pod has for it. */
+/** Terminates a pod that is no longer desired. A pod deleted from the API gets no grace period. Pass -1 to use the pod's own. */
 export function podGone(state: KubeletState, uid: string, ctx: Context, graceSeconds = 0): void {
   const worker = state.pods.edit(uid);
   if (!worker) return;
@@ -178,7 +178,7 @@ export function podGone(state: KubeletState, uid: string, ctx: Context, graceSec
   requestEnd(state, worker, ctx);
 }
 
-/** Sandboxes whose pods the API server does not know: they are stopped and removed. What ran there is known from its labels. */
+/** Stops and removes sandboxes whose pods the API server does not know. Their labels identify the pods. */
 export function removeOrphans(state: KubeletState, ctx: Context): void {
   for (const [uid, { sandboxes, containers }] of state.found) {
     state.found.delete(uid);

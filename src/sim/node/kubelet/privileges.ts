@@ -1,4 +1,4 @@
-// What a container's security context allows and forbids it, as the runtime is told.
+// Translates a container's security context into privileges for the runtime.
 import type { Container, Pod } from '../../api/generated/types.ts';
 import { capabilitiesOf } from '../capabilities.ts';
 import type { Privileges } from '../../wire/cri.ts';
@@ -7,7 +7,7 @@ const NOTHING: Omit<Privileges, 'user'> = {};
 /** Where the kubelet looks for profiles. */
 const SECCOMP = '/var/lib/kubelet/seccomp';
 
-/** Each pod with users of its own has as many as Linux had once. */
+/** Size of each pod's user namespace: the 16-bit UID range. */
 const USERS = 65_536;
 
 export function privilegesOf({ metadata, spec }: Pod, { securityContext }: Container): Omit<Privileges, 'user'> {

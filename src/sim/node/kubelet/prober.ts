@@ -27,14 +27,14 @@ function setProbe(worker: PodWorker, index: number, next: ProbeState): void {
   setView(worker, index, { probes: [...view.probes.filter((probe) => probe.type !== next.type), next] });
 }
 
-/** Whether the container's startup is over, as far as other probes are concerned. */
+/** Whether the startup probe, if any, has succeeded, so that the other probes may run. */
 function hasStarted(worker: Readonly<PodWorker>, view: ContainerView): boolean {
   return specOf(worker.pod, view).startupProbe === undefined || resultOf(view, 'startup') === 'success';
 }
 
 /**
- * Keeps the workers in step with the containers; to be called whenever the status was worked out. A container that is
- * started but not ready is probed for readiness at once.
+ * Reconciles the probe workers with the containers. Call it after each status computation. A container that has started but is not ready
+ * gets an immediate readiness probe.
  */
 export function syncProbes(worker: PodWorker, ctx: Context): void {
   worker.containers.forEach((view, index) => {
@@ -62,7 +62,7 @@ function syncProbe(worker: PodWorker, index: number, type: ProbeType, spec: Prob
   else if (probe.timer === 0) schedule(worker, index, probe, untilTick(worker, spec, ctx), ctx);
 }
 
-/** Tickers started when the pod was first synced. */
+/** Returns the time until the next probe. Periods are counted from the pod's first sync. */
 function untilTick(worker: Readonly<PodWorker>, spec: Probe, ctx: Context): number {
   const period = periodUs(spec);
   const since = ctx.nowUs - worker.addedUs;
@@ -122,13 +122,13 @@ function send(state: KubeletState, worker: PodWorker, view: ContainerView, spec:
   toRuntime(state, ctx, { type: 'connect', requestId, containerId, handler, port, path: spec.httpGet?.path ?? '/', timeoutSeconds });
 }
 
-/** A probe that could not be made says nothing about the container. */
+/** Records an event for a probe that could not run. The probe result does not change. */
 function errored(state: KubeletState, worker: PodWorker, view: ContainerView, type: ProbeType, problem: string, ctx: Context): void {
   const message = `${TITLES[type]} probe errored and resulted in unknown state: ${problem}`;
   containerEvent(state, ctx, worker.pod, view, 'Warning', 'Unhealthy', message);
 }
 
-/** Takes the answer to a probe. Returns the new result if it changed, with the type of the probe. */
+/** Handles a probe response. Returns the new result if it changed. */
 export function onProbeAnswer(
   state: KubeletState,
   worker: PodWorker,
@@ -168,7 +168,7 @@ function count(
     setProbe(worker, index, { ...probe, lastResult: result, resultRun });
     return undefined;
   }
-  // Failed liveness and every verdict on the startup end the probing until there is another container.
+  // After a liveness failure or any startup result, the probe is on hold until the container is replaced.
   const onHold = probe.type === 'startup' || (probe.type === 'liveness' && result === 'failure');
   if (onHold && probe.timer !== 0) ctx.cancel(probe.timer);
   setProbe(worker, index, {

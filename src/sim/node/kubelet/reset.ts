@@ -1,4 +1,4 @@
-// RestartAllContainers: a container has ended in a way after which all of its pod begin anew, in the same sandbox.
+// RestartAllContainers: a container's exit restarts all of the pod's containers in the same sandbox.
 import type { ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { FALSE } from './conditions.ts';
@@ -16,7 +16,7 @@ const STARTED: Verdict = { status: 'True', reason: 'RestartAllContainersStarted'
 
 const NO_CONTAINERS: readonly never[] = [];
 
-/** Only pods that have such a rule have the condition AllContainersRestarting. */
+/** Whether the pod has a RestartAllContainers rule. Only such pods get the AllContainersRestarting condition. */
 export function couldReset({ spec }: Pod): boolean {
   for (const list of [spec?.containers, spec?.initContainers])
     for (const { restartPolicyRules } of list ?? NO_CONTAINERS)
@@ -24,7 +24,7 @@ export function couldReset({ spec }: Pod): boolean {
   return false;
 }
 
-/** Whether a container has ended by such a rule, as the runtime has it or as the last status said. */
+/** Whether a container's exit code, in the runtime or in the last status, matches a RestartAllContainers rule. */
 function isAskedFor({ pod, containers }: ReadonlyWorker, { containerStatuses, initContainerStatuses }: PodStatus): boolean {
   return containers.some((view) => {
     const last = [containerStatuses, initContainerStatuses].flatMap((list) => list ?? []).find(({ name }) => name === view.name);
@@ -43,21 +43,21 @@ export function isResetting({ status }: ReadonlyWorker): boolean {
   return status?.conditions?.some((each) => each.type === 'AllContainersRestarting' && each.status === 'True') ?? false;
 }
 
-/** What is said of a container that was removed for that; undefined: it was not. */
+/** Returns the status of a container removed by RestartAllContainers, or undefined for any other container. */
 export function removedStatus(worker: ReadonlyWorker, old: ContainerStatus | undefined): Partial<ContainerStatus> | undefined {
   if (!old || old.state?.waiting || !couldReset(worker.pod) || !isAskedFor(worker, worker.status ?? {})) return undefined;
   return { state: WAITING, lastState: REMOVED, restartCount: old.restartCount + 1 };
 }
 
-/** A container that was removed for that is restarted, whatever its policy. */
+/** A container removed by RestartAllContainers is restarted regardless of its restart policy. */
 export const isRemoved = (reason: string | undefined): boolean => reason === RESET.reason;
 
-/** First everything must stop. */
+/** Step 1: kills all containers. */
 export function killForReset(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.containers.forEach((_, view) => killContainer(state, worker, { view, message: 'killing', reason: 'RestartAllContainers' }, ctx));
 }
 
-/** Then all containers go, with what they were before. */
+/** Step 2: removes all containers, including their previous instances. */
 export function removeForReset(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.containers.forEach(({ current, previous }, index) => {
     for (const container of [current, previous]) {

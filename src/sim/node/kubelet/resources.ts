@@ -1,5 +1,5 @@
-// Cpu and memory of containers three times over: what the API asks for, what this kubelet has allocated (`pod` of a worker
-// has it in its spec), and what the runtime was last told (actuated). They differ while a pod is resized in place. Pure.
+// Compares a container's CPU and memory in three states: desired (in the API), allocated (in the spec of the worker's `pod`) and actuated
+// (last sent to the runtime). They differ during an in-place resize. Pure.
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../api/generated/types.ts';
 import { milliValue, value } from '../../api/quantity.ts';
 import type { ContainerLimits } from '../../wire/cri.ts';
@@ -15,7 +15,7 @@ type Part = 'limits' | 'requests';
 
 export const NO_RESOURCES: ResourceRequirements = {};
 
-/** Thousandths of a cpu, or bytes; 0 is none. */
+/** Returns millicores or bytes, or 0 if unset. */
 export function amountOf(resources: ResourceRequirements | undefined, part: Part, name: Compute): number {
   const quantity = resources?.[part]?.[name];
   if (quantity === undefined) return 0;
@@ -31,7 +31,7 @@ function withResources<T extends Container | PodSpec>(of: T, resources: Resource
   return (resources === undefined ? rest : { ...rest, resources }) as T;
 }
 
-/** A pod with the resources that `allocated` has, whatever it asks for; the very pod if that is the same (UpdatePodFromAllocation). */
+/** Returns the pod with the resources of `allocated`, or the same object if they already match (UpdatePodFromAllocation). */
 export function withAllocation(pod: Pod, allocated: Pod): Pod {
   const [spec, given] = [pod.spec, allocated.spec];
   if (!spec || !given || spec === given) return pod;
@@ -49,7 +49,7 @@ export function withAllocation(pod: Pod, allocated: Pod): Pod {
   return { ...pod, spec: { ...withResources(spec, given.resources), containers, ...(spec.initContainers && { initContainers }) } };
 }
 
-/** What a container is given: where it has no limit, that of its pod is one for it too (kubelet/util GetLimits). */
+/** Returns a container's effective resources. A missing limit defaults to the pod-level limit (kubelet/util GetLimits). */
 export function resourcesFor({ spec }: Pod, { resources = NO_RESOURCES }: Container): ResourceRequirements {
   const limits = spec?.resources?.limits;
   if (!limits) return resources;
@@ -58,7 +58,7 @@ export function resourcesFor({ spec }: Pod, { resources = NO_RESOURCES }: Contai
   return { ...resources, limits: { ...resources.limits, ...Object.fromEntries(missing.map((name) => [name, limits[name] as string])) } };
 }
 
-/** What the status says that a running container has; one that does not run will get what is allocated. */
+/** Returns the resources to report in the status: actuated for a running container, otherwise allocated. */
 export function actualResources(view: ContainerView, { resources = NO_RESOURCES }: Container): ResourceRequirements {
   const actual = isRunning(view) ? view.actuated : undefined;
   if (!actual?.limits || resources.limits) return actual ?? resources;
@@ -66,7 +66,7 @@ export function actualResources(view: ContainerView, { resources = NO_RESOURCES 
   return rest;
 }
 
-/** How much more of a resource a running container is to get, its limit first: 0 when it has what is allocated. */
+/** Returns allocated minus actuated for a running container's resource, comparing the limit first. 0 if they match. */
 export function changeOf(worker: ReadonlyWorker, view: ContainerView, name: Compute): number {
   if (view.kind === 'ephemeral' || !isRunning(view) || !view.actuated) return 0;
   const resources = resourcesFor(worker.pod, specOf(worker.pod, view));
@@ -77,7 +77,7 @@ export function changeOf(worker: ReadonlyWorker, view: ContainerView, name: Comp
   );
 }
 
-/** Whether a running container must be started anew to get its new resources. */
+/** Whether a running container must restart to apply its new resources. */
 export function resizeRestarts(worker: ReadonlyWorker, view: ContainerView): boolean {
   const policies = specOf(worker.pod, view).resizePolicy ?? [];
   return policies.some(
@@ -106,7 +106,7 @@ export function resizeUpdates(worker: ReadonlyWorker): ResizeProgress['updates']
   });
 }
 
-/** What a container has when of its new resources only `name` has been set. */
+/** Returns a container's resources after only `name` has been updated. */
 export function partlyActuated(now: ResourceRequirements, next: ResourceRequirements, name: Compute): ResourceRequirements {
   const mixed = (part: Part): NonNullable<ResourceRequirements[Part]> => {
     const { [name]: _, ...rest } = now[part] ?? {};

@@ -42,7 +42,7 @@ export function onServerRequest(state: KubeletState, request: Exclude<KubeletSer
   }
 }
 
-/** What the runtime's side sends goes on to who has asked. */
+/** Forwards stream data from the runtime to the client. */
 export function onStreamPart(state: KubeletState, part: StreamPart, ctx: Context): void {
   tell(state, { ...part, type: 'kubelet-stream' }, ctx);
 }
@@ -60,7 +60,7 @@ export function toRuntime(state: KubeletState, request: StreamRequest | ListCont
 const refuse = (state: KubeletState, requestId: number, status: number, text: string, ctx: Context): void =>
   answerWith(state, requestId, { status, text }, ctx);
 
-/** Answers with one text. */
+/** Sends a complete response. */
 export function answerWith(
   state: KubeletState,
   requestId: number,
@@ -95,7 +95,10 @@ function statusOf({ worker, view }: NonNullable<Found>): ContainerStatus | undef
   return (worker.status ?? worker.pod.status)?.[LISTS[view.kind].status]?.find(({ name }) => name === view.name);
 }
 
-/** Whose log is meant (models validateContainerLogStatus): a container that waits to be started again still has that of its last run. */
+/**
+ * Selects the container instance whose log to read (models validateContainerLogStatus). A container waiting to restart serves the log of
+ * its last run.
+ */
 function logOf(
   { state, lastState, containerID }: ContainerStatus,
   names: string,
@@ -121,7 +124,7 @@ function whyItWaits(reason: string): string {
   }
 }
 
-/** A command in a container, or the streams of its own process. */
+/** Handles exec and attach. */
 function connect(state: KubeletState, request: ContainerExecRequest | ContainerAttachRequest, ctx: Context): void {
   const { requestId, namespace, pod, container, stdin, tty } = request;
   const current = find(state, namespace, pod, container)?.view.current;

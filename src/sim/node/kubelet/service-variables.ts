@@ -1,14 +1,17 @@
-// Variables that tell a container where Services are (models pkg/kubelet/envvars). Who came before the Service does not have them.
+// Service environment variables (models pkg/kubelet/envvars). Containers started before a Service was created do not get them.
 import type { Service, ServicePort } from '../../api/generated/types.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 
-/** Every pod is told of it, wherever it runs. */
+/** Every pod gets this Service's variables, regardless of its namespace. */
 const MASTER = 'default/kubernetes';
 
 const inCapitals = (name: string): string => name.replaceAll('-', '_').toUpperCase();
 
-/** Of the Services in a pod's namespace, or of the API server's alone if the pod wants no links. Worked out once until a Service changes. */
+/**
+ * Returns the variables for a namespace's Services, or only for the kubernetes Service if service links are off. Cached until a Service
+ * changes.
+ */
 export function serviceVariables(state: KubeletState, namespace: string, links: boolean): readonly Variable[] {
   const key = links ? namespace : '';
   const known = state.serviceVariables.get(key);
@@ -37,7 +40,7 @@ function variablesOf({ metadata, spec }: Service): readonly Variable[] {
   ];
 }
 
-/** As Docker's links once named them. */
+/** Builds the legacy Docker link variables. */
 function linksOf(prefix: string, address: string, { port, protocol = 'TCP' }: ServicePort, isFirst: boolean): readonly Variable[] {
   const name = `${prefix}_PORT_${port}_${protocol}`;
   const url = `${protocol.toLowerCase()}://${address}:${port}`;

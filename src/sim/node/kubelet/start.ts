@@ -49,7 +49,7 @@ export function beginStart(worker: PodWorker, queue: readonly number[]): void {
   worker.start = { queue, step: 'next', containerId: '', pullStartedUs: 0, problem: '' };
 }
 
-/** Starts what is in line until something must be waited for; true when nothing is left to start. */
+/** Starts queued containers until a step has to wait. Returns true when the queue is empty. */
 export function advanceStart(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   if (worker.start?.step === 'killing' && areKilled(worker)) killedAfterStart(state, worker, ctx);
   while (worker.start?.step === 'next') {
@@ -67,7 +67,7 @@ function setStep(worker: PodWorker, step: StartStep, containerId = worker.start?
   worker.start = extend(worker.start as StartProgress, { step, containerId });
 }
 
-/** The first container of the line is done with, well or badly. */
+/** Dequeues the first container, whether it started or failed. */
 function next(worker: PodWorker): void {
   worker.start = { queue: worker.start?.queue.slice(1) ?? [], step: 'next', containerId: '', pullStartedUs: 0, problem: '' };
 }
@@ -106,7 +106,7 @@ function startFirst(state: KubeletState, worker: PodWorker, index: number, ctx: 
   onImage(state, worker, index, ensureImage(state, worker, index, ctx), ctx);
 }
 
-/** The container cannot be started: remembered as the reason why it waits. A failed init container ends the line. */
+/** Records a start failure as the container's waiting reason. A failed init container aborts the queue. */
 function fail(state: KubeletState, worker: PodWorker, index: number, reason: string, message: string, ctx: Context): void {
   const view = setView(worker, index, { waiting: { reason, message } });
   const explanation: PodActionsExplanation = {
@@ -136,7 +136,7 @@ function onImage(state: KubeletState, worker: PodWorker, index: number, outcome:
   }
 }
 
-/** Whether an answer is for what the worker is waiting for now. */
+/** Whether a response matches the worker's current container and step. */
 function isExpected(worker: PodWorker, index: number, step: StartStep): boolean {
   return worker.start?.queue[0] === index && worker.start.step === step;
 }
@@ -146,7 +146,7 @@ export function imageStatusAnswered(state: KubeletState, worker: PodWorker, call
   onImage(state, worker, call.view, onImageStatus(state, worker, call, response.image, response.error, ctx), ctx);
 }
 
-/** A pull ended; its pod may be gone by now, but the next pull must begin all the same. */
+/** Handles a finished pull. The next pull must start even if this pod is gone. */
 export function pullAnswered(state: KubeletState, call: Call, response: PullImageResponse, ctx: Context): PodWorker | undefined {
   const job = nextPull(state, ctx);
   if (response.image) rememberImage(state, response.image, ctx);
@@ -156,7 +156,7 @@ export function pullAnswered(state: KubeletState, call: Call, response: PullImag
   return worker;
 }
 
-/** Creates the container once all that its environment refers to is known. */
+/** Creates the container once all references in its environment are resolved. */
 function create(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const view = worker.containers[index] as ContainerView;
   const spec = specOf(worker.pod, view);
@@ -230,7 +230,7 @@ function containerConfig(
   };
 }
 
-/** Lists the container's declared ports. A stand-in also listens where its probes look. */
+/** Lists the container's declared ports. A stand-in image also listens on its probe ports. */
 function namedPorts(spec: Container): readonly number[] {
   const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? [];
   if (!pulledImage(spec.image ?? '').isStandIn) return declared;
@@ -249,7 +249,7 @@ function hostnameOf({ nodeName }: KubeletState, pod: Pod): string {
   return setHostnameAsFQDN && subdomain !== '' ? `${hostname}.${subdomain}.${pod.metadata.namespace}.svc.${CLUSTER_DOMAIN}` : hostname;
 }
 
-/** Whose processes a container sees beside its own: all of the pod, or those of the container that somebody debugs. */
+/** Returns the PID namespace that a container shares: the host's, the pod's, or that of an ephemeral container's target. */
 function processesSeenBy({ spec }: Pod, view: ContainerView): ContainerConfig['seesProcessesOf'] {
   if (spec?.hostPID) return HOST;
   if (spec?.shareProcessNamespace) return 'pod';
@@ -258,7 +258,7 @@ function processesSeenBy({ spec }: Pod, view: ContainerView): ContainerConfig['s
 
 const USUAL_MESSAGE: TerminationMessage = { path: TERMINATION_LOG, orLog: false };
 
-/** Nearly all containers have the same. */
+/** Nearly all containers use the defaults, so they share one object. */
 function terminationMessageOf({ terminationMessagePath: path = TERMINATION_LOG, terminationMessagePolicy }: Container): TerminationMessage {
   const orLog = terminationMessagePolicy === 'FallbackToLogsOnError';
   return path === TERMINATION_LOG && !orLog ? USUAL_MESSAGE : { path, orLog };
@@ -281,7 +281,7 @@ export function createAnswered(state: KubeletState, worker: PodWorker, call: Cal
   const view = worker.containers[call.view] as ContainerView;
   if (response.error) {
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${response.error.message}`);
-    // What its variables want from a file is read on the runtime's side.
+    // The runtime reads variables from env files, so their errors are reported here.
     const reason = response.error.code === 'FailedPrecondition' ? 'CreateContainerConfigError' : 'CreateContainerError';
     fail(state, worker, call.view, reason, response.error.message, ctx);
     return;
@@ -318,7 +318,7 @@ function started(worker: PodWorker, index: number): void {
   next(worker);
 }
 
-/** @param response undefined: a sleep is over */
+/** @param response undefined if a sleep hook finished */
 export function postStartAnswered(
   state: KubeletState,
   worker: PodWorker,
@@ -342,7 +342,7 @@ export function postStartAnswered(
   killContainer(state, worker, { view: index, message: 'FailedPostStartHook', reason: '' }, ctx);
 }
 
-/** The container whose hook has failed is gone. */
+/** Fails the start once the container whose postStart hook failed has been killed. */
 function killedAfterStart(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const { queue, problem } = worker.start as StartProgress;
   worker.kills = [];

@@ -13,8 +13,8 @@ import { CowRecords } from './cow-records.ts';
 import type { Owned } from './cow-records.ts';
 
 /**
- * Where a pod worker is. The first seven belong to one SyncPod, in its order; `synced` and `waiting` are between two of
- * them; the last three follow each other when the pod ends.
+ * A pod worker's phase. The first seven are the steps of one SyncPod, in order. `synced` and `waiting` fall between syncs. The last three
+ * are the steps of termination.
  */
 export type WorkerPhase =
   | 'mountingVolumes'
@@ -32,7 +32,7 @@ export type WorkerPhase =
 
 export type ProbeType = 'startup' | 'liveness' | 'readiness';
 
-/** One probe worker. `result` is what the results manager holds for the container; undefined: nothing yet. */
+/** One probe worker. `result` is the cached probe result, or undefined if there is none yet. */
 export interface ProbeState {
   readonly type: ProbeType;
   readonly containerId: string;
@@ -41,7 +41,7 @@ export interface ProbeState {
   readonly resultRun: number;
   readonly onHold: boolean;
   readonly timer: TimerId;
-  /** The call under way, 0 if none. */
+  /** ID of the pending call, or 0. */
   readonly call: number;
 }
 
@@ -53,7 +53,7 @@ export interface BackoffEntry {
 
 export type ContainerKind = 'init' | 'sidecar' | 'container' | 'ephemeral';
 
-/** What the worker knows of one container of the pod. Immutable. */
+/** The worker's state for one container of the pod. Immutable. */
 export interface ContainerView {
   readonly name: string;
   readonly kind: ContainerKind;
@@ -62,20 +62,20 @@ export interface ContainerView {
   /** The latest container in the runtime, and the one before it. */
   readonly current: RuntimeContainer | undefined;
   readonly previous: RuntimeContainer | undefined;
-  /** The resources that the runtime was last told for it. */
+  /** The resources last sent to the runtime. */
   readonly actuated: ResourceRequirements | undefined;
   /** Why it could not be started last time: the kubelet's reason cache. */
   readonly waiting: { readonly reason: string; readonly message: string } | undefined;
   readonly restartBackoff: BackoffEntry | undefined;
   readonly pullBackoff: BackoffEntry | undefined;
-  /** What the last failed pull said, for the message of the back-off. */
+  /** The last pull error, used in the back-off message. */
   readonly pullError: string;
   readonly probes: readonly ProbeState[];
 }
 
 export type VolumePhase = 'pending' | 'waitingForAttach' | 'staging' | 'publishing' | 'mounted' | 'unpublishing' | 'unmounted';
 
-/** By their path in the volume; the content of some is not known. */
+/** File contents by path within the volume. Undefined if the content is unknown. */
 export type VolumeFiles = Readonly<Record<string, string | undefined>>;
 
 /** A volume of a pod. `driver` is set for volumes of CSI drivers only. Immutable. */
@@ -88,7 +88,7 @@ export interface VolumeView {
   readonly uniqueName: string;
   readonly pvName: string;
   readonly readOnly: boolean;
-  /** What the kubelet itself has written into it. */
+  /** Files that the kubelet has written to the volume. */
   readonly written: VolumeFiles | undefined;
 }
 
@@ -102,7 +102,7 @@ export type StartStep =
   | 'postStart'
   | 'killing';
 
-/** The container that a SyncPod is starting, and those behind it, as positions in `containers`. Immutable. */
+/** The container that a SyncPod is starting and those queued after it, as indexes into `containers`. Immutable. */
 export interface StartProgress {
   readonly queue: readonly number[];
   readonly step: StartStep;
@@ -132,25 +132,25 @@ export interface PodWorker extends Owned {
   readonly key: string;
   /** The newest version that the kubelet has seen, with the resources that it has allocated. */
   pod: Pod;
-  /** The same as the API has it: another object only while it asks for other resources. */
+  /** The pod as it is in the API. It differs from `pod` only while it requests different resources. */
   desired: Pod;
-  /** Conditions of that: the node has no room yet; the containers do not have it yet. */
+  /** Resize conditions. Pending: the node has no room yet. In progress: not yet applied to the containers. */
   resizePending: PodCondition | undefined;
   resizeInProgress: PodCondition | undefined;
   resize: ResizeProgress | undefined;
-  /** Of its service account. */
+  /** Service account tokens. */
   tokens: PodTokens;
   /** Deleted from the API while it was still running here. */
   gone: boolean;
   phase: WorkerPhase;
   /** A sync is under way. */
   busy: boolean;
-  /** Sync again when the one under way is done, and containers were listed after it. */
+  /** Sync again after the current sync and the relist that follows it. */
   pending: boolean;
-  /** End the pod as soon as the step under way is answered. */
+  /** Terminate the pod as soon as the current step completes. */
   endRequested: boolean;
   syncError: boolean;
-  /** All that it had to do is done: the next sync takes it down. */
+  /** The pod has run to completion. The next sync tears it down. */
   finished: boolean;
   /** Earliest time at which a back-off of this sync ends; 0: no back-off. */
   backoffUntilUs: number;
@@ -172,7 +172,7 @@ export interface PodWorker extends Owned {
   kills: KillProgress[];
   /** Seconds that override the grace period (pods that are gone); -1: none. */
   graceOverride: number;
-  /** Why the kubelet itself has failed the pod; whatever its containers did, that is what the status says. */
+  /** Why the kubelet failed the pod. In the status, this overrides the containers' results. */
   failure:
     | {
         readonly reason: string;
@@ -180,7 +180,7 @@ export interface PodWorker extends Owned {
         /** Not its own fault: the node was short of something. */ readonly isDisruption?: boolean;
       }
     | undefined;
-  /** The status manager's status: what the API shall say. */
+  /** The status manager's cached status, to be written to the API. */
   status: PodStatus | undefined;
 }
 
@@ -213,7 +213,7 @@ export type CallKind =
   | 'prepare-claims'
   | 'unprepare-claims';
 
-/** A call to another part of the node that is not answered yet. `detail` is the probe type, the volume's name or the driver's. */
+/** A pending call to another node component. `detail` is the probe type, the volume name or the driver name. */
 export interface Call {
   readonly kind: CallKind;
   readonly uid: string;
@@ -232,26 +232,25 @@ export interface PullJob {
   readonly queuedUs: number;
 }
 
-/** A file of the folder for static pods, as it was read last; `pod` is undefined if there is a `problem`. */
+/** A static pod manifest file, as last read. `pod` is undefined if there is a `problem`. */
 export interface Manifest {
   readonly text: string;
   readonly pod: Pod | undefined;
   readonly problem: string;
 }
 
-/** What is known of a static pod. Immutable. */
+/** The state of a static pod. Immutable. */
 export interface StaticPod {
-  /** As its file has it, and the file's name; undefined: the file is gone. */
+  /** The pod from the manifest, or undefined if the file was deleted. */
   readonly pod: Pod | undefined;
   readonly file: string;
-  /** What stands for it in the API. */
   readonly mirror: Pod | undefined;
-  /** The API server has been asked to make or delete that, and has not answered yet. */
+  /** A request to create or delete the mirror pod is in flight. */
   readonly isAsked: boolean;
   readonly waitsUntilUs: number;
 }
 
-/** What the kubelet fetched for a pod: an object, or what was wrong. */
+/** The result of fetching an object for a pod: the object or an error. */
 export interface CachedObject {
   readonly object: ApiObject | undefined;
   readonly problem: string;
@@ -264,20 +263,20 @@ export interface StagedDevice {
   readonly driver: string;
   readonly handle: string;
   readonly users: readonly string[];
-  /** Target paths at which an earlier life of the kubelet published it, and that no pod worker has taken over. */
+  /** Target paths published before the kubelet restarted that no pod worker has adopted. */
   readonly inherited?: readonly string[];
 }
 
-/** A claim to devices that pods of this node use, and the drivers that have yet to prepare it. */
+/** A ResourceClaim used by pods on this node, and the drivers that have yet to prepare it. */
 export interface PreparedClaim {
   readonly reference: DeviceClaimReference;
   readonly drivers: readonly string[];
   readonly awaits: readonly string[];
-  /** Uids of pods; the first one had it prepared. */
+  /** Pod UIDs. The first pod triggered the preparation. */
   readonly users: readonly string[];
 }
 
-/** What the kubelet asks the API server for, to be told apart when the answer comes. */
+/** Tags an API request so that its response can be dispatched. */
 export interface KubeletTag {
   readonly kind:
     | 'register'
@@ -305,7 +304,7 @@ export interface KubeletState {
   readonly args: NodeArgs;
   /** --cluster-dns. */
   readonly clusterDns: string;
-  /** By namespace; '' for pods that want no links. */
+  /** By namespace. The key '' is for pods with service links disabled. */
   readonly serviceVariables: LazyMap<string, readonly Variable[]>;
   readonly client: ApiClient<KubeletTag>;
   readonly recorder: EventRecorder;
@@ -317,13 +316,13 @@ export interface KubeletState {
   startedUs: number;
   bootId: string;
   node: Node | undefined;
-  /** The runtime has told what it holds: the kubelet can begin. */
+  /** The initial list from the runtime has arrived, so the kubelet can start. */
   listed: boolean;
   registered: boolean;
   registerTries: number;
-  /** Empty when ready; else the runtime's and the network's trouble, in the kubelet's words. */
+  /** The runtime error, worded as the kubelet reports it. Empty when ready, as is `networkTrouble`. */
   runtimeTrouble: string;
-  /** Since when the runtime has been silent, if it is called down. */
+  /** When the runtime stopped responding, if it is considered down. */
   runtimeLostUs: number;
   networkTrouble: string;
   runtimeVersion: string;
@@ -333,21 +332,21 @@ export interface KubeletState {
   nodeStatusDueUs: number;
   nodeStatusSentUs: number;
   nodeStatusInFlight: boolean;
-  /** What was last told of it. */
+  /** The value last reported in an event. */
   isNodeSchedulable: boolean;
   /** metadata.resourceVersion and uid of the lease; '' when it is not known. */
   lease: { readonly resourceVersion: string; readonly creationTimestamp: string; readonly uid: string } | undefined;
-  /** Containers that have ended since all were listed. */
+  /** Containers that have exited since the last relist. */
   exits: readonly RuntimeContainer[];
   /** Pulls in their order; the first is under way. */
   pulls: readonly PullJob[];
-  /** Pods whose status shall be written, with the reason for it; one write at a time. */
+  /** Pods whose status needs writing, with the message that caused it. One write is in flight at a time. */
   readonly statusQueue: LazyMap<string, MessageId>;
   statusInFlight: string;
-  /** Pods whose resize waits for room, in the order in which they get it. */
+  /** Pods with a pending resize, in retry order. */
   pendingResizes: readonly string[];
   resizeTimer: TimerId;
-  /** When the node is no longer short of something; 0 when it is not. */
+  /** Timers that clear each pressure condition. 0 if the condition is not set. */
   pressures: Readonly<Record<Pressure, TimerId>>;
   /** When the image garbage collector first sees an image (microseconds of virtual time), by the image's reference. */
   imagesSeenUs: ReadonlyMap<string, number>;
@@ -355,19 +354,19 @@ export interface KubeletState {
   /** Pods that wait for an object. */
   readonly objectWaiters: LazyMap<string, readonly string[]>;
   readonly devices: LazyMap<string, StagedDevice>;
-  /** Claims to devices, by `namespace/name`. */
+  /** ResourceClaims by `namespace/name`. */
   readonly claims: LazyMap<string, PreparedClaim>;
-  /** Drivers of devices that are gone: when what they have published is deleted, and how long to wait if that fails. */
+  /** For each disconnected DRA driver: the timer that deletes its ResourceSlices, and the retry delay if that fails. */
   readonly wipes: LazyMap<string, { readonly timer: TimerId; readonly retryUs: number }>;
-  /** Files of static pods by name, and when all are read again; 0 when nothing has changed. */
+  /** Static pod manifests by file name, and the timer for rereading them all (0 if nothing has changed). */
   readonly manifests: LazyMap<string, Manifest>;
   manifestsTimer: TimerId;
   /** By `namespace/name`. */
   readonly staticPods: LazyMap<string, StaticPod>;
   housekeepingTimer: TimerId;
-  /** What this kubelet has tried to start so far. */
+  /** Counts of start attempts. */
   started: Started;
-  /** The last answer of the runtime to what containers use. */
+  /** The latest container stats from the runtime. */
   measured: ListContainerStatsResponse | undefined;
   /** Requests that came over the network. */
   readonly visitors: LazyMap<number, Visitor>;
@@ -449,16 +448,16 @@ export interface WipeTimer {
 }
 export type KubeletTimer = PodTimer | ProbeTimer | NodeTimer | StatusRetryTimer | WipeTimer;
 
-/** By what was asked; the text is undefined if there is none to be had. */
+/** Tokens by request key. The text is undefined if no token could be obtained. */
 export type PodTokens = Readonly<Record<string, { readonly text: string | undefined } | 'asked' | undefined>>;
 
-/** A request that waits for its answer. Immutable. */
+/** A pending network request to the kubelet's server. Immutable. */
 export interface Visitor {
-  /** The network plugin that has brought it, and its number there. */
+  /** The network plugin that delivered the request, and its request ID there. */
   readonly from: ActorId;
   readonly requestId: number;
   readonly asked: HttpAsked;
   readonly isSecure: boolean;
-  /** What has come of the answer. */
+  /** The response body so far. */
   readonly text: string;
 }

@@ -1,5 +1,5 @@
-// Static pods: what the files in the kubelet's own folder say runs here, whether the API server can be reached or not (models
-// pkg/kubelet/config file.go, and what pod workers and HandlePodCleanups do for such pods).
+// Static pods run from the kubelet's manifest directory, whether or not the API server is reachable (models pkg/kubelet/config file.go, and
+// how pod workers and HandlePodCleanups treat such pods).
 import type { Pod } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
 import { keyOf } from '../../api/meta.ts';
@@ -18,22 +18,22 @@ import type { KubeletState, NodeTimer, PodTimer, PodWorker, StaticPod } from './
 import { writeLater } from './status-manager.ts';
 import { requestSync } from './sync.ts';
 
-/** fileCheckFrequency: then all files are read again, whatever inotify has told. */
+/** fileCheckFrequency: the interval for rereading all files, regardless of inotify events. */
 const LIST_US = 20_000_000;
 /** housekeepingPeriod. */
 const HOUSEKEEPING_US = 2_000_000;
-/** A pod waits for an earlier one of its name to end, and looks again after the back-off of pod workers. */
+/** A pod waits for an earlier pod of the same name to terminate, and rechecks after the pod worker back-off. */
 const BACKOFF_US = 10_000_000;
 const BACKOFF_JITTER_US = 5_000_000;
-/** The regular sync of a pod. */
+/** A pod's periodic sync interval. */
 const RESYNC_US = 60_000_000;
 const RESYNC_JITTER_US = 30_000_000;
 
 const pathOf = (file: string): string => `/${STATIC_PODS}/${file}`;
 
-/** The machine tells what is in the folder: each file that has changed is taken by itself. */
+/** Handles a listing of the manifest directory, processing each changed file separately. */
 export function onManifestsFound(state: KubeletState, { files }: ManifestsFound, ctx: Context): void {
-  // What is there when the kubelet starts comes again behind the list of what runs.
+  // At startup, the listing is sent again after the runtime's initial list.
   if (!state.listed) return;
   const gone = [...state.manifests.keys()].filter((file) => files[file] === undefined);
   const changed = Object.keys(files).filter((file) => files[file] !== state.manifests.get(file)?.text);
@@ -56,7 +56,7 @@ export function onManifestsFound(state: KubeletState, { files }: ManifestsFound,
   keepHouse(state, ctx);
 }
 
-/** All files together: of two with a pod of the same name the last counts, and one that cannot be read has none any more. */
+/** Processes all manifests together. If two define the same pod name, the last wins. An unreadable file loses its pod. */
 export function listManifests(state: KubeletState, ctx: Context): void {
   state.manifestsTimer = 0;
   const wanted = new Map<string, { readonly file: string; readonly pod: Pod }>();
@@ -69,7 +69,7 @@ export function listManifests(state: KubeletState, ctx: Context): void {
   keepHouse(state, ctx);
 }
 
-/** There is another pod under a name, or none any more: what runs under it is ended. */
+/** Sets or clears the desired static pod for a name, and terminates the pod it replaces. */
 function want(state: KubeletState, key: string, file: string, pod: Pod | undefined, ctx: Context): void {
   const before = state.staticPods.get(key);
   const uid = pod?.metadata.uid;
@@ -84,7 +84,7 @@ function workerOf(state: KubeletState, key: string): Readonly<PodWorker> | undef
   return [...state.pods.values()].find((worker) => worker.key === key);
 }
 
-/** Starts pods that no longer have to wait, and deletes the mirrors of those that have ended. Comes back while some are on their way. */
+/** Starts pods that no longer have to wait and deletes the mirrors of terminated pods. Reschedules itself until all have settled. */
 export function keepHouse(state: KubeletState, ctx: Context): void {
   let isSettled = true;
   for (const [key, each] of state.staticPods) if (!settle(state, key, each, ctx)) isSettled = false;
@@ -108,7 +108,7 @@ function settle(state: KubeletState, key: string, { pod, mirror, isAsked, waitsU
 
 // ---- mirrors ----
 
-/** The worker of a static pod that is to run. */
+/** Returns the worker of a desired static pod. */
 function staticWorker({ pods, staticPods }: KubeletState, key: string): PodWorker | undefined {
   return pods.edit(staticPods.get(key)?.pod?.metadata.uid ?? '');
 }

@@ -1,7 +1,6 @@
-// The status manager: keeps what each pod's status shall be, writes it to the API server one pod after the other, and
-// deletes a pod from the API when it has ended here (models pkg/kubelet/status status_manager.go). What changes while a
-// write is under way goes out with the next one. The real one reads the pod before each write; here its newest version
-// is known from the watch and from the last answer.
+// The status manager caches each pod's status, writes statuses to the API server one at a time, and deletes a pod from the API once it has
+// terminated (models pkg/kubelet/status status_manager.go). Changes made during a write go out with the next one. The real one reads the
+// pod before each write. Here the latest version comes from the watch and the last response.
 import { formatTime } from '../../../base/time.ts';
 import type { ContainerStatus, Pod, PodStatus } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -23,7 +22,7 @@ import { podStatusPatch } from './status-patch.ts';
 /** A failed write is tried again with the next sync of all statuses. */
 const SYNC_PERIOD_US = 10_000_000;
 
-/** Works the status out anew and puts it in line for writing if it changed. */
+/** Recomputes the status and queues a write if it changed. */
 export function refreshStatus(state: KubeletState, worker: PodWorker, ctx: Context, podIsTerminal = false): PodStatus {
   const status = generatePodStatus(worker, internalIpOf(state.args.index), formatTime(ctx.unixUs), podIsTerminal);
   setPodStatus(state, worker, status, ctx);
@@ -36,7 +35,7 @@ export function setPodStatus(state: KubeletState, worker: PodWorker, status: Pod
   queueStatus(state, worker.uid, ctx);
 }
 
-/** OnPodSandboxReady: this one condition is told at once, before any image is pulled; the address comes with the next status. */
+/** Models OnPodSandboxReady: reports PodReadyToStartContainers before any image is pulled. The pod IP follows in the next status. */
 export function sandboxReady(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const { status } = worker;
   if (!status) return;
@@ -47,7 +46,7 @@ export function sandboxReady(state: KubeletState, worker: PodWorker, ctx: Contex
   setPodStatus(state, worker, { ...status, ...(conditions && { conditions }) }, ctx);
 }
 
-/** SetContainerStartup: a container has started, or has not in time. What follows from that comes with the next sync. */
+/** Models SetContainerStartup: records whether the startup probe succeeded. The next sync acts on the result. */
 export function setStarted(state: KubeletState, worker: PodWorker, index: number, started: boolean, ctx: Context): void {
   const { status } = worker;
   const view = worker.containers[index];
@@ -57,7 +56,7 @@ export function setStarted(state: KubeletState, worker: PodWorker, index: number
   setPodStatus(state, worker, { ...status, [list]: statuses }, ctx);
 }
 
-/** The pod was refused: it fails without ever having run. */
+/** Fails a pod that was rejected at admission and never ran. */
 export function rejectPod(state: KubeletState, worker: PodWorker, reason: string, message: string, ctx: Context): void {
   const { qosClass } = worker.pod.status ?? {};
   setPodStatus(
@@ -78,7 +77,7 @@ export function rejectPod(state: KubeletState, worker: PodWorker, reason: string
 
 const LOST = { reason: 'ContainerStatusUnknown', message: 'The container could not be located when the pod was terminated', exitCode: 137 };
 
-/** TerminatePod: nothing of the pod is left here, so nothing of it may look alive. */
+/** Models TerminatePod: nothing of the pod remains on the node, so its containers are reported as terminated. */
 export function terminateStatus(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const status = worker.status;
   if (status) {
@@ -100,7 +99,7 @@ export function terminateStatus(state: KubeletState, worker: PodWorker, ctx: Con
 
 const wasStarted = ({ state, lastState }: ContainerStatus): boolean => !state?.waiting || lastState?.terminated !== undefined;
 
-/** Whether its containers could have run, as far as the API server has heard (hasPodInitialized). */
+/** Whether the pod's containers could have run, according to its API status (hasPodInitialized). */
 function wasInitialized({ spec, status }: Pod): boolean {
   const [last, lastStatus] = [spec?.initContainers?.at(-1), status?.initContainerStatuses?.at(-1)];
   if (!last || status?.containerStatuses?.some(wasStarted)) return true;
@@ -113,7 +112,7 @@ export function queueStatus(state: KubeletState, uid: string, ctx: Context): voi
   writeNext(state, ctx);
 }
 
-/** Writes the status of the first pod in line that has one, unless a write is under way. */
+/** Writes the status of the first queued pod that has one, unless a write is in flight. */
 function writeNext(state: KubeletState, ctx: Context): void {
   for (const [uid, cause] of state.statusQueue) {
     if (state.statusInFlight !== '') return;
@@ -146,7 +145,7 @@ function write(state: KubeletState, worker: PodWorker, status: PodStatus, ctx: C
   }
 }
 
-/** A pod may only look ended when its containers are; and what has ended is not ready. */
+/** Withholds a terminal phase until the containers have stopped, and marks a terminal pod as not ready. */
 function mergedStatus(worker: ReadonlyWorker, api: PodStatus, status: PodStatus, now: string): PodStatus {
   const couldRun = worker.phase !== 'unmounting' && worker.phase !== 'terminated' && worker.phase !== 'rejected';
   if (isTerminal(status.phase) && !isTerminal(api.phase) && couldRun) {
@@ -166,7 +165,7 @@ function canBeDeleted(worker: ReadonlyWorker): boolean {
   return pod.metadata.deletionTimestamp !== undefined && isTerminal(pod.status?.phase) && (phase === 'terminated' || phase === 'rejected');
 }
 
-/** Takes over a newer version of the pod; older ones, from a watch that lags behind, are left alone. */
+/** Stores a newer version of the pod. Ignores stale versions from a lagging watch. */
 export function adoptVersion(worker: PodWorker, pod: Pod): void {
   if (Number(pod.metadata.resourceVersion ?? 0) <= Number(worker.pod.metadata.resourceVersion ?? 0)) return;
   worker.desired = pod;
@@ -193,12 +192,12 @@ export function onPodDeleted(state: KubeletState, uid: string, response: ApiResp
   state.statusInFlight = '';
   const worker = state.pods.edit(uid);
   if (worker && response.code !== 200 && response.code !== 404) writeLater(worker, ctx);
-  // There is nothing more to say about it.
+  // No further status needs to be written for this pod.
   else if (worker) worker.status = undefined;
   writeNext(state, ctx);
 }
 
-/** With the next sync of all statuses, if nothing new is written before. */
+/** Schedules a write for the next periodic status sync, unless a newer status is written first. */
 export function writeLater(worker: PodWorker, ctx: Context): void {
   const timer: StatusRetryTimer = { type: 'status-retry', uid: worker.uid };
   if (worker.statusTimer === 0) worker.statusTimer = ctx.after(SYNC_PERIOD_US, timer);
@@ -211,7 +210,7 @@ export function onStatusRetry(state: KubeletState, uid: string, ctx: Context): v
   queueStatus(state, uid, ctx);
 }
 
-/** Somebody else changed what the kubelet owns (needsReconcile): it is put right with the next sync of all statuses. */
+/** If another writer changed kubelet-owned fields, restores them on the next periodic status sync (needsReconcile). */
 export function reconcileStatus(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const own = worker.status?.conditions;
   const api = worker.pod.status?.conditions;

@@ -10,8 +10,8 @@ type Members = Readonly<Record<string, unknown>>;
 type AnyCondition = PodCondition | NodeCondition;
 
 /**
- * Members that `next` has otherwise than `old`, but for the conditions. Of what the kubelet no longer says the API server keeps what
- * it has, except for a reason or a message.
+ * Returns the fields that differ between `old` and `next`, excluding conditions. Fields absent from `next` keep their API value, except
+ * reason and message.
  */
 function changedMembers(old: Members, next: Members): Record<string, Json> | undefined {
   let changes: Record<string, Json> | undefined;
@@ -44,7 +44,7 @@ function changedConditions(old: readonly AnyCondition[] | undefined, next: reado
   }
   for (const type of RESIZE_CONDITIONS)
     if (findCondition<AnyCondition>(old, type) && !findCondition<AnyCondition>(next, type)) changed.push({ $patch: 'delete', type });
-  // A list that has grown has room for sixteen more, and this one is kept with its message.
+  // The list is retained with its message, so copy it to drop the array's 16 spare slots.
   return changed.length === 0 ? undefined : changed.slice();
 }
 
@@ -64,7 +64,7 @@ function isEmpty(object: object): boolean {
   return true;
 }
 
-/** Addresses are merged by `ip`: one that the pod no longer has (its sandbox was made anew) must be taken away. */
+/** podIPs is merged by `ip`, so an old IP must be deleted explicitly after the sandbox is recreated. */
 function replaceAddresses(status: Record<string, Json>, old: PodStatus, next: PodStatus): void {
   const addresses = (next.podIPs ?? []).map(({ ip }) => ({ ip }));
   const gone = (old.podIPs ?? []).filter(({ ip }) => !addresses.some((address) => address.ip === ip));
@@ -82,7 +82,7 @@ export function podStatusPatch(uid: string, old: PodStatus, next: PodStatus): Js
   return isEmpty(status) ? undefined : { metadata: { uid }, status };
 }
 
-/** Patch of a node's status from what was last seen to what is so now; undefined when nothing differs. */
+/** Builds a patch from the last seen node status to the current one. Returns undefined if they are equal. */
 export function nodeStatusPatch(old: NodeStatus, next: NodeStatus): JsonObject | undefined {
   const status = changedMembers(old as unknown as Members, next as unknown as Members) ?? {};
   withConditions(status, old.conditions, next.conditions);

@@ -1,5 +1,5 @@
-// Limits on local storage: the sizeLimit of an emptyDir, and limits of ephemeral-storage, which are kept by eviction alone (models
-// localStorageEviction of the eviction manager).
+// Local storage limits: emptyDir sizeLimit and ephemeral-storage limits. Both are enforced only by eviction (models localStorageEviction of
+// the eviction manager).
 import type { Pod } from '../../api/generated/types.ts';
 import { formatQuantity, parseQuantity, value } from '../../api/quantity.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
@@ -7,7 +7,6 @@ import type { PodStorage } from '../../wire/machine.ts';
 
 const STORAGE = 'ephemeral-storage';
 
-/** Whether it matters what a pod writes. */
 export function hasStorageLimits({ spec }: Pod): boolean {
   return (
     spec?.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) === true ||
@@ -18,8 +17,8 @@ export function hasStorageLimits({ spec }: Pod): boolean {
 const shown = (quantity: string | number): string => formatQuantity(parseQuantity(String(quantity)));
 
 /**
- * How much an emptyDir in memory holds (models CalculateEmptyDirMemorySize): what all pods may use, what the pod may if all its
- * containers have limits, or its own limit, whichever is least.
+ * Returns the size of a memory-backed emptyDir (models CalculateEmptyDirMemorySize): the minimum of node allocatable, the pod's memory
+ * limit if every container has one, and sizeLimit.
  */
 export function memoryVolumeBytes({ spec }: Pod, sizeLimit: string | number | undefined, allocatable: string | number): number {
   const limits = (spec?.containers ?? []).map(({ resources }) => value(resources?.limits?.['memory'] ?? 0));
@@ -27,7 +26,7 @@ export function memoryVolumeBytes({ spec }: Pod, sizeLimit: string | number | un
   return Math.min(...[value(allocatable), podBytes, value(sizeLimit ?? 0)].filter((bytes) => bytes > 0));
 }
 
-/** Which limit a pod has passed, as the event of its eviction says it; undefined if none. */
+/** Returns the eviction message for the limit that the pod exceeds, or undefined if there is none. */
 export function passedLimit({ spec }: Pod, { volumes, containers }: PodStorage): string | undefined {
   for (const { name, emptyDir } of spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit;

@@ -1,11 +1,11 @@
-// /stats/summary: what the node, its pods and their containers use (models pkg/kubelet/server/stats summary.go).
+// /stats/summary: resource usage of the node, its pods and their containers (models pkg/kubelet/server/stats summary.go).
 import { formatTime } from '../../../base/time.ts';
 import { value } from '../../api/quantity.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerStats, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
-/** A pod and what was measured of its running containers. */
+/** A pod and the stats of its running containers. */
 export interface MeasuredPod {
   readonly worker: Readonly<PodWorker>;
   readonly containers: readonly ContainerStats[];
@@ -39,7 +39,7 @@ export function statsSummary(state: KubeletState, stats: ListContainerStatsRespo
   const time = formatTime(stats.unixUs);
   const windowUs = stats.unixUs - (before?.unixUs ?? stats.unixUs);
   const known = new Map(before?.containers.map((each) => [each.container.id, each.cpuNs]));
-  /** How busy they were since the last measurement: nobody knows that of the first one. */
+  /** CPU usage is a rate since the previous sample, so it is 0 for the first one. */
   const usageOf = (now: MachineStats, cpuNsBefore: number, limitBytes = 0): object => ({
     cpu: {
       time,

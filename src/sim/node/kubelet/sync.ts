@@ -1,6 +1,6 @@
-// The pod worker: one sync after another, each the real SyncPod in its order (status, network, volumes, sandbox,
-// containers), then SyncTerminatingPod and SyncTerminatedPod when the pod ends. A sync that waits for an answer is
-// nothing but the worker's phase; `advance` takes it up again.
+// The pod worker runs one sync at a time, in the order of the real SyncPod (status, network, volumes, sandbox, containers), then
+// SyncTerminatingPod and SyncTerminatedPod on termination. A sync that waits for a response is stored as the worker's phase, and `advance`
+// resumes it.
 import { parseTime } from '../../../base/time.ts';
 import type { PodStatus, RuntimeClass } from '../../api/generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
@@ -35,7 +35,7 @@ import { refreshStatus, sandboxReady, terminateStatus } from './status-manager.t
 import { writeVolumes } from './volume-files.ts';
 import { areMounted, mountPending, mountSoon } from './volumes.ts';
 
-/** A failed sync is tried again after this, or when its back-off ends; never later than the regular resync. */
+/** A failed sync is retried after ERROR_BACKOFF_US or when its back-off ends, but no later than the periodic resync. */
 const NO_LABELS: Readonly<Record<string, string>> = {};
 const ERROR_BACKOFF_US = 10_000_000;
 const RESYNC_US = 60_000_000;
@@ -52,7 +52,7 @@ export function requestSync(state: KubeletState, worker: PodWorker, ctx: Context
   else sync(state, worker, ctx, again);
 }
 
-/** Containers were listed. What is new asks for a sync, also if one has waited for the list: then there are two. */
+/** Handles a relist. A change triggers a sync in addition to any that was waiting for the relist, so two may run. */
 export function listed(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const hasNews = relistPod(state, worker, ctx);
   if (hasEnded(worker)) advance(state, worker, ctx);
@@ -115,7 +115,7 @@ function pastDeadline(state: KubeletState, worker: PodWorker, status: PodStatus,
   return true;
 }
 
-/** A pod that has come to its end by itself is taken down after the next list of containers, as every sync waits for one. */
+/** Tears down a completed pod after the next relist, since every sync waits for one. */
 function finished(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.finished) {
     end(state, worker, ctx, 'podFinished');
@@ -127,7 +127,7 @@ function finished(state: KubeletState, worker: PodWorker, ctx: Context): void {
   requeueAfter(worker, untilRelistUs(state, ctx), ctx);
 }
 
-/** Each status that is made of a pod after its deadline has its event. */
+/** Records a DeadlineExceeded event for each status generated after the deadline. */
 function noteDeadline(state: KubeletState, { failure, pod }: PodWorker, ctx: Context): void {
   if (failure?.reason === DEADLINE_EXCEEDED) podEvent(state, ctx, pod, 'Normal', DEADLINE_EXCEEDED, failure.message);
 }
@@ -136,7 +136,7 @@ function enter(worker: PodWorker, phase: WorkerPhase): void {
   worker.phase = phase;
 }
 
-/** The reconciler's turn for a pod that waits for its volumes. */
+/** Runs the volume reconciler for a pod that is waiting for its volumes. */
 export function mountNow(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.phase !== 'mountingVolumes') return;
   const problem = mountPending(state, worker, ctx);
@@ -151,7 +151,7 @@ export function mountNow(state: KubeletState, worker: PodWorker, ctx: Context): 
   advance(state, worker, ctx);
 }
 
-/** Goes on with what the worker is at, if what it waited for is there. */
+/** Resumes the worker's current phase if the step it was waiting for has completed. */
 export function advance(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.endRequested && !hasEnded(worker) && isBetweenSteps(worker)) {
     end(state, worker, ctx, 'podDeleted');
@@ -191,7 +191,7 @@ export function advance(state: KubeletState, worker: PodWorker, ctx: Context): v
   }
 }
 
-/** A sync that is to be given up waits for the call under way, as the runtime cannot be interrupted. */
+/** Whether the sync can be cancelled now. A runtime call cannot be interrupted, so a pending one must finish first. */
 function isBetweenSteps(worker: PodWorker): boolean {
   if (worker.phase === 'startingContainers')
     return (
@@ -204,7 +204,7 @@ function isBetweenSteps(worker: PodWorker): boolean {
   return worker.phase === 'mountingVolumes';
 }
 
-/** Volumes are there: find out what is to be done, and begin. */
+/** Computes and starts the pod's actions once its volumes are mounted. */
 function act(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (isResetting(worker)) {
     enter(worker, 'killingContainers');
@@ -233,7 +233,7 @@ function act(state: KubeletState, worker: PodWorker, ctx: Context): void {
   carryOut(state, worker, actions, ctx);
 }
 
-/** What was unwanted is gone: the rest of the actions, worked out anew from what is left. */
+/** Recomputes and runs the remaining actions after the unwanted containers have been killed. */
 function proceed(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.kills = [];
   if (isResetting(worker)) {
@@ -262,7 +262,7 @@ function carryOut(state: KubeletState, worker: PodWorker, actions: PodActions, c
 
 // ---- sandbox ----
 
-/** Devices come first: what fails there is told, and tried again with the regular resync. */
+/** Prepares devices before the sandbox. A failure is reported, and retried on the periodic resync. */
 function hasDevices(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const preparation = prepareClaims(state, worker, ctx);
   if (typeof preparation === 'object') devicesFailed(state, worker, preparation.problem, ctx);
@@ -310,7 +310,7 @@ function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, 
   });
 }
 
-/** What the pod's RuntimeClass names; '' for the usual one, undefined while the class is read. */
+/** Returns the handler of the pod's RuntimeClass: '' for the default, or undefined while the class is being fetched. */
 function runtimeHandler(state: KubeletState, { pod, uid }: PodWorker, ctx: Context): string | undefined {
   const name = pod.spec?.runtimeClassName ?? '';
   if (name === '') return '';
@@ -348,7 +348,7 @@ export function sandboxCreated(state: KubeletState, worker: PodWorker, response:
   carryOut(state, worker, actions, ctx);
 }
 
-/** In a new sandbox everything begins anew. */
+/** Init containers run again in a new sandbox. */
 function forgetInitContainers(worker: PodWorker): void {
   worker.containers.forEach((view, index) => {
     if ((view.kind === 'init' || view.kind === 'sidecar') && view.current)
@@ -399,7 +399,7 @@ function finish(state: KubeletState, worker: PodWorker, ctx: Context, retryUs = 
     return;
   }
   if (worker.pending && worker.syncError) requeueAfter(worker, untilRelistUs(state, ctx), ctx);
-  // The pod is looked at as soon as something was done for it.
+  // Relist the pod immediately after acting on it.
   else if (worker.pending) listed(state, worker, ctx);
   else if (worker.syncError || retryUs > 0) requeue(worker, retryUs, ctx);
 }
@@ -415,9 +415,9 @@ function requeueAfter(worker: PodWorker, delayUs: number, ctx: Context): void {
   worker.requeueTimer = ctx.after(delayUs, timer);
 }
 
-// ---- the end of a pod ----
+// ---- pod termination ----
 
-/** Ends the pod as soon as the step under way allows it; asked again, a shorter grace period takes effect. */
+/** Terminates the pod as soon as the current step allows. A repeated call can shorten the grace period. */
 export function requestEnd(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.phase === 'terminating') {
     const seconds = worker.graceOverride >= 0 ? worker.graceOverride : worker.pod.metadata.deletionGracePeriodSeconds;
@@ -451,11 +451,11 @@ function end(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDele
   advance(state, worker, ctx);
 }
 
-/** The last status; then SyncTerminatedPod, which waits for a list of containers, and the volumes. */
+/** Writes the final status, then runs SyncTerminatedPod, which waits for a relist, and unmounts the volumes. */
 function stopped(state: KubeletState, worker: PodWorker, ctx: Context): void {
   relistPod(state, worker, ctx);
   stopProbes(state, worker, ctx);
-  // Before the API server hears of the end, and others may get the devices.
+  // Unprepare first: once the API server sees the pod terminated, its devices may be reallocated.
   if (unprepareClaims(state, worker.uid, ctx)) return;
   enter(worker, 'unmounting');
   refreshStatus(state, worker, ctx, true);
@@ -470,7 +470,7 @@ function stopped(state: KubeletState, worker: PodWorker, ctx: Context): void {
   unmounted(state, worker, ctx);
 }
 
-/** What needs no driver is unmounted together. */
+/** Unmounts all volumes that have no CSI driver at once. */
 export function unmounted(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.volumes = worker.volumes.map((volume) => (volume.uniqueName === '' ? { ...volume, phase: 'unmounted' } : volume));
   advance(state, worker, ctx);
@@ -487,7 +487,7 @@ function terminated(state: KubeletState, worker: PodWorker, ctx: Context): void 
   terminateStatus(state, worker, ctx);
 }
 
-/** A pod that has ended here and that the API server no longer has: its sandboxes are removed with their containers. */
+/** Removes the sandboxes and containers of a terminated pod that has been deleted from the API. */
 export function removePod(state: KubeletState, worker: Readonly<PodWorker>, ctx: Context): void {
   state.pods.delete(worker.uid);
   unwatchObjects(state, ctx);

@@ -1,4 +1,4 @@
-// Kernel parameters that a pod may set: those that cannot disturb other pods (models pkg/kubelet/sysctl). None is allowed beyond them.
+// Safe sysctls, which cannot affect other pods (models pkg/kubelet/sysctl). All others are forbidden.
 import type { Pod } from '../../api/generated/types.ts';
 import type { Rejection } from './admission.ts';
 

@@ -1,4 +1,4 @@
-// Who asks the kubelet's own server over the network, and not through the API server.
+// Requests that reach the kubelet's server over the network rather than through the API server.
 import type { Context } from '../../kernel/actor.ts';
 import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
@@ -6,17 +6,17 @@ import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
 import type { KubeletStream } from '../../wire/streams.ts';
 import type { KubeletState, Visitor } from './state.ts';
 
-/** The numbers of visitors begin where the API server, which numbers its own requests, never comes. */
+/** These request IDs start far above the ones that the API server assigns, so they never collide. */
 const FIRST = 2 ** 40;
 
-/** Returns the number under which the request is answered. */
+/** Registers a request and returns the ID to respond with. */
 export function receiveVisitor(state: KubeletState, { requestId, secure = false }: NetConnect, asked: HttpAsked, ctx: Context): number {
   const id = FIRST + state.nextCallId++;
   state.visitors.set(id, { from: ctx.from, requestId, asked, isSecure: secure, text: '' });
   return id;
 }
 
-/** A part of the answer; the visitor gets it as a whole. */
+/** Buffers part of a response. The client receives it in one piece. */
 export function answerVisitor(state: KubeletState, visitor: Visitor, part: KubeletStream, ctx: Context): void {
   const body = visitor.text + part.text;
   if (!part.done) {

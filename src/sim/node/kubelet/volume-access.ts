@@ -1,4 +1,4 @@
-// Whose the files of a volume are, and who may do what with them (models SetVolumeOwnership and the modes of projected files).
+// Ownership and permissions of volume files (models SetVolumeOwnership and the modes of projected files).
 import type { KeyToPath, Pod, Volume } from '../../api/generated/types.ts';
 import type { Access, Mount } from '../../wire/files.ts';
 
@@ -12,17 +12,17 @@ function groupedFolder(mode: number, fsGroup: number | undefined): Access {
   return { uid: 0, gid: fsGroup ?? 0, mode: fsGroup === undefined ? mode : mode | SETGID };
 }
 
-/** @param isWritten the kubelet writes what is in it */
+/** @param isWritten whether the kubelet writes the volume's contents */
 export function volumeAccess(pod: Pod, volume: Volume | undefined, isWritten: boolean): VolumeAccess {
   const fsGroup = pod.spec?.securityContext?.fsGroup;
   if (!volume || volume.hostPath) return NOTHING;
-  // What is in memory has the mode of a new tmpfs.
+  // A memory-backed emptyDir has the default tmpfs mode.
   if (volume.emptyDir) return { top: groupedFolder(volume.emptyDir.medium === 'Memory' ? 0o1777 : 0o777, fsGroup) };
   if (!isWritten) return fsGroup === undefined ? NOTHING : { top: groupedFolder(0o775, fsGroup) };
   return { top: groupedFolder(volume.configMap ? 0o777 : 0o1777, fsGroup), accesses: accessesOf(pod, volume) };
 }
 
-/** By path; '' for those without a mode of their own. */
+/** Returns permissions by path. The key '' is the default for files without their own mode. */
 function accessesOf(pod: Pod, { configMap, secret, downwardAPI, projected }: Volume): Readonly<Record<string, Access>> {
   const fsGroup = pod.spec?.securityContext?.fsGroup;
   const access = (mode: number, uid = 0): Access => ({ uid, gid: fsGroup ?? 0, mode: fsGroup === undefined ? mode : mode | 0o440 });
@@ -43,7 +43,7 @@ function accessesOf(pod: Pod, { configMap, secret, downwardAPI, projected }: Vol
   };
 }
 
-/** Whom all containers run as, if the pod says so: he alone may read the tokens of the service account. */
+/** Returns the runAsUser shared by all containers, if any. Only that user may read the service account tokens. */
 function commonUser({ spec }: Pod): number | undefined {
   const users = new Set(spec?.containers.map(({ securityContext }) => securityContext?.runAsUser ?? spec.securityContext?.runAsUser));
   return users.size === 1 ? [...users][0] : undefined;

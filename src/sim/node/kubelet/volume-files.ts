@@ -1,5 +1,5 @@
-// Where a container finds the volumes of its pod, and what the kubelet itself writes into some of them: ConfigMaps, Secrets, the
-// downward API, the service account's token.
+// A container's volume mounts, and the files that the kubelet writes to volumes: ConfigMaps, Secrets, the downward API and the service
+// account token.
 import type {
   ConfigMap,
   Container,
@@ -35,10 +35,10 @@ import { setVolume } from './volumes.ts';
 
 const NO_VOLUMES: readonly Volume[] = [];
 const NO_MOUNTS: readonly Mount[] = [];
-/** By mount path and namespace: what containers have in which nobody can read a token. */
+/** Shared mounts for containers that cannot read a token, by mount path and namespace. */
 const tokenMounts = new Map<string, readonly Mount[]>();
 
-/** @param valueOfName for the variables of the container: subPathExpr may name them */
+/** @param valueOfName looks up the container's variables, for subPathExpr */
 export function mountsOf(
   state: KubeletState,
   worker: PodWorker,
@@ -65,7 +65,7 @@ function tokenMountsAt(mountPath: string, worker: PodWorker): readonly Mount[] {
   return mounts;
 }
 
-/** Files that stay as they are while the container lives. */
+/** Builds a mount whose files do not change for the life of the container. */
 function mountOfFiles(containerPath: string, subPath: string, files: VolumeFiles): Mount {
   return {
     containerPath,
@@ -87,7 +87,7 @@ function mountOf(
   const part = subPathExpr === undefined ? subPath : withVariables(subPathExpr, valueOfName);
   const volume = worker.pod.spec?.volumes?.find((each) => each.name === name);
   const written = volume && filesOf(state, worker, volume);
-  // The kubelet replaces such files as a whole: who has one of them mounted alone keeps the old one.
+  // The kubelet replaces these files atomically, so a subPath mount keeps the old content.
   const access = volumeAccess(worker.pod, volume, written !== undefined);
   if (written && part !== '') return { ...mountOfFiles(containerPath, part, written), ...access };
   const source = sourceOf(state, worker, name, volume);
@@ -116,7 +116,7 @@ function folderOf(uid: string, volume: Volume): string {
   return `/var/lib/kubelet/pods/${uid}/volumes/kubernetes.io~${plugin}/${volume.name}`;
 }
 
-/** The machine's name for a volume (see RuntimeState.volumes), and the part of it that the pod has. */
+/** Returns the volume's key in RuntimeState.volumes, and the pod's path within it. */
 function sourceOf(
   state: KubeletState,
   { uid, pod, volumes }: PodWorker,
@@ -135,7 +135,7 @@ function sourceOf(
   return { volume: path === undefined ? pvName : HOST, path: path ?? '', readOnly: persistentVolumeClaim?.readOnly === true };
 }
 
-/** The variables of a container that stand in files of its pod's volumes. */
+/** Returns the container's variables that are read from files in the pod's volumes (fileKeyRef). */
 export function fileVariablesOf(state: KubeletState, worker: PodWorker, { env = [] }: Container): readonly FileVariable[] {
   return env.flatMap(({ name, valueFrom }) => {
     const reference = valueFrom?.fileKeyRef;
@@ -148,7 +148,7 @@ export function fileVariablesOf(state: KubeletState, worker: PodWorker, { env = 
   });
 }
 
-// ---- what the kubelet writes ----
+// ---- files written by the kubelet ----
 
 /** Brings the files that the kubelet writes up to date, as each sync of a pod does. */
 export function writeVolumes(state: KubeletState, worker: PodWorker, ctx: Context): void {
@@ -183,7 +183,7 @@ export function referencesOf({ name, configMap, secret, projected }: Volume): re
   );
 }
 
-/** undefined: the kubelet writes nothing there, or an object is missing. */
+/** Returns undefined if the kubelet does not write this volume, or if a referenced object is missing. */
 function filesOf(state: KubeletState, worker: PodWorker, volume: Volume): VolumeFiles | undefined {
   const { name, configMap, secret, downwardAPI, projected } = volume;
   if (name.startsWith(TOKEN_VOLUME) || !(configMap ?? secret ?? downwardAPI ?? projected)) return undefined;
