@@ -11,7 +11,7 @@ import type { TokenBucket } from './rate-limiter.ts';
 import { listRequest, watchRequest } from './requests.ts';
 import type { RequestSpec } from './requests.ts';
 
-/** Who asks: a component may speak under several names (each controller has its own service account). */
+/** A client identity. One component may use several: each controller has its own service account. */
 export interface Identity {
   readonly userAgent: string;
   readonly credentials: Credentials;
@@ -27,14 +27,14 @@ export interface InformerRetry {
   readonly type: 'informer-retry';
   readonly informer: string;
 }
-/** A request that was held back may be sent now. */
+/** Timer: a delayed request may now be sent. */
 export interface RequestDue {
   readonly type: 'request-due';
 }
-/** Messages that belong to the client inside an actor; hand them all to `receive`. */
+/** Messages that an actor must pass on to its client's `receive`. */
 export type ClientMessage = FromApiServer | ClientTick | InformerRetry | RequestDue;
 
-/** `tag` is the continuation: plain data that the asker gets back with the answer. */
+/** A request and its context. `tag` is the continuation: plain data returned to the caller with the response. */
 interface Asked<T> {
   readonly spec: RequestSpec;
   readonly identity: Identity;
@@ -63,15 +63,15 @@ const REQUEST_DUE: RequestDue = { type: 'request-due' };
 const NONE: readonly never[] = [];
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
 
-/** The answer that a client makes up when none came: code 0, as a network error has no HTTP code. */
+/** Builds a synthetic response for a network error. The code is 0 because there is no HTTP status. */
 function noResponse(requestId: number, reason: string, message: string): ApiResponse {
   const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', reason, message, code: 0 };
   return { type: 'api-response', requestId, code: 0, body, warnings: NONE };
 }
 
 /**
- * The part of client-go that every component carries: requests with rate limits and timeouts, informers that LIST and
- * WATCH and recover, and the health check that finds a dead connection (HTTP/2 ping after 30 s of silence).
+ * Models the core of client-go: requests with rate limits and timeouts, informers that LIST, WATCH and recover from errors, and the health
+ * check that detects a dead connection (HTTP/2 ping after 30 s of silence).
  */
 export class ApiClient<T> {
   readonly identity: Identity;
@@ -89,14 +89,14 @@ export class ApiClient<T> {
     this.identity = identity;
   }
 
-  /** Starts an informer; its changes come out of `receive`. */
+  /** Starts an informer. `receive` returns its changes. */
   watch(ctx: Context, spec: InformerSpec): void {
     const informer = new Informer(spec);
     this.informers.set(spec.name, informer);
     this.list(ctx, informer);
   }
 
-  /** Ends an informer: the resource is gone. What it knew is forgotten without a word. */
+  /** Stops the informer of a removed resource. Its cache is dropped without delete events. */
   unwatch(ctx: Context, name: string): void {
     const informer = this.informers.get(name);
     if (!informer) return;
@@ -169,7 +169,7 @@ export class ApiClient<T> {
     return copy;
   }
 
-  /** A request that has to wait stays in this process: on the connection it would hold up those of every other identity. */
+  /** Delayed requests wait in the client. On the ordered connection they would block the requests of every other identity. */
   private sendAfter(ctx: Context, pauseUs: number, asked: Asked<T>): void {
     const { identity } = asked;
     const waitUs = Math.max(pauseUs, identity.qps > 0 ? reserveUs(this.bucket(identity), ctx.nowUs) : 0);
@@ -249,7 +249,7 @@ export class ApiClient<T> {
     return [{ kind: 'response', tag: pending.asked.tag as T, request: pending.request, response }];
   }
 
-  /** A server that says when to come back is asked again, and the caller hears only of the last attempt (rest's withRetry). */
+  /** Retries a 429 that has a Retry-After header. The caller sees only the last attempt, as with client-go's withRetry. */
   private onTooManyRequests(ctx: Context, { asked, request }: Pending<T>, response: ApiResponse): readonly ClientEvent<T>[] {
     const seconds = response.headers?.['retry-after'];
     if (seconds === undefined || asked.retries === MAX_RETRIES)
@@ -291,7 +291,7 @@ export class ApiClient<T> {
     return change ? [{ kind: 'change', change }] : NONE;
   }
 
-  /** A watch is answered with a response only when it is refused: expired (410) lists again, the rest waits. */
+  /** A watch gets a response only when it is rejected. 410 Gone relists at once; other errors back off first. */
   private onWatchRefused(ctx: Context, response: ApiResponse, name: string): readonly ClientEvent<T>[] {
     this.watches.delete(response.requestId);
     const informer = this.informers.get(name);
@@ -337,13 +337,13 @@ export class ApiClient<T> {
     return events;
   }
 
-  /** Gives up requests that have gone unanswered for too long; an informer whose LIST was lost tries again. */
+  /** Fails requests that have timed out. An informer whose LIST timed out retries. */
   private expire(ctx: Context): readonly ClientEvent<T>[] {
     const overdue = [...this.pending].filter(([, { sentUs }]) => sentUs <= ctx.nowUs - REQUEST_TIMEOUT_US);
     return overdue.flatMap(([requestId]) => this.onResponse(ctx, noResponse(requestId, 'Timeout', TIMED_OUT)));
   }
 
-  /** The server has gone: nothing that was asked will be answered, and the watches are taken up as soon as it listens again. */
+  /** Handles the server closing the connection: fails all pending requests, and informers retry until it is back. */
   private onClosed(ctx: Context): readonly ClientEvent<T>[] {
     this.pingedUs = -1;
     const unanswered = [...this.pending];
@@ -358,7 +358,7 @@ export class ApiClient<T> {
     );
   }
 
-  /** The connection is dead: open a new one and take the watches up where they were. */
+  /** Replaces a dead connection and resumes the watches from their last resourceVersion. */
   private reconnect(ctx: Context): void {
     this.pingedUs = -1;
     this.lastHeardUs = ctx.nowUs;

@@ -1,13 +1,13 @@
 import type { ApiResponse } from '../wire/api.ts';
 import { failure } from '../api/status.ts';
 
-/** The body of a refusal as a client sees it: a Status, even if the server answered in plain text. */
+/** Returns the body of an error response as a Status, even if the server answered in plain text. */
 export function statusOf({ code, body }: ApiResponse): ApiResponse['body'] {
   const { plainText } = body as { readonly plainText?: string };
   return plainText === undefined ? body : (failure(code, ...unexplained(code, plainText.trim())) as unknown as ApiResponse['body']);
 }
 
-/** Reason and message that client-go makes up for an answer that is no Status (NewGenericServerResponse). */
+/** Returns the reason and message that client-go generates for a response that is not a Status (NewGenericServerResponse). */
 function unexplained(code: number, text: string): readonly [string, string] {
   switch (code) {
     case 400:

@@ -1,5 +1,5 @@
-// Events of the newer kind, events.k8s.io/v1, which kube-scheduler writes (models client-go tools/events): a repeated
-// event becomes a series whose count is written now and then.
+// Records events.k8s.io/v1 Events, which kube-scheduler writes (models client-go tools/events). A repeated event becomes a series whose
+// count is written periodically.
 import { CowMap } from '../../base/cow-map.ts';
 import { extend } from '../../base/extend.ts';
 import { formatMicroTime } from '../../base/time.ts';
@@ -11,7 +11,7 @@ import { createRequest, patchRequest } from './requests.ts';
 import type { RequestSpec } from './requests.ts';
 
 const EVENTS_V1: GroupVersionResource = { group: 'events.k8s.io', version: 'v1', resource: 'events' };
-/** A series without a new event for this long is over; `finish` is to be called this often. */
+/** A series ends after this long without a new event. Also the interval at which to call `finish`. */
 export const SERIES_FINISH_US = 6 * 60_000_000;
 /** The count of a running series is written this often, so that the server does not expire it. */
 const REFRESH_US = 30 * 60_000_000;
@@ -23,7 +23,7 @@ export interface SeriesEventDraft {
   readonly related?: ApiObject;
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
-  /** What was being done: `Binding`, `Scheduling`, `Preempting`. */
+  /** The action taken: `Binding`, `Scheduling`, `Preempting`. */
   readonly action: string;
   readonly note: string;
 }
@@ -42,7 +42,7 @@ interface SeriesEvent {
   readonly related?: ObjectReference;
   readonly note: string;
   readonly type: string;
-  /** Not set, but Go does not leave them out: the API server would copy each event to add them. */
+  /** Unset, but Go still serializes them. Including them here saves the API server from copying each event to add them. */
   readonly deprecatedFirstTimestamp: null;
   readonly deprecatedLastTimestamp: null;
   readonly deprecatedSource: typeof NO_SOURCE;
@@ -57,23 +57,23 @@ export interface EventAttempt {
   readonly tries: number;
 }
 
-/** The recorder of one component. Its writes do not wait for each other. */
+/** The event recorder of one component. Its writes are concurrent. */
 export class SeriesRecorder {
   readonly controller: string;
   readonly instance: string;
-  /** By everything but the words: events alike in that are one series. */
+  /** Keyed by everything except the note. Events with the same key form one series. */
   private events = new CowMap<{ readonly event: SeriesEvent; readonly lastUs: number; readonly writtenUs: number }>();
   private readonly ownNanos: bigint;
   private lastNanos = 0n;
 
-  /** `default-scheduler`, `default-scheduler-control-plane`. */
+  /** Example arguments: `default-scheduler`, `default-scheduler-control-plane`. */
   constructor(controller: string, instance: string) {
     this.controller = controller;
     this.instance = instance;
     this.ownNanos = nanosOf(controller);
   }
 
-  /** What to write for an event; undefined when it is only counted. */
+  /** Records an event and returns the write to send, or undefined if it only increments a series. */
   record(draft: SeriesEventDraft, clock: EventClock): EventAttempt | undefined {
     const event = this.make(draft, clock);
     const key = keyOf(event);
@@ -88,7 +88,7 @@ export class SeriesRecorder {
     return known.event.series ? undefined : { key, spec: patchSeries(counted), tries: 0 };
   }
 
-  /** Takes the answer to an attempt; returns what to try next and after how long, undefined when it is settled. */
+  /** Handles the response to a write. Returns the retry and its delay, or undefined if there is none. */
   onAnswer(
     attempt: EventAttempt,
     code: number,
@@ -103,7 +103,7 @@ export class SeriesRecorder {
     return { attempt: { ...attempt, tries: attempt.tries + 1 }, delayUs: RETRY_US + clock.random.below(RETRY_US / 4) };
   }
 
-  /** Ends what has not happened for six minutes; returns the counts to write, of ended series and now and then of running ones. */
+  /** Ends series that have been idle for six minutes. Returns the count updates for those and for running series due for a refresh. */
   finish(clock: EventClock): readonly EventAttempt[] {
     const attempts: EventAttempt[] = [];
     for (const [key, { event, lastUs, writtenUs }] of this.events) {

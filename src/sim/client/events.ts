@@ -1,5 +1,5 @@
-// How a component tells what it did: core/v1 Events through client-go's correlator (models tools/record), which merges,
-// counts and throttles them before they reach the API server.
+// Records core/v1 Events through client-go's correlator (models tools/record), which aggregates, counts and rate-limits them before they
+// reach the API server.
 import type { Prng } from '../../base/prng.ts';
 import { formatTime } from '../../base/time.ts';
 import type { Event, ObjectReference } from '../api/generated/types.ts';
@@ -10,13 +10,13 @@ import { createRequest, patchRequest } from './requests.ts';
 import type { RequestSpec } from './requests.ts';
 import type { MessageId } from '../kernel/actor.ts';
 
-/** What happened to an object, in the words that `kubectl describe` shows. */
+/** An event to record, with the text that `kubectl describe` shows. */
 export interface EventDraft {
   readonly about: ApiObject;
   readonly type: 'Normal' | 'Warning';
   readonly reason: string;
   readonly message: string;
-  /** The part of the object that it is about: `spec.containers{web}`. */
+  /** The part of the object that the event refers to: `spec.containers{web}`. */
   readonly fieldPath?: string;
 }
 
@@ -26,28 +26,28 @@ export interface EventClock {
   readonly random: Prng;
 }
 
-/** From the tenth similar event within ten minutes on (same object, type and reason, other words) they become one. */
+/** Similar events (same object, type and reason, different message) are combined from the tenth within ten minutes. */
 const AGGREGATE_FROM = 10;
 const AGGREGATE_WITHIN_US = 600_000_000;
 /** A source may send 25 events about an object at once, then one every five minutes. */
 const SPAM_BURST = 25;
 const SPAM_REFILL_US = 300_000_000;
 const CACHE_ENTRIES = 4096;
-/** Two channels of the broadcaster; what does not fit is lost. */
+/** The combined capacity of the broadcaster's two channels. Further events are dropped. */
 const QUEUE_ENTRIES = 2000;
 const RETRY_US = 10_000_000;
 const MAX_TRIES = 12;
 
-/** Different events of one object that are told apart; its earliest are forgotten beyond. */
+/** Maximum number of distinct events tracked per object. The oldest are evicted. */
 const MOST_OBSERVATIONS = 100;
 
-/** Events of one reason; the words of the latest. */
+/** The recent messages of events with the same reason. */
 interface Aggregate {
   readonly reason: string | undefined;
   readonly messages: readonly string[];
   readonly lastUs: number;
 }
-/** An event that was sent; `message` is undefined if it stands for many with different words. */
+/** An event that was sent. `message` is undefined for a combined event. */
 interface Observation {
   readonly reason: string | undefined;
   readonly fieldPath: string | undefined;
@@ -57,8 +57,8 @@ interface Observation {
   readonly name: string;
 }
 /**
- * What is remembered of an object's events of one type. The real correlator has a cache for each of the three; events
- * of an object come together, and one look-up with one short key finds all.
+ * Correlator state for one object and event type. client-go has three caches (spam filter, aggregator, logger); one entry for all three
+ * needs only one lookup with a short key.
  */
 interface Source {
   readonly tokens: number;
@@ -67,10 +67,10 @@ interface Source {
   readonly observations: readonly Observation[];
 }
 
-/** As Go writes it, which does not leave out a time that is not set: the API server would copy each event to add it. */
+/** Go serializes an unset `eventTime` as null. Including it here saves the API server from copying each event to add it. */
 type SentEvent = Omit<Event, 'eventTime'> & { readonly eventTime: null };
 
-/** An event on its way: the first of its kind is created, later ones patch its count. */
+/** An event being sent. The first occurrence is created; repeats patch its count. */
 interface Outgoing {
   readonly event: SentEvent;
   readonly cause: MessageId;
@@ -79,14 +79,13 @@ interface Outgoing {
 }
 
 /**
- * One event source. Events leave one after the other: `next` gives the request to send, `onAnswer` takes its answer.
+ * One event source. Sends events one at a time: `next` returns the request to send, and `onAnswer` handles its response.
  *
- *     recorder.record(draft, ctx);
- *     const request = recorder.next(ctx);       // undefined: nothing to send, or one is under way
+ * Call `record`, then `next`, which returns undefined if the queue is empty or a request is in flight.
  */
 export class EventRecorder {
   readonly component: string;
-  /** The node that the source runs on; '' for components that there is one of. */
+  /** The node that the source runs on; '' for cluster-wide components. */
   readonly host: string;
   private queue: { readonly event: SentEvent; readonly cause: MessageId }[] = [];
   private sending: Outgoing | undefined;
@@ -102,8 +101,9 @@ export class EventRecorder {
   }
 
   /**
-   * Takes an event in. Cluster-scoped objects have their events in namespace default.
-   * @param cause the message because of which it is recorded: the request leaves later, maybe after others
+   * Queues an event. Events of cluster-scoped objects go to the default namespace.
+   *
+   * @param cause the message that triggered the event, kept because the request is sent later, possibly after others
    */
   record(draft: EventDraft, clock: EventClock, cause: MessageId = 0): void {
     if (this.queue.length >= QUEUE_ENTRIES) return;
@@ -128,12 +128,12 @@ export class EventRecorder {
     this.queue.push({ event, cause });
   }
 
-  /** What the request that `next` gave is sent because of; 0: not told. */
+  /** The cause of the request last returned by `next`; 0 if unknown. */
   get cause(): MessageId {
     return this.sending?.cause ?? 0;
   }
 
-  /** The next request to send; undefined while one is under way and when nothing is left. */
+  /** Returns the next request to send, or undefined if one is in flight or the queue is empty. */
   next(clock: EventClock): RequestSpec | undefined {
     if (this.waiting) return undefined;
     while (!this.sending) {
@@ -145,7 +145,7 @@ export class EventRecorder {
     return requestFor(this.sending);
   }
 
-  /** Takes the answer to the request under way. Returns how long to wait (µs) before calling `next` again: 0 at once. */
+  /** Handles the response to the request in flight. Returns the delay in µs before `next` should be called again. */
   onAnswer(code: number, clock: EventClock): number {
     const { sending } = this;
     this.waiting = false;
@@ -153,7 +153,7 @@ export class EventRecorder {
     if (code === 404 && sending.update) this.sending = { ...sending, update: false };
     else if (code !== 0 || sending.tries + 1 >= MAX_TRIES) this.sending = undefined;
     else {
-      // The server was not reached; whatever it refuses is given up at once.
+      // Only network errors are retried. An event that the server rejects is dropped.
       this.sending = { ...sending, tries: sending.tries + 1 };
       return sending.tries === 0 ? clock.random.below(RETRY_US) : RETRY_US;
     }
@@ -170,14 +170,14 @@ export class EventRecorder {
     return copy;
   }
 
-  /** `web.18a4c5d1e2f3a4b5`: nanoseconds keep the names of a fast sequence apart, as a real clock would. */
+  /** Returns a name such as `web.18a4c5d1e2f3a4b5`. The nanoseconds always increase, so events in quick succession get unique names. */
   private eventName(name: string, clock: EventClock): string {
     const nanos = BigInt(clock.unixUs) * 1000n + this.ownNanos;
     this.lastNanos = nanos > this.lastNanos ? nanos : this.lastNanos + 1n;
     return eventName(name, this.lastNanos, clock.random);
   }
 
-  /** What is sent for an event; undefined if its source has sent too many. */
+  /** Aggregates, counts and rate-limits an event. Returns undefined if the spam filter drops it. */
   private correlate(event: SentEvent, cause: MessageId, clock: EventClock): Outgoing | undefined {
     const key = sourceKey(event);
     const before = this.sources.get(key) ?? { tokens: SPAM_BURST, filledUs: clock.unixUs, aggregates: [], observations: [] };
@@ -210,7 +210,7 @@ export class EventRecorder {
     return tokens >= 1 ? { event: observed, cause, update: (observed.count ?? 1) > 1, tries: 0 } : undefined;
   }
 
-  /** Stands for similar events, in the words of the latest. */
+  /** Builds the combined event that replaces similar ones, using the latest message. */
   private combined({ apiVersion, kind, metadata, involvedObject, reason, type, source, message }: SentEvent, clock: EventClock): SentEvent {
     const time = formatTime(clock.unixUs);
     return {
@@ -249,7 +249,7 @@ function observationOf(
   return undefined;
 }
 
-/** The words of similar events of the last ten minutes, with this one's. */
+/** Returns the distinct messages of similar events from the last ten minutes, including this one. */
 function withMessage(similar: Aggregate | undefined, message: string, unixUs: number): readonly string[] {
   if (!similar || unixUs - similar.lastUs > AGGREGATE_WITHIN_US) return [message];
   return similar.messages.includes(message) ? similar.messages : [...similar.messages, message];
@@ -257,11 +257,11 @@ function withMessage(similar: Aggregate | undefined, message: string, unixUs: nu
 
 function replaced<T extends object>(list: readonly T[], old: T | undefined, next: T): readonly T[] {
   if (old) return list.with(list.indexOf(old), next);
-  // Not `[...list, next]`: such a list has room for sixteen more, and these are kept for every object.
+  // Uses concat because `[...list, next]` over-allocates by sixteen elements, and these lists are kept for every object.
   return (list.length < MOST_OBSERVATIONS ? list : list.slice(1)).concat([next]);
 }
 
-/** A reference as scheme.GetReference makes it; `fieldPath` if it is to a part of the object. */
+/** Builds a reference like scheme.GetReference. `fieldPath` selects a part of the object. */
 export function referenceTo(object: ApiObject, fieldPath?: string): ObjectReference {
   const { namespace, name, uid, resourceVersion } = object.metadata;
   const reference: { -readonly [field in keyof ObjectReference]: ObjectReference[field] } = {
@@ -276,7 +276,9 @@ export function referenceTo(object: ApiObject, fieldPath?: string): ObjectRefere
   return reference;
 }
 
-/** When within a microsecond a source speaks: two that speak of one object in the same one must not give their events one name. */
+/**
+ * Returns a per-source nanosecond offset, so that two sources reporting on one object in the same microsecond get different event names.
+ */
 export function nanosOf(source: string): bigint {
   let sum = 0;
   for (let at = 0; at < source.length; at++) sum = (sum * 31 + source.charCodeAt(at)) % 1000;
@@ -293,7 +295,7 @@ export function eventName(name: string, nanos: bigint, random: Prng): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20)}`;
 }
 
-/** Object and type, within one source: what throttling is about. A uid names an object by itself. */
+/** The spam filter key within one source: object and event type. The UID identifies the object if it has one. */
 function sourceKey({ involvedObject: { kind, namespace, name, uid, apiVersion }, type }: SentEvent): string {
   return uid ? `${uid}|${apiVersion}|${type}` : `${kind}|${namespace}|${name}|${apiVersion}|${type}`;
 }

@@ -3,15 +3,15 @@ import { keyOf } from '../api/meta.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import type { RequestOptions } from '../wire/api.ts';
 
-/** A named way to find objects: under which name, or names, an object is filed. */
+/** An index function: returns the index value or values of an object. */
 export type Indexer = (object: ApiObject) => string | readonly string[];
 
 /** What an informer watches; a constant of the component, shared by all its states. */
 export interface InformerSpec {
-  /** How its owner calls it, usually the plural. */
+  /** The name that the owner looks it up by, usually the resource's plural. */
   readonly name: string;
   readonly gvr: GroupVersionResource;
-  /** Absent: all of them. */
+  /** Absent: all namespaces. */
   readonly namespace?: string;
   readonly options?: RequestOptions;
   readonly indexers?: Readonly<Record<string, Indexer>>;
@@ -21,22 +21,22 @@ export interface Change {
   readonly type: 'added' | 'updated' | 'deleted';
   readonly informer: string;
   readonly object: ApiObject;
-  /** The object before; for 'deleted' the last one seen. */
+  /** The previous version of the object; for 'deleted', the last one cached. */
   readonly old: ApiObject | undefined;
 }
 
-/** Keys of objects by the name that they are filed under: one that changes without moving costs nothing. */
+/** Maps index values to object keys, so an update that keeps its index values needs no index change. */
 interface Index {
   readonly name: string;
   readonly indexer: Indexer;
   readonly keys: CowMultiMap<true>;
 }
 
-/** The local cache of one resource (client-go's SharedIndexInformer store): what a component believes. */
+/** The local, possibly stale cache of one resource (client-go's SharedIndexInformer store). */
 export class Informer {
   readonly spec: InformerSpec;
   phase: 'stopped' | 'listing' | 'watching' | 'waiting' = 'stopped';
-  /** The LIST or WATCH under way. */
+  /** The id of the LIST or WATCH in flight. */
   requestId = 0;
   resourceVersion = '';
   /** True after the first LIST: before it the component must not act. */
@@ -55,7 +55,7 @@ export class Informer {
     return this.objects.get(key);
   }
 
-  /** All objects filed under `value` in an index, in a deterministic order. */
+  /** Returns the objects with this index value, in a deterministic order. */
   byIndex(index: string, value: string): readonly ApiObject[] {
     const bucket = this.indexes.find(({ name }) => name === index)?.keys.bucket(value);
     if (!bucket) return NOTHING;
@@ -84,7 +84,7 @@ export class Informer {
     return { type: 'deleted', informer: this.spec.name, object, old };
   }
 
-  /** Takes over a whole LIST; returns what it changed. */
+  /** Replaces the cache with the result of a LIST and returns the changes. */
   replace(items: readonly ApiObject[]): readonly Change[] {
     const seen = new Set(items.map(keyOf));
     const gone = [...this.objects.values()].filter((object) => !seen.has(keyOf(object)));

@@ -1,4 +1,4 @@
-// Which of several instances works: whoever holds a Lease and keeps renewing it (models client-go tools/leaderelection).
+// Leader election: the instance that holds a Lease and keeps renewing it is active (models client-go tools/leaderelection).
 import type { Prng } from '../../base/prng.ts';
 import { formatMicroTime } from '../../base/time.ts';
 import type { Lease, LeaseSpec } from '../api/generated/types.ts';
@@ -23,23 +23,23 @@ interface Clock {
   readonly random: Prng;
 }
 
-/** What the owner is to do next: send a request, wait, or face that the lease is lost. */
+/** The caller's next action: send a request, wait, or stop because the lease is lost. */
 export type ElectionStep =
   | { readonly do: 'request'; readonly spec: RequestSpec }
   | { readonly do: 'wait'; readonly delayUs: number; readonly elected: boolean }
   | { readonly do: 'stop' };
 
-/** A follower waits up to 1.2 retry periods longer, so that followers don't move in step. */
+/** A follower waits up to 1.2 extra retry periods, so that followers do not retry in lockstep. */
 const JITTER = 1.2;
 
 /**
- * One candidate. Call `attempt`, then hand every answer to `onAnswer`; after a 'wait' call `attempt` again. It leads
- * while `leading`; 'stop' says that it led and could not renew in time.
+ * One candidate. Call `attempt`, then pass every response to `onAnswer`; after a 'wait', call `attempt` again. 'stop' means that it was the
+ * leader and failed to renew in time.
  */
 export class LeaderElector {
   readonly config: LeaderElectionConfig;
   leading = false;
-  /** The holder that was last seen, and when that was noticed on the own clock: leases are judged by that alone. */
+  /** The last observed Lease and the local time at which it was observed. Expiry is judged by the local clock only. */
   private observed: Lease | undefined;
   private observedUs = 0;
   private renewedUs = 0;
@@ -53,7 +53,7 @@ export class LeaderElector {
     return this.observed?.spec?.holderIdentity ?? '';
   }
 
-  /** The Lease as last seen, for the event that says who leads. */
+  /** The last observed Lease, for the LeaderElection event. */
   get lease(): ApiObject | undefined {
     return this.observed;
   }
@@ -75,7 +75,7 @@ export class LeaderElector {
         return ok ? this.won(body as Lease, clock) : this.failed(clock);
       case 'update':
         if (ok) return this.won(body as Lease, clock);
-        // Somebody else wrote it: look again before giving up.
+        // Conflict: read the Lease again before giving up.
         if (this.leading && code === 409) {
           this.step = 'get';
           return { do: 'request', spec: getRequest(LEASES, this.config.namespace, this.config.name) };

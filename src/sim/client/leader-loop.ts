@@ -4,7 +4,7 @@ import { LeaderElector } from './leader-election.ts';
 import type { ElectionStep, LeaderElectionConfig } from './leader-election.ts';
 import type { RequestSpec } from './requests.ts';
 
-/** Time for an attempt to get or renew the lease, and for the owner to give one up. */
+/** Timer that starts an attempt to acquire or renew the lease, or times one out. */
 export interface LeaseTimer {
   readonly type: 'lease-attempt' | 'lease-timeout';
   readonly attempt: number;
@@ -13,7 +13,7 @@ export type LeadershipChange = 'elected' | 'lost' | undefined;
 
 const NO_ANSWER: ApiObject = { apiVersion: 'v1', kind: 'Status', metadata: {} };
 
-/** The loop around a LeaderElector inside an actor: requests, waits and timeouts. `send` gets each request with its attempt. */
+/** Drives a LeaderElector inside an actor: requests, waits and timeouts. `send` receives each request and its attempt number. */
 export class LeaderLoop {
   readonly elector: LeaderElector;
   private attempt = 0;

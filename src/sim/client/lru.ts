@@ -1,9 +1,8 @@
 import { LazyMap } from '../../base/lazy-map.ts';
 
 /**
- * A map that forgets what has not been used for long (stands in for groupcache's lru.Cache). Two generations: what is
- * used moves to the young one; when that holds half of `size` entries, the old one is dropped and the young one becomes
- * old. Values are immutable.
+ * An approximate LRU cache, in place of groupcache's lru.Cache. Used entries move to the young generation. When that holds half of `size`
+ * entries, it replaces the old generation, which is dropped. Values are immutable.
  */
 export class Lru<V> {
   private readonly size: number;

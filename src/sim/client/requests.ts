@@ -1,7 +1,7 @@
 import type { GroupVersionResource, ApiObject } from '../api/meta.ts';
 import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 
-/** What a component asks of the API server; the client adds who asks and a number. */
+/** A request to the API server. The client adds the credentials and request id. */
 export interface RequestSpec {
   readonly verb: RequestVerb;
   readonly gvr: GroupVersionResource;
@@ -44,7 +44,7 @@ export function createRequest(gvr: GroupVersionResource, object: unknown, namesp
   return spec('create', gvr, namespace, name, object, subresource);
 }
 
-/** PUT of the object or its subresource; its resourceVersion makes it fail if somebody was faster. */
+/** PUT of the object or its subresource. Fails with a conflict if the resourceVersion is stale. */
 export function updateRequest(gvr: GroupVersionResource, object: ApiObject, subresource = ''): RequestSpec {
   return spec('update', gvr, object.metadata.namespace ?? '', object.metadata.name ?? '', object, subresource);
 }

@@ -5,7 +5,7 @@ import type { Indexer, InformerSpec } from './informer.ts';
 
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 
-/** Slices by the service that they are for. */
+/** Indexes EndpointSlices by Service. */
 export const byService: Indexer = ({ metadata: { namespace = '', labels } }) => {
   const name = labels?.[SERVICE_NAME];
   return name ? `${namespace}/${name}` : [];
@@ -13,7 +13,7 @@ export const byService: Indexer = ({ metadata: { namespace = '', labels } }) => 
 
 export const SLICES_BY_SERVICE: InformerSpec = { name: 'endpointslices', gvr: ENDPOINT_SLICES, indexers: { service: byService } };
 
-/** For who watches SLICES_BY_SERVICE. */
+/** Returns a lookup of a Service's EndpointSlices. The client must watch SLICES_BY_SERVICE. */
 export const slicesFrom =
   (client: Pick<ApiClient<unknown>, 'informer'>) =>
   (namespace: string, service: string): readonly EndpointSlice[] =>

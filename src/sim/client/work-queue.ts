@@ -2,14 +2,14 @@ import type { Context, MessageId, TimerId } from '../kernel/actor.ts';
 import { newTokenBucket, reserveUs } from './rate-limiter.ts';
 import type { TokenBucket } from './rate-limiter.ts';
 
-/** Sent to oneself by addAfter; the owner hands it back to `WorkQueue.onTimer`. */
+/** Timer set by `addAfter`. The owner passes it to `WorkQueue.onTimer`. */
 export interface QueueTimer {
   readonly type: 'queue-timer';
   readonly queue: string;
   readonly key: string;
 }
 
-/** The wait before a failed key is tried again: the first, doubling to the longest. */
+/** Retry backoff for a failed key: starts at `firstUs` and doubles up to `longestUs`. */
 export interface RetryDelays {
   readonly firstUs: number;
   readonly longestUs: number;
@@ -18,18 +18,17 @@ export interface RetryDelays {
 const DEFAULT_DELAYS: RetryDelays = { firstUs: 5_000, longestUs: 1_000_000_000 };
 
 /**
- * client-go's rate-limited work queue: a key is in line once however often it is added, is never worked on twice at
- * the same time, and comes back if it was added meanwhile. Failed keys return after 5 ms doubling to 1000 s, unless told else,
- * and all together ten a second once they are more than a hundred.
+ * client-go's rate-limited work queue. Keys are deduplicated, never processed concurrently, and requeued if added during processing. By
+ * default, failed keys back off exponentially from 5 ms to 1000 s, with an overall limit of 10 per second and a burst of 100.
  */
 export class WorkQueue {
   readonly name: string;
   private readonly delays: RetryDelays;
-  /** Waiting keys in order, each with the message that put it there. */
+  /** Queued keys in order, each with the message that enqueued it. */
   private line = new Map<string, MessageId>();
   private processing = new Map<string, MessageId>();
   private failures = new Map<string, number>();
-  /** Keys that will be added later: one timer each, the earliest. */
+  /** Delayed keys. Only the earliest timer of each is kept. */
   private waiting = new Map<string, { readonly timer: TimerId; readonly readyUs: number }>();
   private bucket: TokenBucket = newTokenBucket(10, 100);
 
@@ -62,7 +61,7 @@ export class WorkQueue {
     if (!this.line.has(key)) this.line.set(key, cause);
   }
 
-  /** Adds a key later; if it is to be added sooner already, that stands (models the delaying queue). */
+  /** Adds a key after a delay, unless it is already scheduled sooner (models the delaying queue). */
   addAfter(ctx: Context, key: string, delayUs: number): void {
     if (delayUs <= 0) {
       this.add(key, ctx.cause);
@@ -76,7 +75,7 @@ export class WorkQueue {
     this.waiting.set(key, { timer: ctx.after(delayUs, body), readyUs });
   }
 
-  /** Puts a failed key back later (DefaultTypedControllerRateLimiter). */
+  /** Requeues a failed key with backoff (DefaultTypedControllerRateLimiter). */
   addRateLimited(ctx: Context, key: string): void {
     const failures = this.failures.get(key) ?? 0;
     this.failures.set(key, failures + 1);

@@ -31,9 +31,9 @@ export type EtcdMessage =
 const SYNCED: EtcdSynced = { type: 'etcd-synced' };
 
 /**
- * An etcd member: the only one, or one of several (member.ts). The only one applies writes one after another in the order of
- * the log; those that arrive while the disk syncs share the next sync, so that throughput does not end at one write a sync.
- * Reads answer from what is applied. Only API servers may speak to it, the other members, and the ground that breaks things.
+ * An etcd member, either standalone or part of a cluster (member.ts). A standalone member applies writes in log order. Writes that arrive
+ * during an fsync share the next one, so throughput is not limited to one write per fsync. Reads see the applied state. Only API servers,
+ * other members and the cluster actor, which injects faults, may send to it.
  */
 export const etcdActor: Actor<EtcdState, EtcdMessage> = {
   kind: ETCD,
@@ -62,7 +62,7 @@ export const etcdActor: Actor<EtcdState, EtcdMessage> = {
 
 const MAY_SPEAK: ReadonlySet<string> = new Set([API_SERVER, ETCD, CLUSTER]);
 
-/** What etcd may be started with: a snapshot of what it is to hold, and the options of the world. */
+/** Startup arguments: a snapshot of the initial data, flags, and the simulation's options. */
 export interface EtcdArguments {
   readonly snapshot?: readonly SnapshotEntry[];
   readonly flags?: Readonly<Record<string, string>>;

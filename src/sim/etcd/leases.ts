@@ -1,10 +1,10 @@
 import { CowLog } from '../../base/cow-log.ts';
 import type { Lease, LeaseSnapshot } from '../wire/etcd.ts';
 
-/** etcd's lessor: leases with a time to live, and the keys that end with them. */
+/** etcd's lessor: leases with a TTL, and the keys that expire with them. */
 export class LeaseTable {
   private leases = new Map<number, Lease>();
-  /** All keys that were ever attached to a lease: some may be gone or have another one by now. */
+  /** Every key ever attached to each lease. Some may since have been deleted or moved to another lease. */
   private keys = new Map<number, CowLog<string>>();
   private lastId = 0;
 
@@ -32,7 +32,7 @@ export class LeaseTable {
     keys.push(key);
   }
 
-  /** Forgets a lease and returns the keys that were attached to it; whether they still are stands with the keys. */
+  /** Removes a lease and returns the keys ever attached to it. The caller must check each key's current lease. */
   revoke(id: number): readonly string[] | undefined {
     if (!this.leases.delete(id)) return undefined;
     const keys = this.keys.get(id);
@@ -54,7 +54,7 @@ export class LeaseTable {
     for (const id of this.leases.keys()) this.keepAlive(id, nowUs);
   }
 
-  /** Which keys are attached stands with the keys. */
+  /** Omits the attached keys, because each key records its own lease. */
   save(): LeaseSnapshot {
     return { leases: [...this.leases.values()], lastId: this.lastId };
   }

@@ -3,7 +3,7 @@ import type { Command, EtcdRange, EtcdTxn, EtcdWatch, StoreSnapshot } from '../w
 import { cloneRaft } from './raft/state.ts';
 import type { Raft } from './raft/state.ts';
 
-/** A client that waits for its write to come back through the log. */
+/** A client request waiting for its write to be committed and applied. */
 export interface Asked {
   readonly requestId: number;
   readonly client: ActorId;
@@ -15,41 +15,41 @@ export interface Read {
   readonly client: ActorId;
   readonly cause: MessageId;
 }
-/** Reads that wait together for the leader to say how far they must have come. */
+/** Linearizable reads that share one ReadIndex request. */
 export interface ReadBatch {
   readonly id: number;
   readonly sinceUs: number;
   readonly retryUs: number;
   readonly reads: readonly Read[];
-  /** -1 until the leader has said it. */
+  /** The read index; -1 until the leader has responded. */
   readonly index: number;
 }
 
-/** One of several members: its part in Raft, and who waits here. */
+/** The state of one member of an etcd cluster: its Raft node and its pending requests. */
 export interface Member {
   readonly raft: Raft<Command, StoreSnapshot>;
   readonly log: LogLimits;
-  /** Counts writes and batches of reads, and never begins anew. */
+  /** The last id given to a write or read batch. Not reset on restart. */
   lastId: number;
-  /** In the order in which they came. */
+  /** Pending writes, in arrival order. */
   asked: Map<number, Asked>;
   reading: ReadBatch | undefined;
   nextReads: readonly Read[];
   /** Watches that begin at a revision which this member does not have yet. */
   early: readonly { readonly watch: EtcdWatch; readonly client: ActorId }[];
-  /** Members whose connections have ended: nothing is sent to them (rafthttp drops it). */
+  /** Disconnected peers. Messages to them are dropped, as rafthttp does. */
   gone: ReadonlySet<ActorId>;
-  /** The leader that it knew of last, and since when. */
+  /** The last known leader, and when this member learned of it. */
   lead: ActorId;
   electedUs: number;
-  /** How often it has stood for election since there was one. */
+  /** Number of election attempts since there was last a leader. */
   attempts: number;
   timer: { readonly id: TimerId; readonly atUs: number } | undefined;
-  /** The write to disk that is under way. */
+  /** The timer of the fsync in progress. */
   sync: TimerId;
 }
 
-/** When entries are forgotten (--snapshot-count), and how many stay for who is a little late (--snapshot-catchup-entries). */
+/** Log compaction: when it runs (--snapshot-count), and how many entries it keeps for slow followers (--snapshot-catchup-entries). */
 export interface LogLimits {
   readonly snapshotCount: number;
   readonly catchUpEntries: number;

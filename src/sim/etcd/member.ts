@@ -1,5 +1,5 @@
-// One etcd member among several (models etcdserver): writes go through the Raft log and are carried out by every member when
-// they are committed; reads wait until this member has come as far as the leader; whoever waits too long is told so.
+// One member of an etcd cluster (models etcdserver). Writes go through the Raft log and every member applies them once committed. Reads
+// wait until this member has applied the leader's commit index. Requests that wait too long time out.
 import { API_SERVER } from '../wire/actors.ts';
 import type { ActorId, Context, Explanation } from '../kernel/actor.ts';
 import { OptionError } from '../../base/option-error.ts';
@@ -15,7 +15,7 @@ import { syncUs } from './state.ts';
 import type { EtcdState } from './state.ts';
 import { EtcdStore } from './store.ts';
 
-/** Time to do what was put off: elections, heartbeats, timeouts. */
+/** Timer for elections, heartbeats and request timeouts. */
 export interface EtcdTick {
   readonly type: 'etcd-tick';
 }
@@ -23,7 +23,7 @@ export interface EtcdSynced {
   readonly type: 'etcd-synced';
 }
 
-/** No leader was heard of for an election timeout: the member asks to become one, and has done so in vain `attempt - 1` times. */
+/** The member starts an election because it heard from no leader for an election timeout. `attempt` counts from 1. */
 export interface ElectionExplanation extends Explanation {
   readonly about: 'election';
   readonly attempt: number;
@@ -73,7 +73,7 @@ export function startMember(state: EtcdState, member: Member, ctx: Context): voi
   settle(state, member, ctx);
 }
 
-/** The process ends: who waited here is cut off, and what the disk has stays. */
+/** Stops the process. Pending requests and watches are dropped; data on disk is kept. */
 export function stopMember(state: EtcdState, member: Member, ctx: Context): void {
   state.up = false;
   state.watches.clear();
@@ -83,7 +83,7 @@ export function stopMember(state: EtcdState, member: Member, ctx: Context): void
   tellClients(false, [API_SERVER, ...member.raft.peers], ctx);
 }
 
-/** Connections end with the process, and can be made again when there is one: the other side need not find that out by trying. */
+/** Notifies clients that this member is up or down, so that they need not detect it by probing. */
 function tellClients(up: boolean, clients: readonly ActorId[], ctx: Context): void {
   const connection: EtcdConnection = { type: 'etcd-connection', up };
   for (const client of clients) if (ctx.exists(client)) ctx.send(client, connection);
@@ -157,7 +157,7 @@ function explainElection(member: Member, ctx: Context): void {
   ctx.explain(explanation);
 }
 
-/** Does what Raft has to do now, and what that makes possible. */
+/** Processes Raft's pending output, applies committed entries, serves ready reads and resets the timer. */
 function settle(state: EtcdState, member: Member, ctx: Context): void {
   followLeader(state, member, ctx);
   carry(state, member, ctx);
@@ -167,7 +167,7 @@ function settle(state: EtcdState, member: Member, ctx: Context): void {
   arm(member, ctx);
 }
 
-/** Sends Raft's messages and writes its log. */
+/** Sends Raft's outgoing messages and starts an fsync of its log if needed. */
 function carry(state: EtcdState, member: Member, ctx: Context): void {
   const { messages, write: begins } = ready(member.raft);
   for (const { to, message } of messages) {
@@ -190,7 +190,7 @@ function arm(member: Member, ctx: Context): void {
   member.timer = { id: ctx.after(Math.max(0, atUs - ctx.nowUs), TICK), atUs };
 }
 
-/** A new leader: reads that were under way are to be asked again, and if it is this member, leases are its business now. */
+/** Handles a leader change: pending reads fail so that clients retry, and a new leader takes over lease expiry. */
 function followLeader(state: EtcdState, member: Member, ctx: Context): void {
   const { lead, id } = member.raft;
   if (lead === member.lead) return;
@@ -204,7 +204,7 @@ function followLeader(state: EtcdState, member: Member, ctx: Context): void {
   endLeases(state, member, ctx);
 }
 
-/** Only the leader ends leases, and tells the others through the log. */
+/** Only the leader expires leases. It replicates the revocations through the log. */
 function endLeases(state: EtcdState, member: Member, ctx: Context): void {
   const { raft } = member;
   if (raft.role !== 'leader') state.leaseTimerUs = Infinity;
@@ -238,12 +238,12 @@ function apply(state: EtcdState, member: Member, ctx: Context): void {
   openEarly(state, member, ctx);
 }
 
-/** Keeps the log short. */
+/** Compacts the Raft log. */
 function forget({ raft, log: { snapshotCount, catchUpEntries } }: Member): void {
   if (raft.applied - raft.log.first >= snapshotCount + catchUpEntries) raft.log.compact(raft.applied - catchUpEntries);
 }
 
-/** Tells those who have waited for too long. What nobody waits for any more and no leader has taken is not written later. */
+/** Times out overdue requests and retries ReadIndex. A timed-out proposal that no leader has taken is dropped, not written later. */
 function giveUp(state: EtcdState, member: Member, ctx: Context): void {
   const { raft, asked, reading, electedUs } = member;
   for (const [id, { requestId, client, cause, sinceUs }] of asked) {
@@ -267,7 +267,7 @@ function read(member: Member, request: EtcdRange | EtcdTxn, ctx: Context): void 
   member.nextReads = [...member.nextReads, { request, client: ctx.from, cause: ctx.messageId }];
 }
 
-/** Answers the reads whose moment has come, and asks the leader for those that came meanwhile. */
+/** Serves the current batch once its read index is applied, then requests a read index for the reads that arrived meanwhile. */
 function answerReads(state: EtcdState, member: Member, ctx: Context): void {
   const { raft } = member;
   for (const { read: id, index } of raft.readable) if (id === member.reading?.id) member.reading = { ...member.reading, index };
@@ -303,7 +303,7 @@ function refuseReads(state: EtcdState, member: Member, error: string, ctx: Conte
 
 // ---- watches ----
 
-/** A client that comes from another member may know more than this one does yet. */
+/** Defers a watch that starts at a future revision: its client may have come from a member that is further ahead. */
 function watch(state: EtcdState, member: Member, message: EtcdWatch, client: ActorId, ctx: Context): void {
   if (message.startRevision > state.store.revision + 1) member.early = [...member.early, { watch: message, client }];
   else openWatch(state, message, client, ctx);
@@ -316,7 +316,7 @@ function openEarly(state: EtcdState, member: Member, ctx: Context): void {
   for (const { watch: message, client } of early) watch(state, member, message, client, ctx);
 }
 
-/** Everything is another member's now. Clients are disconnected, and go on from where they were. */
+/** Replaces the store with the leader's snapshot. Clients are disconnected and resume their watches. */
 function takeOver(state: EtcdState, store: EtcdStore, ctx: Context): void {
   state.store = store;
   state.watches.clear();

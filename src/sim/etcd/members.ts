@@ -1,21 +1,21 @@
-// Who the members are: one called `etcd`, or three, `etcd/etcd-0` to `etcd/etcd-2`.
+// Finds the etcd members: a single `etcd`, or `etcd/etcd-0` to `etcd/etcd-2`.
 import type { ActorId } from '../kernel/actor.ts';
 import { ETCD, SINGLE_ETCD_MEMBER, THREE_ETCD_MEMBERS } from '../wire/actors.ts';
 import type { EtcdState } from './state.ts';
 
-/** Where the states of actors are: a kernel. */
+/** The part of Kernel that gives access to actor state. */
 interface World {
   stateOf(id: ActorId): unknown;
 }
 
-/** The members of this world; none before it is on. */
+/** Returns the member ids; empty before the cluster boots. */
 export function membersIn(world: World): readonly ActorId[] {
   return world.stateOf(ETCD) === undefined ? THREE_ETCD_MEMBERS.filter((id) => world.stateOf(id) !== undefined) : SINGLE_ETCD_MEMBER;
 }
 
 /**
- * What etcd holds, whichever member answers: that of the member which has applied most, stopped or not, since a majority has
- * it. undefined before the world is on.
+ * Returns the state of the member with the highest revision, even if it is stopped, since applied entries are on a majority. Returns
+ * undefined before the cluster boots.
  */
 export function etcdIn(world: World): EtcdState | undefined {
   let latest: EtcdState | undefined;

@@ -1,4 +1,4 @@
-// What etcd does with a request that may be carried out: the store changes or is read, watches hear of it, the client is answered.
+// Executes requests that are ready to run: reads or updates the store, notifies watches and responds to the client.
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type {
   EtcdCompact,
@@ -22,7 +22,7 @@ const READ_KEY_US = 2;
 const NO_RESULTS: readonly OperationResult[] = [];
 const LEASE_CHECK = { type: 'etcd-lease-check' } as const;
 
-/** Carries out a write; `client` is '' at members where nobody waits for the answer. */
+/** Applies a write. `client` is '' on members where no client is waiting for the response. */
 export function execute(state: EtcdState, request: Proposal, client: ActorId, ctx: Context): void {
   switch (request.type) {
     case 'etcd-txn':
@@ -96,7 +96,7 @@ export function openWatch(state: EtcdState, watch: EtcdWatch, client: ActorId, c
     return;
   }
   state.watches.add({ client, watchId, prefix });
-  // The answer that the watch is open, with what it missed; the real one sends that in messages of its own.
+  // Confirms the watch and includes the missed events. Real etcd sends those in separate messages.
   const event: EtcdWatchEvent = { type: 'etcd-watch-event', watchId, revision, events: missed, compactRevision: 0 };
   ctx.send(client, event);
 }
@@ -127,7 +127,7 @@ function scheduleLeaseCheck(state: EtcdState, atUs: number, ctx: Context): void 
   ctx.after(atUs - ctx.nowUs, LEASE_CHECK);
 }
 
-/** Hands over the leases whose time is over, and looks again when the next one's is. */
+/** Calls `end` for each expired lease and schedules a check for the next expiry. */
 export function checkLeases(state: EtcdState, ctx: Context, end: (lease: number) => void): void {
   if (state.leaseTimerUs <= ctx.nowUs) state.leaseTimerUs = Infinity;
   const { expired, nextUs } = state.store.expiredLeases(ctx.nowUs);

@@ -1,7 +1,7 @@
 import type { EtcdState } from './state.ts';
 import type { EtcdEvent } from '../wire/etcd.ts';
 
-/** What the page shows of etcd. */
+/** A summary of etcd for the UI. */
 export interface EtcdSnapshot {
   readonly revision: number;
   readonly compactRevision: number;
@@ -18,7 +18,7 @@ export interface EtcdChange {
   readonly deleted: boolean;
 }
 
-/** Reads, never writes; `count` is how many of the last changes to tell, newest first. */
+/** Summarizes the state without changing it. `count` is the number of recent changes to include, newest first. */
 export function snapshotOf(state: EtcdState, count = 10): EtcdSnapshot {
   const { store } = state;
   return {

@@ -11,17 +11,17 @@ export interface Waiting {
   readonly cause: MessageId;
 }
 
-/** State of an actor `etcd`: of the only member, or of one of several. */
+/** The state of an `etcd` actor, standalone or clustered. */
 export interface EtcdState {
   store: EtcdStore;
   readonly watches: WatchTable;
   up: boolean;
-  /** Written to the log together once the sync under way has ended (group commit). */
+  /** Writes waiting for the next fsync, which they share (group commit). */
   queue: Waiting[];
-  /** Covered by the sync under way. */
+  /** Writes covered by the fsync in progress. */
   syncing: Waiting[];
   leaseTimerUs: number;
-  /** What it has to do with the others; undefined if there are none. */
+  /** Raft and cluster state; undefined for a standalone member. */
   readonly member: Member | undefined;
 }
 

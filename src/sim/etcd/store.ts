@@ -19,7 +19,7 @@ export const ERR_FUTURE_REVISION = 'etcdserver: mvcc: required revision is a fut
 export const ERR_DUPLICATE_KEY = 'etcdserver: duplicate key given in txn request';
 export const ERR_LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
 
-/** One change of one key, and where in the log the change before it is (-1: none). */
+/** One change to a key. `before` is the log position of the key's previous change, or -1. */
 export interface LogEntry extends EtcdEvent {
   readonly position: number;
   readonly before: number;
@@ -27,7 +27,7 @@ export interface LogEntry extends EtcdEvent {
 
 export interface RangeResult {
   readonly kvs: readonly KeyValue[];
-  /** Of all keys in the range, whatever the limit. */
+  /** The number of keys in the range, ignoring the limit. */
   readonly count: number;
   readonly more: boolean;
   readonly error: string | undefined;
@@ -40,13 +40,13 @@ export interface TxnResult {
   readonly error: string | undefined;
 }
 
-/** After all keys. */
+/** Sorts after every key. */
 const KEYS_END = '\uffff';
 const NO_KVS: readonly KeyValue[] = [];
 const NO_EVENTS: readonly EtcdEvent[] = [];
 const NO_RESULTS: readonly OperationResult[] = [];
 const PUT_RESULT: OperationResult = { op: 'put' };
-/** Of nearly every transaction. */
+/** The result of nearly every transaction, shared to avoid an allocation. */
 const ONE_PUT: readonly OperationResult[] = [PUT_RESULT];
 
 /**
@@ -58,10 +58,10 @@ export class EtcdStore {
   /** Reads below this revision fail; 0 before the first compaction. */
   compactRevision = 0;
   private live = new KeySpace<LogEntry>();
-  /** Deleted keys whose past can still be read. */
+  /** Deleted keys whose history is still readable. */
   private tombstones = new KeySpace<LogEntry>();
   private log = new CowLog<LogEntry>();
-  /** For keys that changed since the compaction: what they were at it. */
+  /** The value at the compaction revision of each key that has changed since. */
   private base = new CowMap<LogEntry>();
   private leases = new LeaseTable();
 
@@ -73,7 +73,7 @@ export class EtcdStore {
     return this.live.get(key)?.kv;
   }
 
-  /** Keys in [key, rangeEnd), or the one key if rangeEnd is ''. revision 0 is now; limit 0 is none. */
+  /** Reads the keys in [key, rangeEnd), or one key if rangeEnd is ''. Revision 0 means latest; limit 0 means unlimited. */
   range(key: string, rangeEnd: string, revision: number, limit: number): RangeResult {
     if (revision > this.revision) return refused(ERR_FUTURE_REVISION);
     if (revision > 0 && revision < this.compactRevision) return refused(ERR_COMPACTED);
@@ -82,7 +82,7 @@ export class EtcdStore {
     return { kvs: more ? kvs.slice(0, limit) : kvs, count: kvs.length, more, error: undefined };
   }
 
-  /** Applies a transaction as a whole or, on an error, not at all. */
+  /** Applies a transaction atomically. On an error nothing is applied. */
   txn(txn: EtcdTxn): TxnResult {
     const succeeded = this.allHold(txn.compares);
     const operations = succeeded ? txn.success : txn.failure;
@@ -108,7 +108,7 @@ export class EtcdStore {
     return events;
   }
 
-  /** Forgets what keys were before `revision`; returns etcd's error if that cannot be. */
+  /** Discards the history before `revision`. Returns etcd's error if that revision is already compacted or in the future. */
   compact(revision: number): string | undefined {
     if (revision <= this.compactRevision) return ERR_COMPACTED;
     if (revision > this.revision) return ERR_FUTURE_REVISION;
@@ -119,7 +119,7 @@ export class EtcdStore {
     return undefined;
   }
 
-  /** Fills an empty store from a snapshot: each value at its own revision, the one that it carries. What was before cannot be read. */
+  /** Fills an empty store from a snapshot, writing each value at its resourceVersion. Earlier revisions count as compacted. */
   restore(snapshot: readonly SnapshotEntry[]): void {
     const sorted = snapshot
       .map(({ key, value }) => ({ key, value, revision: Number(value.metadata.resourceVersion ?? 0) }))
@@ -154,7 +154,7 @@ export class EtcdStore {
     return store;
   }
 
-  /** All leases get their whole time again: a new leader does not know when they were last prolonged (lessor.Promote). */
+  /** Resets every lease to its full TTL, because a new leader does not know when each was last renewed (lessor.Promote). */
   renewLeases(nowUs: number): void {
     this.leases.renew(nowUs);
   }
@@ -163,7 +163,7 @@ export class EtcdStore {
     return this.leases.grant(ttlSeconds, nowUs);
   }
 
-  /** Prolongs a lease by its time to live; undefined if there is none with this id. */
+  /** Renews a lease for its TTL. Returns undefined if there is no such lease. */
   keepAlive(id: number, nowUs: number): Lease | undefined {
     return this.leases.keepAlive(id, nowUs);
   }
@@ -179,7 +179,7 @@ export class EtcdStore {
     return events;
   }
 
-  /** Leases whose time is over, and when the next one ends (Infinity: none). */
+  /** Returns the expired leases and the time of the next expiry (Infinity if there is none). */
   expiredLeases(nowUs: number): { readonly expired: readonly number[]; readonly nextUs: number } {
     return this.leases.expired(nowUs);
   }
@@ -235,7 +235,7 @@ export class EtcdStore {
     }
   }
 
-  /** What etcd checks before it applies any operation of a transaction. */
+  /** Validates all operations of a transaction before any is applied. Returns the first error. */
   private refusal(operations: readonly Operation[]): string | undefined {
     let error: string | undefined;
     for (let i = 0; i < operations.length && error === undefined; i++) error = this.refusalOf(operations, i);
@@ -303,7 +303,7 @@ export class EtcdStore {
     const old = this.live.get(key);
     if (!old) return undefined;
     const previous = old.kv;
-    // A real tombstone has no value; ours has the last one with the deletion's revision, as watches are told it.
+    // A real tombstone has no value. This one keeps the last value, stamped with the deletion's revision, as watchers receive it.
     const kv: KeyValue = {
       key,
       value: stampRevision(previous.value, revision),
@@ -317,7 +317,7 @@ export class EtcdStore {
     return previous;
   }
 
-  /** A change as it was made at another member. */
+  /** Applies a change from another member's snapshot. */
   private replay({ type, kv, previous }: EtcdEvent): void {
     const { key } = kv;
     const entry = this.append(type, kv, previous, this.live.get(key) ?? this.tombstones.get(key));
@@ -333,7 +333,7 @@ export class EtcdStore {
     return entry;
   }
 
-  /** Nearly always one. Messages keep the list: one that grows from nothing would have room for sixteen more. */
+  /** Returns the changes from `position` on, usually one. Messages retain the array, and pushing onto `[]` would over-allocate by 16. */
   private changesFrom(position: number): readonly EtcdEvent[] {
     const { log } = this;
     if (log.end === position) return NO_EVENTS;
@@ -367,7 +367,7 @@ export class EtcdStore {
     return kept && kept.position < entry.position ? kept : undefined;
   }
 
-  /** An entry leaves the log: it stays readable if it is what its key was at the compaction. */
+  /** Handles an entry compacted out of the log. It stays readable if it is its key's value at the compaction revision. */
   private forget(entry: LogEntry): void {
     const { key } = entry.kv;
     if (this.live.get(key) === entry) this.base.delete(key);

@@ -1,4 +1,4 @@
-// Three members of etcd on their ground, with a client that writes down what it is told: for tests.
+// Test fixture: three etcd members, the cluster actor, and a client that records the messages it receives.
 import { clusterActor } from '../cluster.ts';
 import { CLUSTER } from '../wire/actors.ts';
 import type { Boot, ClusterInput } from '../cluster.ts';
@@ -37,7 +37,7 @@ export class TestMembers {
   readonly kernel: Kernel;
   private requests = 0;
 
-  /** Three members that have been on for three seconds; `flags` are etcd's. */
+  /** Boots three members with the given etcd flags and runs them for three seconds. */
   constructor(seed: number, flags: Readonly<Record<string, string>> = {}) {
     const actors = [etcdActor, clusterActor, client, nobody] as unknown as readonly Actor[];
     this.kernel = new Kernel({ seed, epochUs: 0, actors, freeze: true });
@@ -68,7 +68,7 @@ export class TestMembers {
     this.kernel.input(CLIENT, say);
   }
 
-  /** Asks a member to write a key; returns the number of the request. */
+  /** Writes a key through a member and returns the request id. */
   put(to: ActorId, key: string): number {
     const requestId = ++this.requests;
     const value = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: String(requestId) } };
@@ -76,7 +76,7 @@ export class TestMembers {
     return requestId;
   }
 
-  /** Asks a member for everything. */
+  /** Reads all keys through a member and returns the request id. */
   read(to: ActorId): number {
     const requestId = ++this.requests;
     this.tell(to, { type: 'etcd-range', requestId, key: '/', rangeEnd: '0', revision: 0, limit: 0 });
@@ -103,7 +103,7 @@ export class TestMembers {
     return this.kernel.stateOf(id) as EtcdState & { readonly member: Member };
   }
 
-  /** The leader of the latest term, among members that are on. */
+  /** The running leader with the highest term. */
   get leader(): ActorId | undefined {
     return this.members
       .filter((id) => this.state(id).up && this.state(id).member.raft.role === 'leader')

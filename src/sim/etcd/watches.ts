@@ -7,20 +7,20 @@ export interface Watch {
   readonly prefix: string;
 }
 
-/** The open watches (etcd's watchableStore), found by the prefixes of a key and not by asking each one. */
+/** The open watches (etcd's watchableStore), indexed by prefix so that an event does not scan all of them. */
 export class WatchTable {
   private watches = new Map<string, Watch>();
   private byPrefix = new Map<string, readonly Watch[]>();
-  /** What is found by following the slashes of a directory; forgotten when watches come or go. Not a part of the state. */
+  /** Caches the watches that match each directory. Cleared when a watch is added or removed; not part of the state. */
   readonly #byDirectory = new Map<string, readonly Watch[]>();
-  /** Watches of single keys. */
+  /** The number of watches on single keys. */
   private wholeKeys = 0;
 
   get size(): number {
     return this.watches.size;
   }
 
-  /** A second watch with the same number replaces the first: its client was restarted. */
+  /** A watch with an existing id replaces the old one, because its client has restarted. */
   add(watch: Watch): void {
     this.remove(watch.client, watch.watchId);
     this.watches.set(idOf(watch.client, watch.watchId), watch);
@@ -45,7 +45,7 @@ export class WatchTable {
     this.wholeKeys = 0;
   }
 
-  /** Gives each watch its share of the events of one revision, shortest prefix first. */
+  /** Sends each watch the events of one revision that match it, shortest prefix first. */
   deliver(events: readonly EtcdEvent[], send: (watch: Watch, events: readonly EtcdEvent[]) => void): void {
     if (events.length === 1) {
       this.forEachOf((events[0] as EtcdEvent).kv.key, (watch) => send(watch, events));
@@ -75,7 +75,10 @@ export class WatchTable {
     if (!prefix.endsWith('/')) this.wholeKeys += by;
   }
 
-  /** Prefixes end at a slash, as the API server's do, or are whole keys. Keys of one directory have nearly all prefixes in common. */
+  /**
+   * Visits the watches that match a key. A prefix ends in a slash, as the API server's do, or is a whole key, so keys in one directory
+   * share all their matches except whole-key watches.
+   */
   private forEachOf(key: string, visit: (watch: Watch) => void): void {
     const directory = key.slice(0, key.lastIndexOf('/') + 1);
     let watches = this.#byDirectory.get(directory);

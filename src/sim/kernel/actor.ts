@@ -1,24 +1,26 @@
 import type { Prng } from '../../base/prng.ts';
 import type { StableRandom } from './stable-random.ts';
 
-/** `kube-apiserver`, `etcd`, `kubelet/node-1`: the component's kind, and after a slash whose it is. */
+/** The component kind, then the instance after a slash: `kube-apiserver`, `etcd`, `kubelet/node-1`. */
 export type ActorId = string;
-/** Counts from 1 over all messages and timers of a session, in the order in which they were sent. 0 is "none". */
+/** Sequence number shared by all messages and timers of a session, in send order from 1. 0 means none. */
 export type MessageId = number;
 export type TimerId = MessageId;
 
-/** What a message carries: immutable plain data with a `type`, shared by reference. */
+/** A message payload: immutable plain data with a `type`, shared by reference. */
 export interface Body {
   readonly type: string;
 }
 
-/** Why a component did what it did, as codes and parameters; the page words it. Each component declares its own. */
+/** The reason for a component's action, as codes and parameters that the UI turns into text. Each component declares its own. */
 export interface Explanation {
   readonly about: string;
 }
 
-/** A link's share of the world, settable by faults. What is sent over a cut link is lost, or, with 'held', waits until
- * the link is mended, as TCP has it; factor and extraUs slow it down. */
+/**
+ * A fault injected on a link. A cut link drops messages or, with 'held', queues them until it is restored, like TCP retransmission.
+ * `factor` and `extraUs` add latency.
+ */
 export interface LinkFault {
   readonly cut?: boolean | 'held';
   readonly factor?: number;
@@ -29,37 +31,37 @@ export interface LinkFault {
 export interface Register {}
 type RegisteredMessage = Register extends { readonly message: infer M extends Body } ? M : Body;
 
-/** All that an actor may touch besides its own state. Only a test double with a protocol of its own overrides `Sent`. */
+/** An actor's only access to anything outside its own state. Only a test double with its own protocol overrides `Sent`. */
 export interface Context<Sent extends Body = RegisteredMessage> {
   readonly self: ActorId;
-  /** Virtual microseconds since the world began. */
+  /** Virtual microseconds since the simulation started. */
   readonly nowUs: number;
-  /** Microseconds since 1970 at the virtual now, for timestamps in objects. */
+  /** The current virtual time in Unix microseconds, for timestamps in objects. */
   readonly unixUs: number;
   readonly random: Prng;
-  /** Use it, if the world has it, for every value that a user's command may name: names, UIDs, addresses. */
+  /** When present, use it for every value that a user's command may refer to: names, UIDs, addresses. */
   readonly stable?: StableRandom | undefined;
   /** The message being received, and who sent it. */
   readonly messageId: MessageId;
   readonly from: ActorId;
   /**
-   * What messages sent from now on name as their cause. It starts as `messageId`; a work queue sets it to the message
-   * that put the item there, so that "because of" leads to the real reason and not to whoever freed the worker.
+   * The cause recorded on messages sent from now on. Defaults to `messageId`. A work queue sets it to the message that enqueued the item,
+   * so that the causal chain leads to the real trigger and not to the message that freed the worker.
    */
   cause: MessageId;
-  /** True while a replay asks for explanations too large to make always (whole attempt tables). Must not change state. */
+  /** True while a replay requests explanations that are too large to build on every run (full attempt tables). Must not affect state. */
   readonly detail: boolean;
-  /** Sends over the link's latency, after `processingUs` of the sender's own work. Order per link is kept (TCP). */
+  /** Sends a message that arrives after `processingUs` plus the link latency. Each link preserves order, like TCP. */
   send(to: ActorId, body: Sent, processingUs?: number): MessageId;
-  /** The same over a connection of its own: however long `processingUs` is, later messages do not wait behind it. */
+  /** Like `send`, but on a separate connection, so a long `processingUs` does not delay later messages. */
   sendApart(to: ActorId, body: Sent, processingUs: number): MessageId;
-  /** A message to oneself after `delayUs`; it is not seen travelling. Lost if the actor is halted. */
+  /** Sets a timer: a message to this actor after `delayUs`, not shown as traffic. Dropped if the actor is halted. */
   after(delayUs: number, body: Body): TimerId;
   cancel(timer: TimerId): void;
   explain(explanation: Explanation): void;
-  /** Creates (or creates anew, after halt) an actor, which then receives `{type: 'start'}`. */
+  /** Creates an actor, or recreates a halted one. It then receives `{type: 'start'}`. */
   spawn(id: ActorId, args?: unknown): void;
-  /** Stops an actor: what is on the way to it is lost, its timers too. Its state is forgotten. */
+  /** Stops an actor and discards its state, its timers and the messages in flight to it. */
   halt(id: ActorId): void;
   exists(id: ActorId): boolean;
   /** Sets or clears (undefined) the fault of the link between two actors, both ways. */

@@ -1,17 +1,17 @@
 const PAGE_BITS = 7;
 const PAGE_MASK = (1 << PAGE_BITS) - 1;
-/** Nothing was ever sent to these receivers. Copied, so that each page is a list of plain doubles. */
+/** Template for an empty page. Copying it keeps each page an array of unboxed doubles. */
 const NO_ARRIVALS: readonly number[] = Array.from({ length: 1 << PAGE_BITS }, () => -Infinity);
 
 /**
- * When the latest message of one sender reaches each receiver, so that the next one does not overtake it. By the receivers'
- * indexes, in pages, because most actors know few others: a map of objects took as long as all the rest of the kernel.
+ * Tracks when one sender's latest message reaches each receiver, so that the next one cannot overtake it. Stored in pages by receiver
+ * index, because most actors talk to few others and a map of objects cost as much time as the rest of the kernel.
  */
 export class Arrivals {
   private readonly pages: (number[] | undefined)[] = [];
   private latestUs = -Infinity;
 
-  /** A message to `to` would be there at `atUs`: returns when it is, which is not before the one that was sent before it. */
+  /** Records a message due at `atUs` and returns its actual arrival time, which is never before that of the previous message. */
   next(to: number, atUs: number): number {
     const page = this.pages[to >> PAGE_BITS] ?? (this.pages[to >> PAGE_BITS] = NO_ARRIVALS.slice());
     const beforeUs = page[to & PAGE_MASK] as number;
@@ -21,7 +21,7 @@ export class Arrivals {
     return atUs;
   }
 
-  /** Those that are still to come, by receiver; what is past says nothing. */
+  /** Returns the arrival times after `nowUs`, by receiver. Past ones no longer affect ordering. */
   after(nowUs: number): ReadonlyMap<number, number> {
     const arrivals = new Map<number, number>();
     if (this.latestUs <= nowUs) return arrivals;

@@ -10,7 +10,7 @@ export function hashWorld(checkpoint: Checkpoint): string {
   return (new Hasher().hash(checkpoint) >>> 0).toString(16).padStart(8, '0');
 }
 
-/** Structural hashing; objects met twice are hashed once, which is what keeps shared API objects cheap. */
+/** Structural hashing, memoized by object identity so that shared API objects are hashed once. */
 class Hasher {
   private seen = new Map<object, number>();
 

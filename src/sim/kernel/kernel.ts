@@ -18,7 +18,7 @@ export interface KernelConfig {
   readonly actors: readonly Actor[];
   readonly latency?: LatencyTable;
   readonly traceLimit?: number;
-  /** Freezes every message in depth (development and tests): whoever writes to shared data is caught in the act. */
+  /** Deep-freezes every message (development and tests), so that mutating shared data throws. */
   readonly freeze?: boolean;
   /**
    * Keeps unrelated messages from changing random values: actors get `Context.stable` and one stream for each message type,
@@ -32,16 +32,16 @@ interface Slot {
   readonly actor: Actor;
   state: unknown;
   running: boolean;
-  /** Counts lives: what was sent to an earlier life is lost. */
+  /** Incremented on each halt or restart. Messages sent to an earlier epoch are dropped. */
   epoch: number;
   random: Prng;
   jitter: Prng;
   /** With `stableRandom`, these replace `random`. */
   readonly randomByType: Map<string, Prng>;
   readonly arrivals: Arrivals;
-  /** How far it is to the actors of a kind. */
+  /** Cached latency from this actor, by receiver kind. */
   readonly latencies: Map<string, KindLatency>;
-  /** What the last checkpoint saved of it; undefined once it has received anything since. */
+  /** The snapshot from the last checkpoint; cleared when the actor receives a message. */
   saved: SlotSnapshot | undefined;
 }
 
@@ -56,7 +56,7 @@ interface SlotSnapshot {
   readonly arrivals: ReadonlyMap<number, number>;
 }
 
-/** A world at one moment. Containers are copied, API objects and messages shared. */
+/** A snapshot of the whole simulation. Containers are copied; API objects and messages are shared. */
 export interface Checkpoint {
   readonly nowUs: number;
   readonly lastId: MessageId;
@@ -68,7 +68,7 @@ export interface Checkpoint {
   readonly stable: StableRandom | undefined;
 }
 
-/** A message that waits at a cut link. */
+/** A message queued on a cut link. */
 interface Held {
   readonly id: MessageId;
   readonly from: number;
@@ -80,7 +80,7 @@ interface Held {
   readonly body: Body;
 }
 
-/** An advance delivered more events than it was allowed to: something sends messages in a circle. */
+/** Thrown when an advance exceeds its event budget, which indicates a message loop. */
 export class EventBudgetError extends Error {
   constructor(budget: number, nowUs: number, busiest: string) {
     super(`more than ${budget} events up to ${nowUs} µs; most were ${busiest}`);
@@ -96,9 +96,9 @@ export class Kernel {
   readonly config: KernelConfig;
   readonly trace: Trace;
   nowUs = 0;
-  /** Events delivered since the world began; a position in the session. */
+  /** Number of events delivered so far, which serves as the position in the session. */
   delivered = 0;
-  /** Ask actors for explanations that are too large to be made always; never changes state. */
+  /** Asks actors for explanations that are too large to build on every run. Never affects state. */
   detail = false;
   stable: StableRandom | undefined;
   private lastMessageId = 0;
@@ -156,13 +156,13 @@ export class Kernel {
     return slot?.running ?? false;
   }
 
-  /** The state of a running actor, to be read only. */
+  /** Returns the state of a running actor. Callers must not mutate it. */
   stateOf(id: ActorId): unknown {
     const slot = this.slots[this.indexById.get(id) ?? -1];
     return slot?.running ? slot.state : undefined;
   }
 
-  /** Stands for all that was drawn so far, whatever the order of the actors and however many have drawn nothing. */
+  /** Returns a digest of all random draws so far. It does not depend on actor order or on actors that have drawn nothing. */
   randomDigest(): number {
     let digest = 0;
     for (const { random, jitter, randomByType } of this.slots) {
@@ -172,7 +172,7 @@ export class Kernel {
     return digest;
   }
 
-  /** The stream from which an actor draws while it handles a message of this type. */
+  /** Returns the random stream that an actor uses while handling a message of this type. */
   randomFor(index: number, type: string): Prng {
     const slot = this.slots[index] as Slot;
     if (!this.stable) return slot.random;
@@ -188,7 +188,7 @@ export class Kernel {
     return this.faults;
   }
 
-  /** Gives a message from outside to an actor, now. It is the root of all that follows from it. */
+  /** Enqueues an external input for an actor at the current time. It is the root of a causal chain. */
   input(to: ActorId, body: Body): MessageId {
     if (!this.indexById.has(to)) this.create(to, undefined);
     const index = this.indexById.get(to) as number;
@@ -202,13 +202,13 @@ export class Kernel {
     return this.queue.id;
   }
 
-  /** Delivers all events up to and including `untilUs`, but stops after the delivery number `position`. */
+  /** Delivers events up to and including `untilUs`, stopping early once `delivered` reaches `position`. */
   run(untilUs: number, position: number): void {
     const { queue } = this;
     while (this.delivered < position && queue.pop(untilUs)) this.deliver();
   }
 
-  /** Delivers all events up to and including `untilUs` and sets the clock there. At most `budget` events. */
+  /** Delivers all events up to and including `untilUs` and moves the clock there. Throws if that takes more than `budget` events. */
   runUntil(untilUs: number, budget = 50_000_000): void {
     this.run(untilUs, this.delivered + budget);
     if (this.queue.peekTimeUs() <= untilUs) throw new EventBudgetError(budget, this.nowUs, this.busiest());
@@ -228,14 +228,14 @@ export class Kernel {
     };
   }
 
-  /** Another world that is the same as this one now; what happens in it changes nothing here. Its trace begins empty. */
+  /** Returns an independent copy of the simulation, with an empty trace. */
   copy(): Kernel {
     const copy = new Kernel(this.config);
     copy.restore(this.checkpoint());
     return copy;
   }
 
-  /** Puts the world back to a checkpoint. The trace keeps what it knows of the time after it. */
+  /** Restores a checkpoint. The trace keeps its entries from after the checkpoint. */
   restore(checkpoint: Checkpoint): void {
     this.nowUs = checkpoint.nowUs;
     this.lastMessageId = checkpoint.lastId;
@@ -336,7 +336,7 @@ export class Kernel {
     return this.slots.length - 1;
   }
 
-  /** An actor that nothing has reached since the last checkpoint is as it was then: of 4,000 most sleep most of the time. */
+  /** Reuses the previous snapshot if the actor has received nothing since. Of 4,000 actors, most are idle most of the time. */
   private saveSlot(slot: Slot): SlotSnapshot {
     if (slot.saved) return slot.saved;
     const { id, running, epoch, random, jitter } = slot;
@@ -351,12 +351,12 @@ export class Kernel {
       randomByType: slot.randomByType.size > 0 ? cloneStreams(slot.randomByType) : undefined,
       arrivals,
     };
-    // What is still on its way then will have arrived at the next one.
+    // A snapshot with messages in flight is not reusable: they may have arrived by the next checkpoint.
     if (arrivals.size === 0) slot.saved = saved;
     return saved;
   }
 
-  /** Hands the event that the queue gave out to its receiver. */
+  /** Delivers the event just popped from the queue. */
   private deliver(): void {
     const { queue, trace } = this;
     this.nowUs = queue.timeUs;
@@ -377,7 +377,7 @@ export class Kernel {
     return id;
   }
 
-  /** A cut link loses packets; where TCP sends them again, the message waits for the link to be mended. */
+  /** Handles a message on a cut link: queues it until the link is restored if `isHeld` (TCP retransmission), or else drops it. */
   private hold(from: number, to: number, sentUs: number, cause: MessageId, during: MessageId, body: Body, isHeld: boolean): MessageId {
     const id = ++this.lastMessageId;
     if (this.config.freeze) deepFreeze(body);
@@ -387,7 +387,7 @@ export class Kernel {
     return id;
   }
 
-  /** Sends a held message on if its link is no longer cut. What was meant for an earlier life of the receiver is lost. */
+  /** Enqueues a held message if its link is no longer cut. It is still dropped on delivery if the receiver has restarted since. */
   private release({ id, from, to, epoch, sentUs, cause, during, body }: Held): boolean {
     const slot = this.slots[from] as Slot;
     if (this.faultBetween(slot.id, this.actorId(to))?.cut) return false;
@@ -419,7 +419,7 @@ export class Kernel {
     return actor;
   }
 
-  /** The commonest kind of the last thousand messages, for the error that says the budget ran out. */
+  /** Describes the most frequent of the last thousand messages, for EventBudgetError. */
   private busiest(): string {
     const counts = new Map<string, number>();
     for (let id = Math.max(1, this.lastMessageId - 1000); id <= this.lastMessageId; id++) {
@@ -507,7 +507,7 @@ class KernelContext implements Context {
 
   after(delayUs: number, body: Body): TimerId {
     const timer = this.kernel.after(this.index, delayUs, body, this.cause, this.messageId);
-    // It was set by the life that has just ended, and would mean nothing to the new one.
+    // The actor has just restarted itself, and the new instance must not receive the old one's timers.
     if (this.hasRestarted) this.kernel.cancel(timer);
     return timer;
   }

@@ -7,10 +7,10 @@ export interface Latency {
   readonly jitterUs: number;
 }
 
-/** `from>to` by component kind; `*` stands for any. The first of exact, `from>*`, `*>to`, `*>*` counts. */
+/** Keyed by `from>to` component kinds, with `*` as a wildcard. Lookup order: exact, `from>*`, `*>to`, `*>*`. */
 export type LatencyTable = Readonly<Record<string, Latency>>;
 
-/** Near a small real cluster: sub-millisecond in one data centre, function-call speed between parts of one node. */
+/** Approximates a small real cluster: sub-millisecond within a data centre, and faster still between components on one node. */
 export const DEFAULT_LATENCY: LatencyTable = {
   '*>*': { baseUs: 400, jitterUs: 200 },
   'kubectl>*': { baseUs: 1500, jitterUs: 500 },

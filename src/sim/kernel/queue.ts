@@ -1,7 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import { IdMap } from '../../base/id-map.ts';
 
-/** What waits to be delivered, as columns in delivery order: the queue's part of a checkpoint. */
+/** The queue's part of a checkpoint: pending events as columns, in delivery order. */
 export interface PendingSnapshot {
   readonly times: Float64Array;
   readonly ids: Int32Array;
@@ -10,12 +10,12 @@ export interface PendingSnapshot {
   readonly bodies: readonly unknown[];
 }
 
-/** An object as all bodies are: what compares it with one need not ask for its type. */
+/** An object, like every other body, so that comparisons with it need no type check at run time. */
 const CANCELLED = { cancelled: true } as const;
 const ROUTE_WORDS = 3;
 const FIRST_CAPACITY = 1024;
 
-/** A binary heap of slots ordered by (time, id), with the times beside the slots. Comparisons are written out: calls cost more. */
+/** A binary heap of slots ordered by (time, id), with times in a parallel array. Comparisons are inlined for speed. */
 class SlotHeap {
   count = 0;
   slots = new Int32Array(FIRST_CAPACITY);
@@ -27,8 +27,8 @@ class SlotHeap {
   }
 
   /**
-   * Drops the first one. The hole sinks to the bottom and the last one rises from there, which is seldom far (Floyd's way):
-   * the descent then needs no branch that the processor would have to guess.
+   * Removes the root with Floyd's bottom-up method: the hole sinks to a leaf, then the last element sifts up from there, usually not far.
+   * This keeps hard-to-predict branches out of the descent.
    */
   drop(ids: Int32Array): void {
     const { slots, times } = this;
@@ -39,7 +39,7 @@ class SlotHeap {
       const rightUs = times[left + 1] as number;
       let child = left + +(rightUs < leftUs);
       if (rightUs === leftUs && (ids[slots[left + 1] as number] as number) < (ids[slots[left] as number] as number)) child++;
-      // The last one still lies where it was, and is about to leave that place.
+      // Index `count` holds the old last element, which is no longer part of the heap.
       if (child === count) child = left;
       times[hole] = times[child] as number;
       slots[hole] = slots[child] as number;
@@ -48,7 +48,7 @@ class SlotHeap {
     this.rise(hole, times[count] as number, slots[count] as number, ids);
   }
 
-  /** Puts a slot into the hole at `index` or above it. */
+  /** Sifts a slot up from the hole at `index`. */
   private rise(index: number, timeUs: number, slot: number, ids: Int32Array): void {
     const { slots, times } = this;
     const id = ids[slot] as number;
@@ -76,9 +76,9 @@ function widen<A extends Float64Array | Int32Array>(to: A, from: A): A {
 }
 
 /**
- * Events ordered by (time, id) in typed arrays, with the payload in slots beside them: at 20,000 pending events this is
- * twice as fast as a heap of objects. Ids grow, so equal times leave in the order in which they were sent. Timers have a
- * heap of their own: thousands of them wait for seconds while messages come and go, and a small heap is a flat one.
+ * A priority queue of events ordered by (time, id), stored in typed arrays: at 20,000 pending events this is twice as fast as a heap of
+ * objects. Ids increase, so ties are delivered in send order. Timers have a separate heap because thousands of them wait for seconds, and
+ * this keeps the busy message heap shallow.
  */
 export class EventQueue {
   private capacity = FIRST_CAPACITY;
@@ -87,7 +87,7 @@ export class EventQueue {
   private times = new Float64Array(FIRST_CAPACITY);
   private ids = new Int32Array(FIRST_CAPACITY);
   private causes = new Int32Array(FIRST_CAPACITY);
-  /** from, to, epoch of the receiver. */
+  /** Three words per slot: sender, receiver, receiver's epoch. */
   private routes = new Int32Array(FIRST_CAPACITY * ROUTE_WORDS);
   private bodies: unknown[] = Array.from({ length: FIRST_CAPACITY }, () => undefined);
   private free = new Int32Array(FIRST_CAPACITY);
@@ -95,7 +95,7 @@ export class EventQueue {
   private slotsUsed = 0;
   private slotOfTimer = new IdMap();
 
-  // The event that pop() took out.
+  // The event last removed by pop().
   timeUs = 0;
   id = 0;
   cause = 0;
@@ -127,7 +127,7 @@ export class EventQueue {
     }
   }
 
-  /** Takes the earliest event, if it is due by `untilUs`, into the fields above; false when there is none. */
+  /** Moves the earliest event into the fields above if it is due by `untilUs`. Returns false if none is due. */
   pop(untilUs: number): boolean {
     for (;;) {
       const heap = this.earliest();
@@ -170,7 +170,7 @@ export class EventQueue {
     return this.bodies[this.earliest().slots[0] as number];
   }
 
-  /** Forgets a timer; false if it has fired or was cancelled. */
+  /** Cancels a timer. Returns false if it has already fired or been cancelled. */
   cancel(id: number): boolean {
     const slot = this.slotOfTimer.get(id);
     if (slot === undefined) return false;

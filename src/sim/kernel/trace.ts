@@ -3,14 +3,14 @@ import type { Body, Explanation, MessageId } from './actor.ts';
 
 export const FATE_PENDING = 0;
 export const FATE_DELIVERED = 1;
-/** The receiver was stopped or restarted meanwhile. */
+/** The message was dropped, for example because the receiver stopped or restarted while it was in flight. */
 export const FATE_LOST = 2;
 
-/** One message (or timer: `from` equals `to`) as the trace remembers it. Actors are indices into `Kernel.actorIds`. */
+/** A recorded message, or a timer if `from` equals `to`. Actors are indices into `Kernel.actorIds`. */
 export interface TraceEntry {
   readonly id: MessageId;
   readonly cause: MessageId;
-  /** The message that the sender was handling when it sent this one: where its explanation stands. 0 for inputs. */
+  /** The message that the sender was handling when it sent this one, which holds the explanation. 0 for inputs. */
   readonly during: MessageId;
   readonly from: number;
   readonly to: number;
@@ -24,13 +24,13 @@ export interface TraceEntry {
 const CHUNK_BITS = 14;
 const CHUNK = 1 << CHUNK_BITS;
 const CHUNK_MASK = CHUNK - 1;
-/** Ids are held in 31 bits and a sign: the engine keeps such numbers without a box. */
+/** Keeps ids within signed 32-bit integers, which the JavaScript engine stores unboxed. */
 const MOST_CHUNKS = 1 << (31 - CHUNK_BITS);
 
-/** Copied, because a copy costs a tenth of making it anew. */
+/** Template for an empty column. Copying it is ten times faster than building a new one. */
 const VACANT: readonly undefined[] = Array.from({ length: CHUNK }, () => undefined);
 
-/** What a chunk has until something in it is explained; empty for ever. */
+/** Shared placeholder until a chunk gets its first explanation. Always empty. */
 const NEVER_EXPLAINED: undefined[] = [];
 
 class Chunk {
@@ -42,7 +42,7 @@ class Chunk {
   readonly to = new Int32Array(CHUNK);
   readonly fate = new Uint8Array(CHUNK);
   readonly bodies: (Body | undefined)[] = VACANT.slice();
-  /** Nearly always one or none: lists would cost more than what they hold. */
+  /** Most messages have at most one explanation, so a single one is stored without an array to save memory. */
   explanations: (Explanation | readonly Explanation[] | undefined)[] = NEVER_EXPLAINED;
 }
 
@@ -59,8 +59,8 @@ class OrderChunk {
 }
 
 /**
- * Every message of a session, as columns. Ids count from 1 without gaps and are the index. The oldest chunks are
- * dropped beyond `limit` entries: a replay from a checkpoint brings them back. Replaying writes the same entries again.
+ * Records every message of a session in columns, indexed by id (consecutive from 1). Beyond `limit` entries the oldest chunks are dropped.
+ * Replaying from a checkpoint writes the same entries again, which restores them.
  */
 export class Trace {
   private chunks: (Chunk | undefined)[] = [];
@@ -84,12 +84,12 @@ export class Trace {
     return this.firstChunk * CHUNK + 1;
   }
 
-  /** How many deliveries are known: the furthest position of the session. */
+  /** The number of recorded deliveries, which is the furthest position of the session. */
   get lastPosition(): number {
     return this.endPosition;
   }
 
-  /** Notes that the delivery number `position` (from 1) was of this message, and whether anybody was there. */
+  /** Records the message delivered at `position` (from 1) and whether it was received or lost. */
   delivered(position: number, id: MessageId, fate: number): void {
     const number = (position - 1) >>> CHUNK_BITS;
     const order = this.order[number] ?? (this.order[number] = new OrderChunk());
@@ -134,14 +134,14 @@ export class Trace {
     if (chunk) chunk.fate[(id - 1) & CHUNK_MASK] = fate;
   }
 
-  /** Adds an explanation to the message that was being received; a replay replaces what the first run said. */
+  /** Adds an explanation to the message being handled. A replay replaces the explanations of the first run. */
   explain(id: MessageId, explanation: Explanation, first: boolean): void {
     const chunk = this.chunks[(id - 1) >>> CHUNK_BITS];
     if (!chunk) return;
     const at = (id - 1) & CHUNK_MASK;
     if (chunk.explanations === NEVER_EXPLAINED) chunk.explanations = VACANT.slice();
     const before = first ? undefined : chunk.explanations[at];
-    // Not a spread with one more behind it: such a list is copied twice, and keeps room for sixteen others.
+    // Uses concat because `[...list, item]` copies twice and over-allocates by sixteen elements.
     chunk.explanations[at] = before ? listOf(before).concat(explanation) : explanation;
   }
 
@@ -150,7 +150,7 @@ export class Trace {
     if (!chunk || id < 1 || id > this.end) return undefined;
     const at = (id - 1) % CHUNK;
     const body = chunk.bodies[at];
-    // A replay brings back a part of a chunk.
+    // A replay may have restored only part of the chunk.
     if (!body) return undefined;
     return {
       id,
@@ -185,7 +185,7 @@ export class Trace {
     }
   }
 
-  /** The position at which a message was delivered, also of a forgotten one; 0 if it was not. */
+  /** Returns the position at which a message was delivered, even if its entry was dropped; 0 if it was not delivered. */
   positionOf(id: MessageId): number {
     for (const [number, chunk] of this.order.entries()) {
       const at = chunk?.ids.indexOf(id) ?? -1;
@@ -196,7 +196,7 @@ export class Trace {
     return 0;
   }
 
-  /** Forgets what was sent after `id` and delivered after `position`: what comes now is another future. */
+  /** Discards messages sent after `id` and deliveries after `position`, when the timeline branches. */
   truncate(id: MessageId, position: number): void {
     this.endPosition = Math.min(this.endPosition, position);
     this.order.length = Math.min(this.order.length, Math.ceil(this.endPosition / CHUNK));

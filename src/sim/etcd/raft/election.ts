@@ -1,12 +1,12 @@
-// Who leads: pre-votes, votes, and when a leader gives up (etcd-io/raft with PreVote and CheckQuorum).
+// Leader election: pre-votes, votes and stepping down (as in etcd-io/raft with PreVote and CheckQuorum).
 import type { RaftVote, RaftVoteResponse } from '../../wire/raft.ts';
 import { beginTerm } from './replication.ts';
 import { ELECTION_US, becomeFollower, quorumOf, send, waitForLeader } from './state.ts';
 import type { MemberId, Moment, Raft } from './state.ts';
 
 /**
- * Stands for election. First it only asks whether it would win: a member that was cut off must not come back with a term
- * so high that it unseats a leader that everybody else hears.
+ * Starts an election. The pre-vote phase comes first, so that a partitioned member cannot rejoin with a higher term and depose a healthy
+ * leader.
  */
 export function campaign(raft: Raft<unknown, unknown>, kind: 'pre-candidate' | 'candidate', moment: Moment): void {
   raft.role = kind;
@@ -27,12 +27,12 @@ export function campaign(raft: Raft<unknown, unknown>, kind: 'pre-candidate' | '
   for (const peer of raft.peers) send(raft, peer, vote);
 }
 
-/** Whether this member has heard from a leader so lately that it lets nobody else become one. */
+/** Whether this member has heard from a leader recently enough to ignore vote requests. */
 export function hearsLeader({ lead, role, resting, heardUs }: Raft<unknown, unknown>, { nowUs }: Moment): boolean {
   return lead !== '' && (role === 'leader' || resting || nowUs < heardUs + ELECTION_US);
 }
 
-/** A member asks for a vote, of a term that is not lower than ours. */
+/** Handles a vote request whose term is at least the current one. */
 export function onVote(raft: Raft<unknown, unknown>, from: MemberId, vote: RaftVote, moment: Moment): void {
   const pre = vote.type === 'raft-pre-vote';
   const free = raft.vote === from || (raft.vote === '' && raft.lead === '') || (pre && vote.term > raft.term);
@@ -61,7 +61,7 @@ export function onVoteResponse(raft: Raft<unknown, unknown>, from: MemberId, res
   } else if (raft.votes.size - granted >= quorumOf(raft)) becomeFollower(raft, raft.term, '', moment);
 }
 
-/** A leader that no majority has answered for an election timeout steps down, so that nobody goes on believing it. */
+/** Steps down if no quorum has responded within an election timeout, so that an isolated leader stops acting as one. */
 export function checkQuorum(raft: Raft<unknown, unknown>, moment: Moment): void {
   const { nowUs } = moment;
   let heard = 1;

@@ -1,9 +1,9 @@
-// A leader's sign of life, and when it needs none.
+// Leader heartbeats, which are suspended (`resting`) while the group is idle.
 import type { RaftHeartbeat, RaftHeartbeatResponse } from '../../wire/raft.ts';
 import { ELECTION_US, HEARTBEAT_US, send, waitForLeader } from './state.ts';
 import type { MemberId, Moment, Raft } from './state.ts';
 
-/** Sends heartbeats, or the last one for a while. */
+/** Sends heartbeats. If the group is idle, they tell followers that heartbeats are now suspended. */
 export function beat(raft: Raft<unknown, unknown>, moment: Moment): void {
   raft.beatUs = moment.nowUs + HEARTBEAT_US;
   if (mayRest(raft, moment)) {
@@ -13,7 +13,7 @@ export function beat(raft: Raft<unknown, unknown>, moment: Moment): void {
   sendHeartbeats(raft);
 }
 
-/** Everybody who can be heard has everything, and knows that it is committed. Who is silent has been so for long. */
+/** Whether heartbeats may be suspended: all is committed, no read is pending, and each peer is up to date or has long been silent. */
 function mayRest({ log, committed, progress, reads, wokenUs }: Raft<unknown, unknown>, { nowUs }: Moment): boolean {
   if (committed !== log.last || reads.length > 0) return false;
   return [...progress.values()].every(
@@ -37,7 +37,7 @@ export function onHeartbeat(raft: Raft<unknown, unknown>, from: MemberId, { comm
   send(raft, from, response);
 }
 
-/** Something has broken or was mended: from now on heartbeats are sent and waited for again, as if the last one had just come. */
+/** Resumes heartbeats and election timeouts after a fault or a recovery, as if a heartbeat had just arrived. */
 export function wake(raft: Raft<unknown, unknown>, moment: Moment): void {
   const { nowUs } = moment;
   if (!raft.resting) return;

@@ -3,9 +3,9 @@ import type { Entry } from '../../wire/raft.ts';
 
 const BEGINNING = { index: 0, term: 0, data: undefined };
 
-/** A member's log: entries count from 1, and the oldest may be forgotten. Of the last one forgotten the term stays known. */
+/** A member's log, indexed from 1. The oldest entries may be compacted; the term of the last compacted entry is kept. */
 export class RaftLog<T> {
-  /** The first one stands for all that came before. */
+  /** The first element is a sentinel for the compacted prefix. */
   private entries = new CowLog<Entry<T>>();
   private offset = 0;
 
@@ -26,7 +26,7 @@ export class RaftLog<T> {
     return this.termAt(this.last) ?? 0;
   }
 
-  /** undefined for what is forgotten and for what is not there yet. */
+  /** Returns undefined for an index that is compacted or past the end. */
   termAt(index: number): number | undefined {
     return index >= this.first - 1 && index <= this.last ? this.entries.get(index - this.offset).term : undefined;
   }
@@ -45,17 +45,17 @@ export class RaftLog<T> {
     this.entries.push(entry);
   }
 
-  /** Forgets the entries from `index` on: another leader has others. */
+  /** Truncates the log from `index` on, when it conflicts with the leader's. */
   cut(index: number): void {
     this.entries.cut(index - this.offset);
   }
 
-  /** Forgets the entries up to `index`. */
+  /** Discards the entries before `index`, which becomes the sentinel. */
   compact(index: number): void {
     this.entries.trim(index - this.offset);
   }
 
-  /** Begins anew after a snapshot of everything up to `index`. */
+  /** Resets the log to follow a snapshot at `index`. */
   restart(index: number, term: number): void {
     this.entries = new CowLog<Entry<T>>();
     this.entries.push({ index, term, data: undefined });

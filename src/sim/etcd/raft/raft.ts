@@ -1,8 +1,7 @@
 /**
- * Raft as a state machine without clock, disk or network, in the manner of etcd-io/raft: `step` takes a message, `tick`
- * the time, and `ready` says what is to be sent and written; what is committed comes out of `nextCommitted`. Terms,
- * pre-votes and votes, CheckQuorum, replication, ReadIndex and snapshots are those of etcd; members do not change, and
- * leadership is not handed over.
+ * Raft as a state machine without clock, disk or network, in the manner of etcd-io/raft. `step` handles a message, `tick` handles timeouts,
+ * `ready` returns the messages to send and whether to persist, and `nextCommitted` returns entries to apply. Terms, pre-votes, votes,
+ * CheckQuorum, replication, ReadIndex and snapshots behave as in etcd. Membership changes and leadership transfer are not modelled.
  */
 import { campaign, checkQuorum, hearsLeader, onVote, onVoteResponse } from './election.ts';
 import { beat, onHeartbeat, wake } from './heartbeats.ts';
@@ -12,7 +11,7 @@ import { commit, lead, onAppend, onAppendResponse, onHeartbeatResponse, onSnapsh
 import { ELECTION_US, HEARTBEAT_US, becomeFollower, isUnsaved, send, waitForLeader } from './state.ts';
 import type { MemberId, Moment, Outgoing, Raft } from './state.ts';
 
-/** When time has something to do here. */
+/** Returns the time at which `tick` must next be called. */
 export function dueUs({ electionUs, beatUs }: Raft<unknown, unknown>): number {
   return Math.min(electionUs, beatUs);
 }
@@ -27,12 +26,12 @@ export function tick(raft: Raft<unknown, unknown>, moment: Moment): void {
   if (nowUs >= raft.beatUs) beat(raft, moment);
 }
 
-/** Asks for something to be written. Without a leader it waits for one. */
+/** Proposes entries. They stay queued until there is a leader. */
 export function propose<T>(raft: Raft<T, unknown>, data: readonly T[]): void {
   raft.proposals = [...raft.proposals, ...data];
 }
 
-/** Takes a message of another member; true if it is a snapshot that is to be taken over. */
+/** Handles a message from a peer. Returns true if it is a snapshot that the caller must install. */
 export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessage<T, S>, moment: Moment): boolean {
   if ('term' in message && message.term !== raft.term && !settleTerm(raft, from, message, moment)) return false;
   switch (message.type) {
@@ -75,7 +74,7 @@ export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessag
 
 type WithTerm = Extract<RaftMessage<unknown, unknown>, { readonly term: number }>;
 
-/** A message of another term: brings this member into a later one, or is told that its own is over. Returns whether to go on with it. */
+/** Handles a term mismatch: adopts a higher term, or rejects a stale one. Returns whether to go on processing the message. */
 function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithTerm, moment: Moment): boolean {
   const { type, term } = message;
   const asksForVote = type === 'raft-vote' || type === 'raft-pre-vote';
@@ -90,7 +89,7 @@ function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithT
     return false;
   }
   if (asksForVote && hearsLeader(raft, moment)) {
-    // Somebody no longer hears the leader: it is time for heartbeats.
+    // A follower has lost contact with the leader, so resume heartbeats.
     if (raft.role === 'leader') wake(raft, moment);
     return false;
   }
@@ -100,7 +99,7 @@ function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithT
   return true;
 }
 
-/** A leader of this term has spoken: whoever stood against it has lost. */
+/** Accepts the sender as leader of this term. A candidate reverts to follower. */
 function follow(raft: Raft<unknown, unknown>, from: MemberId, moment: Moment): void {
   if (raft.role !== 'follower') becomeFollower(raft, raft.term, from, moment);
   raft.lead = from;
@@ -109,8 +108,8 @@ function follow(raft: Raft<unknown, unknown>, from: MemberId, moment: Moment): v
 }
 
 /**
- * What is to be done after a message or a moment: send `messages`, and, if `write`, bring the log to the disk and say `saved`
- * then. What is proposed while the disk is busy goes into the next write and the next message together.
+ * Returns the work to do after `step` or `tick`: send `messages` and, if `write` is set, persist the log and then call `saved`. Proposals
+ * made during a disk write are batched into the next write and the next message.
  */
 export function ready<T, S>(raft: Raft<T, S>): { readonly messages: readonly Outgoing<T, S>[]; readonly write: boolean } {
   place(raft);
@@ -133,7 +132,7 @@ function place<T, S>(raft: Raft<T, S>): void {
   raft.proposals = [];
 }
 
-/** The disk has what it was given. */
+/** Marks the disk write in progress as complete. */
 export function saved(raft: Raft<unknown, unknown>): void {
   if (!raft.writing) return;
   const { term, vote, last, out } = raft.writing;
@@ -143,14 +142,14 @@ export function saved(raft: Raft<unknown, unknown>): void {
   if (raft.role === 'leader') commit(raft);
 }
 
-/** The next entry to apply: one that is committed, and on the disk here as well; undefined if there is none. */
+/** Returns the next entry to apply, which is both committed and persisted locally, or undefined if there is none. */
 export function nextCommitted<T, S>(raft: Raft<T, S>): Entry<T> | undefined {
   return raft.applied < Math.min(raft.committed, raft.disk.last) ? raft.log.get(++raft.applied) : undefined;
 }
 
 /**
- * The process begins, or begins anew: all that it has is what the disk has. It stands for election sooner than it later
- * would, so that a new cluster soon has a leader (--initial-election-tick-advance).
+ * Starts or restarts the member from its persisted state. The first election timeout is shortened, so that a new cluster gets a leader
+ * quickly (--initial-election-tick-advance).
  */
 export function restart(raft: Raft<unknown, unknown>, moment: Moment): void {
   const { term, vote, last } = raft.disk;

@@ -1,17 +1,17 @@
-// Reads that are never old (ReadIndex): the leader says how far is committed, once a majority has confirmed that it still leads.
+// Linearizable reads (ReadIndex): the leader returns its commit index once a quorum has confirmed that it is still the leader.
 import { sendHeartbeats } from './heartbeats.ts';
 import type { RaftReadIndex, RaftReadIndexResponse } from '../../wire/raft.ts';
 import { quorumOf, send } from './state.ts';
 import type { MemberId, Raft } from './state.ts';
 
-/** Asks how far one must have come to answer; without a leader nobody can say, and the question is forgotten. */
+/** Requests a read index. The request is dropped if there is no leader. */
 export function readIndex(raft: Raft<unknown, unknown>, read: number): void {
   const question: RaftReadIndex = { type: 'raft-read-index', read };
   if (raft.role === 'leader') onReadIndex(raft, raft.id, question);
   else if (raft.lead !== '') send(raft, raft.lead, question);
 }
 
-/** Before a leader has committed something in its own term it cannot know how far is committed: it does not answer yet. */
+/** Ignores the request until the leader has committed an entry in its own term, because it does not know the commit index before. */
 export function onReadIndex(raft: Raft<unknown, unknown>, from: MemberId, { read }: RaftReadIndex): void {
   if (raft.role !== 'leader' || raft.log.termAt(raft.committed) !== raft.term) return;
   const number = ++raft.lastRead;
@@ -19,7 +19,7 @@ export function onReadIndex(raft: Raft<unknown, unknown>, from: MemberId, { read
   sendHeartbeats(raft);
 }
 
-/** A member still takes us for the leader, as of the read with this number and all before it. */
+/** Records a member's confirmation of leadership for all reads up to `number`. */
 export function confirmReads(raft: Raft<unknown, unknown>, by: MemberId, number: number): void {
   if (raft.reads.length === 0) return;
   const reads = raft.reads.map((read) => (read.number <= number ? { ...read, confirmed: new Set([...read.confirmed, by]) } : read));

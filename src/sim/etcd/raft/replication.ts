@@ -1,13 +1,13 @@
-// How entries get from the leader into the logs of the others, and when they are committed.
+// Log replication and commitment.
 import type { RaftAppend, RaftAppendResponse, RaftHeartbeatResponse, RaftSnapshot } from '../../wire/raft.ts';
 import { confirmReads } from './reads.ts';
 import { ELECTION_US, HEARTBEAT_US, quorumOf, send } from './state.ts';
 import type { MemberId, Moment, Progress, Raft } from './state.ts';
 
-/** Of a long log that somebody missed, so much goes into one message. */
+/** Maximum number of entries in one append message. */
 const ENTRIES_MAX = 256;
 
-/** The winner of an election leads. What earlier leaders left is committed with the empty entry that it begins with. */
+/** Becomes leader and appends an empty entry. Committing it also commits the entries of earlier terms. */
 export function beginTerm<T, S>(raft: Raft<T, S>, moment: Moment): void {
   const { nowUs } = moment;
   raft.role = 'leader';
@@ -20,13 +20,13 @@ export function beginTerm<T, S>(raft: Raft<T, S>, moment: Moment): void {
   lead(raft, [undefined]);
 }
 
-/** The leader writes to its log and sends to the others. */
+/** Appends entries to the leader's log and replicates them. */
 export function lead<T, S>(raft: Raft<T, S>, data: readonly (T | undefined)[]): void {
   for (const each of data) raft.log.append({ index: raft.log.last + 1, term: raft.term, data: each });
   for (const peer of raft.peers) sendAppend(raft, peer, false);
 }
 
-/** Sends what a member lacks; `always`: also when that is nothing, to say how far is committed. */
+/** Sends the entries that a follower lacks. With `always`, sends even an empty append, to update its commit index. */
 function sendAppend<T, S>(raft: Raft<T, S>, to: MemberId, always: boolean): void {
   const progress = raft.progress.get(to) as Progress;
   if (progress.paused || (!always && progress.next > raft.log.last)) return;
@@ -40,7 +40,7 @@ function sendAppend<T, S>(raft: Raft<T, S>, to: MemberId, always: boolean): void
   else progress.paused = true;
 }
 
-/** The log no longer goes back so far. Who carries the message puts the data in: what was applied, and nothing newer. */
+/** Sends a snapshot when the needed entries are compacted. The transport fills in `data` with exactly the applied state. */
 function sendSnapshot<T, S>(raft: Raft<T, S>, to: MemberId, progress: Progress): void {
   const { term, applied, log } = raft;
   const snapshot: RaftSnapshot<undefined> = {
@@ -73,14 +73,14 @@ export function onAppend<T, S>(raft: Raft<T, S>, from: MemberId, append: RaftApp
   answer(index, false);
 }
 
-/** Another leader's entries take the place of these; of what is being written the disk will have no more than what stays. */
+/** Truncates conflicting entries, and caps the persisted index and the write in progress at the new end of the log. */
 function cutLog({ log, disk, writing }: Raft<unknown, unknown>, index: number): void {
   log.cut(index);
   disk.last = Math.min(disk.last, log.last);
   if (writing) writing.last = Math.min(writing.last, log.last);
 }
 
-/** Where the logs may still be equal: not after a term later than that of the entry which did not fit. */
+/** Returns the highest index at which the logs may still match, skipping entries with a term above `prevTerm`. */
 function lastPossible({ log, committed }: Raft<unknown, unknown>, { prevIndex, prevTerm }: RaftAppend<unknown>): number {
   let index = Math.min(prevIndex - 1, log.last);
   while (index > committed && (log.termAt(index) ?? 0) > prevTerm) index--;
@@ -94,7 +94,7 @@ export function onAppendResponse<T, S>(raft: Raft<T, S>, from: MemberId, { index
   progress.heardUs = nowUs;
   progress.paused = false;
   if (rejected) {
-    // An old answer: since then more was found to be equal.
+    // A stale rejection: the logs are already known to match further.
     if (index < progress.match) return;
     progress.flowing = false;
     progress.next = Math.min(progress.next, index + 1);
@@ -107,9 +107,10 @@ export function onAppendResponse<T, S>(raft: Raft<T, S>, from: MemberId, { index
 }
 
 /**
- * An entry is committed once a majority has it on disk. Only one of the leader's own term is counted; those before it
- * are committed with it (Raft, 5.4.2). The others are told at once.
- * @returns whether more is committed than before
+ * Commits the entries that a quorum has persisted, and notifies followers at once. Only an entry of the leader's own term is committed by
+ * counting replicas; earlier ones are committed with it (Raft paper, 5.4.2).
+ *
+ * @returns whether the commit index advanced
  */
 export function commit<T, S>(raft: Raft<T, S>): boolean {
   const matches = [raft.disk.last, ...[...raft.progress.values()].map(({ match }) => match)].sort((a, b) => b - a);
@@ -143,7 +144,7 @@ export function onHeartbeatResponse(
   if (!progress) return;
   progress.heardUs = nowUs;
   progress.paused = false;
-  // What was sent may have been lost: if so, this is refused and shows from where to go on.
+  // Earlier appends may have been lost. If so, the follower rejects this one with the index to resume from.
   if (progress.match < raft.log.last) sendAppend(raft, from, true);
   confirmReads(raft, from, read);
 }

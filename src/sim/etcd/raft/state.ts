@@ -1,4 +1,4 @@
-// What one member of a Raft group knows, and how it changes its role.
+// The state of one Raft member, and its role transitions.
 import type { Prng } from '../../../base/prng.ts';
 import type { StableRandom } from '../../kernel/stable-random.ts';
 import { RaftLog } from './log.ts';
@@ -11,27 +11,27 @@ export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 export const HEARTBEAT_US = 100_000;
 export const ELECTION_US = 1_000_000;
 
-/** What time it is, and the dice for election timeouts. */
+/** The current time, and the random source for election timeouts. */
 export interface Moment {
   readonly nowUs: number;
   readonly random: Prng;
   readonly stable?: StableRandom | undefined;
 }
 
-/** What a leader knows of another member (etcd-io/raft's tracker.Progress). */
+/** The leader's view of a follower (etcd-io/raft's tracker.Progress). */
 export interface Progress {
-  /** The log is known to be equal up to here. */
+  /** The highest index known to be replicated on the follower. */
   match: number;
   /** The next entry to send. */
   next: number;
-  /** Whether entries are sent without waiting for answers; if not, one message at a time feels its way. */
+  /** True when appends are pipelined (replicate state); false when the leader probes with one message at a time. */
   flowing: boolean;
-  /** One was sent, and nothing more goes out before an answer. */
+  /** True while waiting for the response to a probe or snapshot. */
   paused: boolean;
   heardUs: number;
 }
 
-/** What has reached the disk: a member that is started again has this and no more. */
+/** The persisted state, which is all that survives a restart. */
 export interface Disk {
   term: number;
   vote: MemberId;
@@ -42,7 +42,7 @@ export interface Outgoing<T, S> {
   readonly to: MemberId;
   readonly message: RaftMessage<T, S>;
 }
-/** A read that the leader has yet to confirm: by who still takes it for the leader. */
+/** A ReadIndex request awaiting a quorum. `confirmed` holds the members that have confirmed leadership. */
 export interface LeaderRead {
   readonly from: MemberId;
   readonly read: number;
@@ -57,32 +57,32 @@ export interface Raft<T, S> {
   role: Role;
   term: number;
   vote: MemberId;
-  /** Whom it takes for the leader; '' for nobody. */
+  /** The known leader; '' if there is none. */
   lead: MemberId;
   log: RaftLog<T>;
   committed: number;
   applied: number;
   disk: Disk;
-  /** What is being written, and what may be sent once that is done. */
+  /** The disk write in progress, and the messages to send when it completes. */
   writing: (Disk & { readonly out: readonly Outgoing<T, S>[] }) | undefined;
   votes: Map<MemberId, boolean>;
   progress: Map<MemberId, Progress>;
-  /** When it stands for election (a follower) or asks itself whether it still has a majority (a leader). */
+  /** When a follower starts an election, or a leader checks its quorum. */
   electionUs: number;
   beatUs: number;
-  /** When it last heard from its leader: for an election timeout from then it votes for nobody else. */
+  /** When it last heard from its leader. It ignores vote requests for one election timeout after that. */
   heardUs: number;
-  /** Nothing is broken, so that nothing would be learnt from heartbeats: none are sent or waited for. */
+  /** True while heartbeats and election timeouts are suspended, because without a fault they would detect nothing. */
   resting: boolean;
-  /** Since when a leader wants to hear from everybody before it rests again. */
+  /** When heartbeats last resumed. The leader must hear from its peers after this time before suspending them again. */
   wokenUs: number;
-  /** What is to be written and has neither a place in the log nor a leader to go to. */
+  /** Proposals not yet appended to the log or forwarded to a leader. */
   proposals: readonly T[];
   reads: readonly LeaderRead[];
   lastRead: number;
-  /** Reads that were confirmed: up to which index one has to be to answer. */
+  /** Confirmed reads, each with the index that must be applied before serving it. */
   readable: readonly { readonly read: number; readonly index: number }[];
-  /** What can go out now, and what only when all that is known has reached the disk. */
+  /** Messages to send now (`out`), and messages to send once the current state is persisted (`outAfterSync`). */
   out: Outgoing<T, S>[];
   outAfterSync: Outgoing<T, S>[];
 }
@@ -133,20 +133,20 @@ export function quorumOf({ peers }: Pick<Raft<unknown, unknown>, 'peers'>): numb
   return Math.floor((peers.length + 1) / 2) + 1;
 }
 
-/** Whether something is known that the disk does not have. */
+/** Whether the term, vote or log has changes that are not persisted. */
 export function isUnsaved({ term, vote, log, disk }: Raft<unknown, unknown>): boolean {
   return term !== disk.term || vote !== disk.vote || log.last > disk.last;
 }
 
 /**
- * A leader need not wait for its own disk to send entries. Whatever anybody else says may rest on what is not saved yet,
- * and must not be said before it is (etcd-io/raft's rules for Ready).
+ * Queues a message. A leader may send entries before persisting them. Other members' messages may depend on unsaved state, so they wait
+ * until it is persisted (etcd-io/raft's rules for Ready).
  */
 export function send<T, S>(raft: Raft<T, S>, to: MemberId, message: RaftMessage<T, S>): void {
   (raft.role !== 'leader' && isUnsaved(raft) ? raft.outAfterSync : raft.out).push({ to, message });
 }
 
-/** Between one and two election timeouts from now, so that members seldom stand for election together. */
+/** Resets the election timer to a random value between one and two election timeouts, so that split votes are rare. */
 export function waitForLeader(raft: Raft<unknown, unknown>, moment: Moment): void {
   const random = moment.stable?.streamFor(`${raft.id} ${raft.term}`, 'election') ?? moment.random;
   raft.electionUs = moment.nowUs + ELECTION_US + random.below(ELECTION_US);
