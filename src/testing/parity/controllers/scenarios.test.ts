@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenario } from './compare.ts';
-import type { Section } from './compare.ts';
+import { textOf } from './json.ts';
+import knownDifferences from './known-differences.json';
 import { normalise } from './normalise.ts';
 import { playScenario } from './runner.ts';
 import { loadScenarios } from './scenario.ts';
@@ -9,81 +10,59 @@ import type { Scenario } from './scenario.ts';
 const SEED = 1;
 
 /**
- * What a run of the simulator cannot meet, by the sections that differ; docs/decisions/0007-controllers-parity.md tells each
- * at length. An entry that is not needed any more fails.
+ * The exact differences of the scenarios that do not match their recording, by scenario id. Any other difference fails, and so does
+ * one that disappears. docs/decisions/0007-controllers-parity.md gives the cause of each.
  */
-const EXCEPTIONS: Readonly<Record<string, { readonly sections: readonly Section['name'][]; readonly why: string }>> = {
-  '027': { sections: ['trajectory'], why: 'which of two controllers is faster: 005 takes the same step with the other outcome' },
-  '099': { sections: ['trajectory'], why: 'an answer overtakes the watch' },
-  106: { sections: ['trajectory'], why: 'an answer overtakes the watch' },
-  134: { sections: ['trajectory'], why: 'deletions that leave together arrived far apart on the recorded machine' },
-  139: { sections: ['trajectory'], why: 'recorded together with other CronJobs, which held up its pod' },
-  140: { sections: ['trajectory'], why: 'recorded together with other CronJobs, which held up its pod' },
-  145: { sections: ['trajectory'], why: 'recorded together with other CronJobs, which held up its pod' },
-  154: { sections: ['events'], why: 'the recorded process remembered an event of an earlier run' },
-  158: { sections: ['events'], why: 'the recorded process remembered an event of an earlier run' },
-  159: { sections: ['events'], why: 'the recorded process remembered an event of an earlier run' },
-  195: { sections: ['trajectory', 'final'], why: 'ages of pods on either side of a power of two, by the speed of the recorded machine' },
-  976: { sections: ['trajectory', 'final'], why: 'several changes are taken up together' },
-  977: { sections: ['trajectory'], why: 'several changes are taken up together' },
-  978: { sections: ['trajectory'], why: 'several changes are taken up together' },
-  989: { sections: ['events'], why: 'several changes are taken up together' },
-};
+const KNOWN_DIFFERENCES: Readonly<Record<string, readonly string[]>> = knownDifferences;
 
-/** What is left to random names and choices: one of a few seeds must equal the recording. Their links are even, too. */
-const BY_CHANCE: Readonly<Record<string, string>> = {
-  '030': 'which of equal pods goes: the order of their uids',
-  '047': 'which of equal nodes a pod is bound to',
-  '050': 'which of equal pods goes: the order of their uids',
-  '052': 'which of equal pods goes: the order of their uids',
-  116: 'which of equal nodes a pod is bound to',
+/** Scenarios that depend on a random choice. One of a few seeds, all with constant link latencies, must match the recording. */
+const SEED_DEPENDENT: Readonly<Record<string, string>> = {
+  '030': 'scale-down orders equal pods by UID',
+  '047': 'the scheduler breaks ties at random',
+  '050': 'scale-down orders equal pods by UID',
+  '052': 'scale-down orders equal pods by UID',
+  116: 'the scheduler breaks ties at random',
 };
 const FURTHER_SEEDS = [6, 11, 16];
 
-interface Differences {
-  readonly problems: readonly string[];
-  readonly sections: readonly Section['name'][];
-  readonly first: readonly string[];
-}
-
-function differences(scenario: Scenario, seed = SEED): Differences {
+/** Plays a scenario, and lists the player's problems, every failed comparison, and all states of each object whose trajectory differs. */
+function differences(scenario: Scenario, seed = SEED): readonly string[] {
   const played = playScenario(scenario, seed);
-  const wrong = compareScenario(scenario, normalise(played)).sections.filter(({ pass }) => !pass);
-  return {
-    problems: played.problems,
-    sections: wrong.map(({ name }) => name),
-    first: wrong.map(({ name, failures }) => `${name}: ${failures[0]}`),
-  };
+  const recording = normalise(played);
+  const found = compareScenario(scenario, recording).sections.flatMap(({ name, failures }) => failures.map((text) => `${name}: ${text}`));
+  // A comparison reports only the first state that differs, which would leave the later ones unchecked.
+  const states = Object.entries(recording.trajectory)
+    .filter(([key]) => found.some((text) => text.startsWith(`trajectory: ${key}: `)))
+    .flatMap(([key, sequence]) => sequence.map((state, index) => `simulated ${key} at ${index}: ${textOf(state).replaceAll('"', '')}`));
+  return [...played.problems, ...found, ...states];
 }
 
 const scenarios = loadScenarios();
-const named = (scenario: Scenario): readonly [string, string, Scenario] => [scenario.id, scenario.slug, scenario];
+const cases = (include: (id: string) => boolean): (readonly [string, string, Scenario])[] =>
+  scenarios.filter(({ id }) => include(id)).map((scenario) => [scenario.id, scenario.slug, scenario]);
 
 describe('scenarios recorded with real controllers', () => {
   it('are all there', () => {
     expect(scenarios).toHaveLength(172 + 84);
     expect(
-      [...Object.keys(EXCEPTIONS), ...Object.keys(BY_CHANCE)].filter((id) => !scenarios.some((scenario) => scenario.id === id)),
+      [...Object.keys(KNOWN_DIFFERENCES), ...Object.keys(SEED_DEPENDENT)].filter((id) => !scenarios.some((scenario) => scenario.id === id)),
     ).toEqual([]);
   });
 
-  it.each(scenarios.filter(({ id }) => !EXCEPTIONS[id] && BY_CHANCE[id] === undefined).map(named))('%s %s', (_id, _slug, scenario) => {
-    const { problems, first } = differences(scenario);
-    expect([...problems, ...first]).toEqual([]);
+  it.each(cases((id) => !(id in KNOWN_DIFFERENCES || id in SEED_DEPENDENT)))('%s %s', (_id, _slug, scenario) => {
+    expect(differences(scenario)).toEqual([]);
   });
 
-  it.each(scenarios.filter(({ id }) => BY_CHANCE[id] !== undefined).map(named))('%s %s with some luck', (_id, _slug, scenario) => {
+  it.each(cases((id) => id in SEED_DEPENDENT))('%s %s matches with one of four seeds', (_id, _slug, scenario) => {
     let found: readonly string[] = [];
     for (const seed of [SEED, ...FURTHER_SEEDS]) {
-      const { problems, first } = differences(scenario, seed);
-      found = [...problems, ...first];
+      found = differences(scenario, seed);
       if (found.length === 0) break;
     }
     expect(found).toEqual([]);
   });
 
-  it.each(scenarios.filter(({ id }) => EXCEPTIONS[id]).map(named))('%s %s differs only where it has to', (id, _slug, scenario) => {
-    const { problems, sections } = differences(scenario);
-    expect({ problems, sections }).toEqual({ problems: [], sections: EXCEPTIONS[id]?.sections });
+  it.each(cases((id) => id in KNOWN_DIFFERENCES))('%s %s has exactly its known differences', (id, _slug, scenario) => {
+    expect(differences(scenario)).toEqual(KNOWN_DIFFERENCES[id]);
   });
 });
