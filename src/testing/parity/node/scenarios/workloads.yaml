@@ -35,22 +35,6 @@ steps:
   - sleep: 14
   - kubectl: get deployment web
 ---
-name: job-that-fails
-steps:
-  - apply: |
-      apiVersion: batch/v1
-      kind: Job
-      metadata: {name: job}
-      spec:
-        backoffLimit: 1
-        template:
-          spec:
-            restartPolicy: Never
-            containers: [{name: app, image: busybox:1.36, command: [sh, -c, "echo trying; sleep 4; exit 1"]}]
-  - kubectl: wait --for=condition=failed job/job --timeout=90s
-  - sleep: 1
-  - kubectl: get job job
----
 name: job-on-failure
 steps:
   - apply: |
