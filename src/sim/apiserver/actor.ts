@@ -66,7 +66,7 @@ export type ApiServerMessage =
 
 const PONG: ApiPong = { type: 'api-pong' };
 
-/** The actor `kube-apiserver` that serves these kinds. Its clients are all others; it alone speaks to etcd. */
+/** The `kube-apiserver` actor, serving the given kinds. All other actors are its clients; only it talks to etcd. */
 export function apiServerActor(kinds: readonly Kind[], config: Partial<ServerConfig> = {}): Actor<Server, ApiServerMessage> {
   const scheme = new Scheme(kinds);
   return {
@@ -188,8 +188,8 @@ function start(server: Server, ctx: Context): void {
 }
 
 function onRequest(server: Server, request: ApiRequest, client: ActorId, ctx: Context): void {
-  // Clients number their requests upwards: a number that was used already belongs to a client that started anew. Streams of
-  // kubectl, which has no watches of its own, are below zero.
+  // Request ids increase per client, so a reused id means that the client restarted. kubectl, which has no watches of its own, uses
+  // negative ids for its streams.
   if (request.requestId > 0) {
     if (request.requestId <= (server.clients.get(client) ?? 0)) forgetClient(server, client, ctx);
     server.clients.set(client, request.requestId);
@@ -212,7 +212,7 @@ function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): v
   if (server.etcd.members.length === 1) onHeard(server, ctx);
   const pending = server.pending.get(response.requestId)?.pending;
   server.pending.delete(response.requestId);
-  // The compactor's own key is the only one that nobody watches.
+  // The compaction key is the only unwatched key, so its write advances the revision without an event.
   hear(server, response.revision, pending?.step === 'compact' ? 1 : 0, ctx);
   if (!pending) return;
   switch (pending.step) {
@@ -235,7 +235,7 @@ function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): v
   }
 }
 
-/** A single member that was silent has lost the watches. */
+/** Records that etcd responded. A single-member etcd that was unresponsive has lost its watches. */
 function onHeard(server: Server, ctx: Context): void {
   const { etcd } = server;
   etcd.heardUs = ctx.nowUs;
@@ -270,7 +270,7 @@ function onOwnResult(server: Server, { parent, response }: Server['results'][num
   }
 }
 
-/** Gives up what has waited for too long; caches that were not filled are asked for again. */
+/** Times out overdue requests, and retries the initial list of caches that are still not filled. */
 function onTimeouts(server: Server, ctx: Context): void {
   server.timerArmed = false;
   const overdue = [...server.pending].filter(([, { sinceUs }]) => sinceUs <= ctx.nowUs - REQUEST_TIMEOUT_US);

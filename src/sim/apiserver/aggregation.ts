@@ -1,5 +1,4 @@
-// Groups that the API server does not serve itself (models kube-aggregator): who asks is found out and allowed here, the
-// answer is the backend's.
+// Aggregated API groups (models kube-aggregator): requests are authenticated and authorized here, then answered by a backend.
 import { apiVersionOf } from '../api/meta.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { METRICS_SERVER } from '../wire/actors.ts';
@@ -24,7 +23,7 @@ interface Backend {
   readonly version: string;
   readonly resources: readonly ResourceEntry[];
 }
-/** Which actor answers for a group and version, as an APIService would say; without that actor the group is not served. */
+/** The actor that serves each group version, in place of an APIService. The group is only served while the actor exists. */
 const BACKENDS: readonly Backend[] = [
   {
     actor: METRICS_SERVER,
@@ -36,13 +35,13 @@ const BACKENDS: readonly Backend[] = [
 
 const PROXY_US = 200;
 
-/** Who answers for a group and version, if it is there. */
+/** The actor that serves a group version, if it exists. */
 export function backendOf(group: string, version: string, ctx: Context): ActorId | undefined {
   const actor = BACKENDS.find((backend) => backend.group === group && backend.version === version)?.actor;
   return actor !== undefined && ctx.exists(actor) ? actor : undefined;
 }
 
-/** What discovery tells: also of what backends serve, as long as they are there. */
+/** Adds the resources of running backends to the discovery catalog. */
 export function withBackends(catalog: Catalog, ctx: Context): Catalog {
   const there = BACKENDS.filter(({ actor }) => ctx.exists(actor));
   if (there.length === 0) return catalog;

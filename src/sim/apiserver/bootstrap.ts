@@ -1,4 +1,4 @@
-// What every cluster starts with; the API server creates it itself when it has become ready.
+// The objects that every cluster starts with. The API server creates them once it is ready.
 import { DEFAULT_FLOW_SCHEMAS, DEFAULT_PRIORITY_LEVELS } from '../api/kinds/flow-control-defaults.ts';
 import { formatTime } from '../../base/time.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -32,7 +32,7 @@ const flowControl = (kind: string, name: string, spec: object): ApiObject =>
 const PRIORITY_LEVELS = DEFAULT_PRIORITY_LEVELS.map(({ name, spec }) => flowControl('PriorityLevelConfiguration', name, spec));
 const FLOW_SCHEMAS = DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('FlowSchema', name, spec));
 
-/** The server's own Service and where it leads: nowhere, if that is an address that no endpoint may have. */
+/** The `kubernetes` Service and its endpoints. It has none if the advertised address is not a valid endpoint address. */
 function ownService(config: ServerConfig): readonly ApiObject[] {
   const { host, port: targetPort } = hostAndPort(config);
   const address = ownServiceAddress(config);
@@ -69,12 +69,12 @@ function ownService(config: ServerConfig): readonly ApiObject[] {
   ];
 }
 
-/** What the addresses of Services are taken from (defaultservicecidr). */
+/** The default ServiceCIDR, from which cluster IPs are allocated (defaultservicecidr). */
 function defaultRange({ serviceRange }: ServerConfig): ApiObject {
   return objectOf('networking.k8s.io/v1', 'ServiceCIDR', { name: DEFAULT_RANGE }, { spec: { cidrs: [serviceRange.cidr] } });
 }
 
-/** What OpenShift lets everybody read, known or not. */
+/** OpenShift's roles for public information, readable with or without authentication. */
 function openshiftRoles(): readonly ApiObject[] {
   const metadata = {
     name: 'system:openshift:public-info-viewer',
@@ -93,7 +93,7 @@ function openshiftRoles(): readonly ApiObject[] {
   ];
 }
 
-/** In batches: each waits until the one before is stored. */
+/** The bootstrap objects in batches; each batch is created after the previous one is stored. */
 function batches(config: ServerConfig, today: string): readonly (readonly ApiObject[])[] {
   const { clusterRoles, clusterRoleBindings, roles, roleBindings } = bootstrapObjects();
   return [
@@ -124,7 +124,7 @@ function batches(config: ServerConfig, today: string): readonly (readonly ApiObj
   ];
 }
 
-/** Begins with the next batch when nothing of the last one is missing. Objects that exist, or whose kind is not served, are left out. */
+/** Starts the next batch once the previous one is stored. Skips objects that exist or whose kind is not served. */
 export function continueBootstrap(server: Server, ctx: Context): void {
   if (server.bootstrap.missing > 0) return;
   const all = batches(server.config, formatTime(ctx.unixUs).slice(0, '2026-01-01'.length));
@@ -135,7 +135,7 @@ export function continueBootstrap(server: Server, ctx: Context): void {
   }
 }
 
-/** Returns whether there is something to wait for. */
+/** Creates a bootstrap object. Returns whether a request was sent. */
 export function createOwn(server: Server, object: ApiObject, pending: BootstrapPending | UpkeepPending, ctx: Context): boolean {
   const resource = server.scheme.resources.find(
     ({ kind, group }) => kind.kind === object.kind && object.apiVersion === apiVersionOf(group, kind.version),
@@ -147,18 +147,18 @@ export function createOwn(server: Server, object: ApiObject, pending: BootstrapP
   return true;
 }
 
-/** Sent to oneself when it is time to look for an object that somebody deleted. */
+/** Timer message to recreate a deleted system object. */
 export interface OwnObjectMissing {
   readonly type: 'own-object-missing';
   readonly object: ApiObject;
 }
 
-/** How often the server checks its Service and ServiceCIDR; and its namespaces and the default configuration of flow control. */
+/** Check intervals: the first for the `kubernetes` Service and ServiceCIDR, the second for system namespaces and APF defaults. */
 const SERVICE_CHECK_US = 10_000_000;
 const OTHERS_CHECK_US = 60_000_000;
 const OTHERS = [...NAMESPACES.map(namespace), ...PRIORITY_LEVELS, ...FLOW_SCHEMAS];
 
-/** Has deleted objects that no cluster can do without made again (kubernetesservice, defaultservicecidr, systemnamespaces, the APF ensurer). */
+/** Schedules the recreation of deleted system objects (kubernetesservice, defaultservicecidr, systemnamespaces, the APF ensurer). */
 export function followOwnObjects({ config }: Server, { events }: EtcdWatchEvent, ctx: Context): void {
   for (const { type, kv } of events) {
     if (type !== 'DELETE') continue;

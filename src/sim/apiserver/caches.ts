@@ -9,7 +9,7 @@ import { adopt } from './services/allocator.ts';
 import { bookmarkOf, closeWatch } from './storage/watch.ts';
 import type { WatchCache, Watcher } from './watch-cache.ts';
 
-/** Reads everything of every resource (the cachers' reflectors, when the server starts). */
+/** Lists every resource from etcd, as the cachers' reflectors do at startup. */
 export function fillAll(server: Server, ctx: Context): void {
   for (const prefix of server.caches.keys()) fill(server, prefix, ctx);
 }
@@ -19,7 +19,7 @@ export function fill(server: Server, prefix: string, ctx: Context): void {
   askRange(server, pending, { key: prefix, rangeEnd: prefixEnd(prefix) }, 0, ctx);
 }
 
-/** Takes over what was read and watches from there; returns the cache. */
+/** Stores the listed objects and starts a watch from their revision; returns the cache. */
 export function onFilled(server: Server, { prefix }: FillPending, response: EtcdResponse, ctx: Context): WatchCache | undefined {
   const cache = server.caches.get(prefix);
   const result = response.results[0];
@@ -50,12 +50,12 @@ function watchFrom(server: Server, prefix: string, startRevision: number, ctx: C
   ctx.send(server.etcd.at, watch);
 }
 
-/** Applies what etcd reports; returns the cache that changed. */
+/** Applies an etcd watch event; returns the cache that changed. */
 export function onWatchEvent(server: Server, event: EtcdWatchEvent, ctx: Context): WatchCache | undefined {
   const watch = server.etcdWatches.get(event.watchId);
   const cache = watch && server.caches.get(watch.prefix);
   if (!watch || !cache) {
-    // An event of a watch that was just cancelled is no hole: under steady writes the watches would be renewed for ever.
+    // Count events of a just-cancelled watch too. Otherwise they look like a gap, and steady writes would restart the watches forever.
     if (ctx.from === server.etcd.at && event.events[0]?.kv.modRevision === server.revision + 1) server.revision++;
     return undefined;
   }
@@ -74,9 +74,9 @@ export function onWatchEvent(server: Server, event: EtcdWatchEvent, ctx: Context
 }
 
 /**
- * Notes the revision that etcd speaks of, which may be `step` further than the last one: every revision is reported to
- * somebody here, so a hole means that messages were lost. A real connection would break then; the watches are renewed.
- * @returns false if there was a hole
+ * Records a revision reported by etcd, which may be up to `step` ahead of the last one. Every revision reaches this server, so a gap means
+ * that messages were lost. A real connection would break in that case, so the watches are restarted.
+ * @returns false if there was a gap
  */
 export function hear(server: Server, revision: number, step: number, ctx: Context): boolean {
   const before = server.revision;
@@ -86,7 +86,7 @@ export function hear(server: Server, revision: number, step: number, ctx: Contex
   return false;
 }
 
-/** Opens all watches anew, from after `revision`. */
+/** Restarts all watches from after `revision`. */
 export function resync(server: Server, revision: number, ctx: Context): void {
   stopWatches(server, ctx);
   openWatches(server, revision, ctx);
@@ -102,7 +102,7 @@ export function stopWatches(server: Server, ctx: Context): void {
 
 export function openWatches(server: Server, revision: number, ctx: Context): void {
   for (const [prefix, cache] of server.caches) {
-    // A cache that is still catching up starts where it was, however far the server has come since.
+    // A cache that is still catching up resumes from its own revision, even if the server is further ahead.
     cache.missingFrom ??= revision + 1;
     if (cache.ready) watchFrom(server, prefix, cache.missingFrom, ctx);
   }
@@ -111,7 +111,7 @@ export function openWatches(server: Server, revision: number, ctx: Context): voi
 export const BOOKMARK_US = 60_000_000;
 export const BOOKMARK_TICK = { type: 'bookmark-tick' } as const;
 
-/** Once a minute: tells watchers how far they are, ends old watches, and forgets those of clients that are gone. */
+/** Runs once a minute: sends bookmarks, ends expired watches, and drops the watches of clients that are gone. */
 export function onBookmarkTick(server: Server, ctx: Context): void {
   for (const cache of server.caches.values()) {
     const over: Watcher[] = [];

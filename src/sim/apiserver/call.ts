@@ -5,7 +5,7 @@ import type { Stage, StageOutcome } from './explanations.ts';
 import type { Resource } from './scheme.ts';
 import type { GroupResource } from '../api/status.ts';
 
-/** Who asks, as authentication (and impersonation) found it. */
+/** The requesting user, after authentication and impersonation. */
 export interface User {
   readonly name: string;
   readonly groups: readonly string[];
@@ -14,28 +14,28 @@ export interface User {
 }
 
 /**
- * One request on its way through the pipeline. It is changed only while a message is received; what waits for etcd
- * keeps it as it was, and goes on with a copy.
+ * A request in the pipeline. It is only mutated while one message is handled: a call that waits for etcd is stored unchanged, and resumes
+ * as a copy.
  */
 export interface Call {
   readonly request: ApiRequest;
-  /** Who gets the answer; '' when the server asks itself. */
+  /** The recipient of the response; '' for a loopback request. */
   readonly client: ActorId;
-  /** The waiting operation of this server that the result is for; 0: none. */
+  /** The id of the pending operation in this server that receives the result; 0 if none. */
   readonly parent: number;
   readonly receivedUs: number;
-  /** How often it has been put off. */
+  /** How many times the call has been deferred for a retry. */
   readonly tries: number;
   user: User;
-  /** Set once routing found it. */
+  /** Set by routing. */
   resource: Resource | undefined;
-  /** The stage that is at work. */
+  /** The current pipeline stage. */
   stage: Stage;
-  /** Where it has a seat until it is answered; streams and the server's own requests need none. */
+  /** The APF classification whose seat the call holds until it is answered. Streams and loopback requests need no seat. */
   seat: Classification | undefined;
   stages: StageOutcome[];
   warnings: readonly string[];
-  /** What routing warned of: said whatever becomes of the request. */
+  /** Warnings from routing, which are sent whatever the outcome of the request. */
   routeWarnings: readonly string[];
 }
 
@@ -59,7 +59,7 @@ export function newCall(request: ApiRequest, client: ActorId, nowUs: number): Ca
   };
 }
 
-/** A request that the server makes itself on behalf of a call: it has passed the handler chain already. */
+/** A loopback request on behalf of a call. It skips the handler chain, which the call has already passed. */
 export function subCall(of: Call, request: ApiRequest, parent: number, resource: Resource): Call {
   return {
     request,
@@ -77,13 +77,13 @@ export function subCall(of: Call, request: ApiRequest, parent: number, resource:
   };
 }
 
-/** The call to go on with: what waits for etcd keeps its own list of stages. Written out, as `extend` takes eight times as long. */
+/** Copies a pending call, with its own list of stages, to resume it. The fields are spelled out because `extend` is eight times slower. */
 export function resumed(call: Call): Call {
   const { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages, warnings, routeWarnings } = call;
   return { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages: stages.slice(), warnings, routeWarnings };
 }
 
-/** The same call at the moment before it touches the object: for another attempt. */
+/** Resets a call to its state after the handler chain, for a retry. */
 export function again(call: Call): Call {
   return { ...call, stages: call.stages.filter(({ stage }) => chainStages.has(stage)), warnings: call.routeWarnings };
 }
@@ -102,7 +102,7 @@ export function record(call: Call, outcome: StageOutcome): void {
 
 const CONTROL = /\p{Cc}/u;
 
-/** Each warning once; a header cannot carry one with a line break, and so nobody hears of it. */
+/** Adds warnings without duplicates. Drops those with control characters such as line breaks, which a header cannot carry. */
 export function warn(call: Call, warnings: readonly string[]): void {
   if (warnings.length > 0) call.warnings = [...new Set([...call.warnings, ...warnings])].filter((text) => !CONTROL.test(text));
 }
@@ -112,12 +112,12 @@ export function resourceOf(call: Call): Resource {
   return call.resource;
 }
 
-/** How the request's own errors name the resource. */
+/** The group and resource to name in the request's errors. */
 export function subjectOf(call: Call): GroupResource {
   return call.request;
 }
 
-/** A namespace counts as being in itself, so that rules about a namespace cover its own object. */
+/** A Namespace counts as being in itself, so that rules for a namespace also cover the Namespace object. */
 export function namespaceOf({ group, resource, namespace, name }: ApiRequest): string {
   return resource === 'namespaces' && group === '' ? name : namespace;
 }

@@ -1,4 +1,4 @@
-// Which groups, versions and resources there are: those that every server has, and those of custom resources.
+// The served groups, versions and resources, both built-in and custom.
 import { encodeBytes } from '../../base/base64.ts';
 import { byKey } from '../../base/order.ts';
 import type { Kind } from '../api/kind.ts';
@@ -27,7 +27,7 @@ export interface Group {
 
 export interface Catalog {
   readonly groups: readonly Group[];
-  /** By `v1`, `apps/v1`. */
+  /** Keyed by group version: `v1`, `apps/v1`. */
   readonly resources: Readonly<Record<string, readonly ResourceEntry[] | undefined>>;
   readonly custom: readonly Kind[];
 }
@@ -35,7 +35,7 @@ export interface Catalog {
 const BUILT_IN: Catalog = { groups: data.groups, resources: data.resources, custom: [] };
 const known = new WeakMap<readonly Kind[], Catalog>();
 
-/** The catalog with these custom kinds: all versions of all definitions, of which those without verbs are not served. */
+/** Builds the catalog from all versions of all CRDs. Kinds without verbs are not served. */
 export function catalogOf(all: readonly Kind[]): Catalog {
   const custom = all.filter(({ verbs }) => verbs.length > 0);
   if (custom.length === 0) return BUILT_IN;
@@ -82,7 +82,7 @@ function entriesOf(kind: Kind): readonly ResourceEntry[] {
   return [own, ...rest];
 }
 
-/** Tells storage versions apart (discovery.StorageVersionHash). */
+/** Identifies the storage version (discovery.StorageVersionHash). */
 function storageHash({ group, version, kind, storedAs }: Kind): string {
   return encodeBytes(sha256(`${storedAs?.apiVersion ?? apiVersionOf(group, version)}/${kind}`).subarray(0, 8));
 }

@@ -1,5 +1,5 @@
-// etcd keeps every version until somebody says otherwise: every five minutes the API server lets it forget what is
-// older than five minutes (models storage/etcd3/compact.go).
+// etcd keeps every revision until it is compacted. Every five minutes the API server compacts revisions older than five minutes (models
+// storage/etcd3/compact.go).
 import type { EtcdCompact, EtcdResponse } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import { askEtcd } from './etcd-client.ts';

@@ -28,7 +28,7 @@ export function isComponentStatus({ group, resource }: Pick<ApiRequest, 'group' 
   return group === '' && resource === 'componentstatuses';
 }
 
-/** Asks the components. Throws Refusal (404, 405). */
+/** Reports the health of the components. Throws Refusal (404, 405). */
 export function componentStatuses(server: Server, call: Call, ctx: Context): void {
   const { verb, name } = call.request;
   if (verb !== 'get' && verb !== 'list') throw new Refusal(methodNotAllowed());
@@ -56,7 +56,7 @@ function statusesOf({ etcd }: Server, ctx: Context): readonly ComponentStatus[] 
   return etcd.members.length === 1 ? [...others, statusOf(ETCD_ALONE, ctx)] : [...others, ...memberStatuses(etcd)];
 }
 
-/** Each member is asked to read a key: without a majority none can (EtcdServer.Validate). */
+/** The check reads a key from each member, which fails on all of them without a quorum (EtcdServer.Validate). */
 function memberStatuses({ members, down }: Server['etcd']): readonly ComponentStatus[] {
   const hasQuorum = members.length - down.size > members.length / 2;
   return members.map((member) => ({

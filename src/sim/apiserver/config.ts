@@ -1,4 +1,4 @@
-// What a server is told when it is made, as flags tell the real one.
+// The server's configuration, equivalent to the flags of kube-apiserver.
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import { OptionError } from '../../base/option-error.ts';
 import type { Catalog } from './catalog.ts';
@@ -7,13 +7,13 @@ import type { ServiceRange } from '../net/service-range.ts';
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
 import { VERSION, customVersion } from '../api/version.ts';
 
-/** Makes the OpenAPI documents; undefined for paths that have none. They are large, so only worlds that need them have it. */
+/** Builds the OpenAPI document for a path; undefined if there is none. Optional, because the documents are large. */
 export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;
 
 export interface ServerConfig {
   /** Where pods reach it, `host:port`: the endpoint of the Service `kubernetes`. */
   readonly address: string;
-  /** As what clients outside the cluster know the host, where that is another name: told in /api. */
+  /** The host name for clients outside the cluster, if it differs. Reported in /api. */
   readonly externalHost?: string;
   readonly openApi: OpenApiSource | undefined;
   readonly serviceRange: ServiceRange;
@@ -21,15 +21,15 @@ export interface ServerConfig {
   readonly disabledPlugins: ReadonlySet<string>;
   /** The users of --token-auth-file, by their tokens. */
   readonly tokens: Readonly<Record<string, Omit<Credentials, 'token' | 'impersonate'> | undefined>>;
-  /** In the order in which they are asked. */
+  /** In evaluation order. */
   readonly authorizationModes: readonly AuthorizationMode[];
-  /** Whether who shows no credentials is system:anonymous and not refused. */
+  /** Whether requests without credentials run as system:anonymous instead of being rejected. */
   readonly anonymousAuth: boolean;
   /** How many requests execute at once, over all priority levels. */
   readonly seats: number;
-  /** Whose build it is: OpenShift's adds a few things of its own. */
+  /** The Kubernetes distribution. OpenShift adds a few objects and defaults. */
   readonly distribution: Distribution;
-  /** What /version says. */
+  /** Reported by /version. */
   readonly gitVersion: string;
 }
 
@@ -56,7 +56,7 @@ export const DEFAULT_CONFIG: ServerConfig = {
   gitVersion: VERSION.gitVersion,
 };
 
-/** Where pods reach the server: the first address of the Services. */
+/** The cluster IP of the `kubernetes` Service: the first address of the Service range. */
 export function ownServiceAddress({ serviceRange: range }: Pick<ServerConfig, 'serviceRange'>): string {
   return addressAt(range, 1);
 }
@@ -66,7 +66,7 @@ export function hostAndPort({ address }: ServerConfig): { readonly host: string;
   return { host: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }
 
-/** What /api calls the server's address (models GenericAPIServer's ExternalAddress). */
+/** The server address reported by /api (models GenericAPIServer's ExternalAddress). */
 export function externalAddress(config: ServerConfig): string {
   return config.externalHost === undefined ? config.address : `${config.externalHost}:${hostAndPort(config).port}`;
 }
@@ -74,9 +74,10 @@ export function externalAddress(config: ServerConfig): string {
 type Flags = Readonly<Record<string, string | undefined>>;
 
 /**
- * The flags of kube-apiserver that mean something here, given without dashes in front: `advertise-address`, `secure-port`, `external-hostname`,
+ * Applies the supported kube-apiserver flags, given without leading dashes: `advertise-address`, `secure-port`, `external-hostname`,
  * `service-cluster-ip-range`, `disable-admission-plugins`, `authorization-mode`, `anonymous-auth`, `max-requests-inflight`,
- * `max-mutating-requests-inflight` and `version`. `distribution` is no flag of the real one, which has it built in. Throws OptionError.
+ * `max-mutating-requests-inflight` and `version`. `distribution` is not a real flag; it is compiled into the real server. Throws
+ * OptionError.
  */
 export function withFlags(config: ServerConfig, args: unknown): ServerConfig {
   const flags = (args as { readonly flags?: Flags } | undefined)?.flags ?? {};
@@ -110,7 +111,7 @@ function seatsOf(flags: Flags): number {
   return seats;
 }
 
-/** With AlwaysAllow nobody is anonymous (kubeapiserver's authentication options, ApplyAuthorization). */
+/** AlwaysAllow disables anonymous authentication (kubeapiserver's authentication options, ApplyAuthorization). */
 function accessFlags(
   config: ServerConfig,
   { 'authorization-mode': modes, 'anonymous-auth': anonymous }: Flags,

@@ -11,7 +11,7 @@ import type { Server } from './server.ts';
 import { badRequest, timeout } from '../api/status.ts';
 import { isPodStream } from './storage/pod-streams.ts';
 
-/** Sent to oneself when a request has waited long enough for a seat, and when its time is up. */
+/** Timer message for a request's queue wait limit or its overall deadline. */
 export interface RequestDeadline {
   readonly type: 'queue-deadline' | 'request-deadline';
   readonly client: ActorId;
@@ -20,20 +20,20 @@ export interface RequestDeadline {
 
 /** The default --request-timeout. */
 const LONGEST_US = 60_000_000;
-/** Nothing is answered faster, not even from memory. */
+/** The minimum response time, even from the cache. */
 const SHORTEST_US = 200;
 
 const TIMED_OUT = timeout('request did not complete within the allotted timeout', 0);
-/** The filter writes past the serializers: without kind, apiVersion or a content type, which Go then guesses to be text. */
+/** The timeout filter bypasses the serializers, so the body has no kind or apiVersion, and Go detects its content type as text. */
 const TIMED_OUT_BODY = { plainText: `${JSON.stringify({ ...TIMED_OUT, kind: undefined, apiVersion: undefined })}\n` };
-/** What inner filters have set is lost with the answer that they were writing. */
+/** Headers set by inner filters are discarded along with their response. */
 const TIMED_OUT_HEADERS = { 'cache-control': 'no-cache, private' };
 
 function isLongRunning({ verb, subresource }: ApiRequest): boolean {
   return verb === 'watch' || subresource === 'proxy' || isPodStream(subresource);
 }
 
-/** Starts the clock for a request that names a timeout. False if it has been answered already. */
+/** Starts the timers of a request with a timeout. Returns false if the request has already been answered. */
 export function startDeadline(server: Server, request: ApiRequest, client: ActorId, ctx: Context): boolean {
   if (isLongRunning(request)) return true;
   const asked = parseGoDuration(request.options.timeout ?? '');
@@ -56,7 +56,7 @@ export function startDeadline(server: Server, request: ApiRequest, client: Actor
   return true;
 }
 
-/** Answers the request if it still waits. What etcd has been asked already may yet be carried out. */
+/** Times out the request if it is still waiting. A request already sent to etcd may still be committed. */
 export function onDeadline(server: Server, { type, client, requestId }: RequestDeadline, ctx: Context): void {
   const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
     call.client === client && call.request.requestId === requestId && call.request.options.timeout !== undefined;
@@ -74,7 +74,7 @@ export function onDeadline(server: Server, { type, client, requestId }: RequestD
   }
 }
 
-/** The handlers' own limit of 34 s is for writes: a read that has a deadline waits for that. */
+/** The handlers' 34 s limit applies to writes; a read with a deadline waits until that deadline. */
 export function waitsForDeadline(pending: Pending, nowUs: number): boolean {
   if (!('call' in pending)) return false;
   const { client, request, receivedUs } = pending.call;

@@ -1,4 +1,4 @@
-// Answers to paths outside resources: health, version, discovery.
+// Responses for non-resource paths: health, version, discovery.
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { Catalog } from './catalog.ts';
 import { externalAddress } from './config.ts';
@@ -9,7 +9,7 @@ import { VERSION } from '../api/version.ts';
 import type { PlainText } from '../rest/present.ts';
 import type { AggregatedForm } from '../rest/negotiation.ts';
 
-/** What a path answers. */
+/** The response for a non-resource path. */
 export interface Document {
   readonly code: number;
   readonly body: JsonObject | PlainText;
@@ -18,14 +18,14 @@ export interface Document {
 export const PAGE_NOT_FOUND: Document = { code: 404, body: { plainText: '404 page not found\n' } };
 const OK: Document = { code: 200, body: { plainText: 'ok' } };
 
-/** Where documents come from. */
+/** The data that documents are built from. */
 export interface Documented {
   readonly catalog: Catalog;
   readonly config: ServerConfig;
   readonly definitions: readonly CustomResourceDefinition[];
 }
 
-/** undefined: no such API version, which is answered with a Status. */
+/** Returns undefined for an unknown API version, which the caller answers with a Status. */
 export function documentAt(
   path: string,
   { discovery: accept, verbose = false }: Pick<RequestOptions, 'discovery' | 'verbose'>,
@@ -53,7 +53,7 @@ export function documentAt(
   }
 }
 
-/** Paths that a router serves, which looks at the method: the versions. Lists of groups come from a handler that does not. */
+/** Version paths are served by a router that checks the method; group lists by a handler that does not. */
 export function takesOnlyGet(path: string): boolean {
   const parts = path.split('/').filter((part) => part !== '');
   return parts[0] === 'version' || parts[0] === 'api' || (parts[0] === 'apis' && parts.length > 2);
@@ -92,7 +92,7 @@ function groupDocument(
   return list && json(list);
 }
 
-/** Unknown ones are answered with nothing at all, not even a type. */
+/** An unknown OpenAPI path gets an empty body with no content type. */
 const NO_OPEN_API: Document = { code: 404, body: { plainText: '', mediaType: '' } };
 
 function openApiDocument(path: string, { catalog, config, definitions }: Documented): Document {

@@ -1,4 +1,4 @@
-// Nobody grants more than they may do themselves (models registry/rbac: escalation checks of the policy based storages).
+// Prevents users from granting permissions that they do not hold (models registry/rbac: escalation checks of the policy based storages).
 import { jsonEqual } from '../api/json-equal.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { goQuote } from '../../go/format.ts';
@@ -16,7 +16,7 @@ import { Refusal, forbidden, notFound } from '../api/status.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 
-/** Checks a new or changed role or binding, and what admission policies read. Throws Refusal (403, 404, 422). */
+/** Checks a new or changed role or binding, and access to admission policy parameters. Throws Refusal (403, 404, 422). */
 export function checkEscalation(server: Server, call: Call, object: ApiObject, old: ApiObject | undefined): void {
   const { group, resource } = resourceOf(call);
   if ((group !== GROUP && group !== REGISTRATION) || call.user.groups.includes('system:masters')) return;
@@ -62,7 +62,7 @@ function checkBinding(server: Server, call: Call, binding: AnyBinding, old: AnyB
   confirm(server, call, binding.metadata.name ?? '', role.rules ?? []);
 }
 
-/** Every single right that the rules give must be covered by the user's own rules. */
+/** Every permission that the rules grant must be covered by the user's own rules. */
 function confirm(server: Server, call: Call, name: string, rules: readonly PolicyRule[]): void {
   const own = rulesFor(server, call.user, call.request.namespace);
   const missing = rules.flatMap(breakdown).filter((rule) => !own.some((held) => covers(held, rule)));
@@ -110,7 +110,7 @@ export function covers(held: PolicyRule, wanted: PolicyRule): boolean {
   return ruleAllows(held, question);
 }
 
-/** Puts together again what differs in verbs alone. */
+/** Merges rules that differ only in their verbs. */
 function compact(rules: readonly PolicyRule[]): readonly PolicyRule[] {
   const byRest = new Map<string, PolicyRule>();
   for (const rule of rules) {

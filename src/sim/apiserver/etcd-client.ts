@@ -1,6 +1,6 @@
-// The API server's side of etcd with several members (models clientv3 with a list of endpoints): it speaks to one of them and
-// turns to the next when that one is gone, silent, or cannot get anything committed. Reads are asked again by themselves;
-// a write that may have been carried out is not. With one member there is nothing to turn to, and nothing is kept for it.
+// The API server's client for a multi-member etcd (models clientv3 with a list of endpoints). It uses one member and fails over to the next
+// when that one is down, unresponsive or unable to commit. Reads are retried automatically; writes that may have been committed are not.
+// With a single member there is no failover, and requests are not tracked.
 import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
 import { membersOf } from '../wire/actors.ts';
 import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';
@@ -16,15 +16,15 @@ interface Asked {
 
 export interface EtcdClient {
   readonly members: readonly ActorId[];
-  /** Whom it speaks to. */
+  /** The member in use. */
   at: ActorId;
-  /** Whose connections have ended. */
+  /** Members whose connection has closed. */
   down: ReadonlySet<ActorId>;
-  /** What waits for an answer, by its number. */
+  /** Requests in flight, by id. */
   asked: Map<number, Asked>;
   heardUs: number;
   timerArmed: boolean;
-  /** It has not answered in time, and not since. */
+  /** Set when etcd times out, until it responds again. */
   wasSilent: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface EtcdSilence {
   readonly type: 'etcd-silence';
 }
 
-/** What is not acknowledged for so long breaks a connection (gRPC's keepalive timeout, as TCP_USER_TIMEOUT). */
+/** The connection breaks when data is unacknowledged for this long (gRPC's keepalive timeout, as TCP_USER_TIMEOUT). */
 export const SILENCE_US = 10_000_000;
 export const CONNECTION_LOST = 'rpc error: code = Unavailable desc = error reading from server: EOF';
 
@@ -46,7 +46,7 @@ export function cloneEtcdClient(client: EtcdClient): EtcdClient {
   return { ...client, asked: new Map(client.asked) };
 }
 
-/** Puts a question to etcd; whoever waits for the answer has been noted under its number. */
+/** Sends a request to etcd. The caller must have registered a pending operation under its id. */
 export function askEtcd({ etcd }: { readonly etcd: EtcdClient }, question: Question, ctx: Context, processingUs = 0): void {
   if (etcd.members.length > 1) {
     const isConnected = !etcd.down.has(etcd.at);
@@ -64,12 +64,12 @@ export function watchSilence(etcd: EtcdClient, ctx: Context): void {
   ctx.after(SILENCE_US, timer);
 }
 
-/** Whether an error says that this member cannot do it now, and perhaps another can (gRPC's code Unavailable). */
+/** Whether an error means that this member is unavailable and another may succeed (gRPC code Unavailable). */
 export function isUnavailable(error: string | undefined): error is string {
   return error === CONNECTION_LOST || error === ERR_LEADER_CHANGED || error?.startsWith(ERR_TIMEOUT) === true;
 }
 
-/** Writes may have been carried out although nobody says so; to grant one lease more does no harm. */
+/** Whether a request is unsafe to retry: an unacknowledged write may have been committed. A duplicate lease grant is harmless. */
 export function changes(question: Question): boolean {
   return question.type === 'etcd-compact' || (question.type === 'etcd-txn' && isWrite(question));
 }

@@ -1,4 +1,4 @@
-// How the API server turns from one member of etcd to another.
+// Failover between etcd members.
 import { ERR_TIMEOUT } from '../wire/etcd.ts';
 import type { EtcdConnection, EtcdResponse } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
@@ -6,10 +6,10 @@ import { fill, openWatches, stopWatches } from './caches.ts';
 import { CONNECTION_LOST, SILENCE_US, askEtcd, changes, isUnavailable, watchSilence } from './etcd-client.ts';
 import type { Server } from './server.ts';
 
-/** How long clientv3 waits before it asks again. */
+/** clientv3's retry backoff. */
 const RETRY_US = 50_000;
 
-/** An answer has come; false if it is none yet, because the question goes out once more. */
+/** Handles a response. Returns false if the request is being retried instead. */
 export function isAnswered(server: Server, response: EtcdResponse, ctx: Context): boolean {
   const { etcd } = server;
   if (etcd.members.length === 1) return true;
@@ -23,7 +23,7 @@ export function isAnswered(server: Server, response: EtcdResponse, ctx: Context)
   return false;
 }
 
-/** A member has ended or is there again. Returns the answers that its end makes up for. */
+/** Handles a member going down or coming back. Returns error responses for the requests lost with the connection. */
 export function onConnection(server: Server, { up }: EtcdConnection, ctx: Context): readonly EtcdResponse[] {
   const { etcd } = server;
   const member = ctx.from;
@@ -37,11 +37,11 @@ export function onConnection(server: Server, { up }: EtcdConnection, ctx: Contex
   return lost;
 }
 
-/** Once in a while: if the member that was asked says nothing at all, the way to it is broken. */
+/** Periodic check: treats the connection as broken if the member has not responded at all. */
 export function onSilence(server: Server, ctx: Context): readonly EtcdResponse[] {
   const { etcd } = server;
   etcd.timerArmed = false;
-  // Nobody waits any more for what the server has given up.
+  // Drop requests that the server has already timed out.
   for (const requestId of etcd.asked.keys()) if (!server.pending.has(requestId)) etcd.asked.delete(requestId);
   const isSilent = [...etcd.asked.values()].some(({ to, atUs }) => to === etcd.at && atUs <= ctx.nowUs - SILENCE_US && etcd.heardUs < atUs);
   const lost = isSilent ? hangUp(server, etcd.at) : [];
@@ -50,7 +50,7 @@ export function onSilence(server: Server, ctx: Context): readonly EtcdResponse[]
   return lost;
 }
 
-/** Ends a connection: writes that were on it are lost to their askers, reads are put once more. */
+/** Closes a connection: writes in flight fail, and reads are retried. */
 function hangUp({ etcd, revision }: Server, member: ActorId): readonly EtcdResponse[] {
   const lost: EtcdResponse[] = [];
   for (const [requestId, asked] of etcd.asked) {
@@ -61,7 +61,7 @@ function hangUp({ etcd, revision }: Server, member: ActorId): readonly EtcdRespo
   return lost;
 }
 
-/** Turns to the next member that is there, if there is one. */
+/** Switches to the next available member, if any. */
 function turn(server: Server, ctx: Context): void {
   const { etcd } = server;
   const at = etcd.members.indexOf(etcd.at);
@@ -72,7 +72,7 @@ function turn(server: Server, ctx: Context): void {
   reconnect(server, ctx);
 }
 
-/** Goes on where the last connection ended: watches from the last revision, and what could not be asked. */
+/** Resumes after a reconnect: reopens watches from the last revision and sends the unsent requests. */
 function reconnect(server: Server, ctx: Context): void {
   if (server.phase === 'ready') openWatches(server, server.revision, ctx);
   else for (const [prefix, cache] of server.caches) if (cache.ready) fill(server, prefix, ctx);

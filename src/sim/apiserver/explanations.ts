@@ -18,12 +18,12 @@ export type Stage =
 export interface StageOutcome {
   readonly stage: Stage;
   readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped' | 'waiting';
-  /** A code that the page words, with parameters: `allowedBy`, {rule: …}. */
+  /** A message code that the page translates, with parameters: `allowedBy`, {rule: …}. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
   /** For a stage that changed the object: the object after it (before: the previous stage's). */
   readonly object?: JsonObject | ApiObject;
-  /** In detail only: the plugins that changed the object, in their order, each with what it made of it. */
+  /** Only recorded in detail mode: the plugins that changed the object, in order, each with its result. */
   readonly steps?: readonly MutationStep[];
 }
 

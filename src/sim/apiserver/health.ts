@@ -1,5 +1,5 @@
-// /livez, /readyz and /healthz where etcd has several members, and so may be without a leader: the check reads a key and gives
-// up after two seconds (models storagebackend's newETCD3Check). A single member has no such check to fail.
+// /livez, /readyz and /healthz with a multi-member etcd, which may have no leader: the check reads a key and times out after two seconds
+// (models storagebackend's newETCD3Check). The check is skipped with a single member.
 import type { Context } from '../kernel/actor.ts';
 import { again, resumed } from './call.ts';
 import type { Call } from './call.ts';
@@ -7,7 +7,7 @@ import { healthChecks } from './discovery.ts';
 import { askRange, finish } from './server.ts';
 import type { Server } from './server.ts';
 
-/** The time to read the key is over. */
+/** Timer message for the etcd health check's timeout. */
 export interface HealthTimeout {
   readonly type: 'health-timeout';
   readonly id: number;
@@ -25,7 +25,7 @@ function checksAt(path: string): readonly string[] | undefined {
   return check === undefined ? checks : checks.filter((name) => name === check);
 }
 
-/** Whether the answer depends on etcd: the question is on its way then. */
+/** Starts the etcd check if the path includes it, and returns whether it did. */
 export function asksEtcd(server: Server, call: Call, ctx: Context): boolean {
   if (server.etcd.members.length === 1 || !checksAt(call.request.name)?.some((name) => OF_ETCD.includes(name))) return false;
   const id = askRange(server, { step: 'health', call: again(call) }, { key: '/registry/health' }, 0, ctx);
@@ -41,7 +41,7 @@ export function onHealthy(server: Server, call: Call, ctx: Context): void {
   finish(server, resumed(call), 200, { plainText }, 0, ctx);
 }
 
-/** Says which check failed, but not why: that stands in the server's log. */
+/** Reports which check failed but not why; the real server only logs the reason. */
 export function onHealthTimeout(server: Server, { id }: HealthTimeout, ctx: Context): void {
   const pending = server.pending.get(id)?.pending;
   server.pending.delete(id);

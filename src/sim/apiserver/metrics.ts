@@ -1,5 +1,4 @@
-// What /metrics and /metrics/slis tell, in Prometheus' text form: of the real server's metrics those that its state says at
-// any moment.
+// /metrics and /metrics/slis in Prometheus text format. Covers the real server's metrics that can be derived from current state.
 import { MEDIA_TYPE, metricText } from '../../base/prometheus.ts';
 import type { Labels, Sample } from '../../base/prometheus.ts';
 import FEATURES from './data/features.json';
@@ -50,14 +49,14 @@ function serverMetrics(server: Server): string {
   ].join('');
 }
 
-/** Everything is as it is by default; what is generally available has no stage. */
+/** All feature gates have their default values. GA features have an empty stage. */
 function features(): readonly Sample[] {
   return FEATURES.flatMap(({ stage, enabled, names }) =>
     names.split(' ').map((name) => ({ labels: { name, stage }, value: Number(enabled) })),
   );
 }
 
-/** Open watches by what they watch. */
+/** Counts open watches by resource. */
 function watches(server: Server): readonly Sample[] {
   const counts = new Map<string, { readonly labels: Labels; value: number }>();
   for (const { prefix, watcher } of server.watches.values()) {
@@ -81,7 +80,7 @@ function watches(server: Server): readonly Sample[] {
   return [...counts.values()];
 }
 
-/** A check fails only before the server answers at all. */
+/** All checks report success, because they can only fail before the server responds at all. */
 function healthMetrics(): string {
   const samples = (['healthz', 'livez', 'readyz'] as const).flatMap((type) =>
     ['ping', ...healthChecks(type)].map((name) => ({ labels: { name, type }, value: 1 })),

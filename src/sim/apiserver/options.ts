@@ -31,7 +31,7 @@ export function deleteOptionsOf(call: Call): DeleteOptions {
   return options.dryRun ? { ...sent, dryRun: ['All'] } : sent;
 }
 
-/** DeleteOptions belong to every group, and nothing else is in the scheme that they are read by. */
+/** DeleteOptions are registered in every group, and are the only kind in the scheme that decodes them. */
 function decodeDeleteOptions({ content, unreadable }: EncodedBody): DeleteOptions {
   if (unreadable !== undefined) throw new Refusal(badRequest(unreadable));
   const parsed = content.document ? { ok: true as const, document: content.document } : parseGoJson(content.text);
@@ -55,7 +55,7 @@ function membersOf(value: ParsedJson): { readonly [key: string]: unknown } {
   return isObject(value) ? value : {};
 }
 
-/** Without what other requests put around them. */
+/** Extracts the decoder's error from the wrapper text that other requests add. */
 function decoderWords(message: string): string {
   return (
     /^the object provided is unrecognized \(must be of type DeleteOptions\): (.*) \([^()]*\)$/s.exec(message)?.[1] ??
@@ -74,7 +74,7 @@ function validateDeleteOptions({ propagationPolicy, orphanDependents, dryRun }: 
   return errors.list;
 }
 
-/** What a list or watch selects; throws Refusal (400) for selectors that cannot be read or fields that the kind lacks. */
+/** The scope of a list or watch. Throws Refusal (400) for invalid selectors or unsupported fields. */
 export function scopeOf(call: Call): Scope {
   const { options, namespace } = call.request;
   const resource = resourceOf(call);
@@ -106,13 +106,13 @@ const ownWords: Readonly<Record<string, ((field: string) => string) | undefined>
   'resourceslices.resource.k8s.io': (field) => `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
 };
 
-/** Kinds without fields of their own word it differently from those with a conversion function. */
+/** The error text depends on whether the kind has its own field label conversion function. */
 function checkField(call: Call, field: string): void {
   const resource = resourceOf(call);
   const known = selectableFieldsOf(resource.kind);
   if (known.includes(field)) return;
   const own = resource.custom || known.some((name) => name !== 'metadata.name' && name !== 'metadata.namespace');
-  // Without a conversion function the namespace may be asked for even where there is none.
+  // Without a conversion function, metadata.namespace is accepted even for cluster-scoped kinds.
   if (!own && field === 'metadata.namespace') return;
   throw new Refusal(
     badRequest(
@@ -123,7 +123,7 @@ function checkField(call: Call, field: string): void {
   );
 }
 
-/** Clients of long ago ask for a pod's node by another name. */
+/** Legacy clients select pods by spec.host instead of spec.nodeName. */
 function renamed<T extends { readonly field: string }>(resource: string, term: T): T {
   return resource === 'pods' && term.field === 'spec.host' ? { ...term, field: 'spec.nodeName' } : term;
 }
@@ -165,7 +165,7 @@ function checkWatchOptions(options: RequestOptions, errors: Errors): void {
   if (options.sendInitialEvents !== undefined && match !== 'NotOlderThan') {
     errors.forbidden(MATCH, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan');
   }
-  // A watch of the state of now is one with its initial events.
+  // A watch from the current state implies sendInitialEvents.
   const startsNow = !match && options.sendInitialEvents === undefined && ['', '0'].includes(options.resourceVersion ?? '');
   if (options.continue && startsNow) errors.forbidden(MATCH, 'resourceVersionMatch is forbidden when continue is provided');
   if (!match) return;

@@ -1,4 +1,4 @@
-// Requests that the server makes of itself, as the loopback client of the real one does; they pass no network.
+// Loopback requests from the server to itself. They bypass the network.
 import type { Context } from '../kernel/actor.ts';
 import { newCall } from './call.ts';
 import type { ApiRequest, Credentials } from '../wire/api.ts';
@@ -16,7 +16,7 @@ const LOOPBACK: Credentials = { user: 'system:apiserver', groups: ['system:maste
 
 type Own = Pick<ApiRequest, 'verb'> & Partial<Pick<ApiRequest, 'subresource' | 'namespace' | 'name' | 'options' | 'patchType' | 'body'>>;
 
-/** `pending` gets the answer. */
+/** Sends a loopback request; `pending` receives the response. */
 export function askOneself(
   server: Server,
   resource: Resource,

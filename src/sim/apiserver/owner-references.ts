@@ -1,11 +1,11 @@
-// Owners that a client names twice (models handlers.dedupOwnerReferencesAndAddWarning).
+// Duplicate owner references (models handlers.dedupOwnerReferencesAndAddWarning).
 import { jsonEqual } from '../api/json-equal.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { withMeta } from '../api/meta.ts';
 import { warn } from './call.ts';
 import type { Call } from './call.ts';
 
-/** The object with each owner once; the client is told. `admitted`: admission has had its turn. */
+/** Removes duplicate owner references and warns the client. `admitted` is true after mutating admission. */
 export function withOwnersOnce(call: Call, object: ApiObject, admitted: boolean): ApiObject {
   const owners = object.metadata.ownerReferences ?? [];
   if (owners.length < 2) return object;

@@ -1,4 +1,4 @@
-// What an API server waits for: plain data that says how to go on when etcd, or a part of the server itself, answers.
+// Pending operations: plain data that describes how to resume when etcd, or another part of the server, responds.
 import type { JsonObject, ResourceQuota } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Target } from '../net/endpoints.ts';
@@ -7,7 +7,7 @@ import type { DeleteOptions } from '../rest/query-options.ts';
 import type { ListPlan } from './storage/list-plan.ts';
 import type { Scope } from './watch-cache.ts';
 
-/** A new object on its way into etcd. `attempt` counts generated names. */
+/** A create waiting for etcd. `attempt` counts generated names. */
 export interface CreatePending {
   readonly step: 'create';
   readonly call: Call;
@@ -15,7 +15,7 @@ export interface CreatePending {
   readonly object: ApiObject;
   readonly attempt: number;
 }
-/** A changed object on its way into etcd, if `existing` is still what is there. */
+/** An update waiting for etcd, conditional on `existing` still being current. */
 export interface UpdatePending {
   readonly step: 'update';
   readonly call: Call;
@@ -23,19 +23,19 @@ export interface UpdatePending {
   readonly existing: ApiObject | undefined;
   readonly object: ApiObject;
 }
-/** An Event waits for the lease that it will end with. */
+/** An Event write waiting for its TTL lease. */
 export interface LeasePending {
   readonly step: 'lease';
   readonly call: Call;
   readonly write: CreatePending | UpdatePending;
 }
-/** The cached object may have been old: the current one is read and the update tried again. */
+/** An update rereading the object from etcd, because the cached copy may be stale. */
 export interface RefreshPending {
   readonly step: 'refresh';
   readonly call: Call;
   readonly key: string;
 }
-/** A call that is handled again when its time comes. */
+/** A call waiting for its retry timer. */
 export interface RetryPending {
   readonly step: 'retry';
   readonly call: Call;
@@ -62,7 +62,7 @@ export interface DeleteReadPending {
   readonly key: string;
   readonly options: DeleteOptions;
 }
-/** The object gets its deletionTimestamp; afterwards it may go at once. */
+/** A write that sets deletionTimestamp, after which the object may be removed immediately. */
 export interface DeleteMarkPending {
   readonly step: 'delete-mark';
   readonly call: Call;
@@ -71,7 +71,7 @@ export interface DeleteMarkPending {
   readonly object: ApiObject;
   readonly goOn: boolean;
 }
-/** `answer`: what an update that emptied the finalizers answers with; undefined for a DELETE. */
+/** `answer` is the response to an update that removed the last finalizer; undefined for a DELETE. */
 export interface DeletePending {
   readonly step: 'delete';
   readonly call: Call;
@@ -88,7 +88,7 @@ export interface CollectionPending {
   readonly next: number;
   readonly options: DeleteOptions;
 }
-/** A create waits until the quotas that it counts against are written. */
+/** A write waiting for its quota usage to be stored. */
 export interface QuotaPending {
   readonly step: 'quota';
   readonly call: Call;
@@ -104,18 +104,18 @@ export interface EvictionPending {
   readonly tries: number;
   readonly options: DeleteOptions;
 }
-/** A health check waits for etcd to read something. */
+/** A health check waiting for an etcd read. */
 export interface HealthPending {
   readonly step: 'health';
   readonly call: Call;
 }
-/** A pod is asked in the place of the API server. */
+/** A request proxied to a pod. */
 export interface ProxiedPending {
   readonly step: 'proxied';
   readonly call: Call;
   readonly target: Target;
 }
-/** A backend answers the call. */
+/** A request forwarded to an aggregated backend. */
 export interface AggregatedPending {
   readonly step: 'aggregated';
   readonly call: Call;
@@ -123,16 +123,16 @@ export interface AggregatedPending {
 export interface BootstrapPending {
   readonly step: 'bootstrap';
 }
-/** Something about a CustomResourceDefinition. */
+/** A write by the CRD controllers. */
 export interface DefinitionPending {
   readonly step: 'definition';
   readonly name: string;
 }
-/** Something that the server keeps in order by itself: what comes of it shows in the next event, so the answer is not looked at. */
+/** A housekeeping write. The response is ignored, because the next watch event shows the result. */
 export interface UpkeepPending {
   readonly step: 'upkeep';
 }
-/** A cache reads everything it holds. */
+/** A list that fills a cache. */
 export interface FillPending {
   readonly step: 'fill';
   readonly prefix: string;

@@ -1,5 +1,4 @@
-// The way of a request through the server: the handler chain in its real order, then the verb's own handling; and how
-// it goes on when etcd has answered.
+// The request pipeline: the handler chain in its real order, then the verb's handler, and resumption when etcd responds.
 import type { JsonObject } from '../api/generated/types.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { EtcdResponse } from '../wire/etcd.ts';
@@ -42,14 +41,14 @@ import { bindingKind } from './storage/subresources.ts';
 import { onRefreshed, onUpdated, update, writeUpdate } from './storage/update.ts';
 import { onWatchRevision, watch } from './storage/watch.ts';
 
-/** The handler chain (DefaultBuildHandlerChain) up to where a request may have to wait: who asks, and is it written down. */
+/** The handler chain (DefaultBuildHandlerChain) up to the point where a request may be queued. */
 const CHAIN = [
   { stage: 'authentication', run: authentication },
   { stage: 'audit', run: (_: Server, call: Call) => audit(call) },
   { stage: 'impersonation', run: impersonation },
 ] as const;
 
-/** Handles a request up to its queue, its message to etcd, or up to the answer. */
+/** Handles a request until it is queued, sent to etcd or answered. */
 export function handle(server: Server, request: ApiRequest, client: ActorId, ctx: Context): void {
   const call = newCall(request, client, ctx.nowUs);
   guard(server, call, ctx, () => {
@@ -62,7 +61,7 @@ export function handle(server: Server, request: ApiRequest, client: ActorId, ctx
   });
 }
 
-/** Goes on with a request that waited for a seat. */
+/** Resumes a request that waited for a seat. */
 export function onDequeued(server: Server, message: RequestDequeued, ctx: Context): void {
   const call = afterQueue(server, message, ctx);
   if (call) guard(server, call, ctx, () => execute(server, call, ctx));
@@ -84,7 +83,7 @@ function routeAndServe(server: Server, call: Call, ctx: Context): void {
   serve(server, call, ctx);
 }
 
-/** What may be done with each subresource. */
+/** The verbs that each subresource supports. */
 const subresourceVerbs: Readonly<Record<string, readonly string[] | undefined>> = {
   status: ['get', 'patch', 'update'],
   scale: ['get', 'patch', 'update'],
@@ -102,7 +101,7 @@ const subresourceVerbs: Readonly<Record<string, readonly string[] | undefined>> 
   proxy: ['create', 'delete', 'get', 'patch', 'update'],
 };
 
-/** Finds what the path names. Throws Refusal (404, 405). */
+/** Resolves the path to a resource. Throws Refusal (404, 405). */
 function route(server: Server, call: Call): void {
   const { group, version, resource, subresource, verb, name, options } = call.request;
   call.stage = 'decode';
@@ -116,13 +115,13 @@ function route(server: Server, call: Call): void {
   const verbs = subresource === '' ? found.kind.verbs : (subresourceVerbs[subresource] ?? []);
   if (!(verbs as readonly string[]).includes(verb) || (verb === 'create' && subresource === '' && name !== ''))
     throw new Refusal(methodNotAllowed());
-  // That the router finds no method for a path is known before any warning about what it serves.
+  // The router returns 405 before any deprecation warning is added.
   if (options.refusal?.code === 405) return;
   const warning = deprecations.get(found.name);
   if (warning !== undefined) call.warnings = call.routeWarnings = [warning];
 }
 
-/** What is answered without being kept in etcd, or is not there. Throws Refusal (404, 405). */
+/** Routes resources that are not stored in etcd or do not exist. Throws Refusal (404, 405). */
 function routeUnstored(server: Server, request: ApiRequest): void {
   const { group, version, resource, subresource, verb, name } = request;
   if (!server.scheme.catalog.resources[apiVersionOf(group, version)])
@@ -134,12 +133,12 @@ function routeUnstored(server: Server, request: ApiRequest): void {
   } else if (!isComponentStatus(request)) throw new Refusal(noSuchResource());
 }
 
-/** Groups of custom resources are not among those that the router knows. */
+/** Whether the router knows the group. It does not know the groups of custom resources. */
 function isGroup({ scheme: { catalog, resources } }: Server, group: string): boolean {
   return group === '' || (apiGroup(catalog, group) !== undefined && !resources.some(({ custom, kind }) => custom && kind.group === group));
 }
 
-/** Objects are reached in their namespace; without one there are but lists of all. Throws Refusal (404, 405). */
+/** Namespaced objects need a namespace in the path; only collections can be read across namespaces. Throws Refusal (404, 405). */
 function checkScope({ verb, namespace, name }: ApiRequest, namespaced: boolean): void {
   if (!namespaced) {
     if (namespace !== '') throw new Refusal(noSuchResource());
@@ -160,7 +159,7 @@ function knows(subresources: readonly string[], subresource: string): boolean {
   return subresource === '' || subresources.includes(subresource);
 }
 
-/** The verb's own handling. Throws Refusal. */
+/** Dispatches to the verb's handler. Throws Refusal. */
 function serve(server: Server, call: Call, ctx: Context): void {
   const { verb, subresource } = call.request;
   if (isPodStream(subresource)) return podStream(server, call, ctx);
@@ -185,7 +184,7 @@ function serve(server: Server, call: Call, ctx: Context): void {
   }
 }
 
-/** What is not kept in etcd. */
+/** Serves requests that are not backed by etcd. */
 function serveUnstored(server: Server, call: Call, ctx: Context): void {
   if (call.request.resource === '') serveDocument(server, call, ctx);
   else if (isComponentStatus(call.request)) componentStatuses(server, call, ctx);
@@ -193,7 +192,7 @@ function serveUnstored(server: Server, call: Call, ctx: Context): void {
   else review(server, call, ctx);
 }
 
-/** Only the subresource takes the binding's uid and resourceVersion for preconditions; here they are as those of any new object. */
+/** Only the binding subresource uses uid and resourceVersion as preconditions; here they are treated as on any new object. */
 function bindByName(server: Server, call: Call, ctx: Context): void {
   const binding = decode(call, bindingKind);
   const { uid: _, resourceVersion: __, ...metadata } = binding.metadata;
@@ -203,18 +202,18 @@ function bindByName(server: Server, call: Call, ctx: Context): void {
 
 const DOCUMENT_US = 200;
 
-/** Paths outside resources: their request has no resource and the path as its name. */
+/** Serves a non-resource path. The request has no resource, and its name is the path. */
 function serveDocument(server: Server, call: Call, ctx: Context): void {
   const { name, options } = call.request;
   const { catalog } = server.scheme;
   if (asksEtcd(server, call, ctx)) return;
-  // Backends describe their schemas themselves.
+  // Aggregated backends publish their own OpenAPI schemas.
   const documented = name.startsWith('/openapi/') ? catalog : withBackends(catalog, ctx);
   const document =
     metricsAt(name, server) ??
     documentAt(name, options, { catalog: documented, config: server.config, definitions: definitionsOf(server) });
   if (!document) throw new Refusal(noSuchResource());
-  // The verb of such a path is the method.
+  // For a non-resource path, the verb is the HTTP method.
   if (document.code === 200 && (call.request.verb as string) !== 'get' && takesOnlyGet(call.request.name))
     throw new Refusal(methodNotAllowed());
   if (document.code === 200 && call.request.options.refusal) throw new Refusal(call.request.options.refusal);
@@ -236,7 +235,7 @@ function serveCreate(server: Server, call: Call, ctx: Context): void {
   }
 }
 
-/** Goes on with what waited for an answer of etcd. */
+/** Resumes a call with etcd's response. */
 export function resume(server: Server, pending: CallPending, response: EtcdResponse, ctx: Context): void {
   if (isUnavailable(response.error)) return refuse(server, resumed(pending.call), unclassified(response.error), 0, ctx);
   if (response.error !== undefined && pending.step !== 'list') {
@@ -288,7 +287,7 @@ function writeAfter(server: Server, pending: CreatePending | UpdatePending, ctx:
   guard(server, call, ctx, () => write(server, { ...pending, call }, ctx));
 }
 
-/** Goes on with what waited for a request that the server made itself. */
+/** Resumes a call with the response to its loopback request. */
 export function resumeParent(server: Server, parent: number, response: ApiResponse, ctx: Context): void {
   const pending = server.pending.get(parent)?.pending;
   server.pending.delete(parent);
@@ -296,19 +295,19 @@ export function resumeParent(server: Server, parent: number, response: ApiRespon
   else if (pending?.step === 'eviction') onEvictionStep(server, pending, response, ctx);
 }
 
-/** Another attempt of a call that was put off. */
+/** Retries a deferred call. */
 export function onRetry(server: Server, { id }: RequestRetry, ctx: Context): void {
   const pending = server.pending.get(id)?.pending;
   server.pending.delete(id);
   if (pending?.step !== 'retry') return;
   const call = resumed(pending.call);
-  // A custom resource whose objects were not known yet has not been found.
+  // A request for a custom resource whose cache was not ready has not been routed yet.
   guard(server, call, ctx, () => (call.resource ? serve(server, call, ctx) : routeAndServe(server, call, ctx)));
 }
 
 const TIMED_OUT = timeout('request did not complete within requested timeout - context deadline exceeded', 0);
 
-/** Answers a call that etcd left waiting for too long. */
+/** Times out a call that etcd did not answer. */
 export function expire(server: Server, pending: CallPending, ctx: Context): void {
   refuse(server, again(pending.call), TIMED_OUT, 0, ctx);
 }

@@ -1,4 +1,4 @@
-// The process of the API server: it can be ended, and starts anew with what etcd holds. Meanwhile its machine refuses connections.
+// The API server process. It can be stopped, and restarts from the state in etcd. While it is down, its host refuses connections.
 import type { Context } from '../kernel/actor.ts';
 import type { EtcdCancelWatch } from '../wire/etcd.ts';
 import type { ApiClosed, ApiResponse, ToApiServer } from '../wire/api.ts';
@@ -8,7 +8,7 @@ import { closeStreams } from './storage/pod-streams.ts';
 
 const CLOSED: ApiClosed = { type: 'api-closed' };
 
-/** Whoever has a connection notices at once. A start makes another life of the actor, to which nothing of this one comes. */
+/** Connected clients notice immediately. A restart creates a new incarnation of the actor, which gets none of this one's messages. */
 export function endProcess(server: Server, ctx: Context): void {
   for (const watchId of server.etcdWatches.keys()) {
     const cancel: EtcdCancelWatch = { type: 'etcd-cancel-watch', watchId };
@@ -25,7 +25,7 @@ export function endProcess(server: Server, ctx: Context): void {
   server.early = [];
 }
 
-/** The reason in the answer that a client makes up then. */
+/** The reason in the Status that a client synthesizes for a refused connection. */
 export const CONNECTION_REFUSED = 'ConnectionRefused';
 const REFUSED = {
   kind: 'Status',
@@ -41,7 +41,7 @@ export function connectionRefused(requestId: number): ApiResponse {
   return { type: 'api-response', requestId, code: 0, body: REFUSED, warnings: [] };
 }
 
-/** Nobody listens: who asks hears that from the machine. */
+/** Nothing is listening, so the host refuses the connection. */
 export function refuseConnection(message: ToApiServer | { readonly type: string }, ctx: Context): void {
   if (message.type !== 'api-request') return;
   const { requestId } = message as Extract<ToApiServer, { readonly type: 'api-request' }>;

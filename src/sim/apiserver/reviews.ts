@@ -1,4 +1,4 @@
-// Resources that are asked and not stored: access reviews, token reviews.
+// Virtual resources that are evaluated but not stored: access reviews and token reviews.
 import { formatTime } from '../../base/time.ts';
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ApiObject, FieldError } from '../api/meta.ts';
@@ -54,7 +54,7 @@ const reviews: Readonly<Record<string, Review | undefined>> = {
   tokenreviews: { group: AUTHENTICATION, kind: 'TokenReview', namespaced: false, answer: token },
 };
 
-/** Whether a path names such a resource. */
+/** Whether a path names a review resource. */
 export function isReview(group: string, version: string, resource: string): boolean {
   return version === 'v1' && reviews[resource]?.group === group;
 }
@@ -96,7 +96,7 @@ function checkSubject({ user = '', groups = [] }: AccessSpec, errors: Errors): v
   if (user === '' && groups.length === 0) errors.invalid('spec.user', '', 'at least one of user or group must be specified');
 }
 
-/** A review is of nothing that has a name. Its namespace is that of the path. */
+/** A review must have empty metadata. Its namespace comes from the path. */
 function checkMetadata({ metadata }: ApiObject, errors: Errors): void {
   const { namespace: _, managedFields: __, ...rest } = metadata;
   if (Object.keys(rest).length > 0) errors.invalid('metadata', metadata, 'must be empty');
@@ -145,7 +145,7 @@ function decide(server: Server, user: User, { resourceAttributes, nonResourceAtt
   return authorize(server, { user, verb, group, version, resource, subresource, namespace, name, fieldSelector: undefined });
 }
 
-/** Groups that may do everything have no rule to name. */
+/** Privileged groups are allowed without a rule, so there is no reason to report. */
 function statusOf({ allowed, authorizer, reason }: Decision): object {
   return { allowed, ...(reason === '' || authorizer === 'group' ? {} : { reason }) };
 }
@@ -177,13 +177,13 @@ function selfRules(server: Server, call: Call, sent: ApiObject): object {
   };
 }
 
-// ---- who ----
+// ---- authentication ----
 
 function selfSubject(_: Server, { user }: Call, sent: ApiObject, ctx: Context): object {
   return { metadata: { ...sent.metadata, creationTimestamp: formatTime(ctx.unixUs) }, status: { userInfo: userInfoOf(user) } };
 }
 
-/** Models tokenreview's REST.Create: the token is judged as if it came with a request, for the audiences that are asked for. */
+/** Models tokenreview's REST.Create: authenticates the token as for a request, against the requested audiences. */
 function token(server: Server, _: Call, sent: ApiObject, ctx: Context): object {
   const { token: text = '', audiences = [] } =
     (sent as ApiObject & { readonly spec?: { readonly token?: string; readonly audiences?: readonly string[] } }).spec ?? {};

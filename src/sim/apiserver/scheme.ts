@@ -5,7 +5,7 @@ import { qualifiedName } from '../api/meta.ts';
 import { catalogOf } from './catalog.ts';
 import type { Catalog } from './catalog.ts';
 
-/** A field that watches and lists are found by, instead of asking each object (TriggerPublisherFuncs, Indexers). */
+/** An indexed field, which lets watches and lists avoid scanning every object (TriggerPublisherFuncs, Indexers). */
 export interface FieldIndex {
   readonly field: string;
   valueOf(object: ApiObject): string;
@@ -23,7 +23,7 @@ export interface Resource {
   readonly prefix: string;
   /** A DELETE answers with the object and not with a Status (ReturnDeletedObject). */
   readonly returnsDeleted: boolean;
-  /** Seconds until etcd forgets an object by itself; 0: never (only Events). */
+  /** The TTL in etcd; 0 for none. Only Events have one. */
   readonly ttlSeconds: number;
   readonly index: FieldIndex | undefined;
   /** It comes from a CustomResourceDefinition. */
@@ -87,7 +87,7 @@ function resourceOf(kind: Kind, custom: boolean): Resource {
   };
 }
 
-/** All kinds that a server serves. It is never changed: when custom resources come and go, a server gets another one. */
+/** All kinds that a server serves. Immutable: the server gets a new Scheme when CRDs change. */
 export class Scheme {
   readonly resources: readonly Resource[];
   readonly builtIn: readonly Kind[];

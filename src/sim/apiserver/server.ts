@@ -1,4 +1,4 @@
-// The state of an API server, and the few things that all of its parts do: asking etcd, answering, telling watchers.
+// The API server's state and shared helpers: sending requests to etcd, responding to clients and notifying watchers.
 import type { ActorId, Context } from '../kernel/actor.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -21,12 +21,12 @@ import { asVersion } from './stored-versions.ts';
 import { WatchCache } from './watch-cache.ts';
 import type { Deliver, Watcher } from './watch-cache.ts';
 
-/** Something that waits, and since when; the oldest comes first. */
+/** A pending operation and its start time. Stored oldest first. */
 export interface Waiting {
   readonly pending: Pending;
   readonly sinceUs: number;
 }
-/** A watch that this server has on etcd. Its first message tells all that was missed. */
+/** One of this server's etcd watches. Its first message carries all missed events. */
 export interface EtcdWatchState {
   readonly prefix: string;
 }
@@ -47,34 +47,34 @@ export interface Server {
   caches: ReadonlyMap<string, WatchCache>;
   readonly etcd: EtcdClient;
   readonly flowControl: FlowControl;
-  /** What waits for etcd, by the number of the etcd request; or for a part of itself. */
+  /** Operations waiting for etcd or for a loopback request, by request id. */
   pending: Map<number, Waiting>;
   nextId: number;
-  /** Watches on etcd, by their number. */
+  /** etcd watches, by id. */
   etcdWatches: Map<number, EtcdWatchState>;
   /** Open watches of clients. */
   watches: Map<string, { readonly prefix: string; readonly watcher: Watcher }>;
-  /** What kubelets were asked on behalf of clients, by the number of the question. */
+  /** Requests forwarded to kubelets on behalf of clients, by request id. */
   streams: Map<number, PodStream>;
-  /** The highest request number of each client: a lower one means that the client started anew. */
+  /** The highest request id of each client. A lower id means that the client restarted. */
   clients: Map<ActorId, number>;
-  /** By user: the mode in which they impersonated somebody last time. */
+  /** The impersonation mode that last succeeded for each user. */
   impersonationModes: Map<string, string>;
   phase: 'starting' | 'ready' | 'stopped';
   /** Requests that came before the caches were filled. */
   early: { readonly request: ApiRequest; readonly client: ActorId }[];
-  /** The latest revision that etcd spoke of: a hole means that messages were lost. */
+  /** The latest revision reported by etcd. A gap means that messages were lost. */
   revision: number;
   eventLease: EventLease | undefined;
   /** The revision that the next compaction goes to; 0 before the first one. */
   compactTo: number;
   allocator: ServiceAllocator;
-  /** What became of Services' IPs and is to be written down; empty between messages. */
+  /** Cluster IP changes still to be recorded as IPAddress objects; empty between messages. */
   addresses: AddressChange[];
-  /** The batch of bootstrap objects under way, and how many of it are missing. */
+  /** The current batch of bootstrap objects, and how many of them are not stored yet. */
   bootstrap: { batch: number; missing: number };
   timerArmed: boolean;
-  /** Results of the server's own requests that nobody has looked at yet; empty between messages. */
+  /** Unprocessed responses to loopback requests; empty between messages. */
   results: { readonly parent: number; readonly response: ApiResponse }[];
 }
 
@@ -97,7 +97,7 @@ const NO_OPERATIONS: readonly Operation[] = [];
 export const REQUEST_TIMEOUT_US = 34_000_000;
 const TIMEOUT_CHECK = { type: 'request-timeouts' } as const;
 
-/** Remembers what to do with etcd's answer; returns the number to ask under. */
+/** Registers a pending operation; returns the id to use for the etcd request. */
 export function expectAnswer(server: Server, pending: Pending, ctx: Context): number {
   const id = server.nextId++;
   server.pending.set(id, { pending, sinceUs: ctx.nowUs });
@@ -108,7 +108,7 @@ export function expectAnswer(server: Server, pending: Pending, ctx: Context): nu
   return id;
 }
 
-/** Returns the number under which it asks. */
+/** Sends a range request to etcd; returns its id. */
 export function askRange(
   server: Server,
   pending: Pending,
@@ -147,7 +147,7 @@ export function askTxn(
 
 // ---- answers ----
 
-/** Answers a call and says what its stages did. */
+/** Responds to a call and records the outcomes of its stages. */
 export function finish(
   server: Server,
   call: Call,
@@ -168,7 +168,7 @@ export function finish(
   server.flowControl.release(call, ctx);
 }
 
-/** Answers a call with the Status that refuses it. */
+/** Rejects a call with an error Status. */
 export function refuse(server: Server, call: Call, status: Status, processingUs: number, ctx: Context): void {
   const code = status.code ?? 500;
   const outcome: StageOutcome = {
@@ -185,8 +185,8 @@ const REFUSAL_US = 300;
 const NOT_FOUND_TEXT: JsonObject = { plainText: '404 page not found\n' };
 
 /**
- * Does a part of a call's work: a Refusal becomes its answer, and what asks for more time gets another attempt. A fault of
- * ours costs this request only (models the filter WithPanicRecovery); the trace says what it was.
+ * Runs a step of a call. A Refusal becomes the response, and RetryLater schedules a retry. An unexpected exception fails only this request
+ * (models the WithPanicRecovery filter) and is recorded in the trace.
  */
 export function guard(server: Server, call: Call, ctx: Context, work: () => void): void {
   try {
@@ -199,7 +199,7 @@ export function guard(server: Server, call: Call, ctx: Context, work: () => void
   }
 }
 
-/** Sent to oneself when a call is to be handled once more. */
+/** Timer message to retry a call. */
 export interface RequestRetry {
   readonly type: 'request-retry';
   readonly id: number;
@@ -211,10 +211,10 @@ function retryLater(server: Server, call: Call, delayUs: number, ctx: Context): 
   ctx.after(delayUs, timer);
 }
 
-/** Says how far a call has come that now waits for a seat or for etcd. */
+/** Records the progress of a call that is now waiting for a seat or for etcd. */
 export function explainWaiting(call: Call, ctx: Context): void {
   if (call.client === '') return;
-  // A list that has grown has room for sixteen more, and this one is kept.
+  // Copy to drop the spare capacity (sixteen slots) of a grown array, since this one is retained.
   call.stages = call.stages.slice();
   const explanation: RequestExplanation = { about: 'request', stages: call.stages, code: 0 };
   ctx.explain(explanation);
@@ -222,7 +222,7 @@ export function explainWaiting(call: Call, ctx: Context): void {
 
 // ---- watchers ----
 
-/** How events reach the watchers of clients. */
+/** Returns the function that delivers events to client watches. */
 export function delivery(resource: Resource, ctx: Context): Deliver {
   return (watcher, type, object) => sendEvent(resource, watcher, type, object, ctx);
 }
@@ -266,18 +266,18 @@ export function newCaches(scheme: Scheme): ReadonlyMap<string, WatchCache> {
   return caches;
 }
 
-/** A definition and its kinds, which are made anew when its spec or its accepted names change. */
+/** A CRD and its kinds, which are rebuilt when its spec or accepted names change. */
 export interface KnownDefinition {
   readonly definition: CustomResourceDefinition;
   readonly kinds: readonly Kind[];
 }
 
-/** What a kubelet is asked, and for whom. */
+/** A request forwarded to a kubelet, and the call that it serves. */
 export interface PodStream {
   readonly call: Call;
   readonly node: string;
   readonly path: string;
   readonly started: boolean;
-  /** What has come of an answer that is given as a whole. */
+  /** The buffered body of a non-streaming response. */
   readonly text: string;
 }

@@ -1,4 +1,4 @@
-// Objects as etcd holds them, for worlds that begin with the state of another cluster.
+// Converts objects to etcd entries, for simulations that start from another cluster's state.
 import type { CustomResourceDefinition } from '../api/generated/types.ts';
 import type { Kind } from '../api/kind.ts';
 import { apiVersionOf } from '../api/meta.ts';
@@ -9,11 +9,11 @@ import { asStored } from './stored-versions.ts';
 
 export interface Snapshot {
   readonly entries: readonly SnapshotEntry[];
-  /** Objects of kinds that neither the server nor a definition among the objects knows. */
+  /** Objects whose kind is neither built in nor defined by a CRD in the snapshot. */
   readonly unknown: readonly ApiObject[];
 }
 
-/** Keys and stored forms of objects as a client sees them (a List's items), status and resourceVersion included. */
+/** Converts objects as a client sees them (a List's items) to keys and stored forms, keeping status and resourceVersion. */
 export function snapshotEntries(kinds: readonly Kind[], objects: readonly ApiObject[]): Snapshot {
   const resources = new Map(
     new Scheme(kinds).resources.map((resource) => [

@@ -1,12 +1,12 @@
-// Versions that share their storage: what is stored and cached has one form, what a request sees has its own version's.
+// Conversion between API versions that share storage. etcd and the cache hold the storage version; requests see their own.
 import type { Kind } from '../api/kind.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Resource } from './scheme.ts';
 
-/** By kind and stored object: every watcher and reader of a version gets the same object. */
+/** Conversions cached by kind and stored object, so that all watchers and readers of a version share one object. */
 const seen = new WeakMap<Kind, WeakMap<ApiObject, ApiObject>>();
 
-/** A stored object as the version of a resource shows it. */
+/** Converts a stored object to the resource's version. */
 export function asVersion({ kind }: Resource, stored: ApiObject): ApiObject {
   if (!kind.storedAs) return stored;
   let known = seen.get(kind);
@@ -16,7 +16,7 @@ export function asVersion({ kind }: Resource, stored: ApiObject): ApiObject {
   return object;
 }
 
-/** An object of the resource's version as it is stored. */
+/** Converts an object to the storage version. */
 export function asStored({ kind }: Resource, object: ApiObject): ApiObject {
   return kind.storedAs ? kind.storedAs.toStored(object) : object;
 }

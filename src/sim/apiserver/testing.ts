@@ -1,4 +1,4 @@
-// A small world for tests: etcd, an API server and one client that says what it is told and remembers what it hears.
+// A minimal test cluster: etcd, an API server, and a client that sends the given requests and records the responses.
 import type { Actor, Body, StartMessage } from '../kernel/actor.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Kind } from '../api/kind.ts';
@@ -29,7 +29,7 @@ interface Inform extends Body {
   readonly type: 'inform';
   readonly spec: InformerSpec;
 }
-/** A request as it is, past the client library: for watches whose events are to be seen one by one. */
+/** A raw request that bypasses the client library, for tests that inspect individual watch events. */
 interface Raw extends Body {
   readonly type: 'raw';
   readonly request: ApiRequest;
@@ -43,7 +43,7 @@ interface ClientState {
 }
 
 const RAW_FIRST_ID = 1_000_000;
-/** Raw watches have a client of their own: request numbers of one client only go up. */
+/** Raw watches use a separate client, because a client's request ids must increase. */
 const WATCHER = 'client/watcher';
 
 export const testClient: Actor<ClientState, Ask | Inform | Raw | StartMessage | ClientMessage> = {
@@ -190,7 +190,7 @@ export class TestWorld {
     return this.kernel.stateOf('client') as ClientState;
   }
 
-  /** What the server explained last about requests of this verb and resource. */
+  /** The server's latest explanation for a request with this verb and resource. */
   explanationOf(verb: string, resource: string): RequestExplanation | undefined {
     let asked = 0;
     for (let id = this.kernel.lastId; id > 0; id--) {

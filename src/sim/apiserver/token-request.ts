@@ -1,4 +1,4 @@
-// Tokens of service accounts on demand (models registry/core/serviceaccount/storage/token.go).
+// The TokenRequest API for service accounts (models registry/core/serviceaccount/storage/token.go).
 import { randomUuid } from '../../base/hex.ts';
 import { formatTime } from '../../base/time.ts';
 import { splitGroupVersion } from '../api/decode-body.ts';
@@ -21,7 +21,10 @@ const tokenRequestKind = { group: GROUP, version: 'v1', kind: 'TokenRequest', sc
 const REQUEST_US = 300;
 const DEFAULT_SECONDS = 3600;
 const MIN_SECONDS = 600;
-/** What kubelets ask for; such tokens live for a year, for programs that read theirs only once (--service-account-extend-token-expiration). */
+/**
+ * The expiration that kubelets request. Such tokens are extended to a year, for programs that read theirs only once
+ * (--service-account-extend-token-expiration).
+ */
 const POD_SECONDS = 3607;
 const EXTENDED_SECONDS = 31_536_000;
 const MAX_SECONDS = 2 ** 32;
@@ -80,7 +83,7 @@ export function requestToken(server: Server, call: Call, ctx: Context): void {
   finish(server, call, 201, body, REQUEST_US, ctx);
 }
 
-/** A body may name the account, but no other one. */
+/** A name or namespace in the body must match the service account in the path. */
 function checkNames({ request }: Call, { metadata }: TokenRequest): void {
   for (const part of ['name', 'namespace'] as const) {
     const sent = metadata[part] ?? '';
@@ -98,7 +101,7 @@ function checkSeconds(seconds: number): void {
   if (errors.length > 0) throw new Refusal(invalid(GROUP, 'TokenRequest', '', errors.list));
 }
 
-/** What the token lives and dies with. */
+/** Resolves the object whose lifetime the token is bound to. */
 function boundObject(server: Server, call: Call, { apiVersion = '', kind = '', name = '', uid }: Reference): BoundObject {
   const { group = '', version = '' } = splitGroupVersion(apiVersion) ?? {};
   const target = group === '' ? BOUND_TO[kind] : undefined;
@@ -120,7 +123,7 @@ function boundObject(server: Server, call: Call, { apiVersion = '', kind = '', n
   return { resource: target.resource, namespaced: target.namespaced, claim: kind.toLowerCase(), name, uid: found };
 }
 
-/** A pod's token tells as well on which node the pod runs. */
+/** A pod-bound token also names the pod's node. */
 function nodeOf(
   server: Server,
   { request: { namespace } }: Call,

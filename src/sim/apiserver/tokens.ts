@@ -1,5 +1,5 @@
-// Tokens: those that the server was started with, and service accounts', which are JSON Web Tokens with the claims of the real
-// ones. Nobody outside the simulation has to verify them, so the signature is made of their own digest.
+// Static tokens and service account tokens. The latter are JSON Web Tokens with the real claims. Nothing outside the simulation verifies
+// them, so the signature is derived from their own digest.
 import { sha256 } from '../../base/sha256.ts';
 import { parseTime } from '../../base/time.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -49,7 +49,7 @@ export interface BoundToken {
   readonly bound?: BoundObject | undefined;
   readonly node?: Named | undefined;
 }
-/** A Pod, Secret or Node that has to exist as long as the token is to be believed; `claim` is its kind in small letters. */
+/** A Pod, Secret or Node that must exist for the token to be valid. `claim` is its kind in lower case. */
 export interface BoundObject {
   readonly resource: string;
   readonly namespaced: boolean;
@@ -96,12 +96,12 @@ function claimsOf(token: string): Claims | undefined {
   }
 }
 
-/** Whose token it is, and which of the audiences asked for it is meant for; or what is wrong with it ('' is nothing that this server made). */
+/** The token's user and the requested audiences that it is valid for, or an error ('' if this server did not issue the token). */
 export type TokenVerdict =
   | { readonly ok: true; readonly user: User; readonly audiences: readonly string[] }
   | { readonly ok: false; readonly error: string };
 
-/** Clocks may differ by so much (go-jose's DefaultLeeway). */
+/** Allowed clock skew (go-jose's DefaultLeeway). */
 const LEEWAY_S = 60;
 const NOT_OURS: TokenVerdict = { ok: false, error: '' };
 
@@ -158,7 +158,7 @@ function isDeleted({ metadata: { deletionTimestamp } }: ApiObject, nowS: number)
   return deletionTimestamp !== undefined && (parseTime(deletionTimestamp) ?? 0) / 1_000_000 < nowS - LEEWAY_S;
 }
 
-/** What a token tells of itself and of where it is used (models ServiceAccountInfo.UserInfo). */
+/** The user's extra fields: the token's id, pod and node (models ServiceAccountInfo.UserInfo). */
 function extraOf({ jti, 'kubernetes.io': { pod, node } = {} }: Claims): User['extra'] {
   const key = (name: string): string => `authentication.kubernetes.io/${name}`;
   return {
@@ -177,7 +177,7 @@ export function serviceAccountUser(namespace: string, name: string, uid: string)
   };
 }
 
-/** A user as a certificate or a list of tokens names it. Whoever shows either is authenticated. */
+/** Builds a user from a certificate or a static token, adding the system:authenticated group. */
 export function userOf({ user, groups, uid = '', extra = NO_EXTRA }: Omit<Credentials, 'token'>): User {
   return { name: user, groups: groups.includes(AUTHENTICATED) ? groups : [...groups, AUTHENTICATED], uid, extra };
 }

@@ -19,14 +19,14 @@ export interface Scope {
   readonly name: string;
   readonly labels: Selector | undefined;
   readonly fields: FieldSelector | undefined;
-  /** The resource whose version is asked, if it is not the stored one. */
+  /** The requested version of the resource, if it is not the storage version. */
   readonly view: Resource | undefined;
 }
 
 export interface Watcher extends Scope {
   readonly client: ActorId;
   readonly requestId: number;
-  /** Where it is filed, so that it hears of everything that concerns it and of little else. */
+  /** The index bucket of the watcher, so that it is offered all relevant events and few others. */
   readonly filed: Filing;
   readonly bookmarks: boolean;
   readonly deadlineUs: number;
@@ -59,21 +59,21 @@ const NOT_READY = failure(429, 'TooManyRequests', 'storage is (re)initializing',
 const NO_OBJECTS: readonly ApiObject[] = [];
 
 /**
- * The cache of one resource (models storage/cacher): all objects as of a revision, the latest events for watches that
- * come back, and the watchers filed by what they watch, so that an event costs only those whom it may concern.
+ * The watch cache of one resource (models storage/cacher). Holds all objects as of a revision, recent events for resumed watches, and the
+ * watchers, indexed by scope so that an event only visits those it may match.
  */
 export class WatchCache {
   readonly resource: Resource;
   /** The cache holds everything up to this revision. */
   revision = 0;
   ready = false;
-  /** The first revision that it may have missed, until etcd confirms its watch; undefined while it follows etcd. */
+  /** The first revision that may have been missed, until etcd confirms the watch; undefined while the cache is in sync. */
   missingFrom: number | undefined = 0;
-  /** Counts the changes of the cache's content: what is derived from it is out of date when this moves. */
+  /** Incremented on every content change, to invalidate derived data. */
   changes = 0;
   /** Revision of the last bookmark. */
   bookmarkedRevision = 0;
-  /** The first revision whose event a watch can still be sent. */
+  /** The oldest revision whose event can still be replayed. */
   private oldestRevision = 0;
   private objects = new KeySpace<ApiObject>();
   /** Keys of objects by the value of the indexed field. */
@@ -104,7 +104,7 @@ export class WatchCache {
     return candidates.filter((object) => this.matches(scope, object));
   }
 
-  /** Takes over what etcd had at `revision`. Watchers are told what changed since the cache was last right. */
+  /** Replaces the content with etcd's state at `revision`, and sends watchers the differences. */
   replace(stored: readonly { readonly key: string; readonly value: ApiObject }[], revision: number, nowUs: number, deliver: Deliver): void {
     const seen = new Set(stored.map(({ key }) => key));
     for (const key of this.objects.keysIn(this.resource.prefix, prefixEnd(this.resource.prefix))) {
@@ -131,12 +131,12 @@ export class WatchCache {
     this.revision = Math.max(this.revision, kv.modRevision);
   }
 
-  /** Throws RetryLater if changes up to `revision`, which the server has heard of, may not have reached this cache yet. */
+  /** Throws RetryLater if the cache may not have received all changes up to `revision`, which the server has already seen. */
   checkCaughtUp(revision: number): void {
     if (this.missingFrom !== undefined && this.missingFrom <= revision) throw new RetryLater(CATCH_UP_US, CATCH_UP_ATTEMPTS, NOT_READY);
   }
 
-  /** Whether a watch may start after `revision`; the real error names both numbers. */
+  /** Returns the oldest available revision if `revision` is too old to watch from. The real error includes both numbers. */
   tooOld(revision: number): { readonly oldest: number } | undefined {
     return revision < this.oldestRevision - 1 ? { oldest: this.oldestRevision - 1 } : undefined;
   }
@@ -262,7 +262,7 @@ export class WatchCache {
     if (old && this.resource.index) this.byField.delete(this.resource.index.valueOf(old), key);
   }
 
-  /** Keeps what is younger than 75 s, as far as there is room, so that a short break costs nobody a new list. */
+  /** Keeps the last 75 s of events, up to the capacity, so that a short disconnect does not force a relist. */
   private trim(nowUs: number): void {
     const { events } = this;
     let { start } = events;
@@ -305,7 +305,7 @@ export function watcherKey(client: ActorId, requestId: number): string {
   return `${client} ${requestId}`;
 }
 
-/** Watchers by what they watch. Lists are replaced and never changed, so that a clone can share them. */
+/** Watchers indexed by scope. Lists are replaced rather than mutated, so that a clone can share them. */
 class WatcherTable {
   private everything: readonly Watcher[] = [];
   private byNamespace = new Map<string, readonly Watcher[]>();

@@ -5,7 +5,7 @@ import type { AdmissionPlugin } from './plugin.ts';
 const OLD_ANNOTATION = 'kubernetes.io/ingress.class';
 const IS_DEFAULT = ['ingressclass.kubernetes.io/is-default-class'];
 
-/** Models DefaultIngressClass: an Ingress that names no class gets the default one; of several the newest. */
+/** Models DefaultIngressClass: an Ingress without a class gets the default class (the newest, if there are several). */
 export const defaultIngressClass: AdmissionPlugin = {
   name: 'DefaultIngressClass',
   resources: ['ingresses.networking.k8s.io'],

@@ -5,7 +5,7 @@ import type { AdmissionPlugin } from './plugin.ts';
 
 const IS_DEFAULT = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'];
 
-/** Models DefaultStorageClass: a claim that names no class gets the default one; of several the newest. */
+/** Models DefaultStorageClass: a claim without a class gets the default class (the newest, if there are several). */
 export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
   resources: ['persistentvolumeclaims'],

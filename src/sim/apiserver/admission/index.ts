@@ -18,8 +18,8 @@ import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { mutatingAdmissionWebhook, validatingAdmissionWebhook } from './webhooks.ts';
 
 /**
- * All plugins, in the order in which the real server asks them (kubeapiserver options AllOrderedPlugins). ResourceQuota,
- * the last one, writes to etcd and is therefore a part of storage (storage/quota.ts).
+ * All plugins, in the real server's order (kubeapiserver options AllOrderedPlugins). ResourceQuota, the last one, writes to etcd and so
+ * lives in storage/quota.ts.
  */
 const PLUGINS: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
@@ -48,7 +48,7 @@ interface Chain {
 }
 
 type Chains = Map<string, Map<string, Map<string, Chain>>>;
-/** By the plugins that are off, resource, operation and subresource. */
+/** Plugin chains, cached by the set of disabled plugins, then by resource, operation and subresource. */
 const chains = new WeakMap<ReadonlySet<string>, Chains>();
 
 function childOf<V>(map: Map<string, Map<string, V>>, key: string): Map<string, V> {
@@ -78,12 +78,12 @@ function newChain(disabledPlugins: ReadonlySet<string>, operation: Operation, su
   return { mutating: asked.filter((plugin) => 'admit' in plugin), validating: asked.filter((plugin) => 'validate' in plugin) };
 }
 
-/** The plugins that may change such a request's object. */
+/** The mutating plugins that apply to a request. */
 export function mutatingFor(attributes: Attributes): readonly AdmissionPlugin[] {
   return chainFor(attributes).mutating;
 }
 
-/** The plugins that check such a request. */
+/** The validating plugins that apply to a request. */
 export function validatingFor(attributes: Attributes): readonly AdmissionPlugin[] {
   return chainFor(attributes).validating;
 }

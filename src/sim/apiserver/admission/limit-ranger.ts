@@ -18,7 +18,7 @@ interface Usage {
   readonly limits: Amounts;
 }
 
-/** Models LimitRanger: fills in what a namespace's LimitRanges say containers ask for by default, and checks the bounds. */
+/** Models LimitRanger: applies the container defaults of the namespace's LimitRanges and enforces their bounds. */
 export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   resources: ['pods', 'persistentvolumeclaims', 'pods/resize'],

@@ -7,7 +7,7 @@ import type { AdmissionPlugin } from './plugin.ts';
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 const NAMESPACES = { group: '', resource: 'namespaces' };
 
-/** Models NamespaceLifecycle: nothing is created in namespaces that do not exist or are ending; some may not be deleted. */
+/** Models NamespaceLifecycle: rejects creates in missing or terminating namespaces, and protects system namespaces from deletion. */
 export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   resources: ['*'],
@@ -22,7 +22,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
     const cause = { reason: 'NamespaceTerminating', message: `namespace ${namespace} is being terminated`, field: 'metadata.namespace' };
     return forbid(attributes, object, `unable to create new content in namespace ${namespace} because it is being terminated`, [cause]);
   },
-  // What is deleted is shown to nobody who may change it.
+  // Checked here because DELETE requests skip mutating admission.
   validate(_, { call, operation }) {
     const { name } = call.request;
     if (operation === 'DELETE' && resourceOf(call).name === 'namespaces' && immortal.has(name))

@@ -9,33 +9,33 @@ import type { StatusCause } from '../../api/status.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
 
-/** What a plugin is asked about. `object` is undefined for DELETE, `old` for CREATE. */
+/** The input of an admission plugin. `object` is undefined for DELETE, `old` for CREATE. */
 export interface Attributes {
   readonly operation: Operation;
   readonly call: Call;
   readonly server: Server;
   readonly ctx: Context;
   readonly old: ApiObject | undefined;
-  /** Set when plugins are asked once more, because one that `asksAgain` has changed the object. */
+  /** Set during reinvocation, after a plugin with `asksAgain` changed the object. */
   readonly again?: boolean;
 }
 
 /**
- * One admission plugin. `admit` may change the object (a new one), `validate` only looks. Both throw a Refusal to
- * refuse. Plugins look into the server's own caches, as the real ones look into informers.
+ * An admission plugin. `admit` may return a modified copy of the object; `validate` only checks it. Both reject by throwing a Refusal.
+ * Plugins read the server's caches, as the real ones read informers.
  */
 export interface AdmissionPlugin {
   readonly name: string;
-  /** `pods`, `pods/ephemeralcontainers`, `*`: what it is asked about, resource and subresource. */
+  /** The resources and subresources that the plugin handles: `pods`, `pods/ephemeralcontainers`, `*`. */
   readonly resources: readonly string[];
   readonly operations: readonly Operation[];
-  /** When it changes an object, the plugins before it may have more to say (admission reinvocation). */
+  /** If this plugin changes the object, the earlier plugins run again (admission reinvocation). */
   readonly asksAgain?: true;
   admit?(object: ApiObject, attributes: Attributes): ApiObject;
   validate?(object: ApiObject | undefined, attributes: Attributes): void;
 }
 
-/** Throws 403 as admission.NewForbidden words it: named by the object if the request has no name yet. */
+/** Throws a 403 worded like admission.NewForbidden. Uses the object's name if the request has none yet. */
 export function forbid(attributes: Attributes, object: ApiObject | undefined, why: string, causes?: readonly StatusCause[]): never {
   const { call } = attributes;
   const { group, resource } = resourceOf(call);

@@ -33,7 +33,7 @@ export const podResizeValidator: AdmissionPlugin = {
   },
 };
 
-/** Cores in thousandths, memory in bytes. */
+/** Describes the resources that the node lacks: CPU in millicores, memory in bytes. */
 function lackingText({ spec }: Pod, { status }: Node): string {
   const requests = spec ? podAmounts(spec, 'requests') : new Map<string, Quantity>();
   const { cpu = '0', memory = '0' } = status?.allocatable ?? {};

@@ -6,7 +6,7 @@ import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
 const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
 
-/** Models PodTopologyLabels: a pod that gets its node also gets the node's zone and region as labels. */
+/** Models PodTopologyLabels: copies the node's zone and region labels to a pod when it is bound. */
 export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',
   resources: ['pods/binding', 'pods'],

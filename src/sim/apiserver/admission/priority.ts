@@ -12,7 +12,7 @@ interface Priority {
   readonly preemptionPolicy: 'Never' | 'PreemptLowerPriority';
 }
 
-/** Models Priority: the number that a pod's class stands for is written into the pod; one class at most is the default. */
+/** Models Priority: resolves a pod's PriorityClass to its priority value, and allows at most one default class. */
 export const priority: AdmissionPlugin = {
   name: 'Priority',
   resources: ['pods', 'priorityclasses.scheduling.k8s.io'],
@@ -77,7 +77,7 @@ function priorityOf(pod: Pod, attributes: Attributes): Priority {
   };
 }
 
-/** Of several defaults, which should not be, the lowest counts. */
+/** If there are several defaults, which should not happen, the lowest value wins. */
 function defaultClass(attributes: Attributes): PriorityClass | undefined {
   const defaults = (lookUpAll(attributes, CLASSES, '') as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault);
   return defaults.toSorted((a, b) => (a.value ?? 0) - (b.value ?? 0))[0];

@@ -7,7 +7,7 @@ import type { AdmissionPlugin, Attributes } from './plugin.ts';
 type Amounts = Readonly<Record<string, string | number>>;
 const NO_AMOUNTS: Amounts = {};
 
-/** Models RuntimeClass: a pod takes over what its runtime class costs and where it may run. */
+/** Models RuntimeClass: copies the overhead and scheduling constraints of the RuntimeClass to the pod. */
 export const runtimeClass: AdmissionPlugin = {
   name: 'RuntimeClass',
   resources: ['pods'],
@@ -72,7 +72,7 @@ function withScheduling(pod: Pod, { scheduling }: RuntimeClass, attributes: Attr
   };
 }
 
-/** Of several tolerations of which one tolerates all that the other does, only that one stays (tolerations.MergeTolerations). */
+/** Merges tolerations, dropping any that another one covers (tolerations.MergeTolerations). */
 function mergeTolerations(first: readonly Toleration[], second: readonly Toleration[]): readonly Toleration[] {
   const all = [...first, ...second];
   const left: Toleration[] = [];

@@ -46,7 +46,7 @@ export const serviceAccount: AdmissionPlugin = {
   },
 };
 
-/** The default account of a new namespace may still be on its way: the request waits for it for a while. */
+/** The default ServiceAccount of a new namespace may not exist yet, so the request is retried for a short time. */
 function accountOf(pod: Pod, name: string, attributes: Attributes): ServiceAccount {
   const { namespace } = attributes.call.request;
   const account = lookUp(attributes, 'serviceaccounts', namespace, name);
@@ -89,7 +89,7 @@ const SOURCES = [
   { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
 ];
 
-/** With the certificate by which OpenShift signs those of its Services. */
+/** Adds the CA certificate that OpenShift signs Service certificates with. */
 const OPENSHIFT_SOURCES = [
   ...SOURCES,
   { configMap: { name: 'openshift-service-ca.crt', items: [{ key: 'service-ca.crt', path: 'service-ca.crt' }] } },

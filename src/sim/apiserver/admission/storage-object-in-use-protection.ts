@@ -7,7 +7,7 @@ const FINALIZERS: Readonly<Record<string, string>> = {
   VolumeAttributesClass: 'kubernetes.io/vac-protection',
 };
 
-/** Models StorageObjectInUseProtection: volumes and claims cannot go while somebody uses them. */
+/** Models StorageObjectInUseProtection: adds the finalizer that blocks deletion of volumes and claims in use. */
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   resources: ['persistentvolumes', 'persistentvolumeclaims', 'volumeattributesclasses.storage.k8s.io'],

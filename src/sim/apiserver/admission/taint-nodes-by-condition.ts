@@ -3,7 +3,7 @@ import type { AdmissionPlugin } from './plugin.ts';
 
 const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' as const };
 
-/** Models TaintNodesByCondition: a new node takes no pods before it has been seen ready. */
+/** Models TaintNodesByCondition: taints a new node as not ready, so that it gets no pods until it is Ready. */
 export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   resources: ['nodes'],

@@ -1,5 +1,5 @@
-// Webhooks are outside programs. Those of installed projects take all that they are shown; who calls another one hears what a real
-// server hears when nobody answers, and the webhook's failurePolicy decides what that means (models admission/plugin/webhook).
+// Webhooks are external programs and are not run. Those of installed projects allow every request. Calls to any other fail with the real
+// server's connection error, which is handled according to failurePolicy (models admission/plugin/webhook).
 import { activationOf, compileConditions } from '../../api/cel/admission.ts';
 import type {
   EndpointSlice,
@@ -35,7 +35,7 @@ export const mutatingAdmissionWebhook: AdmissionPlugin = {
     callAll(MUTATING, object, attributes);
     return object;
   },
-  // What is deleted is shown to them as well, and there is nothing to change.
+  // Mutating webhooks are also called for DELETE, although there is no object to change.
   validate(object, attributes) {
     if (attributes.operation === 'DELETE') callAll(MUTATING, object, attributes);
   },
@@ -48,7 +48,7 @@ export const validatingAdmissionWebhook: AdmissionPlugin = {
   validate: (object, attributes) => callAll(VALIDATING, object, attributes),
 };
 
-/** Throws Refusal (500) when a webhook that may not fail is to be asked. */
+/** Throws Refusal (500) if a matching webhook is unreachable and its failurePolicy is Fail. */
 function callAll(configurations: string, object: ApiObject | undefined, attributes: Attributes): void {
   if (!mayConcern(attributes, configurations)) return;
   for (const { webhooks = [] } of lookUpAll(attributes, configurations, '') as readonly MutatingWebhookConfiguration[]) {
@@ -61,7 +61,7 @@ function callAll(configurations: string, object: ApiObject | undefined, attribut
   }
 }
 
-/** Whether a program stands behind the webhook that takes what it is shown. It is not asked over the network, for who asks cannot wait. */
+/** Whether the webhook is backed by a program that allows every request. No network call is made, because admission is synchronous. */
 function isAnswered({ clientConfig: { service } }: Webhook, attributes: Attributes): boolean {
   if (!service) return false;
   const { name, namespace } = service;

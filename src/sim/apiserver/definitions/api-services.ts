@@ -1,5 +1,5 @@
-// The groups and versions that the server registers with its own aggregation layer: its own when it starts, those of
-// custom resources while a definition serves them (models autoregister and crdregistration).
+// The local APIServices that the server registers: built-in group versions at startup, and those of custom resources while a CRD serves
+// them (models autoregister and crdregistration).
 import type { APIService } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -13,7 +13,7 @@ const MANAGED = 'kube-aggregator.kubernetes.io/automanaged';
 const CUSTOM_GROUP_PRIORITY = 1000;
 const CUSTOM_VERSION_PRIORITY = 100;
 
-/** Where groups stand in lists, and versions within them: the real server's table. */
+/** The real server's group and version priorities, which determine discovery order. */
 const PRIORITIES: Readonly<Record<string, readonly [group: number, version: number]>> = {
   v1: [18_000, 1],
   'apps/v1': [17_800, 15],
@@ -54,7 +54,7 @@ function serviceOf(
   };
 }
 
-/** What a server has from the start. */
+/** The APIServices of the built-in group versions. */
 export function builtInServices(): readonly APIService[] {
   return Object.entries(PRIORITIES).map(([apiVersion, [groupPriority, versionPriority]]) => {
     const slash = apiVersion.indexOf('/');
@@ -62,7 +62,7 @@ export function builtInServices(): readonly APIService[] {
   });
 }
 
-/** Registers what the definitions of a group are to serve, with or without their names, and takes back what none is any more. */
+/** Registers the versions that a group's CRDs serve, whether or not their names are accepted, and removes those no longer served. */
 export function registerVersions(server: Server, group: string, ctx: Context): void {
   const cache = cacheNamed(server, API_SERVICES);
   if (!cache) return;

@@ -1,5 +1,5 @@
-// Whether the servers behind APIServices can be reached (models kube-aggregator's remote availability controller). A service that is
-// there leads to pods, and none of them speaks an API: who stands outside of the world says so itself.
+// The Available condition of APIServices (models kube-aggregator's remote availability controller). Simulated pods serve no API, so the
+// discovery check fails; a backend outside the simulation reports its own status.
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { APIService, APIServiceCondition, EndpointSlice, Service } from '../../api/generated/types.ts';
@@ -18,7 +18,7 @@ type Finding = Pick<APIServiceCondition, 'status' | 'reason' | 'message'>;
 const listed = (server: Server, name: string, namespace = ''): readonly unknown[] =>
   cacheNamed(server, name)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? [];
 
-/** Looks again at the servers that a change may be about. */
+/** Rechecks the APIServices that a change may affect. */
 export function followAvailability(server: Server, { resource }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
   if (!WATCHED.has(resource.name) || events.length === 0) return;
   for (const each of listed(server, API_SERVICES) as readonly APIService[]) if (each.spec?.service) review(server, each, ctx);
@@ -29,7 +29,7 @@ function review(server: Server, service: APIService, ctx: Context): void {
   if (backendOf(group, version, ctx) !== undefined) return;
   const old = findCondition(service.status?.conditions, 'Available');
   const found = findingOf(server, service);
-  // Whoever has really asked knows more.
+  // Keep the result of a real discovery check.
   if (found.reason === 'FailedDiscoveryCheck' && (old?.reason === 'Passed' || old?.reason === found.reason)) return;
   if (old?.status === found.status && old.reason === found.reason && old.message === found.message) return;
   const lastTransitionTime = old?.status === found.status ? old.lastTransitionTime : formatTime(ctx.unixUs);

@@ -1,4 +1,4 @@
-// What the status of a CustomResourceDefinition says (models apiextensions-apiserver's naming and establishing controllers).
+// The status conditions of a CustomResourceDefinition (models apiextensions-apiserver's naming and establishing controllers).
 import { findCondition, isConditionTrue } from '../../api/conditions.ts';
 import { isEstablished } from '../../api/custom/definition.ts';
 import type {
@@ -16,7 +16,7 @@ export function isTerminating({ status }: CustomResourceDefinition): boolean {
   return isConditionTrue(status?.conditions, 'Terminating');
 }
 
-/** The definition with a condition; its time moves only with its status. */
+/** Sets a condition; lastTransitionTime only changes when the status does. */
 export function withCondition(definition: CustomResourceDefinition, condition: Condition, now: string): CustomResourceDefinition {
   const before = definition.status?.conditions ?? [];
   const old = findCondition(before, condition.type);
@@ -31,7 +31,7 @@ interface Taken {
   readonly kinds: ReadonlySet<string>;
 }
 
-/** Names that the other definitions of a group have been granted. */
+/** The accepted names of the other CRDs in the group. */
 function takenBy(others: readonly CustomResourceDefinition[]): Taken {
   const resources = new Set<string>();
   const kinds = new Set<string>();
@@ -49,7 +49,7 @@ function takenBy(others: readonly CustomResourceDefinition[]): Taken {
   return { resources, kinds };
 }
 
-/** Grants the names that nobody else in the group has. */
+/** Accepts the names that no other CRD in the group uses. */
 export function withNames(
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
@@ -99,7 +99,7 @@ function notEstablished(definition: CustomResourceDefinition, accepted: boolean,
   return withCondition(definition, { type: 'Established', status: 'False', reason, message }, now);
 }
 
-/** A definition that has its names is established with a write of its own. */
+/** Sets Established, in a separate write, once the names are accepted. */
 export function established(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
   if (isEstablished(definition) || !isConditionTrue(definition.status?.conditions, 'NamesAccepted')) return definition;
   return withCondition(definition, { type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: INITIAL_NAMES }, now);

@@ -1,4 +1,4 @@
-// The controllers that live inside the real API server: names and establishment of definitions, and the end of their objects.
+// The CRD controllers that run inside the real API server: naming, establishing and finalizing.
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import { isEstablished } from '../../api/custom/definition.ts';
@@ -17,10 +17,10 @@ import { CLEANUP, established, sameStatus, withCondition, withNames } from './co
 import { DEFINITIONS, definitionsOf } from './lookup.ts';
 import { refreshDefinitions } from './registry.ts';
 
-/** Follows what etcd reported to a cache: definitions that changed, and the last objects of those that are to go. */
+/** Handles etcd events for changed CRDs, and for the last custom resources of terminating CRDs. */
 export function followDefinitions(server: Server, { resource, size }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
   if (resource.custom) {
-    // Not after every deletion: each would start deleting all the rest once more.
+    // Do not reconcile on every deletion: each would start deleting all remaining objects again.
     if (size === 0 || events.some(({ previous }) => !previous)) onInstancesChanged(server, resource.kind, ctx);
     return;
   }
@@ -34,13 +34,13 @@ export function followDefinitions(server: Server, { resource, size }: WatchCache
   }
 }
 
-/** Takes up what an earlier process left half done, or what had to wait for a cache: no event would lead to it. */
+/** Resumes work that a previous process left unfinished or that waited for a cache, since no event would trigger it. */
 export function resumeDefinitions(server: Server, ctx: Context): void {
   for (const definition of definitionsOf(server))
     if (definition.metadata.deletionTimestamp || !isEstablished(definition)) reconcile(server, definition, ctx);
 }
 
-/** Does what a definition needs next; what it writes leads here again. */
+/** Performs the next step for a CRD. Each write triggers another reconcile. */
 function reconcile(server: Server, definition: CustomResourceDefinition, ctx: Context): void {
   if (definition.metadata.deletionTimestamp) return finish(server, definition, ctx);
   const others = definitionsOf(server).filter(
@@ -52,12 +52,12 @@ function reconcile(server: Server, definition: CustomResourceDefinition, ctx: Co
   if (!sameStatus(next, definition)) write(server, next, 'status', ctx);
 }
 
-/** Names that were given back may be what others of the group wait for. */
+/** Reconciles all CRDs of a group, since they may be waiting for names that were just released. */
 function reconcileGroup(server: Server, group: string, ctx: Context): void {
   for (const definition of definitionsOf(server)) if (definition.spec.group === group) reconcile(server, definition, ctx);
 }
 
-/** Deletes all objects, waits until they are gone, and lets the definition go. */
+/** Deletes all custom resources, waits until they are gone, then removes the CRD's finalizer. */
 function finish(server: Server, definition: CustomResourceDefinition, ctx: Context): void {
   if (!definition.metadata.finalizers?.includes(CLEANUP)) return;
   const now = formatTime(ctx.unixUs);
@@ -78,7 +78,7 @@ function finish(server: Server, definition: CustomResourceDefinition, ctx: Conte
   write(server, { ...definition, metadata: { ...definition.metadata, finalizers } }, '', ctx);
 }
 
-/** undefined while they are not known yet. */
+/** The custom resources of a CRD; undefined until their cache is ready. */
 function instancesOf(server: Server, { spec }: CustomResourceDefinition): readonly ApiObject[] | undefined {
   const resource = server.scheme.resources.find(
     ({ custom, kind }) => custom && kind.group === spec.group && kind.plural === spec.names.plural,
@@ -106,14 +106,14 @@ function write(server: Server, definition: CustomResourceDefinition, subresource
   );
 }
 
-/** Somebody was faster, or etcd did not answer in time or broke off: looks again at what there is now. */
+/** Reconciles again after a conflict, an etcd timeout or a lost etcd connection. */
 export function onDefinitionWritten(server: Server, name: string, { code, message }: Pick<Status, 'code' | 'message'>, ctx: Context): void {
   if (code !== 409 && code !== 504 && !isUnavailable(message)) return;
   const definition = definitionsOf(server).find(({ metadata }) => metadata.name === name);
   if (definition) reconcile(server, definition, ctx);
 }
 
-/** The last object has gone or a new one has come, which matters to a definition that is ending. */
+/** Reconciles a terminating CRD when its last object is deleted or a new one is created. */
 function onInstancesChanged(server: Server, { group, plural }: { readonly group: string; readonly plural: string }, ctx: Context): void {
   const definition = definitionsOf(server).find(({ spec }) => spec.group === group && spec.names.plural === plural);
   if (definition?.metadata.deletionTimestamp && isEstablished(definition)) reconcile(server, definition, ctx);

@@ -15,7 +15,7 @@ import { closeWatch } from '../storage/watch.ts';
 import { WatchCache } from '../watch-cache.ts';
 import { definitionsOf } from './lookup.ts';
 
-/** Serves what is defined now. */
+/** Updates the served resources to match the current CRDs. */
 export function refreshDefinitions(server: Server, ctx: Context): void {
   const known = new Map<string, KnownDefinition>();
   const kinds: Kind[] = [];
@@ -38,7 +38,7 @@ function isSame(a: CustomResourceDefinition, b: CustomResourceDefinition): boole
   return jsonEqual(a.spec, b.spec) && jsonEqual(a.status?.acceptedNames, b.status?.acceptedNames);
 }
 
-/** A definition that changed gets a new cache: its objects may look different now, and whoever watches has to look again. */
+/** A changed CRD gets a new cache, because its objects may be read differently now and watchers must relist. */
 function adaptCaches(server: Server, ctx: Context): void {
   const caches = new Map([...server.caches].filter(([, { resource }]) => !resource.custom));
   const fresh: string[] = [];

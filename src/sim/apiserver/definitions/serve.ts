@@ -1,4 +1,4 @@
-// What requests to custom resources have to pass besides (models apiextensions-apiserver's crdHandler).
+// Additional checks on requests for custom resources (models apiextensions-apiserver's crdHandler).
 import type { CustomResourceDefinition } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Call } from '../call.ts';
@@ -10,7 +10,7 @@ import { NoSuchPath, Refusal, forbidden, notFound, unsupportedMedia } from '../.
 import { isTerminating } from './conditions.ts';
 import { definitionOf } from './lookup.ts';
 
-/** Throws Refusal (403, 404, 415), NoSuchPath, and RetryLater until the objects are known. */
+/** Throws Refusal (403, 404, 415), NoSuchPath, or RetryLater while the cache is not ready. */
 export function checkCustom(server: Server, call: Call, resource: Resource): void {
   const { kind } = resource;
   const { request } = call;
@@ -26,7 +26,7 @@ export function checkCustom(server: Server, call: Call, resource: Resource): voi
   cacheOf(server, resource).checkCaughtUp(0);
 }
 
-/** Nothing new comes while everything is going. Throws Refusal (403). */
+/** Rejects creates while the CRD is terminating. Throws Refusal (403). */
 export function checkCreation(server: Server, { request }: Call, { custom, kind }: Resource, name: string): void {
   const definition = custom ? definitionOf(server, kind) : undefined;
   if (definition && isTerminating(definition))

@@ -2,12 +2,12 @@ import type { FlowSchemaSpec } from '../../api/generated/types.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import type { StageOutcome } from '../explanations.ts';
 
-/** A FlowSchema whose priority level exists, with what all its requests share. */
+/** A FlowSchema whose priority level exists, with the data shared by all its requests. */
 export interface Classification {
   readonly flowSchema: string;
   readonly priorityLevel: string;
   readonly spec: FlowSchemaSpec;
   readonly headers: ApiResponse['headers'];
-  /** What the stage says of a request that did not have to wait. */
+  /** The stage outcome for a request that was dispatched without queuing. */
   readonly dispatched: StageOutcome;
 }

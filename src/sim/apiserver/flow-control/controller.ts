@@ -1,5 +1,5 @@
-// Puts FlowSchemas and priority levels into force, and says of every schema whether its level exists (models util/flowcontrol's
-// config controller, which lives in the real API server as well).
+// Applies FlowSchemas and priority levels, and sets each schema's Dangling condition (models util/flowcontrol's config controller, which
+// also runs inside the real API server).
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { FlowSchema } from '../../api/generated/types.ts';
@@ -16,7 +16,7 @@ const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io';
 const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io';
 const EVERY = { namespace: '', name: '', labels: undefined, fields: undefined, view: undefined };
 
-/** Makes what the caches hold now decide about requests. */
+/** Configures flow control from the cached objects. */
 export function configureFlowControl(server: Server, ctx: Context): void {
   server.flowControl.configure(configured(server, SCHEMAS), configured(server, LEVELS), ctx);
 }
@@ -28,7 +28,7 @@ function configured<Spec>(server: Server, resource: string): readonly Configured
 
 export const isFlowControl = ({ resource }: WatchCache): boolean => resource.name === SCHEMAS || resource.name === LEVELS;
 
-/** Follows what etcd reported to a cache. */
+/** Reconfigures flow control when etcd reports a change to its objects. */
 export function followFlowControl(server: Server, cache: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
   if (events.length === 0 || !isFlowControl(cache)) return;
   configureFlowControl(server, ctx);

@@ -25,7 +25,7 @@ export interface Rejected {
   readonly retryAfterSeconds: number;
 }
 
-/** Sent to oneself when a request leaves its queue: with a seat, unless it is rejected. */
+/** Self-addressed message for a request that leaves its queue, either with a seat or rejected. */
 export interface RequestDequeued {
   readonly type: 'request-dequeued';
   readonly queued: Queued;
@@ -39,7 +39,7 @@ const WAIT_LIMIT_US = 15_000_000;
 
 export class FlowControl {
   levels = new Map<string, PriorityLevel>();
-  /** In the order in which they are tried. */
+  /** In matching order. */
   private classifications: readonly Classification[] = [];
   private readonly serverSeats: number;
   private periodEndsUs = BORROWING_PERIOD_US;
@@ -49,7 +49,7 @@ export class FlowControl {
     this.serverSeats = serverSeats;
   }
 
-  /** Puts the stored objects into force. A schema whose level is missing is ignored. */
+  /** Applies the stored configuration. A schema whose level is missing is ignored. */
   configure(
     schemas: readonly Configured<FlowSchemaSpec>[],
     stored: readonly Configured<PriorityLevelConfigurationSpec>[],
@@ -81,7 +81,7 @@ export class FlowControl {
     return fallback;
   }
 
-  /** Seats the call, which must then be released; or queues it until a RequestDequeued; or rejects it. */
+  /** Gives the call a seat, which must be released later, or queues it until a RequestDequeued, or rejects it. */
   admit(call: Call, classification: Classification, ctx: Context): 'seated' | 'queued' | Rejected {
     this.catchUp(ctx);
     const { flowSchema, spec } = classification;
@@ -100,7 +100,7 @@ export class FlowControl {
     return 'queued';
   }
 
-  /** Frees the call's seat, if it has one, for the next that waits. */
+  /** Releases the call's seat, if it has one, to the next queued request. */
   release({ seat }: Call, ctx: Context): void {
     if (!seat) return;
     this.catchUp(ctx);
@@ -114,12 +114,12 @@ export class FlowControl {
     if (this.isTicking) this.giveUp(({ call }) => isGone(call), ctx);
   }
 
-  /** Rejects waiting calls whose own timeouts allow them less than the usual wait. */
+  /** Rejects queued calls whose own timeout is shorter than the default wait limit. */
   timeOut(isLate: (call: Call) => boolean, ctx: Context): void {
     if (this.isTicking) for (const message of this.giveUp(({ call }) => isLate(call), ctx)) dequeue(message, ctx);
   }
 
-  /** Ticks only while requests wait: for seats that can be borrowed, and for the end of their patience. */
+  /** Runs only while requests are queued, to dispatch them on borrowed seats or time them out. */
   onTick(ctx: Context): void {
     this.isTicking = false;
     for (const message of this.giveUp(({ sinceUs }) => sinceUs + WAIT_LIMIT_US <= ctx.nowUs, ctx)) dequeue(message, ctx);
@@ -154,7 +154,7 @@ export class FlowControl {
     ctx.after(atUs - ctx.nowUs, QUEUES_TICK);
   }
 
-  /** Seats are divided anew every ten seconds. That is worked out when it matters, so that an idle server needs no timer. */
+  /** Seats are redistributed every ten seconds. This is computed lazily, so that an idle server needs no timer. */
   private catchUp(ctx: Context): void {
     if (ctx.nowUs < this.periodEndsUs) return;
     for (; this.periodEndsUs <= ctx.nowUs; this.periodEndsUs += BORROWING_PERIOD_US) this.endPeriod(this.periodEndsUs);
@@ -184,7 +184,7 @@ interface Candidate {
 }
 const candidates = new WeakMap<User, { readonly among: readonly Classification[]; readonly found: readonly Candidate[] }>();
 
-/** The rules that name a user, in the order in which they are tried. A component sends all its requests as the same User. */
+/** The rules that match a user, in matching order. Cached, because a component sends all its requests as the same User. */
 function candidatesFor(user: User, among: readonly Classification[]): readonly Candidate[] {
   const known = candidates.get(user);
   if (known?.among === among) return known.found;
@@ -216,7 +216,7 @@ function dispatch(level: PriorityLevel, ctx: Context): void {
   }
 }
 
-/** A message of its own keeps the request's causes and explanation apart from those of the message being handled. */
+/** Uses a separate message, to keep the request's cause and explanation apart from those of the message being handled. */
 function dequeue(message: RequestDequeued, ctx: Context): void {
   const { cause } = ctx;
   ctx.cause = message.queued.cause;

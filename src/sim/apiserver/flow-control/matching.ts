@@ -1,4 +1,4 @@
-// Which requests a FlowSchema is about (models the rule matching of util/flowcontrol).
+// Matches requests against a FlowSchema (models the rule matching of util/flowcontrol).
 import type {
   FlowSchemaSpec,
   FlowcontrolSubject,
@@ -13,17 +13,17 @@ import type { ApiRequest } from '../../wire/api.ts';
 const NONE: readonly never[] = [];
 const SERVICE_ACCOUNT = 'system:serviceaccount:';
 
-/** The schema's rules that name the user. */
+/** The schema's rules whose subjects match the user. */
 export function rulesAbout({ rules = NONE }: FlowSchemaSpec, user: User): readonly PolicyRulesWithSubjects[] {
   return rules.filter(({ subjects }) => subjects.some((subject) => isSubject(subject, user)));
 }
 
-/** Whether a rule names the request, whoever sends it. */
+/** Whether a rule matches the request, ignoring its subjects. */
 export function covers({ resourceRules = NONE, nonResourceRules = NONE }: PolicyRulesWithSubjects, request: ApiRequest): boolean {
   return request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request);
 }
 
-/** What tells the flows of one schema apart; '' where all its requests are one flow. */
+/** The flow distinguisher; '' if all requests of the schema form one flow. */
 export function distinguisherOf({ distinguisherMethod }: FlowSchemaSpec, user: User, request: ApiRequest): string {
   if (!distinguisherMethod) return '';
   return distinguisherMethod.type === 'ByUser' ? user.name : namespaceOf(request);
@@ -37,7 +37,7 @@ function isSubject({ user, group, serviceAccount }: FlowcontrolSubject, { name, 
   return serviceAccount.name === '*' ? name.startsWith(prefix) : name === prefix + serviceAccount.name;
 }
 
-/** Validation lets a star stand only by itself. */
+/** Validation only allows `*` as the sole entry. */
 const names = (list: readonly string[], name: string): boolean => list[0] === '*' || list.includes(name);
 
 function coversResource(rules: readonly ResourcePolicyRule[], request: ApiRequest): boolean {

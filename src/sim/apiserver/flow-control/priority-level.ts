@@ -11,7 +11,7 @@ export interface Queued {
   readonly call: Call;
   readonly classification: Classification;
   readonly sinceUs: number;
-  /** The request's message: what follows is caused by it, not by the request that freed a seat. */
+  /** The request's message. Later messages are attributed to it, not to the request that freed the seat. */
   readonly cause: MessageId;
 }
 
@@ -26,7 +26,7 @@ export class PriorityLevel {
   /** Its object was deleted; it stays until its last request has left. */
   isQuiescing = false;
   bounds: Bounds = { nominal: 0, lower: 0, upper: 0 };
-  /** Seats, those that are borrowed or lent considered. */
+  /** The current number of seats, after borrowing and lending. */
   limit = 0;
   executing = 0;
   retryAfter = ONE_SECOND;

@@ -4,7 +4,7 @@ import { sha256 } from '../../../base/sha256.ts';
 import type { QueuingConfiguration } from '../../api/generated/types.ts';
 import { Lru } from '../../client/lru.ts';
 
-/** A flow that queues usually does so thousands of times, and hashing it costs more than all the rest of queuing. */
+/** Caches hands: a flow that queues usually does so thousands of times, and hashing costs more than the rest of queuing. */
 const hands = new Lru<readonly number[]>(4096);
 
 /**
@@ -33,7 +33,7 @@ function deal(flow: string, queues: number, handSize: number): readonly number[]
 
 export class QueueSet<T> {
   size = 0;
-  /** Those that are not empty, by number, in the order of their turns. Lists are replaced, so that clones can share them. */
+  /** The non-empty queues by index, in round-robin order. Lists are replaced rather than mutated, so that clones can share them. */
   private queues = new Map<number, readonly T[]>();
 
   get activeQueues(): number {
@@ -54,7 +54,7 @@ export class QueueSet<T> {
     return true;
   }
 
-  /** The first of the queue whose turn it is. */
+  /** Removes and returns the head of the next queue in round-robin order. */
   take(): T | undefined {
     const [next] = this.queues;
     if (!next) return undefined;
@@ -65,7 +65,7 @@ export class QueueSet<T> {
     return queue[0];
   }
 
-  /** Takes out and returns all that are picked. */
+  /** Removes and returns all matching items. */
   remove(isPicked: (item: T) => boolean): readonly T[] {
     const picked: T[] = [];
     for (const [index, queue] of this.queues) {

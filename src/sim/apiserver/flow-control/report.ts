@@ -1,4 +1,4 @@
-// What operators read about priority levels: the apiserver_flowcontrol_* metrics and the debug table.
+// The apiserver_flowcontrol_* metrics and the debug dump of priority levels.
 import { byKey } from '../../../base/order.ts';
 import { metricText } from '../../../base/prometheus.ts';
 import type { Sample } from '../../../base/prometheus.ts';

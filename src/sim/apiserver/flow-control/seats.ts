@@ -1,7 +1,7 @@
 // How the server's concurrency limit is divided among priority levels (the formulas of API Priority and Fairness with borrowing).
 import type { PriorityLevelConfigurationSpec } from '../../api/generated/types.ts';
 
-/** In seats: what a level is entitled to, what it keeps when it lends, and what it may reach by borrowing. */
+/** In seats: a level's nominal limit, its minimum after lending, and its maximum with borrowing. */
 export interface Bounds {
   readonly nominal: number;
   readonly lower: number;
@@ -23,9 +23,9 @@ export function boundsOf(spec: PriorityLevelConfigurationSpec, allShares: number
 
 const SMOOTHING = 0.977;
 
-/** The seats that a level's executing and waiting requests want, over time. */
+/** Tracks the seat demand of a level's executing and queued requests over time. */
 export class SeatDemand {
-  /** The most in the last period. */
+  /** The highest demand in the last period. */
   peak = 0;
   /** Mean plus standard deviation of a period: it rises at once and decays with a half-life of five minutes. */
   smoothed = 0;
@@ -74,7 +74,7 @@ export interface Claim {
 
 const sum = (claims: readonly Claim[], of: (claim: Claim) => number): number => claims.reduce((total, claim) => total + of(claim), 0);
 
-/** A level takes back as many of its own seats as it has just needed. */
+/** A level reclaims its own lent seats up to its recent peak demand. */
 function floorOf({ isExempt, bounds, demand }: Claim): number {
   return Math.max(bounds.lower, isExempt ? demand.peak : Math.min(bounds.nominal, demand.peak));
 }
@@ -100,7 +100,7 @@ function seatsAt(claim: Claim, factor: number): number {
   return Math.min(claim.bounds.upper, Math.max(floor, factor * Math.max(floor, claim.demand.smoothed)));
 }
 
-/** The multiple of its demand that every level gets, within its bounds, so that all seats are given out. By bisection. */
+/** Finds by bisection the factor on each level's demand, clamped to its bounds, that allocates all seats. */
 function fairFactor(claims: readonly Claim[], total: number): number {
   let factor = 0;
   for (let step = total; step > 1e-7; step /= 2) {

@@ -1,4 +1,4 @@
-// Server-side apply: a configuration becomes part of an object (models applyPatcher and managedfields.FieldManager.Apply).
+// Server-side apply: merges a configuration into an object (models applyPatcher and managedfields.FieldManager.Apply).
 import { by } from '../../../base/order.ts';
 import { canonicalObject, decodeValue } from '../../api/decode.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
@@ -26,8 +26,8 @@ import { misfit } from './validate.ts';
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * The object that a configuration makes of `existing` (undefined: of nothing), with its managers; not yet defaulted.
- * Throws Refusal (400, 409, 500).
+ * Applies the configuration to `existing` (undefined on create). The result has its managedFields but is not yet defaulted. Throws Refusal
+ * (400, 409, 500).
  */
 export function applyConfiguration(call: Call, kind: ManagedKind, existing: ApiObject | undefined, ctx: Context): ApiObject {
   call.stage = 'decode';
@@ -93,7 +93,7 @@ function checkKind(config: JsonObject, kind: ManagedKind): void {
   throw new Refusal(badRequest(`invalid object type: ${gvkText(config)}`));
 }
 
-/** Who owns what so far; all that is there belongs to nobody in particular before the first apply. */
+/** The current field owners. Before the first apply, existing fields are assigned to a placeholder manager. */
 function ownersOf(live: ApiObject, kind: ManagedKind, writer: Writer): Managed {
   try {
     const managed = decodeEntries(entriesOf(live));
@@ -108,7 +108,7 @@ function ownersOf(live: ApiObject, kind: ManagedKind, writer: Writer): Managed {
   }
 }
 
-/** kubectl may take over what its own client-side apply set (lastAppliedManager). Throws ApplyConflict. */
+/** kubectl may take over fields set by its own client-side apply (lastAppliedManager). Throws ApplyConflict. */
 function applyOverClientSide(
   live: ApiObject,
   config: JsonObject,
@@ -143,7 +143,7 @@ function lastApplied(live: ApiObject): JsonObject | undefined {
   }
 }
 
-/** The annotation of client-side apply goes with kubectl's server-side apply (lastAppliedUpdater). */
+/** kubectl's server-side apply keeps an existing last-applied-configuration annotation up to date (lastAppliedUpdater). */
 function withLastApplied(object: ApiObject, config: JsonObject, writer: Writer): ApiObject {
   const { annotations } = object.metadata;
   if (writer.manager !== 'kubectl' || !annotations?.[LAST_APPLIED]) return object;

@@ -1,4 +1,4 @@
-// metadata.managedFields as sets by manager, and back (models managedfields/internal).
+// Converts between metadata.managedFields and field sets by manager (models managedfields/internal).
 import { compare } from '../../../base/order.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { JsonObject } from '../../api/generated/types.ts';
@@ -9,11 +9,11 @@ import type { FieldSet } from './field-set.ts';
 export interface Owned {
   readonly set: FieldSet;
   readonly apiVersion: string;
-  /** By apply and not by update. */
+  /** True for Apply, false for Update. */
   readonly applied: boolean;
 }
 
-/** Who owns what, and since when, by manager identifier. */
+/** Owned fields and timestamps, by manager identifier. */
 export interface Managed {
   readonly fields: Map<string, Owned>;
   readonly times: Map<string, string>;
@@ -32,7 +32,7 @@ export interface ManagedFieldsEntry {
 export interface ManagerIdentity {
   readonly manager: string;
   readonly operation: 'Apply' | 'Update';
-  /** Empty for appliers, who keep one identity over all versions. */
+  /** Empty for appliers, whose identity is the same across API versions. */
   readonly apiVersion?: string;
   readonly subresource?: string;
 }
@@ -58,7 +58,7 @@ export function entriesOf(object: ApiObject): readonly ManagedFieldsEntry[] {
   return (object.metadata as { readonly managedFields?: readonly ManagedFieldsEntry[] }).managedFields ?? [];
 }
 
-/** Why entries cannot be read (ValidateManagedFields). */
+/** Invalid managedFields entries (ValidateManagedFields). */
 export class MalformedEntries extends Error {}
 
 /** Throws MalformedEntries. */
@@ -112,7 +112,7 @@ export function secondsOf(time: string | undefined): number {
   return time === undefined ? 0 : Math.floor((parseTime(time) ?? 0) / 1_000_000);
 }
 
-/** The object with these entries, without the member if there are none. */
+/** Sets managedFields, or removes the field if there are no entries. */
 export function withEntries(object: ApiObject, entries: readonly ManagedFieldsEntry[]): ApiObject {
   const before = object.metadata as { readonly managedFields?: unknown };
   if (entries.length === 0 && before.managedFields === undefined) return object;
@@ -120,7 +120,7 @@ export function withEntries(object: ApiObject, entries: readonly ManagedFieldsEn
   return { ...object, metadata: entries.length === 0 ? metadata : { ...metadata, managedFields: entries } } as ApiObject;
 }
 
-/** `[]` and `[{}]` ask to forget all managers. */
+/** `[]` and `[{}]` reset managedFields. */
 export function isReset(object: ApiObject): boolean {
   const { managedFields } = object.metadata as { readonly managedFields?: readonly object[] | null };
   if (!managedFields) return false;

@@ -8,8 +8,8 @@ export type PathElement = string;
 export type Path = readonly PathElement[];
 
 /**
- * A set of paths as a tree: `members` are the paths that end here, `children` those that go on. Only whoever builds a set
- * changes it; no child is empty.
+ * A set of paths as a tree: `members` are the paths that end here, `children` those that continue. A set is only mutated while it is built,
+ * and no child is empty.
  */
 export class FieldSet {
   readonly members = new Set<PathElement>();
@@ -19,7 +19,7 @@ export class FieldSet {
     return this.members.size === 0 && this.children.size === 0;
   }
 
-  /** For building. */
+  /** Only for use while building the set. */
   setChild(element: PathElement, child: FieldSet | undefined): void {
     if (child && !child.empty) this.children.set(element, child);
   }
@@ -68,7 +68,7 @@ export function union(a: FieldSet, b: FieldSet): FieldSet {
   return out;
 }
 
-/** The paths of `a` that are not in `b`; what lies below a path of `b` stays. */
+/** The paths of `a` that are not in `b`. Descendants of a path in `b` are kept. */
 export function difference(a: FieldSet, b: FieldSet): FieldSet {
   if (a.empty || b.empty) return a;
   const out = new FieldSet();
@@ -98,7 +98,7 @@ export function intersection(a: FieldSet, b: FieldSet): FieldSet {
   return out;
 }
 
-/** All paths, those that end first before those that go on, each in the order of their elements. */
+/** All paths: at each level, members before children, each in sorted order. */
 export function pathsOf(set: FieldSet): readonly Path[] {
   const out: Path[] = [];
   const walk = (at: FieldSet, prefix: Path): void => {
@@ -134,7 +134,7 @@ function valueText(value: Json): string {
   return value === null ? 'null' : typeof value === 'string' ? goQuote(value) : goValue(value);
 }
 
-/** FieldsV1. */
+/** Serializes a set as FieldsV1. */
 export function toFields(set: FieldSet): JsonObject {
   const out: Record<string, Json> = {};
   for (const element of sorted(new Set([...set.members, ...set.children.keys()]))) {
@@ -162,7 +162,7 @@ export function fromFields(fields: JsonObject): FieldSet | undefined {
 
 const ranks = 'fkvi';
 
-/** Fields by name, then keys, values and indexes by what they hold (models PathElement.Compare). */
+/** Orders fields by name, then keys, values and indexes by their content (models PathElement.Compare). */
 function compareElements(a: PathElement, b: PathElement): number {
   const rank = ranks.indexOf(a.charAt(0)) - ranks.indexOf(b.charAt(0));
   if (rank !== 0) return rank;
@@ -196,7 +196,7 @@ function sorted(elements: Iterable<PathElement>): readonly PathElement[] {
   return [...elements].sort(compareElements);
 }
 
-/** The element of a list item that its keys name. */
+/** The path element that identifies a list item by its keys. */
 export function keyElement(keys: readonly (readonly [string, Json])[]): PathElement {
   return `k:${goJson(Object.fromEntries([...keys].sort(byKey)))}`;
 }

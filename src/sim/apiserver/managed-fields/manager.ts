@@ -1,5 +1,5 @@
-// Who owns which fields, as the pipeline asks it (models managedfields.FieldManager). The server keeps it for what comes
-// from outside: objects that components of the simulation make stay without, until somebody applies to them.
+// Field ownership tracking for the pipeline (models managedfields.FieldManager). Only external requests are tracked: objects created by
+// simulated components have no managedFields until the first apply.
 import { formatTime } from '../../../base/time.ts';
 import { emptyOf } from '../../api/decode.ts';
 import type { Json } from '../../api/generated/types.ts';
@@ -19,17 +19,17 @@ import { typeOf } from './typed.ts';
 import { afterUpdate } from './updater.ts';
 import type { FieldFilter, Writer } from './updater.ts';
 
-/** What a kind's object is to field managers. */
+/** The parts of a Kind that field management needs. */
 export type ManagedKind = Pick<Kind, 'group' | 'version' | 'kind' | 'plural' | 'schema' | 'status'>;
 
-/** A new object with the fields that its maker owns. */
+/** Records the creator as the owner of a new object's fields. */
 export function trackCreate(call: Call, kind: ManagedKind, object: ApiObject, ctx: Context): ApiObject {
   if (!comesFromOutside(call)) return object;
   const managed = isReset(object) ? emptyManaged() : readable(object);
   return track(newObject(kind), withEntries(object, []), managed, kind, writerOf(call, kind, ctx));
 }
 
-/** An updated object: its writer owns what changed, and others no longer do. */
+/** Transfers ownership of the changed fields to the writer. */
 export function trackUpdate(call: Call, kind: ManagedKind, existing: ApiObject, next: ApiObject, ctx: Context): ApiObject {
   const sent = next.metadata as { readonly managedFields?: unknown };
   const live = entriesOf(existing);
@@ -43,7 +43,7 @@ function comesFromOutside({ request }: Call): boolean {
   return request.body instanceof EncodedBody || request.options.fieldValidation !== undefined;
 }
 
-/** A client may write the managers itself; through a subresource it may not. */
+/** A client may set managedFields itself, except through a subresource. */
 function managedOf(call: Call, existing: ApiObject, next: ApiObject): Managed {
   if (call.request.subresource !== '') return readable(existing);
   if (isReset(next)) return emptyManaged();
@@ -51,7 +51,7 @@ function managedOf(call: Call, existing: ApiObject, next: ApiObject): Managed {
   return sent.fields.size > 0 ? sent : readable(existing);
 }
 
-/** What cannot be read counts as nothing. */
+/** Decodes managedFields, treating malformed entries as empty. */
 export function readable(object: ApiObject): Managed {
   try {
     return decodeEntries(entriesOf(object));
@@ -69,7 +69,7 @@ export function jsonOf(object: ApiObject): Json {
   return object as unknown as Json;
 }
 
-/** What an object of the kind is before anybody set anything. */
+/** An empty object of the kind. */
 export function newObject(kind: ManagedKind): ApiObject {
   const { metadata, ...rest } = emptyOf(schemaOf(kind.schema));
   return { ...rest, apiVersion: apiVersionOf(kind.group, kind.version), kind: kind.kind, metadata: metadata ?? {} } as unknown as ApiObject;
@@ -88,7 +88,7 @@ export function writerOf(call: Call, kind: ManagedKind, ctx: Context): Writer {
 
 const MANAGER_MAX_BYTES = 128;
 
-/** The name that the client gives itself, or else its program's. */
+/** The fieldManager option, or else the client's program name. */
 export function managerOf({ request }: Call): string {
   const { fieldManager } = request.options;
   if (fieldManager) return fieldManager;
@@ -100,7 +100,7 @@ export function managerOf({ request }: Call): string {
 
 const metadataAt = (name: string): Path => ['f:metadata', `f:${name}`];
 
-/** What a status update leaves alone besides the spec. */
+/** Fields besides the spec that a status update cannot change. */
 const keptByStatus: Readonly<Record<string, readonly Path[] | undefined>> = {
   pods: [metadataAt('deletionTimestamp'), metadataAt('ownerReferences')],
   deployments: [metadataAt('labels')],
@@ -127,9 +127,9 @@ function filterOf(kind: ManagedKind, subresource: string): FieldFilter {
   }
 }
 
-// ---- writes that change nothing but times ----
+// ---- writes that only change timestamps ----
 
-/** A write that changes nothing does not count as one (IgnoreManagedFieldsTimestampsTransformer). */
+/** Keeps the old timestamps if nothing else changed, so that the write is a no-op (IgnoreManagedFieldsTimestampsTransformer). */
 export function withOldTimes(next: ApiObject, existing: ApiObject): ApiObject {
   const entries = entriesOf(next);
   const before = entriesOf(existing);

@@ -15,7 +15,7 @@ function fieldPathOf(path: readonly string[]): Path {
   return path.map((name) => `f:${name}` as const);
 }
 
-/** The entries of the Scale of an object that has its replicas at `path`. */
+/** The managedFields of the Scale for a parent whose replicas field is at `path`. */
 export function scaleEntries(parent: ApiObject, path: readonly string[]): readonly ManagedFieldsEntry[] {
   const { fields, times } = readable(parent);
   const inParent = fieldPathOf(path);
@@ -29,7 +29,7 @@ export function scaleEntries(parent: ApiObject, path: readonly string[]): readon
   return encodeEntries(scale);
 }
 
-/** The entries of an object that has its replicas at `path` once its Scale, written by somebody, has these. */
+/** The managedFields of the parent, whose replicas field is at `path`, after a write to its Scale. */
 export function parentEntries(
   parent: ApiObject,
   scale: ApiObject,

@@ -1,5 +1,4 @@
-// Objects seen through their schema: which fields they have, how two of them differ, merging, and taking fields away
-// (models structured-merge-diff's typed package).
+// Schema-aware operations on objects: listing fields, comparing, merging and removing (models structured-merge-diff's typed package).
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
@@ -7,7 +6,7 @@ import type { Field, Schema } from '../../api/schema.ts';
 import { EMPTY_SET, FieldSet, fieldElement, keyElement, valueElement } from './field-set.ts';
 import type { PathElement } from './field-set.ts';
 
-/** A schema with what the field says about lists. */
+/** A schema with the list type and map keys of its field. */
 export type TypeRef = Pick<Field, 'schema' | 'listType' | 'listMapKeys'>;
 
 const NO_KEYS: readonly string[] = [];
@@ -21,7 +20,7 @@ export function typeOf(schema: Schema): TypeRef {
 
 export type Shape = 'map' | 'list' | 'scalar' | 'atomic';
 
-/** How a value of the type is taken apart. Free-form JSON of custom resources has the shape of its value, its lists in one piece. */
+/** Classifies a value for merging. Free-form JSON in custom resources takes the shape of its value, with atomic lists. */
 export function shapeOf({ schema, listType }: TypeRef, value: Json | undefined): Shape {
   switch (schema.type) {
     case 'struct':
@@ -89,7 +88,7 @@ export function itemElement({ schema, listType, listMapKeys }: TypeRef, item: Js
   };
 }
 
-/** The items of a list by path element; items that cannot be named are left out. */
+/** The items of a list by path element, omitting items that have none. */
 function itemsByElement(type: TypeRef, list: readonly Json[]): ReadonlyMap<PathElement, readonly Json[]> {
   const out = new Map<PathElement, Json[]>();
   for (const item of list) {
@@ -111,7 +110,7 @@ export function fieldsOf(value: Json, type: TypeRef): FieldSet {
   return out;
 }
 
-/** Adds what is below a value; true if the value itself is a field. */
+/** Collects the fields below a value. Returns true if the value itself is a field. */
 function collect(value: Json, type: TypeRef, out: FieldSet): boolean {
   switch (shapeOf(type, value)) {
     case 'scalar':
@@ -148,7 +147,7 @@ function isEmptyMap(value: Json): boolean {
 
 // ---- comparing ----
 
-/** What changed on the way from one object to another. */
+/** The differences between two objects. */
 export interface Comparison {
   readonly removed: FieldSet;
   readonly modified: FieldSet;
@@ -163,7 +162,7 @@ export function compare(before: Json, after: Json, type: TypeRef): Comparison {
 
 type Change = keyof Comparison;
 
-/** Notes what differs below a value; the result is how the value itself changed. */
+/** Records the differences below a value, and returns how the value itself changed. */
 function compareInside(before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): Change | undefined {
   if (before === after) return undefined;
   const whole: Change | undefined = before === undefined ? 'added' : after === undefined ? 'removed' : undefined;
@@ -195,7 +194,7 @@ function compareMembers(before: Json | undefined, after: Json | undefined, type:
   for (const name of Object.keys(right)) if (left[name] === undefined) compareMember(name);
 }
 
-/** Items that share an element are compared as one. */
+/** Items with the same path element are compared as one. */
 function compareItems(before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): void {
   const left = itemsByElement(type, itemsOf(before));
   const right = itemsByElement(type, itemsOf(after));
@@ -227,7 +226,7 @@ function note(element: PathElement, before: Json | undefined, after: Json | unde
 
 // ---- merging ----
 
-/** The live value with what the configuration sets; undefined if nothing is left. */
+/** Merges the configuration into the live value; undefined if the result is empty. */
 export function merge(live: Json | undefined, config: Json | undefined, type: TypeRef): Json | undefined {
   if (config === undefined || live === config) return live;
   const shape = shapeOf(type, config ?? live);
@@ -244,7 +243,7 @@ function mergeMembers(live: JsonObject, config: JsonObject, type: TypeRef): Json
   return out as JsonObject;
 }
 
-/** The configuration's items in its order; the live object's others where they were between them. */
+/** Uses the configuration's order for its items; items that are only in the live list keep their relative positions. */
 function mergeItems(live: readonly Json[], config: readonly Json[], type: TypeRef): readonly Json[] {
   const liveElements = live.map((item) => itemElement(type, item));
   const configElements = config.map((item) => itemElement(type, item));
@@ -258,7 +257,7 @@ function mergeItems(live: readonly Json[], config: readonly Json[], type: TypeRe
     const element = configElements[index];
     merged.add(element);
     const same = typeof element === 'string' ? (liveItems.get(element) ?? NO_ITEMS) : NO_ITEMS;
-    // Items that the live object has twice are replaced and not merged.
+    // Duplicate items in the live object are replaced, not merged.
     out.push(merge(same.length === 1 ? same[0] : undefined, config[index], itemType(type)) ?? null);
     if (element === shared[nextShared]) nextShared++;
   };
@@ -288,7 +287,7 @@ function mergeItems(live: readonly Json[], config: readonly Json[], type: TypeRe
 
 // ---- removing ----
 
-/** The value without the given fields. What loses its last member stays as an empty map or list. */
+/** Removes the given fields. A map or list that loses its last member is kept, empty. */
 export function without(value: Json, fields: FieldSet, type: TypeRef): Json {
   if (fields.empty || value === null) return value;
   switch (shapeOf(type, value)) {
@@ -326,7 +325,7 @@ function withoutMembers(members: JsonObject, fields: FieldSet, type: TypeRef): J
   return out as JsonObject;
 }
 
-/** The set with each struct field on the way of a path as a path of its own (EnsureNamedFieldsAreMembers). */
+/** Adds every struct field along a path as a member of the set (EnsureNamedFieldsAreMembers). */
 export function withNamedFields(set: FieldSet, type: TypeRef): FieldSet {
   const out = new FieldSet();
   for (const member of set.members) out.members.add(member);

@@ -1,5 +1,5 @@
-// What an update and an apply do to fields and their managers (models structured-merge-diff's merge.Updater and the
-// managers that Kubernetes wraps around it).
+// How update and apply change fields and their managers (models structured-merge-diff's merge.Updater and the managers that Kubernetes
+// wraps around it).
 import type { Json } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import type { Managed, Owned } from './entries.ts';
@@ -15,7 +15,7 @@ export interface Conflict {
   readonly path: Path;
 }
 
-/** An apply wants fields that others own. */
+/** An apply would change fields that other managers own. */
 export class ApplyConflict extends Error {
   readonly conflicts: readonly Conflict[];
   constructor(conflicts: readonly Conflict[]) {
@@ -27,7 +27,7 @@ export class ApplyConflict extends Error {
 /** Drops the fields that a write cannot set. */
 export type FieldFilter = (set: FieldSet) => FieldSet;
 
-/** Who writes, through what, and when. */
+/** The manager, API version, subresource and time of a write. */
 export interface Writer {
   readonly manager: string;
   readonly apiVersion: string;
@@ -38,7 +38,7 @@ export interface Writer {
   readonly now: string;
 }
 
-/** Fields that are nobody's. */
+/** Fields that are never owned. */
 const STRIPPED = setOf(
   ['f:apiVersion'],
   ['f:kind'],
@@ -49,7 +49,7 @@ const STRIPPED = setOf(
 );
 const MAX_UPDATE_MANAGERS = 10;
 const ANCIENT = 'ancient-changes';
-/** An update is compared with what all managers had, its own earlier writes included. */
+/** A temporary manager for the update, so that it is compared with all managers, including its own earlier writes. */
 const CURRENT = 'current-operation';
 
 /** The managers after an update. */
@@ -94,7 +94,7 @@ function settle(
   return out;
 }
 
-/** Only so many updaters are told apart; the oldest are put together (capManagersManager). */
+/** Caps the number of Update managers by merging the oldest ones (capManagersManager). */
 function capped(managed: Managed): Managed {
   const updaters = [...managed.fields].filter(([, { applied }]) => !applied).map(([id]) => id);
   if (updaters.length <= MAX_UPDATE_MANAGERS) return managed;
@@ -156,7 +156,7 @@ function strip(fields: Map<string, Owned>, id: string): void {
   else fields.set(id, { ...owned, set });
 }
 
-/** Takes away what the manager applied last time and nobody owns any more. */
+/** Removes fields that the manager applied last time and that no longer have an owner. */
 function pruned(merged: Json, type: TypeRef, fields: ReadonlyMap<string, Owned>, last: FieldSet): Json {
   const lastNamed = withNamedFields(last, type);
   const mergedSet = withNamedFields(fieldsOf(merged, type), type);
@@ -165,12 +165,11 @@ function pruned(merged: Json, type: TypeRef, fields: ReadonlyMap<string, Owned>,
   for (const { set } of fields.values()) owned = union(owned, set);
   const kept = union(withNamedFields(fieldsOf(cut, type), type), withNamedFields(owned, type));
   const withOwned = without(merged, difference(mergedSet, kept), type);
-  // What the manager never set stays, even inside of what it gave up.
+  // Fields that the manager never set are kept, even below a field that it dropped.
   const remaining = withNamedFields(fieldsOf(withOwned, type), type);
   return without(merged, intersection(difference(mergedSet, remaining), lastNamed), type);
 }
 
-/** Does a manager own a path? */
 export function owns({ set }: Owned, path: Path): boolean {
   return has(set, path);
 }

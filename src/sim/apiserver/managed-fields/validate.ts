@@ -1,4 +1,4 @@
-// Does an apply configuration fit its schema? (models structured-merge-diff's validation of typed values)
+// Validates an apply configuration against its schema (models structured-merge-diff's validation of typed values).
 import type { Json } from '../../api/generated/types.ts';
 import { goSyntax, goValue } from '../../../go/format.ts';
 import type { SchemaType } from '../../api/schema.ts';
@@ -11,7 +11,7 @@ interface Problem {
   readonly message: string;
 }
 
-/** What is wrong, as one message; undefined if nothing is. */
+/** All schema errors as one message; undefined if the value is valid. */
 export function misfit(value: Json, type: TypeRef): string | undefined {
   const problems: Problem[] = [];
   check(value, type, '', problems);
@@ -20,7 +20,7 @@ export function misfit(value: Json, type: TypeRef): string | undefined {
   return texts.length === 1 ? texts[0] : ['errors:', ...texts.map((text) => `  ${text}`)].join('\n');
 }
 
-/** Paths of lists and maps in a value that could only be set as a whole. */
+/** The paths of the atomic lists and maps in a value. */
 export function atomicsIn(value: Json, type: TypeRef, path = ''): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   const own = type.schema.type !== 'any' && shapeOf(type, value) === 'atomic' ? [path] : [];

@@ -18,7 +18,7 @@ const META = { group: '', version: 'v1' };
 
 const PRESERVES = 'x-kubernetes-preserve-unknown-fields';
 const EMBEDDED = 'x-kubernetes-embedded-resource';
-/** What of a schema version 2 of OpenAPI has no words for. */
+/** Schema keywords that OpenAPI v2 cannot express. */
 const JUNCTORS: ReadonlySet<string> = new Set(['allOf', 'anyOf', 'oneOf', 'not']);
 
 type DocumentVersion = 2 | 3;
@@ -46,10 +46,7 @@ export function customSchemas(
   return out;
 }
 
-/**
- * Where unknown fields may stay, version 2 tells no field at all: kubectl would take those that are told for all that there are.
- * Models buildKubeNative.
- */
+/** If unknown fields are preserved, v2 lists no properties, because kubectl would reject any field not listed. Models buildKubeNative. */
 function objectSchema(schema: JsonObject | undefined, preserves: boolean, documentVersion: DocumentVersion): JsonObject {
   if (!schema || (documentVersion === 2 && (preserves || schema[PRESERVES] === true))) return { type: 'object' };
   const shown = withEmbedded(documentVersion === 2 ? simplified(schema) : schema, documentVersion);
@@ -66,7 +63,7 @@ function metaProperties(description: string): JsonObject {
   return { apiVersion: API_VERSION, kind: KIND, metadata: wrapped(refTo(META, 'ObjectMeta'), description) };
 }
 
-/** A schema with its inner schemas changed. */
+/** Maps a function over the direct child schemas. */
 function withChildren(schema: JsonObject, change: (child: JsonObject) => JsonObject): JsonObject {
   const out: Record<string, Json> = { ...schema } as Record<string, Json>;
   const { properties, items, additionalProperties } = schema;
@@ -77,7 +74,7 @@ function withChildren(schema: JsonObject, change: (child: JsonObject) => JsonObj
   return out;
 }
 
-/** What version 2 can say of a schema (models ToStructuralOpenAPIV2): nothing of what may be null or anything. */
+/** Reduces a schema to OpenAPI v2 (models ToStructuralOpenAPIV2), dropping the structure of nullable and free-form values. */
 function simplified(schema: JsonObject): JsonObject {
   const untyped = schema['nullable'] === true;
   const anything = untyped || schema[PRESERVES] === true;
@@ -89,7 +86,7 @@ function simplified(schema: JsonObject): JsonObject {
   return withoutNullable(out, schema);
 }
 
-/** A field that may be null is not asked for. */
+/** Removes nullable fields from `required`. */
 function withoutNullable(out: JsonObject, { properties, required }: JsonObject): JsonObject {
   if (!Array.isArray(required) || !isObject(properties)) return out;
   const { required: _, ...rest } = out;
@@ -97,7 +94,7 @@ function withoutNullable(out: JsonObject, { properties, required }: JsonObject):
   return left.length === 0 ? rest : { ...rest, required: left };
 }
 
-/** Objects inside of objects have their own apiVersion, kind and metadata (models addEmbeddedProperties). */
+/** Embedded resources have their own apiVersion, kind and metadata (models addEmbeddedProperties). */
 function withEmbedded(schema: JsonObject, documentVersion: DocumentVersion): JsonObject {
   const out = withChildren(schema, (child) => withEmbedded(child, documentVersion));
   if (out[EMBEDDED] !== true || (documentVersion === 2 && out[PRESERVES] === true)) return out;

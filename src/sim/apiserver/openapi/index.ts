@@ -1,4 +1,4 @@
-// The documents below /openapi (models kube-openapi's handlers): version 3 by group and version, version 2 as one.
+// The /openapi documents (models kube-openapi's handlers): one per group version for v3, and a single one for v2.
 import { byKey } from '../../../base/order.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
@@ -50,7 +50,7 @@ function partsOf({ groups }: Catalog): readonly Part[] {
   return groups.flatMap(({ name, versions }) => versions.map((version) => ({ key: documentKey(name, version), group: name, version })));
 }
 
-/** Clients keep a document until its hash changes. */
+/** The v3 index. Clients cache each document until its hash changes. */
 function root({ catalog, definitions }: Source): JsonObject {
   const entry = ({ key, group, version }: Part): readonly [string, JsonObject] => {
     const text = JSON.stringify([
@@ -65,7 +65,7 @@ function root({ catalog, definitions }: Source): JsonObject {
   return { paths: Object.fromEntries(parts.map(entry).sort(byKey)) };
 }
 
-/** Definitions have no group of their own in these documents. */
+/** The discovery paths. CRD groups have no group document. */
 function informationOf({ groups, custom }: Catalog): Readonly<Record<string, JsonObject>> {
   return informationPaths(groups.map(({ name }) => name).filter((name) => name !== '' && !custom.some(({ group }) => group === name)));
 }
@@ -148,7 +148,7 @@ function operationTwo({ requestBody, parameters = [], responses, ...rest }: Json
   });
   const produced = inOrder(mediaIn((responses as JsonObject)['200'] as JsonObject).types);
   const all = [...body, ...parametersTwo(parameters as unknown as readonly JsonObject[])];
-  // What tells of the API itself is said to take what it gives.
+  // Discovery operations list the same media types under consumes as under produces.
   const consumed = sent ? inOrder(sent.types) : rest['x-kubernetes-action'] === undefined ? produced : ['*/*'];
   return {
     ...rest,
@@ -173,7 +173,7 @@ const MEDIA_ORDER = [
   'application/apply-patch+yaml',
 ];
 
-/** Version 3 sorts media types by name, version 2 has them as the server's routes do. */
+/** v3 sorts media types by name; v2 uses the order of the server's routes. */
 function inOrder(types: readonly string[]): readonly string[] {
   return [...types].sort((a, b) => MEDIA_ORDER.indexOf(a) - MEDIA_ORDER.indexOf(b));
 }
@@ -184,7 +184,10 @@ function mediaIn(holder: JsonObject): { readonly types: readonly string[]; reado
   return { types: Object.keys(content), schema: ((first as JsonObject | undefined)?.['schema'] ?? {}) as JsonObject };
 }
 
-/** References have another root and need no wrapper; defaults are not told. `value` may also be the properties of a schema, whose names mean nothing here. */
+/**
+ * Converts a schema to v2: references get another root and no wrapper, and defaults are dropped. With `isProperties`, the keys of `value`
+ * are property names rather than keywords.
+ */
 function schemaTwo(value: JsonObject, isProperties = false): JsonObject {
   const out: Record<string, Json> = {};
   for (const [name, member] of Object.entries(value)) {
@@ -192,7 +195,7 @@ function schemaTwo(value: JsonObject, isProperties = false): JsonObject {
     else if (name === 'properties') out[name] = schemaTwo(member as JsonObject, true);
     else if (name === 'default') continue;
     else if (name === '$ref' && typeof member === 'string') out[name] = member.replace('#/components/schemas/', '#/definitions/');
-    // There are no alternatives: what may be a number as well as a text is a text.
+    // v2 has no oneOf, so a number-or-string becomes a string.
     else if (name === 'oneOf') out['type'] = 'string';
     else if (name === 'allOf' && Array.isArray(member) && member.length === 1) Object.assign(out, schemaTwo(member[0] as JsonObject));
     else out[name] = deep(member ?? null);

@@ -1,4 +1,4 @@
-// The paths of one group and version as OpenAPI v3 tells them (models apiserver's endpoints installer and kube-openapi's builder).
+// The OpenAPI v3 paths of one group version (models apiserver's endpoints installer and kube-openapi's builder).
 import { sortedMembers } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf, qualifiedName } from '../../api/meta.ts';
@@ -15,7 +15,7 @@ interface ParameterData {
 }
 
 const parameterTexts: Readonly<Record<string, ParameterData | undefined>> = parameterData;
-/** By the kind of the options. */
+/** Keyed by the kind of the connect options. */
 const connectTexts: Readonly<Record<string, Readonly<Record<string, ParameterData>> | undefined>> = connectData;
 const LIST = [
   'allowWatchBookmarks',
@@ -77,7 +77,7 @@ const META = { group: '', version: 'v1' };
 const STATUS = refTo(META, 'Status');
 const DEPRECATED_WATCH = "deprecated: use the 'watch' parameter with a list operation instead";
 
-/** One resource or subresource with all that its operations are named by. */
+/** A resource or subresource, with the parts that its operation names are built from. */
 interface Target {
   readonly group: string;
   readonly version: string;
@@ -194,7 +194,7 @@ function byName(a: JsonObject, b: JsonObject): number {
   return (a['name'] ?? '') < (b['name'] ?? '') ? -1 : a['name'] === b['name'] ? 0 : 1;
 }
 
-/** What an operation is said to be about: for custom resources their own kind, also where a Scale is sent. */
+/** The GVK of an operation. Custom resources use their own kind, even for the scale subresource. */
 function subjectOf(target: Target): { readonly group: string; readonly version: string; readonly kind: string } {
   return target.custom ? { group: target.group, version: target.version, kind: target.owner.kind } : kindOf(target);
 }
@@ -223,7 +223,7 @@ function tagOf({ group, version, custom }: Pick<Target, 'group' | 'version' | 'c
   return `${name.charAt(0).toLowerCase()}${name.slice(1)}_${version}`;
 }
 
-/** What an operation's name has after its verb. */
+/** The part of an operationId after the verb. */
 function idOf(target: Target, scope = target.owner.namespaced ? 'Namespaced' : '', prefix = ''): string {
   const { group, version, owner, subresource, custom } = target;
   const named = custom ? group.split('.').map(capitalised).join('') : groupName(group);
@@ -406,7 +406,7 @@ function information(
   return { [path]: { get: { description, operationId, responses: responses(['200'], media, schema), tags: [tag] } } };
 }
 
-/** The paths that tell what there is, by the document that has them. */
+/** The discovery paths, keyed by the document that contains them. */
 export function informationPaths(groups: readonly string[]): Readonly<Record<string, JsonObject>> {
   const group = (name: string): readonly [string, JsonObject] => {
     const tag = tagOf({ group: name, version: '', custom: false }).slice(0, -1);
@@ -446,7 +446,7 @@ export function informationPaths(groups: readonly string[]): Readonly<Record<str
   };
 }
 
-/** The version that a group's documents are told under: `apis/apps/v1`. */
+/** The key of a group version's document: `apis/apps/v1`. */
 export function documentKey(group: string, version: string): string {
   return group === '' ? `api/${version}` : `apis/${apiVersionOf(group, version)}`;
 }

@@ -1,4 +1,4 @@
-// Schemas as OpenAPI documents have them: with their descriptions, and with all that they refer to.
+// Schemas for OpenAPI documents, with their descriptions and the schemas that they reference.
 import { byKey } from '../../../base/order.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
@@ -46,7 +46,7 @@ export function wrapped(ref: JsonObject, description: string): JsonObject {
   return { description, allOf: [ref] };
 }
 
-/** Groups of custom resources are told backwards. */
+/** Schema names of custom resources use the group in reverse domain order. */
 export function customName(group: string, version: string, kind: string): string {
   return `${group.split('.').reverse().join('.')}.${version}.${kind}`;
 }
@@ -65,7 +65,7 @@ function referencedText(field: Json): number | undefined {
   return text < 0 ? undefined : text;
 }
 
-/** A schema with its descriptions; undefined for a name that there is none of. */
+/** A schema with its descriptions; undefined for an unknown name. */
 function described(name: string): JsonObject | undefined {
   const schema = openApiSchemas()[name];
   if (!schema) return undefined;
@@ -82,7 +82,7 @@ function described(name: string): JsonObject | undefined {
   return { ...schema, ...(withTexts ? { properties: withTexts } : {}), ...(own < 0 ? {} : { description: texts[own] ?? '' }) };
 }
 
-/** The kinds that every group has, as a group's own document tells them: as the group's. */
+/** The shared kinds, labelled with the given group version as in that group's document. */
 export function sharedKinds({ group, version }: GroupVersion): Readonly<Record<string, JsonObject>> {
   return Object.fromEntries(
     ['DeleteOptions', 'WatchEvent'].map((kind) => {
@@ -93,7 +93,7 @@ export function sharedKinds({ group, version }: GroupVersion): Readonly<Record<s
   );
 }
 
-/** All schemas that a document refers to, however far; `own` are those that only this document has. */
+/** All schemas that a document references, transitively. `own` holds those specific to this document. */
 export function schemasFor(document: Json, own: Readonly<Record<string, JsonObject>>): JsonObject {
   const found = new Map<string, JsonObject>();
   const waiting: Json[] = [document];

@@ -1,5 +1,5 @@
-// What the API server keeps about the addresses of Services in objects: an IPAddress for each one in use, and the state of the
-// ServiceCIDR that it was started with (models ipallocator, its repair loop and defaultservicecidr).
+// Maintains an IPAddress object for each cluster IP in use, and the status of the default ServiceCIDR (models ipallocator, its repair loop
+// and defaultservicecidr).
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { IPAddress, Service, ServiceCIDR } from '../../api/generated/types.ts';
@@ -25,11 +25,11 @@ const LABELS = { 'ipaddress.kubernetes.io/ip-family': 'IPv4', 'ipaddress.kuberne
 const UPKEEP: UpkeepPending = { step: 'upkeep' };
 const EVERYTHING = { namespace: '', name: '', labels: undefined, fields: undefined, view: undefined };
 
-/** Writes down which addresses Services got and gave back since the last message. */
+/** Creates and deletes IPAddress objects for the IPs allocated and released since the last message. */
 export function recordAddresses(server: Server, ctx: Context): void {
   const changes = new Map<string, AddressChange>();
   for (const change of server.addresses) {
-    // Got and given back at once: the Service was refused.
+    // Allocated and released in the same step: the Service was rejected.
     if (!change.service && changes.get(change.ip)?.service) changes.delete(change.ip);
     else changes.set(change.ip, change);
   }
@@ -52,7 +52,7 @@ function createAddress(server: Server, ip: string, { metadata }: Service, ctx: C
   askOneself(server, server.scheme.named(ADDRESSES), { verb: 'create', body }, UPKEEP, ctx);
 }
 
-/** Services that came with a state of another cluster, or from before there were such objects, get theirs. */
+/** Creates missing IPAddress objects, for Services imported from another cluster or older than the IPAddress API. */
 export function repairAddresses(server: Server, ctx: Context): void {
   const addresses = cacheNamed(server, ADDRESSES);
   if (!addresses) return;
@@ -67,7 +67,7 @@ function isManaged({ metadata: { labels } }: ApiObject): boolean {
   return labels?.['ipaddress.kubernetes.io/managed-by'] === LABELS['ipaddress.kubernetes.io/managed-by'];
 }
 
-/** Follows what etcd reported to a cache. */
+/** Handles etcd events for IPAddress and ServiceCIDR objects. */
 export function followAddresses(server: Server, { resource }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
   if (events.length === 0 || server.phase !== 'ready') return;
   if (resource.name === RANGES) return followRanges(server, ctx);
@@ -76,7 +76,7 @@ export function followAddresses(server: Server, { resource }: WatchCache, { even
     const address = kv.value as IPAddress;
     const ip = address.metadata.name ?? '';
     if (!isManaged(address)) {
-      // Somebody else's: no Service may get it.
+      // Created by another client, so no Service may use the address.
       if (type === 'PUT') server.allocator.takeIp(ip);
       else server.allocator.release([ip], []);
     } else if (type === 'DELETE') {
@@ -87,7 +87,7 @@ export function followAddresses(server: Server, { resource }: WatchCache, { even
   }
 }
 
-/** Takes up the ranges that are ready, and says so of its own. */
+/** Adds ready ServiceCIDRs to the allocator, and marks the default one as ready. */
 function followRanges(server: Server, ctx: Context): void {
   const more: ServiceRange[] = [];
   for (const object of cacheNamed(server, RANGES)?.list(EVERYTHING) ?? []) {

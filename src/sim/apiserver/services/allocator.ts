@@ -1,4 +1,5 @@
-// Cluster IPs and node ports of Services (models core/service/storage: ipallocator, portallocator with 30000-32767). What is taken follows from the Services; what a request under way has taken is noted at once.
+// Allocates cluster IPs and node ports (models core/service/storage: ipallocator, portallocator with 30000-32767). The state is derived
+// from the Services; allocations by requests in flight are recorded immediately.
 import { CowMap } from '../../../base/cow-map.ts';
 import type { Prng } from '../../../base/prng.ts';
 import type { Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
@@ -16,7 +17,7 @@ const FIRST_PORT = 30_000;
 const PORTS = 2768;
 const STATIC_PORTS = 86;
 
-/** An IP that a Service got; undefined: that it gave back. */
+/** An IP allocated to `service`, or released if `service` is undefined. */
 export interface AddressChange {
   readonly ip: string;
   readonly service: Service | undefined;
@@ -31,7 +32,7 @@ interface AllocationState {
 /** Which IPs and node ports are taken, and by how many Services (an update may hold one twice for a moment). */
 export class ServiceAllocator {
   readonly range: ServiceRange;
-  /** Those of further ServiceCIDRs that are ready. */
+  /** The ranges of additional ready ServiceCIDRs. */
   more: readonly ServiceRange[] = [];
   private ips = new CowMap<true>();
   private ports = new CowMap<true>();
@@ -46,7 +47,7 @@ export class ServiceAllocator {
     return true;
   }
 
-  /** A free IP of the first range that has one: of its upper part, of the lower one when that is full. */
+  /** A free IP from the first range that has one. Prefers the upper (dynamic) band over the lower (static) one. */
   nextIp(random: Prng): string | undefined {
     for (const range of [this.range, ...this.more]) {
       const { size, staticSize } = range;
@@ -100,10 +101,10 @@ export class ServiceAllocator {
   }
 }
 
-/** A dry run gets the network's own address, and the ports after this one: both stand for what would be free. */
+/** A dry run gets placeholders: the network address as its IP, and the ports after this one. */
 const DRY_RUN_PORT = 32_768;
 
-/** Learns what existing Services hold, when the server starts. */
+/** Marks the IPs and ports of existing Services as allocated at startup. */
 export function adopt(allocator: ServiceAllocator, services: readonly ApiObject[]): void {
   for (const service of services) {
     for (const ip of ipsOf(service as Service)) allocator.takeIp(ip);
@@ -127,7 +128,7 @@ function needsNodePorts(spec: ServiceSpec | undefined): boolean {
   return spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 }
 
-/** The Service with its IP and ports; other objects as they are. Throws Refusal (422, 500). */
+/** Allocates a Service's IP and node ports; returns other objects unchanged. Throws Refusal (422, 500). */
 export function allocateForCreate(
   server: AllocationState,
   resource: Resource,
@@ -143,7 +144,7 @@ export function allocateForCreate(
   );
 }
 
-/** All or nothing: what fails midway or is only tried out leaves nothing taken. */
+/** Allocates atomically: a failure or a dry run leaves nothing allocated. */
 function allocating(
   server: AllocationState,
   old: Service | undefined,
@@ -159,7 +160,7 @@ function allocating(
   return service;
 }
 
-/** Likewise when a Service changes: what it keeps stays its own, what is new is taken. Throws Refusal. */
+/** Allocates for an updated Service: keeps its existing IP and ports and allocates new ones. Throws Refusal. */
 export function allocateForUpdate(
   server: AllocationState,
   resource: Resource,
@@ -178,7 +179,7 @@ export function allocateForUpdate(
   );
 }
 
-/** Gives back what `gone` held and `kept` (what replaced it) does not. */
+/** Releases the IPs and ports that `gone` held and its replacement `kept` does not. */
 export function releaseFor(server: AllocationState, gone: ApiObject | undefined, kept: ApiObject | undefined): void {
   if (gone?.kind !== 'Service' || gone.apiVersion !== 'v1') return;
   const keptIps = kept ? ipsOf(kept as Service) : [];
@@ -195,7 +196,7 @@ function withSpec(service: Service, spec: Partial<ServiceSpec>): Service {
   return { ...service, spec: { ...service.spec, ...spec } };
 }
 
-/** A Service without ports keeps having none: an empty list is not what is stored. */
+/** Maps over the ports. A Service without ports is unchanged, because an empty list is never stored. */
 function withPorts(service: Service, each: (port: ServicePort, index: number) => ServicePort): Service {
   return service.spec?.ports?.length ? withSpec(service, { ports: service.spec.ports.map(each) }) : service;
 }
@@ -207,7 +208,7 @@ function normalised(service: Service, old: Service | undefined): Service {
   return jsonEqual(clusterIPs, old?.spec?.clusterIPs ?? []) ? withSpec(service, { clusterIPs: [clusterIP] }) : service;
 }
 
-/** What the server chose before stays when an update leaves it out (patchAllocatedValues). */
+/** Keeps previously allocated values that an update omits (patchAllocatedValues). */
 function keepAllocated(next: Service, old: Service): Service {
   const spec = next.spec ?? {};
   const was = old.spec ?? {};
@@ -249,7 +250,7 @@ function allocateIp(allocator: ServiceAllocator, service: Service, dryRun: boole
   const range = allocator.rangeWith(wanted) ?? allocator.range;
   const offset = offsetOf(range, wanted);
   if (!dryRun && offset === undefined) refuse('the provided network does not match the current range');
-  // The first and the last address of the network are nobody's.
+  // The network and broadcast addresses cannot be allocated.
   if (offset === undefined || offset === 0 || offset === range.size + 1)
     refuse(`the provided IP (${wanted}) is not in the valid range. The range of valid IPs is ${range.cidr}`);
   if (!dryRun) {
@@ -259,7 +260,7 @@ function allocateIp(allocator: ServiceAllocator, service: Service, dryRun: boole
   return withSpec(service, { clusterIP: wanted, clusterIPs: spec.clusterIPs ?? [wanted] });
 }
 
-/** An address belongs to its Service by name. */
+/** An IPAddress refers to its Service by name, so the name is required. */
 function checkParent({ metadata }: Service, ip: string, refuse: (why: string) => never): void {
   if (!metadata.name) refuse(`IPAddress.networking.k8s.io ${JSON.stringify(ip)} is invalid: spec.parentRef.name: Required value`);
 }
@@ -268,7 +269,7 @@ function needsHealthCheck({ spec }: Service): boolean {
   return spec?.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 }
 
-/** Takes ports one after the other, for one Service (models portallocator's operation). */
+/** Allocates node ports one at a time for one Service (models portallocator's operation). */
 type Take = (port: number, refuse: (why: string) => never) => number;
 
 function allocatePorts(allocator: ServiceAllocator, service: Service, old: Service | undefined, dryRun: boolean, random: Prng): Service {
@@ -290,7 +291,7 @@ function allocatePorts(allocator: ServiceAllocator, service: Service, old: Servi
   return withHealthCheck(withNodePorts(service, take), old, take);
 }
 
-/** Ports of the same number share a node port if they have none of their own; the first one that asks names it. */
+/** Service ports with the same number share a node port unless they specify their own. The first one specified is used. */
 function withNodePorts(service: Service, take: Take): Service {
   const before = service.spec?.ports ?? [];
   const givesNone = service.spec?.type === 'LoadBalancer' && service.spec.allocateLoadBalancerNodePorts === false;
@@ -329,7 +330,7 @@ function refusePort(service: Service, path: string, port: number, why: string): 
   );
 }
 
-/** A Service that has no node ports any more: those that it got before must not stay in its spec (dropTypeDependentFields). */
+/** Clears previously allocated node ports from a Service that no longer needs them (dropTypeDependentFields). */
 function withoutNodePorts(service: Service, old: Service): Service {
   const had = new Set(portsOf(old));
   return withPorts(service, (port) => {

@@ -11,11 +11,11 @@ const CONFIGURED: Family = 'IPv4';
 const specPath = new Path('spec');
 const policyPath = specPath.child('ipFamilyPolicy');
 
-/** The Service with its ipFamilies and ipFamilyPolicy. Throws Refusal (422) if the cluster cannot give what it asks for. */
+/** Sets ipFamilies and ipFamilyPolicy. Throws Refusal (422) if the cluster does not support the requested families. */
 export function withFamilies(service: Service, old: Service | undefined): Service {
   const spec = service.spec ?? {};
   if (spec.type === 'ExternalName') return service;
-  // Headless and without a selector: nobody knows the families of its endpoints.
+  // A headless Service without a selector can have endpoints of any family.
   const isFree = spec.clusterIP === 'None' && Object.keys(spec.selector ?? {}).length === 0;
   const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (isFree ? 'RequireDualStack' : 'SingleStack');
   refuse(service, (errors) => validateClusterIps({ ...spec, ipFamilyPolicy }, old?.spec?.clusterIPs ?? [], errors));
@@ -43,7 +43,7 @@ function validateSingle({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, error
   if (ipFamilies.length === 2) errors.invalid(policyPath, 'SingleStack', `${needed} IP families are specified`);
 }
 
-/** The families that are asked for, and those of the addresses that are. */
+/** The requested IP families, plus those of the requested cluster IPs. */
 function familiesFor({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, errors: Errors): Family[] {
   const families = [...ipFamilies] as Family[];
   for (const [i, text] of clusterIPs.entries()) {

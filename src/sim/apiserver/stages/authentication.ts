@@ -16,17 +16,17 @@ interface Known {
   readonly outcome: StageOutcome;
 }
 
-/** By the credentials object, which a component makes once. */
+/** Cached by credentials object, which each component creates once. */
 const known = new WeakMap<Credentials, Known>();
 
-/** Finds out who asks: a client certificate's subject, a bearer token, or nobody. Throws Refusal (401). */
+/** Authenticates the request by client certificate or bearer token, or as anonymous. Throws Refusal (401). */
 export function authentication(server: Server, call: Call, ctx: Context): void {
   const { credentials } = call.request;
   if (credentials.token !== undefined) return byToken(server, call, credentials.token, ctx);
   let entry = known.get(credentials);
   if (!entry) {
     const user = userOf(credentials);
-    // Components that act as service accounts have tokens; inside the simulation nobody needs to write and read them.
+    // Components that run as service accounts would use tokens; the simulation skips issuing and parsing them.
     entry = { user, outcome: outcomeOf(user.name.startsWith(SERVICE_ACCOUNT) ? 'bearerToken' : 'clientCertificate', user) };
     known.set(credentials, entry);
   }

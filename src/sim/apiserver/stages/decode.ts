@@ -15,10 +15,9 @@ import { Refusal, badRequest } from '../../api/status.ts';
 const DECODED: StageOutcome = { stage: 'decode', outcome: 'passed', code: 'decoded', params: {} };
 
 /**
- * The body as an object of the expected kind. An encoded one comes from outside; fieldValidation says that unknown
- * fields have to be looked for. Bodies of components inside the simulation need neither: the real ones send protobuf,
- * in which wrong types and unknown fields cannot be written. What they send back of the `stored` object need not be read again.
- * Throws Refusal (400).
+ * Decodes the body as the expected kind. Encoded bodies come from external clients, and fieldValidation enables the check for unknown
+ * fields. Bodies from simulated components need neither step: real components send protobuf, which cannot carry wrong types or unknown
+ * fields. Parts that they send back unchanged from `stored` are not decoded again. Throws Refusal (400).
  */
 export function decode(call: Call, expected: ExpectedKind, stored?: ApiObject): ApiObject {
   call.stage = 'decode';
@@ -59,7 +58,7 @@ export function checkName(call: Call, object: ApiObject): void {
   if (sent !== name) throw new Refusal(badRequest(`the name of the object (${sent}) does not match the name on the URL (${name})`));
 }
 
-/** Notes what defaulting did to the object that was sent. */
+/** Records whether defaulting changed the submitted object. */
 export function recordDecoded(call: Call, sent: ApiObject, defaulted: ApiObject): void {
   record(call, sent === defaulted ? DECODED : { stage: 'decode', outcome: 'changed', code: 'defaulted', params: {}, object: defaulted });
 }

@@ -8,7 +8,7 @@ const DRY_RUN: StageOutcome = { stage: 'etcd', outcome: 'skipped', code: 'dryRun
 
 const SENT = { create: 'createSent', update: 'updateSent', delete: 'deleteSent', read: 'readSent' } as const;
 
-/** A transaction was sent to etcd; what came of it is told when the answer is there. */
+/** Records that a request was sent to etcd. The result is recorded when the response arrives. */
 export function recordWaiting(call: Call, code: keyof typeof SENT, key: string): void {
   call.stage = 'etcd';
   record(call, { stage: 'etcd', outcome: 'passed', code: SENT[code], params: { key } });
@@ -34,7 +34,7 @@ export function recordDryRun(call: Call): void {
   record(call, DRY_RUN);
 }
 
-/** The answer takes the place of the outcome that said "sent"; the call has a list of its own since it was resumed. */
+/** Replaces the "sent" outcome with the result. Safe to mutate, because a resumed call has its own list of stages. */
 function replaceLast({ stages }: Call, outcome: StageOutcome): void {
   const last = stages.length - 1;
   if (stages[last]?.stage === 'etcd') stages[last] = outcome;

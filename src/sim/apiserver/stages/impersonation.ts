@@ -1,4 +1,4 @@
-// Acting as somebody else (models the constrained impersonation filter: four narrow modes, then the old one).
+// Impersonation (models the constrained impersonation filter: four constrained modes, then the legacy one).
 import { goQuote } from '../../../go/format.ts';
 import { record } from '../call.ts';
 import type { Call, User } from '../call.ts';
@@ -16,13 +16,13 @@ const MASTERS = 'system:masters';
 const ANONYMOUS = 'system:anonymous';
 const AUTHENTICATED = 'system:authenticated';
 const UNAUTHENTICATED = 'system:unauthenticated';
-/** So many checks are tried as one for everything first. */
+/** From this many values on, a single wildcard check is tried first. */
 const MANY = 4;
 
 type Wanted = NonNullable<Credentials['impersonate']>;
 
 interface Mode {
-  /** '' for the old one, which checks only the user that is wanted. */
+  /** '' for the legacy mode, which only checks the impersonated user. */
   readonly name: string;
   suits(wanted: Wanted, requestor: User): boolean;
 }
@@ -39,8 +39,8 @@ const MODES: readonly Mode[] = [
 ];
 
 /**
- * Lets a user who may do so act as somebody else (Impersonate-… headers). What worked for this user last time is tried first.
- * Throws Refusal (403) with the words of the first mode tried, or 400 where no user is named.
+ * Applies the Impersonate-* headers if the user is authorized. The mode that last succeeded for this user is tried first. Throws Refusal:
+ * 403 with the message of the first mode tried, or 400 if no user is named.
  */
 export function impersonation(server: Server, call: Call): void {
   const { impersonate } = call.request.credentials;
@@ -149,7 +149,7 @@ function refuse({ user }: Call, verb: string, wish: Wish, reason: string): never
   throw new Refusal(forbidden(wish, wish.name, forbiddenText(attributes, { allowed: false, authorizer: 'none', reason })));
 }
 
-/** Who acts from now on; accounts and nodes have groups of their own. */
+/** The impersonated user. Service accounts and nodes get their standard groups. */
 function actualUser({ user, groups, uid = '', extra = {} }: Wanted, mode: string): User {
   const account = accountOf(user);
   let all = groups;

@@ -6,7 +6,7 @@ import type { MutationStep, StageOutcome } from '../explanations.ts';
 
 const UNCHANGED: StageOutcome = { stage: 'mutatingAdmission', outcome: 'passed', code: 'admitted', params: {} };
 
-/** Asks the plugins in their order; each sees what the one before it made of the object. */
+/** Runs the mutating plugins in order; each receives the previous one's output. */
 export function mutatingAdmission(object: ApiObject, attributes: Attributes): ApiObject {
   const { call } = attributes;
   call.stage = 'mutatingAdmission';
@@ -26,7 +26,7 @@ export function mutatingAdmission(object: ApiObject, attributes: Attributes): Ap
     code: 'mutated',
     params: { plugins: [...names].join(', ') },
     object: changed,
-    // What each plugin made of it is looked at by a person, not kept for every request.
+    // Per-plugin results are only for display, so they are not kept for every request.
     ...(attributes.ctx.detail && { steps }),
   });
   return changed;

@@ -17,7 +17,7 @@ import type { Call } from '../call.ts';
 import { Refusal, badRequest, failure, invalid, unclassified } from '../../api/status.ts';
 import { restoreFault } from './restore.ts';
 
-/** The object that a patch makes of `existing`, decoded and not yet defaulted (models handlers.patchResource). Throws Refusal. */
+/** Applies the patch to `existing`. The result is decoded but not yet defaulted (models handlers.patchResource). Throws Refusal. */
 export function patched(call: Call, kind: Kind, existing: ApiObject): ApiObject {
   call.stage = 'decode';
   const { patch, faults } = patchOf(call);
@@ -52,7 +52,7 @@ function apply(call: Call, kind: Kind, document: JsonObject, patch: Json): JsonO
 
 interface SentPatch {
   readonly patch: Json;
-  /** What strict reading finds in the patch itself. */
+  /** Strict decoding errors in the patch itself. */
   readonly faults: readonly string[];
 }
 
@@ -95,7 +95,7 @@ function statusOf({ status, message }: PatchError): Refusal['status'] {
   }
 }
 
-/** A patch can spoil types and even the kind; the real server then tells what it got. */
+/** A patch can produce wrong types or even change the kind; the real server then quotes the result in its error. */
 function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: ApiObject, patch: Json, faults: readonly string[]): ApiObject {
   const validation = call.request.options.fieldValidation ?? 'Warn';
   const apiVersion = apiVersionOf(kind.group, kind.version);
@@ -111,7 +111,7 @@ function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: Api
   const wrong = strategic ? restoreFault(result, schema, '') : isCustom ? undefined : wrongKind(kind, result);
   const decoded = decodeValue(result, schema, validation !== 'Ignore');
   if (wrong !== undefined || !decoded.ok) throw spoiled(wrong ?? (decoded.ok ? '' : decoded.message));
-  // Go writes a merged document with sorted members, and reads it again.
+  // Go serializes a merged document with sorted keys before decoding it, so the errors are sorted.
   const strictErrors = [...faults, ...(call.request.patchType === 'merge' ? decoded.strictErrors.toSorted() : decoded.strictErrors)];
   if (strictErrors.length > 0) {
     if (validation === 'Strict') throw spoiled(strictDecodingError(strictErrors));
@@ -123,7 +123,7 @@ function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: Api
 
 const ORDER = '$setElementOrder/';
 
-/** What is left of a strategic patch when it was applied: Go's merge takes ordered lists and directives out of it. */
+/** The strategic merge patch as it is after being applied: Go's merge removes ordered lists and directives from it. */
 function leftOf(patch: Json, existing: Json | undefined): Json {
   if (!isObject(patch) || !isObject(existing)) return patch;
   const taken = new Set(
@@ -135,7 +135,7 @@ function leftOf(patch: Json, existing: Json | undefined): Json {
   return Object.fromEntries(left.map(([key, value]) => [key, leftOf(value ?? null, existing[key])]));
 }
 
-/** What came is read as what it says it is, and only then turned out to be something else. */
+/** The result is first decoded as the kind that it declares, and only then compared with the expected kind. */
 function wrongKind(kind: Kind, result: JsonObject): string | undefined {
   const { apiVersion, kind: name } = result;
   const expected = apiVersionOf(kind.group, kind.version);
@@ -171,7 +171,7 @@ function schemaNamed(apiVersion: string, kind: string): string | undefined {
   return schemaNames.get(`${apiVersion} ${kind}`);
 }
 
-/** As Go's patch library writes it: members sorted wherever it touched an object, in their types' order elsewhere. */
+/** Orders keys like Go's patch library: sorted in objects that it modified, and in struct order elsewhere. */
 function shownObject(result: JsonObject, before: JsonObject): JsonObject {
   return Object.fromEntries(
     Object.keys(result)

@@ -1,5 +1,5 @@
-// Why a strategic merge patch's result is no object: Go makes it from maps directly and words that unlike its JSON reader
-// (models runtime.DefaultUnstructuredConverter).
+// Conversion errors in the result of a strategic merge patch. Go converts it directly from maps, with error messages that differ from its
+// JSON decoder's (models runtime.DefaultUnstructuredConverter).
 import type { Json, JsonObject } from '../../api/generated/types.ts';
 import type { Schema } from '../../api/schema.ts';
 
@@ -14,7 +14,7 @@ const goKinds = {
   float64: 'float64',
 } as const;
 
-/** The first value that does not suit its type; undefined if none is found (types that read themselves are not looked at). */
+/** The error for the first value that does not match its type, or undefined. Types with custom unmarshalling are not checked. */
 export function restoreFault(value: Json, schema: Schema, goType: string): string | undefined {
   if (value === null) return undefined;
   const from = kindOf(value);

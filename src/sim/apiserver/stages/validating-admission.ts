@@ -6,7 +6,7 @@ import type { StageOutcome } from '../explanations.ts';
 
 const ADMITTED: StageOutcome = { stage: 'validatingAdmission', outcome: 'passed', code: 'admitted', params: {} };
 
-/** Asks the plugins that only look. The first refusal counts. */
+/** Runs the validating plugins, stopping at the first rejection. */
 export function validatingAdmission(object: ApiObject | undefined, attributes: Attributes): void {
   const { call } = attributes;
   call.stage = 'validatingAdmission';

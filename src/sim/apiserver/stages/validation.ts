@@ -8,7 +8,7 @@ import { Refusal, invalid } from '../../api/status.ts';
 
 const VALID: StageOutcome = { stage: 'validation', outcome: 'passed', code: 'valid', params: {} };
 
-/** Of the kind that is stored: validation knows no other. */
+/** The group of the storage version, which is the only one that validation uses. */
 function groupOf({ group, storedAs }: Kind): string {
   return storedAs ? (splitGroupVersion(storedAs.apiVersion)?.group ?? '') : group;
 }

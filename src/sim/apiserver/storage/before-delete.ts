@@ -1,5 +1,5 @@
-// What a DELETE makes of an object before it goes: grace, deletionTimestamp, finalizers (models rest.BeforeDelete and
-// the deletion part of registry.Store). Pure functions.
+// How a DELETE changes an object before removal: grace period, deletionTimestamp and finalizers (models rest.BeforeDelete and the deletion
+// part of registry.Store). Pure functions.
 import { formatTime, parseTime } from '../../../base/time.ts';
 import type { CustomResourceDefinition, Namespace, ObjectMeta } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -13,9 +13,7 @@ import { Refusal, conflict } from '../../api/status.ts';
 export const ORPHAN = 'orphan';
 export const FOREGROUND = 'foregroundDeletion';
 
-/**
- * `now`: it can be removed. `wait`: it is ending already. `mark`: `object` is written first; and if `goOn`, removed then.
- */
+/** `now`: remove the object. `wait`: it is already terminating. `mark`: write `object` first, then remove it if `goOn`. */
 export type DeletePlan =
   | { readonly do: 'now' }
   | { readonly do: 'wait' }
@@ -54,7 +52,7 @@ export function planDelete(resource: Resource, object: ApiObject, options: Delet
   return pending ? { do: 'mark', object: withMeta(marked, ending(object.metadata, unixUs)), goOn: false } : { do: 'now' };
 }
 
-/** A namespace first stops taking new content; it goes when the namespace controller has emptied it and asks again. */
+/** A namespace first becomes Terminating. It is removed when the namespace controller has emptied it and deletes it again. */
 function planNamespace(namespace: Namespace, resource: Resource, options: DeleteOptions, unixUs: number): DeletePlan | undefined {
   const { metadata, spec, status } = namespace;
   const { uid, resourceVersion } = options.preconditions ?? {};
@@ -74,7 +72,7 @@ function planNamespace(namespace: Namespace, resource: Resource, options: Delete
   return { do: 'mark', object, goOn: false };
 }
 
-/** The objects of a definition go before it does. */
+/** A CRD's custom resources are deleted before the CRD itself. */
 function planDefinition(definition: CustomResourceDefinition, resource: Resource, options: DeleteOptions, unixUs: number): DeletePlan {
   checkPreconditions(resource, definition, options);
   const now = formatTime(unixUs);
@@ -104,7 +102,7 @@ function graceful({ kind }: Resource, object: ApiObject, options: DeleteOptions,
   return { ...mark, ...counted(object.metadata) };
 }
 
-/** The grace period of what is ending already can only become shorter. */
+/** The grace period of a terminating object can only be shortened. */
 function shortened(metadata: ObjectMeta, requested: number | undefined, unixUs: number): Ending | 'now' | 'wait' {
   const given = metadata.deletionGracePeriodSeconds ?? 0;
   if (given === 0) return 'now';
@@ -114,7 +112,7 @@ function shortened(metadata: ObjectMeta, requested: number | undefined, unixUs: 
   return { deletionTimestamp: formatTime(unixUs), deletionGracePeriodSeconds: requested === 0 ? 0 : 1 };
 }
 
-/** An object without grace that has to wait for finalizers (markAsDeleting). */
+/** Marks an object that has no grace period but must wait for finalizers (markAsDeleting). */
 function ending(metadata: ObjectMeta, unixUs: number): Ending {
   const before = parseTime(metadata.deletionTimestamp ?? '');
   const deletionTimestamp = before === undefined || before > unixUs ? formatTime(unixUs) : metadata.deletionTimestamp;
@@ -131,7 +129,7 @@ function withFinalizers(object: ApiObject, finalizers: readonly string[] | undef
   return { ...object, metadata };
 }
 
-/** The finalizers that the garbage collector acts upon, by the options, the ones there are, and the kind's default. */
+/** Sets the garbage collector's finalizers from the delete options, the existing finalizers and the kind's default policy. */
 function finalizersFor(resource: Resource, { metadata }: ApiObject, options: DeleteOptions): readonly string[] | undefined {
   const had = metadata.finalizers ?? [];
   if (resource.name.startsWith('events')) return metadata.finalizers;

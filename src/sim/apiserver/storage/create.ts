@@ -50,7 +50,7 @@ export function create(server: Server, call: Call, ctx: Context, attempt = 0): v
   createObject(server, call, object, attempt, ctx);
 }
 
-/** From mutating admission on; for PUT and apply to names that do not exist as well. Throws Refusal. */
+/** Runs a create from mutating admission onward. Also used when a PUT or apply creates the object. Throws Refusal. */
 export function createObject(server: Server, call: Call, object: ApiObject, attempt: number, ctx: Context): void {
   const resource = resourceOf(call);
   const attributes: Attributes = { operation: 'CREATE', call, server, ctx, old: undefined };
@@ -65,13 +65,13 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
     validation(call, prepared, resource.kind.validate(prepared));
     warn(call, resource.kind.warnings?.(prepared, undefined) ?? []);
     checkEscalation(server, call, prepared, undefined);
-    // A PUT or an apply that creates needs the right to create as well.
+    // A PUT or apply that creates the object also needs the create permission.
     if (call.request.verb !== 'create') authorizeCreate(server, call);
     validatingAdmission(prepared, attributes);
     if (!dryRun && call.request.verb === 'create' && Number(admitted.metadata.resourceVersion) > 0)
       throw new Refusal(unclassified('resourceVersion should not be set on objects to be created'));
     const key = keyIn(resource, prepared.metadata.namespace ?? '', prepared.metadata.name ?? '');
-    // Only a generated name is worth another attempt.
+    // Only retry a name conflict if the name was generated.
     const attempts = admitted.metadata.name ? MAX_NAME_ATTEMPTS : attempt;
     const object = resource.kind.asRead?.(prepared) ?? prepared;
     chargeQuota(server, { step: 'create', call, key, object, attempt: attempts }, attributes, ctx, writeCreate);
@@ -84,7 +84,7 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
   }
 }
 
-/** Sends the transaction once quota has let the object pass. */
+/** Sends the transaction after quota admission. */
 export function writeCreate(server: Server, pending: CreatePending | UpdatePending, ctx: Context): void {
   const { call, key, object } = pending;
   if (call.request.options.dryRun) return dryRunCreate(server, call, key, object, ctx);
@@ -130,7 +130,7 @@ export function onCreated(server: Server, pending: CreatePending, response: Etcd
   refuse(server, call, takenStatus(call, object, result?.op === 'range' ? result.kvs[0]?.value : undefined), ANSWER_US, ctx);
 }
 
-/** The object that the watch cache has since a write, so that there is only one; undefined if it is not there yet or no longer. */
+/** The watch cache's copy of a written object, shared to avoid a duplicate; undefined if the cache does not hold that revision. */
 export function committed(server: Server, call: Call, key: string, revision: number): ApiObject | undefined {
   const cached = server.caches.get(resourceOf(call).prefix)?.getByKey(key);
   return cached?.metadata.resourceVersion === String(revision) ? cached : undefined;
@@ -148,7 +148,7 @@ function takenStatus(call: Call, object: ApiObject, existing: ApiObject | undefi
   return existing?.metadata.deletionTimestamp ? { ...status, message: `object is being deleted: ${status.message}` } : status;
 }
 
-/** What a client may not set (rest.WipeObjectMetaSystemFields). */
+/** Clears the metadata that clients may not set (rest.WipeObjectMetaSystemFields). */
 function withoutSystemFields(object: ApiObject): ApiObject {
   const { metadata } = object;
   const { uid, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds, selfLink } = metadata;

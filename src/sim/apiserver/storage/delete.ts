@@ -45,7 +45,7 @@ export function remove(server: Server, call: Call, ctx: Context): void {
 const ORPHANS =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
-/** Jobs are the only kind with dependents that most people expect to go along, and that stay by default. */
+/** Warns when deleting a Job orphans its pods. It is the only kind that does so by default although users expect a cascade. */
 export function warnOfOrphans(call: Call, { propagationPolicy, orphanDependents }: DeleteOptions): void {
   const { name, kind } = resourceOf(call);
   if (name !== 'jobs.batch' || kind.defaultPropagation !== 'orphan' || propagationPolicy !== undefined || orphanDependents !== undefined)
@@ -83,7 +83,7 @@ function removeExisting(
       return erase(server, { step: 'delete', call, key, options, existing, answer: undefined }, ctx);
     case 'mark': {
       if (options.dryRun?.length) return dryRun(server, call, plan.object, ctx);
-      // Nothing is written for what is ending in just this way already.
+      // Skip the write if the object is already marked for deletion in the same way.
       if (!plan.goOn && jsonEqual(plan.object, existing)) {
         recordUnchanged(call);
         answerMarked(server, call, options, existing, ctx);
@@ -128,12 +128,12 @@ export function onMarked(server: Server, pending: DeleteMarkPending, response: E
     answerMarked(server, call, options, marked, ctx);
     return;
   }
-  // The object's version was the precondition's; now it is the one that was just written.
+  // Drop the resourceVersion precondition: it held, and the write above has since changed the version.
   const { resourceVersion: _, ...left } = options.preconditions ?? {};
   erase(server, { step: 'delete', call, key, options: { ...options, preconditions: left }, existing: marked, answer: undefined }, ctx);
 }
 
-/** What is still there is shown. */
+/** Responds with the object, which still exists. */
 function answerMarked(server: Server, call: Call, options: DeleteOptions, object: ApiObject, ctx: Context): void {
   finish(server, call, options.orphanDependents === false ? 202 : 200, asVersion(resourceOf(call), object), ANSWER_US, ctx);
 }
@@ -180,7 +180,7 @@ export function onErased(server: Server, pending: DeletePending, response: EtcdR
     });
 }
 
-/** Whether an update of an ending object took its last finalizer (ShouldDeleteDuringUpdate). */
+/** Whether an update removed the last finalizer of a terminating object (ShouldDeleteDuringUpdate). */
 export function mayGo(resource: Resource, next: ApiObject, existing: ApiObject): boolean {
   if ((next.metadata.finalizers ?? []).length > 0 || !existing.metadata.deletionTimestamp) return false;
   if (resource.name === 'namespaces' && ((next as Namespace).spec?.finalizers ?? []).length > 0) return false;

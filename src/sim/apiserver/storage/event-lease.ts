@@ -10,9 +10,9 @@ const REUSE_SECONDS = 60;
 const MAX_KEYS = 1000;
 
 /**
- * Objects that expire (Events) are written under an etcd lease. As the real lease manager does, one lease serves all
- * writes of a minute, up to 1000; its time is a minute longer, so that nothing ends early.
- * @returns the lease to write under (0: none), or undefined when one has to be granted first
+ * Objects with a TTL (Events) are written under an etcd lease. As in the real lease manager, one lease is reused for a minute or 1000
+ * writes, and its TTL is a minute longer so that nothing expires early.
+ * @returns the lease to write under (0 for none), or undefined if one must be granted first
  */
 export function leaseFor(server: Server, pending: CreatePending | UpdatePending, ctx: Context): number | undefined {
   const { ttlSeconds } = resourceOf(pending.call);
@@ -32,7 +32,6 @@ export function leaseFor(server: Server, pending: CreatePending | UpdatePending,
   return undefined;
 }
 
-/** Remembers the lease that was granted. */
 export function onLease(server: Server, pending: LeasePending, response: EtcdResponse, ctx: Context): void {
   const { ttlSeconds } = resourceOf(pending.call);
   server.eventLease = { id: response.lease, expiresUs: ctx.nowUs + (ttlSeconds + REUSE_SECONDS) * 1_000_000, keys: 0 };

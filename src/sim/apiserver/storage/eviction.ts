@@ -1,4 +1,4 @@
-// POST pods/x/eviction: asks the disruption budget, then deletes the pod (models core/pod/storage/eviction.go).
+// POST pods/x/eviction: checks the PodDisruptionBudget, then deletes the pod (models core/pod/storage/eviction.go).
 import { formatTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import { parseGoJson } from '../../../go/json.ts';
@@ -27,7 +27,7 @@ import { get } from './read.ts';
 import { update } from './update.ts';
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction', schema: 'io.k8s.api.policy.v1.Eviction' };
-/** Clients of before 1.22 still send this; it has the same fields. */
+/** Clients older than 1.22 still send v1beta1, which has the same fields. */
 const oldEvictionKind = { ...evictionKind, version: 'v1beta1' };
 const ANSWER_US = 200;
 const MAX_TRIES = 20;
@@ -60,7 +60,7 @@ function sentVersion(body: unknown): unknown {
   return value !== null && typeof value === 'object' && 'apiVersion' in value ? value['apiVersion'] : undefined;
 }
 
-/** Does what the phase asks for, as a request of the server's own. */
+/** Sends the loopback request for the current phase. */
 function next(server: Server, pending: EvictionPending, ctx: Context, pod?: Pod): void {
   const { call, phase, options } = pending;
   const dryRun = (options.dryRun ?? []).length > 0;
@@ -96,7 +96,7 @@ function next(server: Server, pending: EvictionPending, ctx: Context, pod?: Pod)
   }
 }
 
-/** The server's own request of the phase is answered. */
+/** Handles the response to the current phase's loopback request. */
 export function onEvictionStep(server: Server, pending: EvictionPending, response: ApiResponse, ctx: Context): void {
   const call = resumed(pending.call);
   guard(server, call, ctx, () => {
@@ -118,7 +118,7 @@ export function onEvictionStep(server: Server, pending: EvictionPending, respons
   });
 }
 
-/** A budget that was written meanwhile is asked again. */
+/** Retries the budget check after a write conflict. */
 function onFailure(server: Server, pending: EvictionPending, response: ApiResponse, ctx: Context): void {
   if (pending.phase === 'budget' && response.code === 409 && pending.tries < MAX_TRIES) {
     return askBudget(server, { ...pending, tries: pending.tries + 1 }, currentPod(server, pending.call), ctx);
@@ -129,7 +129,7 @@ function onFailure(server: Server, pending: EvictionPending, response: ApiRespon
 function afterRead(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
   const { phase } = pod.status ?? {};
   const ended = phase === 'Succeeded' || phase === 'Failed' || pod.metadata.deletionTimestamp !== undefined;
-  // Pods that do not run yet disturb nobody; but they must not begin to run meanwhile.
+  // Pods that are not running bypass the budget. A precondition ensures that a pending pod has not started in the meantime.
   if (ended) return mark(server, pending, pod, ctx);
   if (phase === 'Pending') return mark(server, { ...pending, options: fixed(pending.options, pod) }, pod, ctx);
   askBudget(server, pending, pod, ctx);
@@ -147,7 +147,7 @@ function askBudget(server: Server, pending: EvictionPending, pod: Pod, ctx: Cont
   next(server, { ...pending, phase: 'budget' }, ctx, pod);
 }
 
-/** Notes on the pod why it ends, unless nothing is to be written. */
+/** Adds the DisruptionTarget condition to the pod, except in a dry run. */
 function mark(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
   if ((pending.options.dryRun ?? []).length > 0) return next(server, { ...pending, phase: 'delete' }, ctx);
   checkPreconditions(resourceOf(pending.call), pod, pending.options);
@@ -159,7 +159,7 @@ function fixed(options: DeleteOptions, pod: Pod): DeleteOptions {
   return { ...options, preconditions: { ...options.preconditions, resourceVersion: pod.metadata.resourceVersion } };
 }
 
-/** The precondition follows the write of the condition. */
+/** Updates the resourceVersion precondition after the condition is written. */
 function followed(options: DeleteOptions, pod: Pod): DeleteOptions {
   if (options.preconditions?.resourceVersion === undefined) return options;
   return { ...options, preconditions: { ...options.preconditions, resourceVersion: pod.metadata.resourceVersion } };

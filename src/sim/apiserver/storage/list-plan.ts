@@ -8,8 +8,9 @@ import { Refusal, badRequest } from '../../api/status.ts';
 import type { Scope } from '../watch-cache.ts';
 
 /**
- * `cache`: as it is, if it has reached `revision`. `consistent`: from the cache once it has reached etcd's revision.
- * `range`: from etcd, at a revision (0: now) and from a key on.
+ * `cache`: from the cache as it is, if it has reached `revision`.
+ * `consistent`: from the cache, once it has reached etcd's revision.
+ * `range`: from etcd, at a revision (0 for the latest), starting at a key.
  */
 export interface ListPlan {
   readonly from: 'cache' | 'consistent' | 'range';
@@ -34,11 +35,11 @@ export function planList(options: RequestOptions, scope: Scope): ListPlan {
   const exact = options.resourceVersionMatch === 'Exact' || (!options.resourceVersionMatch && limit > 0 && revision > 0);
   if (exact) return { from: 'range', scope, revision, limit, startKey: '', exact };
   if (!options.resourceVersion) return { from: 'consistent', scope, revision: 0, limit, startKey: '', exact: false };
-  // A cached list is given whole: a client that takes any version must be able to hold it.
+  // With resourceVersion 0 the limit is ignored, so the client must be able to hold the whole list.
   return { from: 'cache', scope, revision, limit: revision === 0 ? 0 : limit, startKey: '', exact: false };
 }
 
-/** A list words it as a bad request, unlike the other verbs. */
+/** Unlike other verbs, list reports an invalid resourceVersion as a bad request. */
 function listRevision(text: string | undefined): number {
   try {
     return parseResourceVersion(text);
@@ -72,7 +73,7 @@ function decodeContinue(text: string): Token {
   return { revision: token.rv, startKey: token.start };
 }
 
-/** Go names a byte beyond ASCII by its value. */
+/** Go's JSON error shows a non-ASCII byte by its value. */
 function jsonProblem(bytes: string): string {
   const first = bytes.charCodeAt(0);
   if (first >= 0x80) return `invalid character '\\u${first.toString(16).padStart(4, '0')}' looking for beginning of value`;
@@ -87,6 +88,6 @@ export function encodeContinue(lastKey: string, revision: number): string {
 
 function firstIllegal(text: string): number {
   const at = /^[\w-]*/.exec(text)?.[0].length ?? 0;
-  // A text may end after two, three or four characters of a group, not after one.
+  // Base64 may end after two, three or four characters of a group, but not after one.
   return at === text.length && at % 4 === 1 ? at - 1 : at;
 }

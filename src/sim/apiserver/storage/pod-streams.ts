@@ -1,5 +1,5 @@
-// What the node's kubelet answers: the subresources log, exec, attach and portforward of pods (models LogLocation, ExecLocation,
-// AttachLocation, PortForwardLocation and the streaming proxy), and its own paths for nodes/proxy.
+// Requests forwarded to the kubelet: the log, exec, attach and portforward subresources of pods (models LogLocation, ExecLocation,
+// AttachLocation, PortForwardLocation and the streaming proxy), and the kubelet's own paths under nodes/proxy.
 import type { JsonObject, Node, Pod } from '../../api/generated/types.ts';
 import type { ActorId, Context } from '../../kernel/actor.ts';
 import { KUBELET_PORT } from '../../wire/ports.ts';
@@ -21,7 +21,7 @@ export interface KubeletTimeout {
 
 const ASK_US = 300;
 const ANSWER_US = 100;
-/** How long a connection to a machine is tried that does not answer. */
+/** Timeout for connecting to an unresponsive node. */
 const DIAL_TIMEOUT_US = 30_000_000;
 
 export function isPodStream(subresource: string): boolean {
@@ -41,13 +41,13 @@ export function podStream(server: Server, call: Call, ctx: Context): void {
     if (subresource !== 'log') throw new Refusal(badRequest(`pod ${name} does not have a host assigned`));
     return finish(server, call, 200, { plainText: '' } as JsonObject, ANSWER_US, ctx);
   }
-  // The address of the kubelet stands in the Node; the error is made as if for the pod.
+  // The kubelet's address comes from the Node. If that is missing, the error still names the pod resource.
   if (!nodeObject(server, node)) throw new Refusal(notFound(subjectOf(call), node));
   const path = `/${KUBELET_PATHS[subresource]}/${namespace}/${name}${container === '' ? '' : `/${container}`}`;
   askKubelet(server, { call, node, path }, (id) => questionOf(call, id, container), ctx);
 }
 
-/** Sends a call on to a kubelet, whose answer is the call's. Throws Refusal. */
+/** Forwards a call to a kubelet and relays its response. Throws Refusal. */
 export function askKubelet(
   server: Server,
   { call, node, path }: Pick<PodStream, 'call' | 'node' | 'path'>,
@@ -90,7 +90,7 @@ function questionOf(
   }
 }
 
-/** A client sends something on what it has open. */
+/** Forwards data that a client sent on an open stream. */
 export function onStreamSent(server: Server, { requestId, connection, port, text, end }: StreamSent, client: ActorId, ctx: Context): void {
   for (const [id, { call, node }] of server.streams) {
     if (call.client !== client || call.request.requestId !== requestId) continue;
@@ -103,7 +103,7 @@ function checkCommand(command: readonly string[]): void {
   if (command.length === 0) throw new Refusal(badRequest('you must specify at least 1 command for the container'));
 }
 
-/** The container that is meant. Throws Refusal (400). */
+/** Resolves the target container. Throws Refusal (400). */
 function containerOf({ metadata, spec }: Pod, wanted: string): string {
   const name = metadata.name ?? '';
   const main = (spec?.containers ?? []).map((container) => container.name);
@@ -139,7 +139,7 @@ function unreachable(server: Server, { call, node, path }: Pick<PodStream, 'call
   return unclassified(`Get "https://${address}${path}${query === '' ? '' : `?${query}`}": ${failed}`);
 }
 
-/** What the kubelet is asked beyond the path, in the order of the names. */
+/** The query string of a kubelet log request, sorted by parameter name. */
 function queryOf(log = WHOLE_LOG): string {
   const { follow, limitBytes, previous, sinceSeconds, tailLines, timestamps } = log;
   return Object.entries({ follow, limitBytes, previous, sinceSeconds, tailLines, timestamps })
@@ -148,7 +148,7 @@ function queryOf(log = WHOLE_LOG): string {
     .join('&');
 }
 
-/** A part of what a kubelet has to say. */
+/** Handles a chunk of a kubelet's response. */
 export function onKubeletStream(server: Server, part: KubeletStream, ctx: Context): void {
   const stream = server.streams.get(part.requestId);
   if (!stream) return;
@@ -172,7 +172,7 @@ function wholeOf(before: PodStream, { text, mediaType }: KubeletStream): JsonObj
   return { plainText: before.text + text, ...(mediaType !== undefined && { mediaType }) };
 }
 
-/** The kubelet answers in plain text; the API server makes a Status of it. */
+/** Converts the kubelet's plain-text error to a Status. */
 function refusalOf({ status, text }: KubeletStream): Status {
   switch (status) {
     case 400:
@@ -196,7 +196,7 @@ export function onKubeletTimeout(server: Server, { id }: KubeletTimeout, ctx: Co
   });
 }
 
-/** The client is gone: the kubelet need not go on. `requestId` undefined: all that the client had open. */
+/** Cancels the kubelet streams of a disconnected client; all of them if `requestId` is undefined. */
 export function closeStreams(server: Server, client: ActorId, requestId: number | undefined, ctx: Context): void {
   for (const [id, { call, node }] of server.streams) {
     if (call.client !== client || (requestId !== undefined && call.request.requestId !== requestId)) continue;

@@ -1,4 +1,4 @@
-// What a client says about the object that it means to change (models storage.Preconditions).
+// UID and resourceVersion preconditions (models storage.Preconditions).
 import type { ApiObject } from '../../api/meta.ts';
 import { subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';

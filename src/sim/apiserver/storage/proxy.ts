@@ -1,5 +1,5 @@
-// What is passed on to the ports of pods, Services and nodes: the API server connects to them itself (models their proxy
-// subresources, and ResourceLocation).
+// The proxy subresources of pods, Services and nodes, where the API server connects to the target port itself (models those subresources
+// and ResourceLocation).
 import type { EndpointSlice, JsonObject, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { cniId } from '../../wire/actors.ts';
@@ -23,7 +23,7 @@ const unavailable = (message: string): Refusal => new Refusal(failure(503, 'Serv
 /** Any method on pods/NAME/proxy/PATH, and the same of services and nodes. Throws Refusal. */
 export function proxy(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, options, resource } = call.request;
-  // `scheme:name:port`, of which the name alone has to be there.
+  // The format is `scheme:name:port`; only the name is required.
   const parts = name.split(':');
   const [object = '', port = ''] = parts.length === 3 ? parts.slice(1) : parts;
   const found = cacheOf(server, resourceOf(call)).get(namespace, object);
@@ -61,7 +61,7 @@ const addressOf = ({ status }: Node): string => status?.addresses?.find(({ type 
 
 const dialled = ({ address, port }: Target): string => `dial tcp ${address}:${port}`;
 
-/** Without a port the first one counts that a container names. */
+/** Defaults to the first declared container port. */
 function portOfPod({ metadata, spec, status }: Pod, port: string): Target {
   const ports = (spec?.containers ?? []).flatMap((container) => container.ports ?? []);
   if (!status?.podIP || !spec?.nodeName)
@@ -85,7 +85,7 @@ function behindService(server: Server, { metadata: { namespace, name = '' }, spe
 
 const ALL = { namespace: '', name: '', labels: undefined, fields: undefined, view: undefined };
 
-/** What the pod has answered, as it came over the line. */
+/** Relays the pod's raw response. */
 export function onProxied(server: Server, { requestId, outcome, text }: NetDialResponse, ctx: Context): void {
   const pending = server.pending.get(requestId)?.pending;
   server.pending.delete(requestId);

@@ -31,7 +31,7 @@ const MAX_TRIES = 3;
 
 export type Write = (server: Server, pending: CreatePending | UpdatePending, ctx: Context) => void;
 
-/** Checks the quotas; then `write` is called, at once or when their usage is written. Throws Refusal (403). */
+/** Checks the quotas, then calls `write`, either immediately or after their usage is stored. Throws Refusal (403). */
 export function chargeQuota(
   server: Server,
   pending: CreatePending | UpdatePending,
@@ -44,7 +44,7 @@ export function chargeQuota(
   writeUsage(server, { step: 'quota', call: pending.call, write: pending, left: changed, tries: 0 }, ctx);
 }
 
-/** The quotas with the usage that the object brings. */
+/** Returns the quotas with the object's usage added. */
 function check(pending: CreatePending | UpdatePending, attributes: Attributes): readonly ResourceQuota[] {
   const { call, object } = pending;
   const resource = resourceOf(call);
@@ -97,7 +97,7 @@ function writeUsage(server: Server, pending: QuotaPending, ctx: Context): void {
   );
 }
 
-/** One quota's usage is written, or somebody else wrote it first: then all is checked again. */
+/** Handles the result of a quota usage write. After a conflict, the check is repeated. */
 export function onQuotaWritten(server: Server, pending: QuotaPending, response: EtcdResponse, write: Write, ctx: Context): void {
   const call = resumed(pending.call);
   const written = { ...pending.write, call };
@@ -112,7 +112,7 @@ export function onQuotaWritten(server: Server, pending: QuotaPending, response: 
   }
   guard(server, call, ctx, () => {
     const old = written.step === 'update' ? written.existing : undefined;
-    // Quotas that were written already are counted already.
+    // Skip quotas that were already charged.
     const failed = new Set(pending.left.map(({ metadata }) => metadata.name));
     const again = check(written, { operation: old ? 'UPDATE' : 'CREATE', call, server, ctx, old }).filter(({ metadata }) =>
       failed.has(metadata.name),

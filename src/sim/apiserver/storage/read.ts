@@ -70,7 +70,7 @@ export function list(server: Server, call: Call, ctx: Context): void {
   const plan = planList(call.request.options, scopeOf(call));
   const cache = cacheOf(server, resourceOf(call));
   if (plan.from === 'cache') {
-    // Other resources may have moved etcd on; of this one nothing is missing up to what the server has heard.
+    // etcd's revision may have advanced through other resources; this cache is complete up to the server's latest revision.
     checkFresh(plan.revision, Math.max(cache.revision, server.revision));
     cache.checkCaughtUp(plan.revision);
     recordCache(call);
@@ -129,7 +129,7 @@ function answerFromCache(server: Server, call: Call, plan: ListPlan, revision: n
   );
 }
 
-/** A range has everything from the start key on; the selection happens here, as in the real server. */
+/** The range holds everything from the start key on. Selectors are applied here, as in the real server. */
 function answerFromRange(server: Server, call: Call, plan: ListPlan, kvs: readonly KeyValue[], revision: number, ctx: Context): void {
   const cache = cacheOf(server, resourceOf(call));
   const keys = new Map(kvs.map(({ key, value }) => [value, key]));

@@ -1,4 +1,4 @@
-// The Scale that stands for an object (models the ScaleREST storages).
+// The Scale representation of an object (models the ScaleREST storages).
 import type { Scale } from '../../api/generated/types.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -25,7 +25,7 @@ export function scaleRulesOf(kind: Kind, { metadata }: ApiObject): ScaleRules {
   return kind.scale;
 }
 
-/** A Scale without replicas where the object has none. */
+/** Omits replicas from the Scale if the object does not set them. */
 export function currentScale(scale: ScaleRules, object: ApiObject): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
   const selector = scale.selector(object);

@@ -32,7 +32,7 @@ export const scaleKind = {
   schema: 'io.k8s.api.autoscaling.v1.Scale',
 };
 
-/** The pod as a Binding leaves it (models BindingREST.setPodNodeAndMetadata). Throws Refusal. */
+/** Applies a Binding to the pod (models BindingREST.setPodNodeAndMetadata). Throws Refusal. */
 export function bound(server: Server, call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
   const { name } = call.request;
   const attributes = { operation: 'CREATE' as const, call, server, ctx, old: undefined };
@@ -45,7 +45,7 @@ export function bound(server: Server, call: Call, key: string, existing: ApiObje
   return withNode(existing as Pod, binding, formatTime(ctx.unixUs));
 }
 
-/** The real server forgets to make a Status of these errors: they are answered with 500. */
+/** The real server does not wrap these errors in a Status, so they are returned as 500. */
 function checkBinding({ target }: Binding): void {
   const errors = new Errors();
   if ((target.kind ?? '') !== '' && target.kind !== 'Node') errors.notSupported('target.kind', target.kind, ['Node', '<empty>']);
@@ -100,7 +100,7 @@ export function scaled(call: Call, key: string, existing: ApiObject, ctx: Contex
     : withEntries(next, parentEntries(existing, sent, apiVersionOf(kind.group, kind.version), scale.path));
 }
 
-/** How many a custom resource may have is for its own validation to say. */
+/** A custom resource's replica count is checked by its own validation. */
 function checkReplicas({ request }: Call, scale: NonNullable<Kind['scale']>, existing: ApiObject, { spec }: Scale, custom: boolean): void {
   if (request.verb === 'patch' && spec?.replicas === undefined && scale.replicas(existing) === undefined) {
     throw new Refusal(badRequest(`the spec replicas field ${JSON.stringify(scalePath(scale))} cannot be empty`));
@@ -118,7 +118,7 @@ function sentScale(call: Call, current: Scale, ctx: Context): Scale {
   return trackUpdate(call, scaleKind, current, sent, ctx) as Scale;
 }
 
-/** What an update answers with. */
+/** The response to an update. */
 export function answerOf(call: Call, object: ApiObject): { readonly code: number; readonly body: ApiObject | JsonObject } {
   switch (call.request.subresource) {
     case 'binding':

@@ -36,8 +36,8 @@ const ANSWER_US = 150;
 const MAX_UINT64 = 2n ** 64n - 1n;
 
 /**
- * PUT and PATCH (models registry.Store.Update inside etcd3's GuaranteedUpdate): works on the cached object first; if
- * that fails or changes nothing, etcd is asked whether the cache was right.
+ * PUT and PATCH (models registry.Store.Update inside etcd3's GuaranteedUpdate). Tries the cached object first; if that fails or changes
+ * nothing, reads from etcd in case the cache was stale.
  */
 export function update(server: Server, call: Call, ctx: Context): void {
   const resource = resourceOf(call);
@@ -62,7 +62,7 @@ function attempt(server: Server, call: Call, key: string, stored: ApiObject | un
   }
 }
 
-/** What is wrong with the request itself stays wrong whatever etcd has. */
+/** Whether a stale cache could explain the error. Errors in the request itself do not depend on the stored object. */
 function worthAnotherLook({ status }: Refusal): boolean {
   return status.code !== 400 && status.code !== 500;
 }
@@ -126,14 +126,14 @@ function write(server: Server, call: Call, key: string, existing: ApiObject, obj
   }
 }
 
-/** A field of long ago that is never stored. */
+/** selfLink is a legacy field that is never stored. */
 function withoutSelfLink(object: ApiObject): ApiObject {
   if (object.metadata.selfLink === undefined) return object;
   const { selfLink: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }
 
-/** Sends the transaction once quota has let the object pass. */
+/** Sends the transaction after quota admission. */
 export function writeUpdate(server: Server, pending: CreatePending | UpdatePending, ctx: Context): void {
   const { call, key, object } = pending;
   const existing = pending.step === 'update' ? pending.existing : undefined;
@@ -169,7 +169,7 @@ export function onUpdated(server: Server, pending: UpdatePending, response: Etcd
     answer(server, call, written(server, call, key, object, response.revision), ANSWER_US, ctx);
     return;
   }
-  // Somebody was faster: once more, with what is there now.
+  // Another write came first: retry with the current object.
   releaseFor(server, object, existing);
   const result = response.results[0];
   const current = result?.op === 'range' ? result.kvs[0]?.value : undefined;
@@ -194,7 +194,7 @@ function createInstead(server: Server, call: Call, ctx: Context): void {
   const applies = request.patchType === 'apply';
   if (request.subresource === 'binding')
     mutatingAdmission(decode(call, bindingKind), { operation: 'CREATE', call, server, ctx, old: undefined });
-  // A status is written with its kind's rules about creation.
+  // A status update follows its kind's create-on-update rule.
   const creates =
     request.verb === 'update' ? ['', 'status'].includes(request.subresource) && kind.createOnUpdate : applies && request.subresource === '';
   if (!creates) {
@@ -221,7 +221,7 @@ function sentObject(call: Call, existing?: ApiObject): ApiObject {
   return sent;
 }
 
-/** What is wrong with the body of a PUT is told before it is known whether there is an object. */
+/** Errors in a PUT body are reported before the object is looked up. */
 function checkSent(call: Call): void {
   if (call.request.subresource === 'scale') checkName(call, inNamespace(call, decode(call, scaleKind)));
   else sentObject(call);
@@ -231,7 +231,7 @@ function checkResourceVersion(call: Call, object: ApiObject, existing: ApiObject
   const { resource, kind, group } = resourceOf(call);
   const { resourceVersion } = object.metadata;
   if (resourceVersion === existing.metadata.resourceVersion) return;
-  // The storage compares versions, not the admission before it.
+  // Resource versions are compared by storage, not by admission.
   call.stage = 'etcd';
   if (!resourceVersion || resourceVersion === '0') {
     if (kind.unconditionalUpdate) return;

@@ -23,7 +23,7 @@ const WATCH_US = 400;
 const MIN_TIMEOUT_US = 1_800_000_000;
 const NEVER_US = Number.MAX_SAFE_INTEGER;
 
-/** Sent to oneself when a watch with its own timeout ends. */
+/** Timer message for the end of a watch with timeoutSeconds. */
 export interface WatchTimeout {
   readonly type: 'watch-timeout';
   readonly client: ActorId;
@@ -44,7 +44,7 @@ export function watch(server: Server, call: Call, ctx: Context): void {
   onOpen(server, call, ctx);
 }
 
-/** Without a resourceVersion a watch begins with the state of now: etcd says what that is. */
+/** A watch without a resourceVersion starts from the current state, so it first reads etcd's revision. */
 function openConsistent(server: Server, call: Call, scope: Scope, ctx: Context): void {
   const { prefix } = resourceOf(call);
   recordWaiting(call, 'read', prefix);
@@ -73,7 +73,7 @@ function onOpen(server: Server, call: Call, ctx: Context): void {
   server.flowControl.release(call, ctx);
 }
 
-/** `from` 0: begin with all objects as ADDED, or with now for those who have asked for none of them. */
+/** If `from` is 0, starts with an ADDED event for every object, or at the current revision if initial events are turned off. */
 function open(server: Server, call: Call, scope: Scope, from: number, ctx: Context): void {
   const resource = resourceOf(call);
   const cache = cacheOf(server, resource);
@@ -102,7 +102,7 @@ function deadline(call: Call, ctx: Context): number {
   const { timeoutSeconds } = call.request.options;
   if (timeoutSeconds === undefined || timeoutSeconds === 0) return ctx.nowUs + MIN_TIMEOUT_US + ctx.random.below(MIN_TIMEOUT_US);
   const timer: WatchTimeout = { type: 'watch-timeout', client: call.client, requestId: call.request.requestId };
-  // A time in the past has come at once.
+  // A negative timeout expires immediately.
   ctx.after(Math.max(0, timeoutSeconds) * 1_000_000, timer);
   return NEVER_US;
 }
@@ -128,13 +128,13 @@ function sendExpired(resource: Resource, watcher: Watcher, revision: number, old
 
 const INITIAL_END = { 'k8s.io/initial-events-end': 'true' };
 
-/** An object with nothing in it but how far the watch has come. */
+/** A bookmark: an empty object that only carries the watch's resourceVersion. */
 export function bookmarkOf({ kind }: Resource, revision: number, initialEnd: boolean): ApiObject {
   const metadata = { resourceVersion: String(revision), ...(initialEnd ? { annotations: INITIAL_END } : {}) };
   return { kind: kind.kind, apiVersion: apiVersionOf(kind.group, kind.version), metadata };
 }
 
-/** Forgets a watch; tells its client if the server ends it. */
+/** Removes a watch, and notifies the client if the server ended it. */
 export function closeWatch(server: Server, client: ActorId, requestId: number, tell: boolean, ctx: Context): void {
   const key = watcherKey(client, requestId);
   const open_ = server.watches.get(key);
@@ -146,7 +146,7 @@ export function closeWatch(server: Server, client: ActorId, requestId: number, t
   ctx.send(client, end);
 }
 
-/** The client has left. Its watch may still be waiting to open, and would then be served to nobody. */
+/** Cancels the watch of a disconnected client, including one that is still waiting to open. */
 export function abandonWatch(server: Server, client: ActorId, requestId: number, ctx: Context): void {
   if (server.watches.has(watcherKey(client, requestId))) return closeWatch(server, client, requestId, false, ctx);
   const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>

@@ -1,7 +1,7 @@
 // The controls of the Pod Security Standards, as their versions define them (models pod-security-admission/policy).
 import type { Container, ObjectMeta, PodSpec, Volume } from '../../../api/generated/types.ts';
 
-/** What is forbidden and who does it; undefined if a pod passes. */
+/** A failed check: the forbidden setting and where the pod uses it. */
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
@@ -9,10 +9,10 @@ export interface Violation {
 export type CheckPod = (metadata: ObjectMeta, spec: PodSpec) => Violation | undefined;
 
 interface Versioned {
-  /** The first minor version that checks so. */
+  /** The first minor version that uses this variant of the check. */
   readonly from: number;
   readonly run: CheckPod;
-  /** Baseline checks that this one takes the place of. */
+  /** Baseline checks that this one replaces. */
   readonly overrides?: readonly string[];
 }
 
@@ -59,7 +59,7 @@ function onLinux(check: CheckPod): CheckPod {
   return (metadata, spec) => (spec.os?.name === 'windows' ? undefined : check(metadata, spec));
 }
 
-/** Root in a user namespace is nobody outside of it. */
+/** Skips a check for pods in a user namespace, where root has no privileges on the host. */
 function unlessOwnUsers(check: CheckPod): CheckPod {
   return (metadata, spec) => (spec.hostUsers === false ? undefined : check(metadata, spec));
 }
@@ -281,7 +281,7 @@ function seLinuxOptions(allowed: readonly string[]): CheckPod {
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Before the field existed. */
+/** Checks the seccomp annotations, which predate the seccompProfile field. */
 const seccompAnnotations: CheckPod = ({ annotations = {} }, spec) => {
   const names = [SECCOMP_POD, ...containersOf(spec).map(({ name }) => SECCOMP_CONTAINER + name)];
   const isBad = (value: string | undefined): boolean =>
@@ -365,7 +365,7 @@ function restricted(id: string, ...versions: readonly Versioned[]): Check {
   return { id, level: 'restricted', versions };
 }
 
-/** In the order in which violations are told: by level, then by id. */
+/** In reporting order: by level, then by id. */
 export const CHECKS: readonly Check[] = [
   baseline('appArmorProfile', { from: 0, run: appArmorProfile }),
   baseline('capabilities_baseline', { from: 0, run: capabilitiesBaseline }),

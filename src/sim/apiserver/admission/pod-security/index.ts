@@ -22,7 +22,7 @@ import type { LevelVersion } from './policy.ts';
 
 const MAX_PODS_TO_CHECK = 3000;
 
-/** Models PodSecurity: pods must keep to the standard that their namespace's labels enforce; templates only earn a warning. */
+/** Models PodSecurity: pods must meet the standard that their namespace's labels enforce; pod templates only cause a warning. */
 export const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
   resources: [
@@ -82,7 +82,7 @@ function violationText(violations: readonly Violation[]): string {
   return violations.map(({ reason, detail }) => (detail === '' ? reason : `${reason} (${detail})`)).join(', ');
 }
 
-// ---- pods and what makes them ----
+// ---- pods and workloads ----
 
 function labelsOfNamespace(attributes: Attributes): Readonly<Record<string, string>> | undefined {
   return lookUp(attributes, 'namespaces', '', attributes.call.request.namespace)?.metadata.labels;
@@ -98,7 +98,7 @@ function validatePod(pod: Pod, attributes: Attributes): void {
   warnOf(attributes, warning, pod.metadata, pod.spec);
 }
 
-/** Pods that exist keep running: only another image or another container is looked at. */
+/** An update to an existing pod is only re-evaluated if it changes an image or the list of containers. */
 function isSignificant(spec: PodSpec, old: PodSpec | undefined): boolean {
   const changed = (now: PodSpec['containers'] = [], before: PodSpec['containers'] = []): boolean =>
     now.length !== before.length || now.some(({ image }, i) => image !== before[i]?.image);
@@ -148,7 +148,7 @@ function refuse({ metadata }: Namespace, errors: readonly FieldError[]): never {
   throw new Refusal(invalid('', 'Namespace', metadata.name ?? '', errors));
 }
 
-/** Which of the namespace's pods would no longer be let in, told once per kind of violation. */
+/** Warns about existing pods that violate the namespace's new level, once per kind of violation. */
 function warningsOfExisting(attributes: Attributes, namespace: string, enforce: LevelVersion): readonly string[] {
   const pods = prioritized(lookUpAll(attributes, 'pods', namespace) as readonly Pod[]);
   const found = new Map<string, { name: string; count: number }>();
@@ -177,7 +177,7 @@ function warningsOfExisting(attributes: Attributes, namespace: string, enforce: 
   ];
 }
 
-/** One pod of each controller before the others. */
+/** Moves one pod of each controller to the front. */
 function prioritized(pods: readonly Pod[]): readonly Pod[] {
   const seen = new Set<string>();
   const first: Pod[] = [];

@@ -25,7 +25,7 @@ const NO_POLICY: { readonly policy: Policy; readonly errors: readonly FieldError
   errors: [],
 };
 
-/** What the labels ask for, and what is wrong with them. An unreadable level enforces the strictest, and audits and warns of nothing. */
+/** Parses the policy from namespace labels. An invalid level means restricted for enforce, and privileged for audit and warn. */
 export function policyOf(labels: Labels): { readonly policy: Policy; readonly errors: readonly FieldError[] } {
   if (!labels || !Object.keys(labels).some((label) => label.startsWith(PREFIX))) return NO_POLICY;
   const errors: FieldError[] = [];
@@ -47,7 +47,7 @@ export function policyOf(labels: Labels): { readonly policy: Policy; readonly er
   const audit: LevelVersion = { level: level('audit', 'privileged') ?? 'privileged', version: version('audit') };
   const warnLevel = level('warn', 'privileged');
   const ownVersion = version('warn');
-  // Whoever enforces without a word on warnings gets warnings for the same.
+  // Without a warn label, warn defaults to the enforce level.
   const follows = warnLevel === undefined && enforce.level !== 'privileged' && enforce.level === labels[`${PREFIX}enforce`];
   const warn: LevelVersion = follows
     ? { level: enforce.level, version: labels[`${PREFIX}warn-version`] === undefined ? enforce.version : ownVersion }

@@ -1,10 +1,10 @@
-// What a policy says to a request (models admission/plugin/policy/validating.validator).
+// Evaluates a validating policy against a request (models admission/plugin/policy/validating.validator).
 import { activationOf, compilePolicy } from '../../../api/cel/admission.ts';
 import type { AdmissionInput, CompiledCommon } from '../../../api/cel/admission.ts';
 import type { CelCompilation, CelOutcome } from '../../../api/cel/expression.ts';
 import type { Validation, ValidatingAdmissionPolicySpec } from '../../../api/generated/types.ts';
 
-/** Why a request is not as the policy wants it. */
+/** A failed validation. */
 interface Finding {
   readonly message: string;
   readonly reason: string;
@@ -17,7 +17,7 @@ interface AuditNote {
 
 interface Verdict {
   readonly findings: readonly Finding[];
-  /** Errors of audit annotations: they refuse the request whatever the binding's actions are. */
+  /** Errors in audit annotations. They deny the request regardless of the binding's actions. */
   readonly errors: readonly string[];
   readonly notes: readonly AuditNote[];
 }
@@ -27,14 +27,14 @@ const MAX_MESSAGE_BYTES = 5 * 1024;
 
 export type Activation = Readonly<Record<string, unknown>>;
 
-/** The value of an expression, or what its policy says of the error. */
+/** Evaluates an expression; returns its value or the error message to report. */
 export function run(compiled: CelCompilation, expression: string, activation: Activation): CelOutcome {
   if (!compiled.ok) return { ok: false, message: `compilation error: ${compiled.message}` };
   const outcome = compiled.program.run(activation);
   return outcome.ok ? outcome : { ok: false, message: `expression '${expression}' resulted in error: ${outcome.message}` };
 }
 
-/** Whether a request is one that the policy's matchConditions let through, or why that cannot be said. One that says no outweighs errors. */
+/** Evaluates the policy's matchConditions to a match result or an error. A false condition takes precedence over errors. */
 export function meetsConditions(
   { matchConditions = [] }: Pick<ValidatingAdmissionPolicySpec, 'matchConditions'>,
   compiled: CompiledCommon,
@@ -48,7 +48,7 @@ export function meetsConditions(
   return faults.length === 0 || (faults.length === 1 ? (faults[0] ?? '') : `[${faults.join(', ')}]`);
 }
 
-/** Evaluates a policy; what fails counts against the request unless the policy's failurePolicy is Ignore. */
+/** Evaluates a policy. Evaluation errors count as violations unless failurePolicy is Ignore. */
 export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): Verdict {
   const compiled = compilePolicy(spec);
   const activation = activationOf(compiled.variables, input);

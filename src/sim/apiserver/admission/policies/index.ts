@@ -13,7 +13,7 @@ import type { Subject } from './matching.ts';
 
 const CODES: Readonly<Record<string, number | undefined>> = { Forbidden: 403, RequestEntityTooLarge: 413 };
 
-/** A refusal that waits until all policies have been asked. */
+/** A denial, held until all policies have been evaluated. */
 interface Denial {
   readonly policy: string;
   readonly binding: string | undefined;
@@ -21,7 +21,7 @@ interface Denial {
   readonly reason: string;
 }
 
-/** What all policies said to a request. */
+/** The results of all policies for one request. */
 interface Hearing {
   readonly denials: Denial[];
   readonly outcomes: StageOutcome[];
@@ -29,7 +29,7 @@ interface Hearing {
 
 type Policy = ValidatingAdmissionPolicy & { readonly spec: NonNullable<ValidatingAdmissionPolicy['spec']> };
 
-/** Policies written in CEL (models admission/plugin/policy/validating). The first denial is what the client hears. */
+/** CEL validation policies (models admission/plugin/policy/validating). The client receives the first denial. */
 export const validatingAdmissionPolicy: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   resources: ['*'],

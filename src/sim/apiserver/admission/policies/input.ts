@@ -1,4 +1,4 @@
-// What the expressions of policies see of a request (models admission/plugin/cel.CreateAdmissionRequest).
+// Builds the request variables of policy expressions (models admission/plugin/cel.CreateAdmissionRequest).
 import type { AdmissionInput } from '../../../api/cel/admission.ts';
 import type { AuthorizerAnswer, AuthorizerQuestion } from '../../../api/cel/authorizer.ts';
 import { splitGroupVersion } from '../../../api/decode-body.ts';
@@ -17,7 +17,7 @@ import { lookUp } from '../plugin.ts';
 import { isNamespace } from './matching.ts';
 import type { Subject } from './matching.ts';
 
-/** What the expressions of a policy about `resource` see of a request. */
+/** The CEL input for a policy that matched the request as `resource`. */
 export function inputOf(subject: Subject, resource: Resource, params: ApiObject | undefined): AdmissionInput {
   const { attributes, object, old, namespace } = subject;
   const { call, server } = attributes;
@@ -32,7 +32,7 @@ export function inputOf(subject: Subject, resource: Resource, params: ApiObject 
   };
 }
 
-/** In the version that the policy is about; a scale subresource is seen as a Scale. */
+/** Converts the object to the version that the policy matched; a scale subresource becomes a Scale. */
 function shown(object: ApiObject | undefined, call: Call, wanted: Resource): ApiObject | undefined {
   if (!object) return undefined;
   const own = resourceOf(call);

@@ -1,4 +1,4 @@
-// Which policies are asked about a request, by which bindings and with which parameters (models admission/plugin/policy/generic).
+// Finds the policies, bindings and parameters that apply to a request (models admission/plugin/policy/generic).
 import type { MatchResources, ParamKind, ParamRef } from '../../../api/generated/types.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { resourceOf } from '../../call.ts';
@@ -11,7 +11,7 @@ import { matchedResource } from './matching.ts';
 import type { Subject } from './matching.ts';
 import { Misconfigured, paramResource, paramsFor } from './params.ts';
 
-/** What policies of all kinds have. */
+/** The fields common to validating and mutating policies. */
 export type Policy = ApiObject & {
   readonly spec: { readonly failurePolicy?: string; readonly matchConstraints?: MatchResources; readonly paramKind?: ParamKind };
 };
@@ -19,7 +19,7 @@ export type Binding = ApiObject & {
   readonly spec: { readonly policyName?: string; readonly matchResources?: MatchResources; readonly paramRef?: ParamRef };
 };
 
-/** One policy, one binding, one parameter; `resource` is what the policy takes the request's for. */
+/** One combination of policy, binding and parameter. `resource` is the version of the resource that the policy matched. */
 export interface Invocation<P, B> {
   readonly policy: P;
   readonly binding: B;
@@ -27,18 +27,20 @@ export interface Invocation<P, B> {
   readonly params: ApiObject | undefined;
 }
 
-/** `misconfigured` hears why a policy whose failurePolicy is Fail cannot be asked; without a binding: not at all. */
+/** `misconfigured` reports why a policy with failurePolicy Fail cannot run. Without a binding, the error is in the policy itself. */
 export interface Listener<P, B> {
   invoke(invocation: Invocation<P, B>): void;
   misconfigured(policy: P, binding: B | undefined, message: string): void;
 }
 
-/** Whether there are policies of a kind that could be about the request. They are not about each other: whoever writes a bad one must be able to mend it. */
+/**
+ * Whether any policy of this kind could apply to the request. Admission configuration is exempt, so that a bad policy can always be fixed.
+ */
 export function mayConcern({ server, call }: Attributes, policies: string): boolean {
   return (cacheNamed(server, policies)?.size ?? 0) > 0 && resourceOf(call).group !== REGISTRATION;
 }
 
-/** Finds what is to be asked about a request, in the order of the policies. */
+/** Visits each invocation that applies to a request, in policy order. */
 export function forEachInvocation<P extends Policy, B extends Binding>(
   names: { readonly policies: string; readonly bindings: string },
   subject: Subject,

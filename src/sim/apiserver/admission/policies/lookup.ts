@@ -1,5 +1,5 @@
-// Where policies and their bindings are kept.
-/** Group of everything that configures admission. */
+// Resource names of admission policies and their bindings.
+/** The API group of admission configuration. */
 export const REGISTRATION = 'admissionregistration.k8s.io';
 export const VALIDATING = {
   policies: `validatingadmissionpolicies.${REGISTRATION}`,

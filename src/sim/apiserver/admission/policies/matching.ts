@@ -1,4 +1,4 @@
-// Which requests a policy or a binding is about (models admission/plugin/policy/matching).
+// Matches requests against policies and bindings (models admission/plugin/policy/matching).
 import type { MatchResources, NamedRuleWithOperations } from '../../../api/generated/types.ts';
 import type { ApiObject } from '../../../api/meta.ts';
 import { matchesLabelSelector } from '../../../api/selectors.ts';
@@ -12,7 +12,7 @@ export interface Subject {
   readonly attributes: Attributes;
   readonly object: ApiObject | undefined;
   readonly old: ApiObject | undefined;
-  /** The namespace of the request; that of a Namespace is itself. */
+  /** The request's namespace; for a Namespace object, its own name. */
   readonly namespace: string;
   readonly name: string;
 }
@@ -28,7 +28,7 @@ export function isNamespace({ name }: Resource): boolean {
   return name === 'namespaces';
 }
 
-/** The resource under which a rule wants the request: its own or, where Equivalent will do, another version; undefined: not matched. */
+/** The resource that a rule matches: the request's own or, with matchPolicy Equivalent, another version. undefined if none matches. */
 export function matchedResource(match: MatchResources, subject: Subject): Resource | undefined {
   const { resourceRules = [], excludeResourceRules = [] } = match;
   if (!matchesNamespace(match, subject) || !matchesObject(match, subject)) return undefined;
@@ -39,7 +39,7 @@ export function matchedResource(match: MatchResources, subject: Subject): Resour
     : versions.find((resource) => resourceRules.some((rule) => matchesRule(rule, resource, subject)));
 }
 
-/** Selectors of namespaces let pass what is in none. */
+/** Cluster-scoped objects always match a namespaceSelector. */
 function matchesNamespace({ namespaceSelector = {} }: MatchResources, subject: Subject): boolean {
   return subject.namespace === '' || matchesLabelSelector(namespaceSelector, namespaceLabels(subject));
 }

@@ -26,7 +26,7 @@ import type { Subject } from './matching.ts';
 type Policy = MutatingAdmissionPolicy & { readonly spec: NonNullable<MutatingAdmissionPolicy['spec']> };
 type Binding = MutatingAdmissionPolicyBinding & { readonly spec: NonNullable<MutatingAdmissionPolicyBinding['spec']> };
 
-/** Why a mutation could not be made. */
+/** A mutation failed. */
 class Unmade extends Error {}
 
 /** Policies that change objects with CEL (models admission/plugin/policy/mutating). */
@@ -61,7 +61,7 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
   },
 };
 
-/** The client hears the first failure, and of the others in the details. */
+/** Rejects with the first failure as the message and the others in the details. */
 function refuse(failures: readonly string[], { attributes, object, name }: Subject): never {
   const { group, resource } = resourceOf(attributes.call);
   const status = forbidden({ group, resource }, name || object?.metadata.generateName || 'Unknown', '');
@@ -73,7 +73,7 @@ function refuse(failures: readonly string[], { attributes, object, name }: Subje
   });
 }
 
-/** The object after all mutations of a policy; those that fail are left out. */
+/** Applies all mutations of a policy, skipping those that fail. */
 function mutate(
   { policy: { spec }, resource, params }: Invocation<Policy, Binding>,
   subject: Subject,
@@ -132,7 +132,7 @@ function jsonFrom(value: unknown): Json {
   }
 }
 
-/** Fields are merged as in server-side apply, and nobody owns them. */
+/** Merges fields as server-side apply does, without recording ownership. */
 function applied(document: JsonObject, value: CelInitialised, { kind }: Resource): JsonObject {
   const wrong = misnamed(value, 'Object');
   if (wrong !== undefined) throw new Unmade(`type mismatch: ${wrong}`);

@@ -8,7 +8,7 @@ import { cacheOf } from '../../server.ts';
 import type { Server } from '../../server.ts';
 import { asVersion } from '../../stored-versions.ts';
 
-/** What is wrong with a policy or its binding; its failurePolicy decides what that means. */
+/** An error in a policy or its binding, handled according to failurePolicy. */
 export class Misconfigured extends Error {}
 
 /** The resource of a paramKind. Throws Misconfigured. */
@@ -26,7 +26,7 @@ export function paramResource({ scheme }: Server, { apiVersion = '', kind = '' }
 
 const WITHOUT: readonly undefined[] = [undefined];
 
-/** The objects with which a policy is evaluated, once each; undefined: without any. Throws Misconfigured. */
+/** The parameter objects to evaluate a policy with, one evaluation each; undefined stands for no parameter. Throws Misconfigured. */
 export function paramsFor(
   server: Server,
   resource: Resource | undefined,

@@ -1,5 +1,5 @@
-// Nobody makes a policy read what they may not read themselves (models registry/admissionregistration: authz.go of policies
-// and bindings).
+// The author of a policy or binding must be allowed to read its parameters (models registry/admissionregistration: authz.go of policies and
+// bindings).
 import type { Json, ParamKind, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../../../api/generated/types.ts';
 import { splitGroupVersion } from '../../../api/decode-body.ts';
 import { goValue } from '../../../../go/format.ts';
@@ -81,7 +81,7 @@ function paramResourceOf({ scheme }: Server, { apiVersion = '', kind }: ParamKin
     ?.resource;
 }
 
-/** A kind that is not known takes the right to read everything of its group. */
+/** An unknown kind requires read access to every resource of its group. */
 function mayRead(
   server: Server,
   user: User,
@@ -95,7 +95,7 @@ function mayRead(
   return authorize(server, { user, verb, group, version, resource, subresource: '', namespace, name, fieldSelector: undefined }).allowed;
 }
 
-/** As Go prints who asks. */
+/** Formats the user as Go prints user.Info. */
 function userText({ name, uid, groups, extra }: User): string {
   return `&{${name} ${uid} ${goValue(groups)} ${goValue(extra as Json)}}`;
 }

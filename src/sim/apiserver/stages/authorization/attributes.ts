@@ -3,7 +3,7 @@ import type { User } from '../../call.ts';
 import type { AuthorizationMode } from '../../config.ts';
 import type { PolicyRule } from './rules.ts';
 
-/** What is asked (authorizer.Attributes). `name` comes from the path or a field selector on metadata.name. */
+/** The request to authorize (authorizer.Attributes). `name` comes from the path or a field selector on metadata.name. */
 export interface Attributes {
   readonly user: User;
   readonly verb: string;
@@ -16,7 +16,7 @@ export interface Attributes {
   readonly fieldSelector: string | undefined;
 }
 
-/** `reason` says what allowed it, or why an authorizer had no opinion; `rule` is the rule of the role that did. */
+/** `reason` says what allowed the request, or why an authorizer had no opinion. `rule` is the RBAC rule that allowed it. */
 export interface Decision {
   readonly allowed: boolean;
   readonly authorizer: 'group' | AuthorizationMode | 'none';

@@ -1,4 +1,4 @@
-// The question "may this user do that?", and the authorizers that answer it (--authorization-mode).
+// The authorizer chain (--authorization-mode).
 import type { User } from '../../call.ts';
 import type { Server } from '../../server.ts';
 import type { Attributes, Decision } from './attributes.ts';
@@ -10,13 +10,13 @@ const NO_OPINION: Decision = { allowed: false, authorizer: 'none', reason: '' };
 const ALLOWED: Decision = { allowed: true, authorizer: 'AlwaysAllow', reason: '' };
 const DENIED: Decision = { allowed: false, authorizer: 'none', reason: 'Everything is forbidden.' };
 
-/** Asks the authorizers in their order; the first one that allows it counts. */
+/** Runs the authorizers in order until one allows the request. */
 export function authorize(server: Server, attributes: Attributes): Decision {
   if (attributes.user.groups.includes('system:masters')) return MASTERS;
   return firstAllowing(server, (mode) => (mode === 'Node' ? nodeDecision(server, attributes) : rbacDecision(server, attributes)));
 }
 
-/** The same for a path outside resources, about which the Node authorizer knows nothing. */
+/** Authorizes a non-resource path. The Node authorizer does not handle these. */
 export function pathDecision(server: Server, user: User, verb: string, path: string): Decision {
   if (user.groups.includes('system:masters')) return MASTERS;
   return firstAllowing(server, (mode) => (mode === 'Node' ? undefined : rbacPathDecision(server, user, verb, path)));
@@ -32,7 +32,7 @@ function firstAllowing({ config }: Server, decide: (mode: 'Node' | 'RBAC') => De
   return reasons === '' ? NO_OPINION : { allowed: false, authorizer: 'none', reason: reasons };
 }
 
-/** The words of a 403 (responsewriters.forbiddenMessage). */
+/** The message of a 403 (responsewriters.forbiddenMessage). */
 export function forbiddenText({ user, verb, group, resource, subresource, namespace }: Attributes, decision: Decision): string {
   const what = subresource === '' ? resource : `${resource}/${subresource}`;
   const where = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`;

@@ -8,12 +8,12 @@ import { authorize, forbiddenText, pathDecision } from './authorizer.ts';
 import type { Attributes, Decision } from './attributes.ts';
 import type { PolicyRule } from './rules.ts';
 
-/** Asks whether the user may do this. Throws Refusal (403). */
+/** Authorizes the request. Throws Refusal (403). */
 export function authorization(server: Server, call: Call): void {
   record(call, allowed(checkRequest(server, call, call.request.verb), call.user));
 }
 
-/** Asks whether the user may do something to what the request names. Throws Refusal (403). */
+/** Authorizes `verb` on the request's target. Throws Refusal (403). */
 export function checkRequest(server: Server, call: Call, verb: string): Decision {
   const { group, resource } = call.request;
   if (resource === '') return checkPath(server, call, verb);
@@ -23,7 +23,7 @@ export function checkRequest(server: Server, call: Call, verb: string): Decision
   return decision;
 }
 
-/** For paths outside resources, as `/healthz`. */
+/** Authorizes a non-resource path such as `/healthz`. */
 function checkPath(server: Server, { user, request }: Call, verb: string): Decision {
   const decision = pathDecision(server, user, verb, request.name);
   if (!decision.allowed)
@@ -33,7 +33,7 @@ function checkPath(server: Server, { user, request }: Call, verb: string): Decis
   return decision;
 }
 
-/** Whether the user may create what an update or an apply did not find. Throws Refusal (403). */
+/** Authorizes create for an update or apply whose object does not exist. Throws Refusal (403). */
 export function authorizeCreate(server: Server, call: Call): void {
   const attributes = attributesOf(call, 'create');
   const decision = authorize(server, attributes);
@@ -56,7 +56,7 @@ function nameIn(fieldSelector: string): string {
   }
 }
 
-/** A rule as it stands in the role, on one line: `verbs: [get], apiGroups: [""], resources: [pods]`. */
+/** Formats a rule on one line: `verbs: [get], apiGroups: [""], resources: [pods]`. */
 function ruleText(rule: PolicyRule): string {
   const list = (items: readonly string[]): string =>
     `[${items.map((item) => (item === '' || item === '*' ? JSON.stringify(item) : item)).join(', ')}]`;

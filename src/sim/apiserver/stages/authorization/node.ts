@@ -16,8 +16,8 @@ function noOpinion(reason: string): Decision {
 }
 
 /**
- * Models the Node authorizer: a kubelet may read what its own pods need, and write its own node, lease, pods' status.
- * undefined: not a node. (That a node does not write another one's objects is NodeRestriction's affair.)
+ * Models the Node authorizer: a kubelet may read what its pods need, and write its Node, its Lease and its pods' status. Returns undefined
+ * if the user is not a node. Blocking writes to other nodes' objects is the job of NodeRestriction.
  */
 export function nodeDecision(server: Server, attributes: Attributes): Decision | undefined {
   const { user } = attributes;
@@ -48,7 +48,7 @@ export function nodeDecision(server: Server, attributes: Attributes): Decision |
 
 let nodeRules: readonly PolicyRule[] | undefined;
 
-/** What all nodes may do alike stands in the role that they once had. */
+/** The permissions common to all nodes are the rules of the legacy system:node role. */
 function uniform(attributes: Attributes): Decision {
   nodeRules ??= bootstrapObjects().clusterRoles.find(({ metadata }) => metadata.name === 'system:node')?.rules ?? [];
   return nodeRules.some((rule) => ruleAllows(rule, attributes)) ? ALLOWED : noOpinion('');
@@ -140,7 +140,7 @@ function serviceAccount(server: Server, node: string, attributes: Attributes): D
   return subresource === 'token' ? related(server, node, attributes) : noOpinion('can only create token subresource of serviceaccount');
 }
 
-/** Whether a pod of the node leads to the object; the node's pods are few, so no graph is kept. */
+/** Whether a pod on the node references the object. A node has few pods, so no graph is maintained. */
 function related(server: Server, node: string, attributes: Attributes): Decision {
   if (attributes.name === '') return noOpinion('No Object name found');
   const pods =

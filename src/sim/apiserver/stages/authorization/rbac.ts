@@ -8,13 +8,13 @@ import type { AnyBinding, AnyRole, PolicyRule, RbacObjects } from './rules.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 
-/** One binding as far as one subject goes: the rules, and the decision that each leads to, made when it is first needed. */
+/** What one binding grants one subject: the rules, and a lazily built decision for each. */
 interface Grant {
   readonly namespace: string;
   readonly rules: readonly PolicyRule[];
   readonly reason: string;
   readonly decisions: (Decision | undefined)[];
-  /** The role that does not exist; '' if it does. */
+  /** The name of the referenced role if it does not exist; otherwise ''. */
   readonly missing: string;
 }
 
@@ -28,7 +28,7 @@ export function rbacDecision(server: Server, attributes: Attributes): Decision {
   return decide(grantsOf(server), attributes.user, attributes.namespace, (rule) => ruleAllows(rule, attributes));
 }
 
-/** For paths outside resources, as `/healthz`. */
+/** Authorizes a non-resource path such as `/healthz`. */
 export function rbacPathDecision(server: Server, user: User, verb: string, path: string): Decision {
   return decide(grantsOf(server), user, '', (rule) => pathAllowed(rule, verb, path));
 }
@@ -57,7 +57,7 @@ function allowedBy({ reason, rules }: Grant, at: number): Decision {
   return { allowed: true, authorizer: 'RBAC', reason, ...(rule && { rule }) };
 }
 
-/** Names the roles that were not there to be asked. */
+/** A no-opinion decision that lists the referenced roles that do not exist. */
 function withoutOpinion(index: Index, user: User, namespace: string): Decision {
   const grants = subjectsOf(user)
     .flatMap((subject) => index.get(subject) ?? [])
@@ -89,10 +89,10 @@ interface Cached {
   readonly changes: number;
   readonly index: Index;
 }
-/** By the caches of a server, of which there are others as soon as one comes or goes. */
+/** Keyed by the server's map of caches, which is replaced whenever a cache is added or removed. */
 const indexes = new WeakMap<Server['caches'], Cached>();
 
-/** From the stored roles and bindings; where these kinds are not served, from the bootstrap policy. */
+/** Indexes the stored roles and bindings, or the bootstrap policy if the RBAC kinds are not served. */
 function grantsOf(server: Server): Index {
   const cached = indexes.get(server.caches);
   if (cached && cached.changes === changesOf(cached.sources)) return cached.index;
@@ -116,7 +116,7 @@ function grantsOf(server: Server): Index {
   return index;
 }
 
-/** Of all of them together; each only counts up. */
+/** The sum of the change counters. Each only increases, so any change alters the sum. */
 function changesOf(sources: readonly WatchCache[]): number {
   let changes = 0;
   for (const source of sources) changes += source.changes;
@@ -143,7 +143,7 @@ function build(objects: RbacObjects): Index {
   return index;
 }
 
-/** A binding that names an account without its namespace means one beside it. */
+/** A ServiceAccount subject without a namespace defaults to the binding's namespace. */
 function add(index: Map<string, Grant[]>, binding: AnyBinding, namespace: string, rules: readonly PolicyRule[] | undefined): void {
   if (rules?.length === 0) return;
   const missing = rules ? '' : `${binding.roleRef.kind.toLowerCase()}.${GROUP} ${JSON.stringify(binding.roleRef.name)}`;

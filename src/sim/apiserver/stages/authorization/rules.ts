@@ -61,7 +61,7 @@ function resourceMatches(allowed: readonly string[], resource: string, subresour
   return matchesOne(allowed, `${resource}/${subresource}`) || allowed.includes(`*/${subresource}`);
 }
 
-/** Models rbac.RuleAllows for paths outside resources: `/healthz`, `/api/*`. */
+/** Models rbac.RuleAllows for non-resource paths: `/healthz`, `/api/*`. */
 export function pathAllowed(rule: PolicyRule, verb: string, path: string): boolean {
   if (!matchesOne(rule.verbs, verb)) return false;
   return (rule.nonResourceURLs ?? []).some(
