@@ -1,4 +1,4 @@
-// What a container may do, as the runtime is told: as whom it runs, with which of the kernel's capabilities and profiles.
+// Container privileges as passed to the runtime: user, kernel capabilities and security profiles.
 import type { Container } from '../api/generated/types.ts';
 
 const NAMES = (
@@ -8,7 +8,7 @@ const NAMES = (
   'BPF CHECKPOINT_RESTORE'
 ).split(' ');
 const ALL = 2 ** NAMES.length - 1;
-/** What containerd gives every container. */
+/** containerd's default capabilities. */
 export const USUAL_CAPABILITIES = 0xa8_04_25_fb;
 
 const bitOf = (name: string): number => 2 ** NAMES.indexOf(name);
@@ -17,7 +17,7 @@ export function hasCapability(capabilities: number, name: string): boolean {
   return Math.floor(capabilities / bitOf(name)) % 2 === 1;
 }
 
-/** What is left to a container: what it adds is looked at first, then what it drops, and ALL before single ones. */
+/** Returns a container's effective capabilities. `add` is applied before `drop`, and ALL before individual names. */
 export function capabilitiesOf({ privileged, capabilities }: NonNullable<Container['securityContext']>): number {
   if (privileged) return ALL;
   const [add, drop] = [capabilities?.add, capabilities?.drop].map((list = []) =>

@@ -23,14 +23,14 @@ const HEX = '0123456789abcdef';
 export interface CniState {
   readonly nodeName: string;
   range: Range | undefined;
-  /** The last address given out: the search goes on behind it, so that addresses are not used again at once. */
+  /** The last allocated address. The search continues after it, so that addresses are not reused immediately. */
   lastReserved: number;
   /** What was set up, by sandbox. */
   readonly results: LazyMap<string, CniResult>;
   /** Address → sandbox. */
   readonly reserved: LazyMap<number, string>;
   readonly clusterDns: string;
-  /** Carries connections, from the first one on. */
+  /** Routes connections. Created on the first one. */
   agent: NetworkAgent | undefined;
 }
 

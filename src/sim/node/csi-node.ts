@@ -1,5 +1,5 @@
-// The node side of the CSI drivers of one node: a volume is staged once (formatted and mounted on the node, with what its
-// storage holds) and published to each pod that uses it. What is written there goes back to the storage.
+// The node plugin of the CSI drivers. A volume is staged once (formatted and mounted with its storage's contents) and published to each pod
+// that uses it. Writes are flushed back to the storage.
 import { instanceOf } from '../../base/actor-id.ts';
 import { unreachable } from '../../base/assert.ts';
 import { LazyMap } from '../../base/lazy-map.ts';
@@ -100,13 +100,13 @@ function mounted({ driver, staged, published }: CsiState): NodeGetInfoResponse['
   }));
 }
 
-/** As the machine calls it. */
+/** Returns the volume's key in the runtime. */
 function volumeOf({ driver }: CsiState, volumeHandle: string): string {
   return `${driver.name}^${volumeHandle}`;
 }
 
 function toStorage(request: ReadStorage | WriteStorage, ctx: Context): void {
-  // Where no controller of the driver runs, nobody has needed the storage before.
+  // The backend may not exist yet if the driver has no controller running.
   if (!ctx.exists(STORAGE_BACKEND)) ctx.spawn(STORAGE_BACKEND);
   ctx.send(STORAGE_BACKEND, request);
 }

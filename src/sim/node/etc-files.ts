@@ -6,12 +6,12 @@ import type { ContainerConfig, PodNames } from '../wire/cri.ts';
 import { fileFromStart } from './shell/files.ts';
 import type { FileEvent } from '../wire/files.ts';
 import { CLUSTER_DOMAIN } from '../net/names.ts';
-/** Of the network that the machines are in. */
+/** The DNS server of the machines' network. */
 export const MACHINE_DNS = '172.18.0.1';
 const NO_ALIASES: readonly HostAlias[] = [];
 const HOSTS =
   '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
-/** Nearly all pods of a namespace have the same text. */
+/** Cached, because nearly all pods in a namespace have the same text. */
 const known = new Map<string, string>();
 
 export function podNames(
@@ -49,7 +49,7 @@ function resolvConfOf(base: PodDNSConfig, more: PodDNSConfig = {}): string {
     .join('')}${options.size > 0 ? `options ${[...options.values()].join(' ')}\n` : ''}`;
 }
 
-/** By the name of an image; busybox has no such file. */
+/** OS release data by image name. busybox has no os-release file. */
 const SYSTEMS: readonly (readonly [RegExp, id: string, name: string, version: string])[] = [
   [/busybox/, '', '', ''],
   [/alpine|netshoot|\/curl/, 'alpine', 'Alpine Linux', 'v3.22'],
@@ -68,7 +68,7 @@ function osRelease(image: string): readonly FileEvent[] {
   return [fileFromStart('etc/os-release', text)];
 }
 
-/** /proc/1/status, as far as people look for it: as whom a container runs, and what it may do. */
+/** The commonly read fields of /proc/1/status: the container's user and capabilities. */
 function processStatus({
   image,
   command,
@@ -89,12 +89,12 @@ function processStatus({
   );
 }
 
-/** Which users of the machine those of a container are. */
+/** Maps the container's user IDs to the node's. */
 function userMap({ rootOnMachine = 0 }: ContainerConfig): string {
   return `${[0, rootOnMachine, rootOnMachine === 0 ? 2 ** 32 - 1 : 65_536].map((number) => String(number).padStart(10)).join(' ')}\n`;
 }
 
-/** They are there when the container starts, with the limits of its control group. */
+/** Returns the files that exist when the container starts, including its cgroup limits. */
 export function etcFiles(config: ContainerConfig): readonly FileEvent[] {
   const { image, hostname, names } = config;
   const { ip, domain, aliases, resolvConf } = names;

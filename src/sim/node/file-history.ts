@@ -1,4 +1,4 @@
-// Histories of files, as machines and storages keep them.
+// File event histories, as kept by nodes and storage backends.
 import type { FileEvent } from '../wire/files.ts';
 
 function isSame(a: FileEvent, b: FileEvent): boolean {
@@ -15,7 +15,7 @@ function isSame(a: FileEvent, b: FileEvent): boolean {
   );
 }
 
-/** When two courses of events part, in microseconds since 1970; undefined if they are the same. */
+/** Returns the Unix time in µs at which two histories diverge, or undefined if they are equal. */
 export function partsAt(before: readonly FileEvent[], after: readonly FileEvent[]): number | undefined {
   for (let i = 0; i < before.length || i < after.length; i++) {
     const [a, b] = [before[i], after[i]];

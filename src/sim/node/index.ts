@@ -1,4 +1,4 @@
-// The parts of a node, for those who put worlds together.
+// A node's actors, for code that assembles a simulated cluster.
 import type { Actor, ActorId } from '../kernel/actor.ts';
 import { cni } from './cni.ts';
 import { csiNode } from './csi-node.ts';

@@ -1,4 +1,4 @@
-// What there is on one node, as plain data for whoever draws it: read from the states of its four actors.
+// A plain-data snapshot of one node for the UI, read from the states of its four actors.
 import type { ActorId } from '../kernel/actor.ts';
 import type { CniState } from './cni.ts';
 import type { CsiState } from './csi-node.ts';
@@ -49,7 +49,7 @@ export interface VolumeInspection {
 export interface PodInspection {
   readonly uid: string;
   readonly key: string;
-  /** Where the kubelet's pod worker is; undefined when the kubelet is off. */
+  /** The pod worker's phase, or undefined when the kubelet is off. */
   readonly phase: WorkerPhase | undefined;
   readonly qosClass: QosClass | undefined;
   readonly cgroup: string;
@@ -94,7 +94,7 @@ export function inspectNode(name: string, stateOf: (id: ActorId) => unknown, uni
   };
 }
 
-/** Pods that the kubelet knows, and those of which only the runtime has something left. */
+/** Lists the pods known to the kubelet, plus those with only leftovers in the runtime. */
 function podsOf(kubelet: KubeletState | undefined, runtime: RuntimeState | undefined, unixUs: number): readonly PodInspection[] {
   const pods = new Map<string, { readonly key: string; readonly worker: Readonly<PodWorker> | undefined }>();
   for (const worker of kubelet?.pods.values() ?? []) pods.set(worker.uid, { key: worker.key, worker });

@@ -1,4 +1,4 @@
-// The few files of public images that people read and change: what a web server shows, and where its configuration says so.
+// The few files in public images that users read and change: web server content and the configuration that points to it.
 import { fileFromStart } from '../shell/files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileEvent, Mount } from '../../wire/files.ts';
@@ -47,7 +47,7 @@ const NGINX = [
 ];
 const HTTPD = [fileFromStart('usr/local/apache2/htdocs/index.html', HTTPD_INDEX)];
 
-/** What the first program of the official tutorials does. */
+/** The server of the first app in the official tutorials. */
 const BOOTCAMP_SERVER = `const http = require('http');
 const os = require('os');
 
@@ -75,13 +75,13 @@ const BUSYBOX = [
   ...['group', 'localtime', 'nsswitch.conf', 'shadow'].map((name) => fileFromStart(`etc/${name}`, undefined)),
 ];
 
-/** Images of which everybody knows where they have files, and where they have none. */
+/** Recognizes images with a well-known filesystem layout, in which a path can be known not to exist. */
 export function knownImage(image: string): Pick<Mount, 'image'> | undefined {
   const [, name] = /(?:^|\/)(busybox|alpine|debian|ubuntu|nginx|httpd|redis)(?::[^/]*|@[^/]*)?$/.exec(image) ?? [];
   return name === undefined ? undefined : { image: name === 'busybox' ? 'busybox' : 'public' };
 }
 
-/** What is in an artifact that a pod mounts as a volume; the documentation has one. */
+/** Returns the files of an OCI artifact mounted as a volume. The Kubernetes docs use one. */
 export function filesOfArtifact(reference: string): readonly FileEvent[] {
   return reference.startsWith('quay.io/crio/artifact') ? [fileFromStart('dir/file', '1\n'), fileFromStart('file', '2\n')] : NO_FILES;
 }

@@ -1,7 +1,7 @@
-// A volume is a folder: where an image has a file, runc cannot mount it. It happens to who forgets subPath.
+// runc cannot mount a directory volume over a file in the image. This usually means that subPath was forgotten.
 import type { ContainerConfig } from '../../wire/cri.ts';
 
-/** By the end of an image's name: files that people want to replace. */
+/** Files that users commonly mount over, by image name suffix. */
 const FILES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/./, ['/etc/passwd', '/etc/group']],
   [
@@ -12,12 +12,12 @@ const FILES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/(?:^|\/)prometheus(?:[:@]|$)/, ['/etc/prometheus/prometheus.yml']],
 ];
 
-/** Whether some image has a file there: then it matters where on the machine the volume is. */
+/** Whether any image has a file at this path, in which case the volume's host path is needed for the error. */
 export function mayBeFile(path: string): boolean {
   return FILES.some(([, paths]) => paths.includes(path));
 }
 
-/** In runc's words; undefined if everything can be mounted. */
+/** Returns runc's mount error, or undefined if all mounts succeed. */
 export function mountProblem({ image, mounts }: Pick<ContainerConfig, 'image' | 'mounts'>): string | undefined {
   for (const { containerPath, folder, readOnly } of mounts) {
     if (folder === undefined || !FILES.some(([name, paths]) => name.test(image) && paths.includes(containerPath))) continue;

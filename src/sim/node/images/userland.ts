@@ -1,4 +1,4 @@
-// Which programs an image has, and what runc says of one that it cannot execute.
+// The programs in each image, and runc's errors for those that it cannot execute.
 import { MACHINE_PROGRAMS } from '../machine/programs.ts';
 import { clientOf } from '../network/clients.ts';
 import { absolute } from '../shell/files.ts';
@@ -8,20 +8,20 @@ import { isTool } from '../shell/tools.ts';
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 
-/** Of what a shell does itself, or what starts others, these are programs too. */
+/** Shell builtins and command wrappers that also exist as executables. */
 const WRAPPERS = words('sh ash dash bash env nohup time timeout xargs setsid true false test sleep kill killall pkill stress stress-ng');
 /** Every image with a shell has them, and they are not simulated. */
 const COMMON = words(
   'chroot cksum cmp comm cpio diff expand factor fold fuser gunzip gzip install join less link logger login ln lsof md5sum mkfifo mknod mktemp more mount nice od openssl passwd paste patch renice reset sha1sum sha256sum sha512sum shuf split strings stty su sum sysctl taskset tsort tty truncate umount unlink unzip usleep vi watch xxd yes zcat',
 );
-/** Of busybox, and not in the images that are made of Debian. */
+/** In busybox, but not in Debian-based images. */
 const NETWORK = words('arp ifconfig ip netstat route traceroute');
 /** Little used, and not simulated. */
 const RARE = words(
   'arping ascii bc bunzip2 bzcat bzip2 cal clear crc32 crond crontab dc devmem dmesg dnsdomainname dos2unix ed fgrep ftpget ftpput getopt groups halt hexdump hostid hwclock ionice ipcalc last linux32 linux64 logread lsmod lzcat mdev mkpasswd nameif nologin nsenter partprobe ping6 pivot_root poweroff reboot run-parts setpriv sha3sum shred start-stop-daemon sulogin swapon syslogd tc telnet telnetd tftp traceroute6 tree ts udhcpc uncompress unix2dos unlzma unshare unxz users uudecode uuencode w watchdog who xz xzcat zcip',
 );
 const BUSYBOX = /(?:^|\/)busybox(?::|@|$)/;
-/** What else images have, by the end of their name. */
+/** Additional programs, by image name suffix. */
 const OWN: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
   [/alpine|netshoot|\/curl$|\/bash$/, words('apk')],
   [/busybox|alpine|netshoot|\/curl$/, NETWORK],
@@ -44,16 +44,16 @@ const OWN: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
   [/memcached/, words('memcached')],
   [/zookeeper/, words('zkCli.sh zkServer.sh zookeeper-ready java')],
 ];
-/** Of a node, and not simulated. */
+/** Programs on a node that are not simulated. */
 const ON_MACHINE = words(
   'sudo kill pkill killall apt apt-get apt-cache apt-mark dpkg perl python3 ip ss nft iptables iptables-save ipvsadm ipset lsblk dmesg mount ssh scp rsync tmux nano vim reboot shutdown poweroff hostnamectl timedatectl loginctl useradd kubeadm kubelet kubectl containerd ctr runc',
 );
 const PROCPS = words('ps top free uptime pgrep vmstat w');
 const SYSTEM_FOLDER = /^\/(?:usr\/(?:local\/)?)?s?bin\/[^/]+$/;
-/** Where people put their own things; a public image has nothing there. */
+/** Directories for users' own files. They are empty in public images. */
 const OWN_FOLDER = /^\/(?:app|code|data|home|mnt|root|scripts?|src|tmp|work(?:space|dir)?)\//;
 
-/** Of these images everybody knows what is in them; others may have brought anything. */
+/** Whether the image's contents are well known. Other images may contain anything. */
 function isPublic({ image }: Userland): boolean {
   return !image.bringsPrograms && /^docker\.io\/library\/|\/busybox$|\/nginx|\/curl$/.test(image.repository);
 }
@@ -62,17 +62,17 @@ function isPublic({ image }: Userland): boolean {
 export function lacks({ image, name, isMachine }: Userland, program: string): boolean {
   if (isMachine || /netshoot/.test(name)) return false;
   if (/busybox|alpine|\/curl\b/.test(name)) return program === 'bash' && !/bash/.test(name);
-  // Debian's small images come without procps; those to build on have it.
+  // Debian's slim images lack procps. Base images for development have it.
   const isSlim = /slim/.test(name) || !/\/(?:ubuntu|centos|python|node|golang|ruby|perl|openjdk|eclipse-temurin)$/.test(image.repository);
   return PROCPS.has(program) && isSlim && isPublic({ image, name });
 }
 
-/** Whether nobody can have installed a program: busybox has no means to do that. */
+/** Whether a program is certainly absent: busybox has no package manager to install it with. */
 export function isAbsent(userland: Userland, program: string): boolean {
   return BUSYBOX.test(userland.name) && !program.includes('/') && !isInstalled(userland, program);
 }
 
-/** Small programs, which are everywhere. */
+/** Whether this is one of the small simulated programs that every image has. */
 export function isSimulated(program: string): boolean {
   return WRAPPERS.has(program) || isTool(program) || clientOf(program) !== undefined || program === 'httpd';
 }

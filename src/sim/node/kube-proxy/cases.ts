@@ -1,4 +1,4 @@
-// Questions to kube-proxy in the form in which the real one was recorded: a small cluster, seen from one node.
+// kube-proxy test cases in the format of the recordings of the real one: a small cluster, seen from one node.
 import type { EndpointSlice, Service } from '../../api/generated/types.ts';
 import type { IpvsRules } from './ipvs.ts';
 import { iptablesRules } from './iptables.ts';
@@ -12,7 +12,7 @@ interface State {
   readonly endpointSlices: readonly EndpointSlice[];
 }
 
-/** Addresses and ranges of the recorded cluster; those of IPv6 end with 6. */
+/** Addresses and ranges of the recorded cluster. IPv6 fields end in 6. */
 export interface Facts {
   readonly nodeIPs: Readonly<Record<string, string>>;
   readonly nodeIPs6: Readonly<Record<string, string>>;
@@ -26,7 +26,7 @@ export interface ProxyCase extends State {
   readonly nodeName: string;
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly family?: ProxyNode['family'];
-  /** What was there at the sync before. */
+  /** The state at the previous sync. */
   readonly previous?: State;
 }
 export interface ProxyAnswer {

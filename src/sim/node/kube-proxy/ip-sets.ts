@@ -1,4 +1,4 @@
-// The sets of addresses and ports that the rules of mode ipvs look into (models pkg/proxy/ipvs/ipset.go).
+// The ipsets that the rules of ipvs mode match against (models pkg/proxy/ipvs/ipset.go).
 
 /** `match`: which parts of a packet are looked up. */
 interface IpSetInfo {

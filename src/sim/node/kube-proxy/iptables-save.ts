@@ -3,14 +3,14 @@
 const BUILT_IN = ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'];
 const rank = (chain: string): number => (BUILT_IN.includes(chain) ? BUILT_IN.indexOf(chain) : BUILT_IN.length);
 
-/** The bit of a packet that says: give it the node's own address on its way out. */
+/** The packet mark that requests masquerading (SNAT to the node's address). */
 export const MARK = '0x4000';
 
 export class Table {
   private readonly name: string;
   private readonly chains: Map<string, string[]>;
 
-  /** Begins with the chains that are there without a rule too. */
+  /** `chains` exist even when they have no rules. */
   constructor(name: string, chains: readonly string[]) {
     this.name = name;
     this.chains = new Map(chains.map((chain) => [chain, []]));

@@ -1,12 +1,12 @@
-// The rules of kube-proxy in its mode iptables (models pkg/proxy/iptables/proxier.go): what it writes at a sync is the same whatever was
-// there before, since it takes away the chains that nothing uses any more.
+// kube-proxy's rules in iptables mode (models pkg/proxy/iptables/proxier.go). A sync's output does not depend on the previous state,
+// because unused chains are deleted.
 import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
 import { digest, loopedBack } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
-/** With more endpoints than this the comments are left out, to spare the kernel. */
+/** Above this many endpoints, rule comments are omitted to reduce the load on the kernel. */
 const LARGE_CLUSTER_ENDPOINTS = 1000;
 const MASQUERADE = '-j KUBE-MARK-MASQ';
 const NEW = '-m conntrack --ctstate NEW';
@@ -16,7 +16,7 @@ export function iptablesRules(ports: readonly ProxyPort[], node: ProxyNode): { r
   const isLarge = ports.reduce((sum, { all }) => sum + all.length, 0) > LARGE_CLUSTER_ENDPOINTS;
   const [nat, filter] = [natTable(), filterTable(node)];
   for (const port of ports) new PortRules(port, node, isLarge, nat, filter).write();
-  // IPv6 has no way from the loopback address to others.
+  // IPv6 cannot route from the loopback address to other addresses.
   const localhost = node.family === 'IPv6' ? ' ! -d ::1/128' : '';
   nat.add(
     'KUBE-SERVICES',
@@ -34,7 +34,7 @@ function natTable(): Table {
   return table;
 }
 
-/** Packets without the mark go on as they are; the others lose it, and get the node's address. */
+/** Unmarked packets pass unchanged. Marked packets are unmarked and masqueraded. */
 export function masqueradeRules(): readonly string[] {
   return [
     `-m mark ! --mark ${MARK}/${MARK} -j RETURN`,
@@ -60,7 +60,7 @@ function filterTable({ family }: ProxyNode): Table {
   table.add('INPUT', '-j KUBE-FIREWALL', firewall, `${comment('kubernetes health check service ports')} -j KUBE-NODEPORTS`, external);
   table.add('FORWARD', firewall, `${comment('kubernetes forwarding rules')} -j KUBE-FORWARD`, services, external);
   table.add('OUTPUT', '-j KUBE-FIREWALL', firewall, services);
-  // Node ports on 127.0.0.1 need routes that would let neighbours in to what listens there.
+  // Node ports on 127.0.0.1 need route_localnet, which would let neighbouring hosts reach localhost services.
   if (family === 'IPv4')
     table.add(
       'KUBE-FIREWALL',
@@ -108,7 +108,7 @@ class PortRules {
     const toClusterIp = `${comment(`${id} cluster IP`)} ${this.to(clusterIp)}`;
     if (internal.verdict === 'accept') {
       this.nat.add('KUBE-SERVICES', `${toClusterIp} -j ${chains[internal.policy]}`);
-      // Who comes from outside through this node has to come back through it.
+      // Masquerade traffic from outside the pod CIDR, so that replies return through this node.
       this.nat.add(chains[internal.policy], `${toClusterIp} ! -s ${this.node.podCidr} ${MASQUERADE}`);
     } else this.refuse('KUBE-SERVICES', internal.verdict, this.to(clusterIp));
     this.writeExternal();
@@ -171,7 +171,9 @@ class PortRules {
     if (hasFirewall && loadBalancerIps.length > 0) this.writeFirewall();
   }
 
-  /** Who is in none of the ranges is not sent on, and so meets the rule that drops what still wants to the address. */
+  /**
+   * Traffic from outside the source ranges is not forwarded, so it hits the rule that drops packets still addressed to the load balancer.
+   */
   private writeFirewall(): void {
     const {
       port: { id, loadBalancerIps, sourceRanges },
@@ -194,7 +196,7 @@ class PortRules {
     } = this;
     if (policy === 'cluster')
       this.nat.add(chains.external, `${comment(`masquerade traffic for ${id} external destinations`)} ${MASQUERADE}`);
-    // Traffic policy Local is for those outside: from the pods and the node itself any endpoint can be reached.
+    // Traffic policy Local applies only to external clients. Pods and the node itself can reach any endpoint.
     else
       this.nat.add(
         chains.external,
@@ -213,7 +215,7 @@ class PortRules {
     return this.isLarge ? '' : `${comment(text)} `;
   }
 
-  /** One after the other may take the connection, each with the chance that makes all of them equal. */
+  /** Writes one rule per endpoint, with probabilities that make all endpoints equally likely. */
   private choose(chain: string, targets: readonly Target[]): void {
     const { id, affinitySeconds } = this.port;
     const named = targets.map((target) => ({ to: this.chainOf(target), text: this.said(`${id} -> ${joinHostPort(target)}`) }));

@@ -1,5 +1,5 @@
-// What kube-proxy sets up in its mode ipvs (models pkg/proxy/ipvs/proxier.go): a virtual server for each address and port of a Service,
-// and a few rules of iptables that look into sets of addresses.
+// kube-proxy's setup in ipvs mode (models pkg/proxy/ipvs/proxier.go): a virtual server for each Service address and port, and a few
+// iptables rules that match ipsets.
 import { joinHostPort } from '../../net/endpoints.ts';
 import { IP_SETS } from './ip-sets.ts';
 import type { IpSet } from './ip-sets.ts';
@@ -20,7 +20,7 @@ interface VirtualServer {
 export interface IpvsRules {
   readonly virtualServers: readonly VirtualServer[];
   readonly ipsets: Readonly<Record<string, readonly string[]>>;
-  /** Of the interface kube-ipvs0, which makes the node take packets for them. */
+  /** Addresses bound to kube-ipvs0, so that the node accepts packets for them. */
   readonly dummyAddresses: readonly string[];
   readonly nat: string;
   readonly filter: string;
@@ -53,7 +53,7 @@ function serversOf(port: ProxyPort, node: ProxyNode): readonly VirtualServer[] {
     scheduler: 'rr',
     flags: affinitySeconds > 0 ? 1 : 0,
     timeout: affinitySeconds,
-    // Without an endpoint here, traffic policy Local leaves the others to the pods of this node.
+    // With traffic policy Local and no local endpoint, this node's pods still reach the remote endpoints.
     realServers: (policy === 'local' && local.length > 0 ? local : cluster).map((target) => ({ address: joinHostPort(target), weight: 1 })),
   });
   return [
@@ -102,7 +102,7 @@ function natRules(sets: Entries, { family, podCidr }: ProxyNode): string {
   const table = new Table('nat', ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING', 'KUBE-NODE-PORT']);
   for (const hook of ['PREROUTING', 'OUTPUT']) table.add(hook, `${comment('kubernetes service portals')} -j KUBE-SERVICES`);
   table.add('POSTROUTING', `${comment('kubernetes postrouting rules')} -j KUBE-POSTROUTING`);
-  /** A rule for a set that has nothing in it is left out. */
+  /** Rules for empty sets are omitted. */
   const add = (chain: string, set: IpSet, ...rules: readonly string[]): void => {
     if (sets.has(set)) table.add(chain, ...rules);
   };
@@ -123,7 +123,7 @@ function natRules(sets: Entries, { family, podCidr }: ProxyNode): string {
   add('KUBE-SERVICES', 'KUBE-LOAD-BALANCER', `${about('KUBE-LOAD-BALANCER')} -j KUBE-LOAD-BALANCER`);
   add('KUBE-SERVICES', 'KUBE-CLUSTER-IP', `${about('KUBE-CLUSTER-IP')} ! -s ${podCidr} -j KUBE-MARK-MASQ`);
   add('KUBE-SERVICES', 'KUBE-EXTERNAL-IP', `${about('KUBE-EXTERNAL-IP')} -j KUBE-MARK-MASQ`);
-  // From another machine, or to an address that this one has.
+  // Accept traffic from another machine, or to a local address.
   for (const set of ['KUBE-EXTERNAL-IP', 'KUBE-EXTERNAL-IP-LOCAL'] as const) {
     add(
       'KUBE-SERVICES',
@@ -170,7 +170,7 @@ function filterRules(sets: Entries, ports: readonly ProxyPort[], node: ProxyNode
   return String(table);
 }
 
-/** A node that none of the source ranges holds has the load balancer's addresses itself, and must not use them. */
+/** A node outside the source ranges must not use the load balancer's addresses, although they are bound to it. */
 function barred(port: ProxyPort, node: ProxyNode): readonly string[] {
   const { protocol, loadBalancerIps, sourceRanges } = port;
   if (sourceRanges.length === 0 || loopedBack(port, node).length > 0) return [];

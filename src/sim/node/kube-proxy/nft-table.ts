@@ -1,4 +1,4 @@
-// A table of nftables and its text, as the commands that would make it.
+// An nftables table, and its text as the commands that create it.
 
 interface Container {
   readonly kind: 'set' | 'map';
@@ -19,7 +19,7 @@ export class NftTable {
     this.family = family;
   }
 
-  /** `about`: what stands in braces behind the name. */
+  /** `about` is the text in braces after the chain name. */
   chain(name: string, about = '', ...rules: readonly string[]): void {
     this.chains.set(name, { about, rules: [...(this.chains.get(name)?.rules ?? []), ...rules] });
   }
@@ -39,8 +39,8 @@ export class NftTable {
   }
 
   /**
-   * Takes over what a sync leaves as it was: the chains of a Service that nothing leads to any more, but empty, because the kernel needs
-   * a moment until it lets them go; sets that are there already, with their settings; elements that lead where they did.
+   * Carries over the state that a sync leaves unchanged: unreferenced Service chains (emptied, because the kernel cannot delete them
+   * immediately), existing sets with their settings, and elements whose target is the same.
    */
   follow(before: NftTable): void {
     for (const [name, { about }] of before.chains) if (!this.chains.has(name)) this.chain(name, about);

@@ -1,5 +1,5 @@
-// The rules of kube-proxy in its mode nftables (models pkg/proxy/nftables/proxier.go): maps lead from an address and port straight to the
-// chain of the Service, however many there are.
+// kube-proxy's rules in nftables mode (models pkg/proxy/nftables/proxier.go). Maps dispatch an address and port directly to the Service's
+// chain, regardless of the number of Services.
 import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK } from './iptables-save.ts';
@@ -11,7 +11,7 @@ const NAME_MAX = 240;
 const MASQUERADE = `mark set mark or ${MARK}`;
 const FROM_NODE = 'fib saddr type local';
 
-/** `before`: what was there when this was written. */
+/** `before` is the table from the previous sync. */
 export function nftablesRules(ports: readonly ProxyPort[], node: ProxyNode, before?: NftTable): NftTable {
   const ip = node.family === 'IPv6' ? 'ip6' : 'ip';
   const table = new NftTable(ip);
@@ -32,7 +32,7 @@ const HOOKS = [
   ['nat-postrouting', 'nat', 'postrouting', 100, ['jump masquerading']],
 ] as const;
 
-/** What is there without any Service. */
+/** Adds the chains and sets that exist without any Service. */
 function addBase(table: NftTable, { family, address, podCidr, serviceCidr }: ProxyNode, ip: string): void {
   const type = family === 'IPv6' ? 'ipv6_addr' : 'ipv4_addr';
   const destination = `${ip} daddr . meta l4proto . th dport vmap`;
@@ -87,7 +87,7 @@ function addBase(table: NftTable, { family, address, podCidr, serviceCidr }: Pro
   );
 }
 
-/** Begins with a digest, so that a name which had to be cut is still one of its own. */
+/** Prefixes a hash, so that a truncated name stays unique. */
 function named(text: string): string {
   const name = `${digest(text, 8)}-${text}`;
   return name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 3)}...` : name;
@@ -186,7 +186,7 @@ class PortChains {
     return named(`${this.name}__${address.replaceAll(':', '.')}/${port}`);
   }
 
-  /** One rule for any number of endpoints; only those with clients that stay have chains of their own. */
+  /** Writes one rule for all endpoints. Endpoints get their own chains only with session affinity. */
   private choose(chain: string, targets: readonly Target[]): void {
     const {
       port: { protocol, affinitySeconds },

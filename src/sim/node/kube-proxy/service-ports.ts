@@ -1,18 +1,18 @@
-// What kube-proxy knows of each port of a Service, whichever way it writes its rules (models pkg/proxy: serviceport.go,
-// servicechangetracker.go and topology.go).
+// kube-proxy's view of each Service port, shared by all proxy modes (models pkg/proxy: serviceport.go, servicechangetracker.go and
+// topology.go).
 import { sha256 } from '../../../base/sha256.ts';
 import type { EndpointSlice, Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
 import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
 import type { From, Target, Usable } from '../../net/endpoints.ts';
 
-/** What a kube-proxy is told about its node and the cluster; it writes the rules of one family. */
+/** kube-proxy's node and cluster configuration for one IP family. */
 export interface ProxyNode extends From {
   readonly family: 'IPv4' | 'IPv6';
   readonly address: string;
-  /** Of the pods of all nodes. */
+  /** The cluster-wide pod CIDR. */
   readonly podCidr: string;
-  /** Where addresses of Services come from; several stand with commas between them. */
+  /** The Service CIDRs, separated by commas. */
   readonly serviceCidr: string;
 }
 export interface ProxySource {
@@ -20,14 +20,14 @@ export interface ProxySource {
   readonly slices: readonly EndpointSlice[];
 }
 
-/** Connections of one kind, from inside the cluster or from outside: which endpoints are theirs, and what happens to them. */
+/** The endpoint policy and verdict for internal or external traffic. */
 export interface Traffic {
   readonly policy: 'cluster' | 'local';
   readonly verdict: 'accept' | 'drop' | 'reject';
 }
 
 export interface ProxyPort extends Usable {
-  /** `namespace/name:port`, as comments have it. */
+  /** `namespace/name:port`, as in rule comments. */
   readonly id: string;
   readonly namespace: string;
   readonly service: string;
@@ -37,21 +37,21 @@ export interface ProxyPort extends Usable {
   readonly clusterIp: string;
   readonly externalIps: readonly string[];
   readonly loadBalancerIps: readonly string[];
-  /** Who may use the load balancer's addresses; empty: everybody. */
+  /** Sources allowed to use the load balancer's addresses. Empty allows all. */
   readonly sourceRanges: readonly string[];
   /** 0: none. */
   readonly nodePort: number;
   readonly healthCheckNodePort: number;
-  /** How long a client stays with its endpoint; 0: it does not. */
+  /** Session affinity timeout, or 0 for no affinity. */
   readonly affinitySeconds: number;
   readonly isAccessible: boolean;
   readonly internal: Traffic;
   readonly external: Traffic;
-  /** Those that any rule on this node leads to. */
+  /** The endpoints that any rule on this node refers to. */
   readonly reachable: readonly Target[];
 }
 
-/** In the order of their ids, with the Services that have no address left out. */
+/** Returns the Service ports sorted by ID, skipping Services without a cluster IP. */
 export function proxyPorts({ services, slices }: ProxySource, node: ProxyNode): readonly ProxyPort[] {
   const known = new Map<string, EndpointSlice[]>();
   for (const slice of slices.filter(({ addressType }) => addressType === node.family)) {
@@ -73,7 +73,7 @@ export function proxyPorts({ services, slices }: ProxySource, node: ProxyNode): 
     .sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
-/** '' where the Service has no address of the family, or is only a name. */
+/** Returns '' if the Service has no address in this family or is an ExternalName. */
 function clusterIpOf(
   { type, clusterIP = '', clusterIPs = [clusterIP], ipFamilies = [familyOf(clusterIP)] }: ServiceSpec,
   family: ProxyNode['family'],
@@ -136,7 +136,7 @@ function proxyPort(
   };
 }
 
-/** A range that holds every address is no restriction, whatever stands beside it. */
+/** A range that covers all addresses removes the restriction, whatever other ranges are listed. */
 function rangesOf(texts: readonly string[], family: string): readonly string[] {
   const ranges = texts
     .map((text) => parseCidr(text.trim()))
@@ -147,13 +147,16 @@ function rangesOf(texts: readonly string[], family: string): readonly string[] {
 
 const BASE_32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** The beginning of a text's digest, of which the names of chains are made: base 32, so five bits a letter. */
+/** Returns a base32 prefix of the text's hash, for chain names. */
 export function digest(text: string, length: number): string {
   const bits = [...sha256(text)].map((byte) => byte.toString(2).padStart(8, '0')).join('');
   return Array.from({ length }, (_, i) => BASE_32[Number.parseInt(bits.slice(i * 5, i * 5 + 5), 2)]).join('');
 }
 
-/** A node that may use a load balancer's addresses reaches them without leaving: its packets come back with such an address as their source. */
+/**
+ * If the node is in the source ranges, its own traffic to the load balancer loops back locally with the load balancer's address as the
+ * source. Returns those addresses.
+ */
 export function loopedBack({ sourceRanges, loadBalancerIps }: ProxyPort, { address }: ProxyNode): readonly string[] {
   const ip = parseIp(address);
   return ip && sourceRanges.some((range) => cidrContains(range, ip, ip.bytes.length * 8)) ? loadBalancerIps : [];

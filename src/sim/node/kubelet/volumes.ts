@@ -1,7 +1,7 @@
-// The volume manager: a pod's volumes are set up before its sandbox and taken down after it. emptyDir, hostPath,
-// downwardAPI and the token of the service account need nothing; configMap and secret need their objects; a claim needs
-// its volume bound, attached by the attach-detach controller (if the driver wants that), staged once for the node and
-// published for the pod. The real reconciler looks every 100 ms; here it works when something has changed.
+// The volume manager sets up a pod's volumes before its sandbox and tears them down after it. emptyDir, hostPath, downwardAPI and the
+// service account token have no dependencies. configMap and secret need their objects. A claim's volume must be bound, attached by the
+// attach-detach controller (if the driver requires it), staged once per node and published per pod. The real reconciler polls every 100 ms.
+// This one runs on changes.
 import { extend } from '../../../base/extend.ts';
 import { mapped } from '../../../base/mapped.ts';
 import type {
@@ -21,10 +21,10 @@ import { fetchObject, forgetObject } from './objects.ts';
 import type { FindPathResponse } from '../../wire/cri.ts';
 import type { Call, KubeletState, PodTimer, PodWorker, VolumeView } from './state.ts';
 
-/** Until the reconciler's next round and the mounts themselves. */
+/** Delay until the reconciler's next pass, plus the time to mount. */
 const MOUNT_US = 60_000;
 const MOUNT_JITTER_US = 80_000;
-/** exponentialbackoff of a volume that fails. */
+/** Exponential back-off for a failing volume. */
 const RETRY_INITIAL_US = 500_000;
 const RETRY_MAX_US = 122_000_000;
 
@@ -60,7 +60,7 @@ export function areMounted(worker: Readonly<PodWorker>): boolean {
   return worker.volumes.every((volume) => volume.phase === 'mounted');
 }
 
-/** Has the reconciler look at the pod's volumes soon. */
+/** Schedules a reconciler pass for the pod's volumes. */
 export function mountSoon(worker: PodWorker, ctx: Context): void {
   if (worker.mountTimer !== 0) return;
   const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'mount', view: 0 };
@@ -76,12 +76,12 @@ type Preparation =
   | { readonly kind: 'csi'; readonly view: Partial<VolumeView> };
 const READY: Preparation = { kind: 'ready' };
 const WAITING: Preparation = { kind: 'waiting' };
-/** The API still has these, the kubelet no longer does. */
+/** Volume types that remain in the API but that the kubelet no longer supports. */
 const REMOVED_PLUGINS = ['cephfs', 'flocker', 'glusterfs', 'photonPersistentDisk', 'quobyte', 'rbd', 'scaleIO', 'storageos'] as const;
 
 /**
- * Sets up what can be set up. Returns what kept a claim from being processed at all: the sync fails with it, while
- * other failures are retried by themselves.
+ * Mounts the volumes that are ready. Returns an error if a claim could not be processed at all, which fails the sync. Other failures are
+ * retried separately.
  */
 export function mountPending(state: KubeletState, worker: PodWorker, ctx: Context): string | undefined {
   let failed = false;
@@ -115,7 +115,7 @@ export function mountPending(state: KubeletState, worker: PodWorker, ctx: Contex
   return unprocessed === undefined ? undefined : unmountedMessage(worker, unprocessed);
 }
 
-/** The machine has told what it has at the path of a volume. */
+/** Handles the result of looking up a volume's path on the node. */
 export function pathFound(state: KubeletState, worker: PodWorker, { detail: name }: Call, { found }: FindPathResponse, ctx: Context): void {
   const hostPath = worker.pod.spec?.volumes?.find((volume) => volume.name === name)?.hostPath;
   const local = worker.volumes.find((volume) => volume.name === name);
@@ -190,7 +190,7 @@ function fromObject(
   };
 }
 
-/** The root certificates that the API server's clients trust come with every cluster. */
+/** The ConfigMap with the API server's root CA, which every cluster has. */
 const ROOT_CA = 'kube-root-ca.crt';
 
 function fromProjections(state: KubeletState, worker: PodWorker, sources: readonly VolumeProjection[], ctx: Context): Preparation {
@@ -235,7 +235,7 @@ function fromClaim(state: KubeletState, worker: PodWorker, claimName: string, re
   return fromVolume(state, worker, volume.object as PersistentVolume, readOnly, ctx);
 }
 
-/** What is not bound yet may be bound a moment later: it is not worth remembering. */
+/** Drops an unbound claim from the cache, because it may be bound at any moment. */
 function forget(state: KubeletState, claimName: string, namespace: string, outcome: Preparation): Preparation {
   forgetObject(state, 'persistentvolumeclaims', namespace, claimName);
   return outcome;

@@ -1,4 +1,4 @@
-// crictl: what the container runtime of a machine has, asked past the kubelet.
+// crictl: queries a node's container runtime directly, bypassing the kubelet.
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { alignCells } from '../../../go/tab-writer.ts';
@@ -20,7 +20,7 @@ const DOWN = `validate service connection: validate CRI v1 runtime API for endpo
 type Command = (args: Args, node: ServicesView, process: ProgramProcess) => number;
 
 export function crictl(given: readonly string[], process: ProgramProcess): number {
-  // Where others have a time to wait, logs have the times of lines.
+  // -t is --timestamps for `logs`, and --timeout with a value for other commands.
   const args = readArgs(given, given.includes('logs') ? 'o' : 'opsnt', VALUED);
   const { node } = process.machine;
   const [name = ''] = args.words;
@@ -43,7 +43,7 @@ function fatal(process: ProgramProcess, message: string): number {
 const shortened = (id: string, args: Args): string => (args.has('', 'no-trunc') ? id : id.slice(0, ID_LENGTH));
 const digestOf = (ref: string): string => ref.slice(ref.indexOf('sha256:') + 'sha256:'.length);
 const matches = (pattern: string | undefined, text: string): boolean => pattern === undefined || new RegExp(pattern).test(text);
-/** CONTAINER_RUNNING is Running, SANDBOX_NOTREADY NotReady. */
+/** Display names of the CRI states. */
 const STATES = {
   CONTAINER_CREATED: 'Created',
   CONTAINER_RUNNING: 'Running',
@@ -52,7 +52,7 @@ const STATES = {
   SANDBOX_NOTREADY: 'NotReady',
 };
 
-/** The newest first, and with `-n 3` or `-l` only so many. */
+/** Sorts newest first, and applies the limit of `-n` or `-l`. */
 function newest<T extends RuntimeContainer | RuntimeSandbox>(all: readonly T[], args: Args): readonly T[] {
   const count = args.has('l', 'latest') ? 1 : Number(args.value('n', 'last') ?? 0) || Infinity;
   return all.toSorted((a, b) => b.createdUnixUs - a.createdUnixUs).slice(0, count);
@@ -154,7 +154,7 @@ function sizeOf(bytes: number): string {
   return `${Number(size.toPrecision(3))}${['B', 'kB', 'MB', 'GB'][unit] ?? ''}`;
 }
 
-/** As Docker's programs say it: in one unit, and in words where that is one. */
+/** Formats an age as Docker does: a single unit, spelled out when the count is one. */
 function agoOf({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string {
   const seconds = Math.floor((startedUnixUs + nowUs - unixUs) / 1_000_000);
   const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600 + 0.5)];
@@ -167,7 +167,7 @@ function agoOf({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string
 
 // ---- one container ----
 
-/** The beginning of an id is enough. Whoever names none, or one that is not there, is told so. */
+/** Finds a container by ID prefix. Prints an error if the ID is empty or unknown. */
 function containerIn(args: Args, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
   const word = args.words[at] ?? '';
   const found = word === '' ? undefined : containers.find(({ id }) => id.startsWith(word));
@@ -225,12 +225,12 @@ const inspect: Command = (args, node, process) => {
   return 0;
 };
 
-// ---- what changes something ----
+// ---- mutating commands ----
 
 type Request = Extract<Order, { readonly to: 'containerd' }>['request'];
 const call = (process: ProgramProcess, request: Request): Dialled | undefined => give(process, { to: 'containerd', request });
 
-/** Does the same with each that is named, and says its name as it was typed. */
+/** Runs an action on each argument and prints the argument as it was typed. */
 function withEach(
   args: Args,
   node: ServicesView,

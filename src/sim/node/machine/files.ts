@@ -1,4 +1,4 @@
-// The files of a machine that people look for: those of its system, and what kubeadm and the packages of Kubernetes leave on a node.
+// The node files that users look for: system files, and those installed by kubeadm and the Kubernetes packages.
 import { clusterDnsOf, internalIpOf } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import { MACHINE_DNS } from '../etc-files.ts';
@@ -9,7 +9,7 @@ import type { FileEvent } from '../../wire/files.ts';
 /** staticPodPath, as kubeadm configures it. */
 export const STATIC_PODS = 'etc/kubernetes/manifests';
 export const CRI_SOCKET = '/run/containerd/containerd.sock';
-/** What every call to containerd ends with while it is stopped. */
+/** The error for every call to containerd while it is stopped. */
 export const CRI_DOWN = `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${CRI_SOCKET}: connect: no such file or directory"`;
 
 const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 13 (trixie)"
@@ -69,7 +69,7 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-/** As kubeadm writes it, without what stands there only to say that the default counts. */
+/** The config as kubeadm writes it, minus the fields that only select the default. */
 const kubeletConfig = (clusterDns: string): string => `apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -95,7 +95,7 @@ staticPodPath: /${STATIC_PODS}
 
 const known = new WeakMap<NodeArgs, readonly FileEvent[]>();
 
-/** What stands in the volume HOST before anything happens. */
+/** Returns the initial contents of the HOST volume. */
 export function machineFiles(args: NodeArgs): readonly FileEvent[] {
   let files = known.get(args);
   if (!files) known.set(args, (files = filesOf(args)));

@@ -1,4 +1,4 @@
-// journalctl: what the services of a machine have said.
+// journalctl: prints the logs of a node's services.
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { formatDate, parseTime } from '../../../base/time.ts';
@@ -6,9 +6,9 @@ import type { JournalLine, ProgramProcess } from '../shell/process.ts';
 import { give } from './services.ts';
 
 interface Wanted {
-  /** Of all if there are none. */
+  /** Empty selects all units. */
   readonly units: readonly string[];
-  /** So many of the newest; absent: all. */
+  /** Number of most recent lines to show. Absent shows all. */
   readonly last?: number | undefined;
   readonly sinceUnixUs?: number | undefined;
   readonly untilUnixUs?: number | undefined;
@@ -62,7 +62,7 @@ function countOf(args: Args): number | undefined {
 }
 
 export function journalctl(given: readonly string[], process: ProgramProcess): number {
-  // A number is no must after -n.
+  // The number after -n is optional.
   const words = given.flatMap((word, i) =>
     /^-\w*n$/.test(word) && !/^(?:\d+|all)$/.test(given[i + 1] ?? '') ? [`${word}${LAST_LINES}`] : [word],
   );
@@ -79,12 +79,12 @@ export function journalctl(given: readonly string[], process: ProgramProcess): n
     last: countOf(args),
     sinceUnixUs: since === undefined ? (args.has('b', 'boot') ? process.machine.bootUnixUs : undefined) : timeOf(since, nowUnixUs),
     untilUnixUs: until === undefined ? undefined : timeOf(until, nowUnixUs),
-    // Without a capital letter the case does not matter.
+    // A pattern with no capital letter is case-insensitive.
     pattern: grep === undefined ? undefined : new RegExp(grep, /[A-Z]/.test(grep) ? '' : 'i'),
     isReversed: args.has('r', 'reverse'),
     isBare: args.value('o', 'output') === 'cat',
   };
-  // Whatever services print counts as information, also where they call it an error.
+  // Service output is always logged at info priority, even error messages.
   const isGrave = /^(?:[0-5]|emerg|alert|crit|err|warn|notice)/.test(args.value('p', 'priority') ?? '');
   const text = isGrave ? '' : linesOf(process.machine.node?.journal ?? [], process, wanted);
   if (args.has('f', 'follow')) return follow(text, wanted, process);

@@ -1,4 +1,4 @@
-// Programs that a node has and a container has not.
+// Programs that exist on a node but not in a container.
 import type { ProgramProcess } from '../shell/process.ts';
 import { crictl } from './crictl.ts';
 import { journalctl } from './journalctl.ts';

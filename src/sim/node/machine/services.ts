@@ -1,14 +1,14 @@
-// The services of a node that people look after, and what programs of the machine itself find out about them.
+// The node services that administrators manage, as seen by programs on the node.
 import { KUBELET_PID } from '../kubelet/log.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 import type { Dialled, Order } from '../../wire/network.ts';
 import type { ProgramProcess } from '../shell/process.ts';
 
-/** As its package describes it to systemd. */
+/** A service's systemd unit data. */
 export interface Service {
   readonly description: string;
   readonly documentation: string;
-  /** Of the first process after a start of the machine. */
+  /** The PID of its first process after boot. */
   readonly pid: number;
   readonly command: string;
   /** Below /usr/lib/systemd/system. */
@@ -32,7 +32,7 @@ export const SERVICES: Readonly<Record<ServiceName, Service>> = {
   },
 };
 
-/** Gives an order; undefined as long as nothing has come of it, and when it was interrupted. */
+/** Sends a request to a service. Returns undefined while it is pending or if it was interrupted. */
 export function give(process: ProgramProcess, order: Order): Dialled | undefined {
   return process.dial({ host: order.to, protocol: 'TCP', port: 0, asked: undefined, order, timeoutUs: Infinity });
 }

@@ -1,4 +1,4 @@
-// systemctl, as far as people need it for the services of a node.
+// The subset of systemctl needed to manage a node's services.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
@@ -7,7 +7,7 @@ import { SERVICES, give } from './services.ts';
 import type { Order } from '../../wire/network.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 
-/** The exit codes of its own, and of init scripts before it. */
+/** systemctl's exit codes, inherited from init scripts. */
 const NOT_RUNNING = 3;
 const NO_SUCH_UNIT = 4;
 const NOT_INSTALLED = 5;
@@ -25,7 +25,7 @@ const ORDERS: Readonly<Record<string, readonly Verb[]>> = {
   disable: ['disable'],
 };
 
-/** `unit`: with its ending. `service`: undefined if there is none. */
+/** `unit` includes its suffix. `service` is undefined for an unknown unit. */
 interface Named {
   readonly unit: string;
   readonly service: ServiceName | undefined;
@@ -67,7 +67,7 @@ function said(process: ProgramProcess, text: string, code: number): number {
   return code;
 }
 
-// ---- what changes something ----
+// ---- mutating commands ----
 
 function command({ unit, service }: Named, verb: string, orders: readonly Verb[], isNow: boolean, process: ProgramProcess): number {
   const isFile = verb === 'enable' || verb === 'disable';
@@ -84,13 +84,13 @@ function command({ unit, service }: Named, verb: string, orders: readonly Verb[]
   return 0;
 }
 
-/** What is enabled has a link among those that the machine's target wants. */
+/** Reports the symlink in multi-user.target.wants that enable creates and disable removes. */
 function tellLink(unit: string, verb: string, process: ProgramProcess): void {
   const link = `'/etc/systemd/system/multi-user.target.wants/${unit}'`;
   said(process, verb === 'enable' ? `Created symlink ${link} → '${UNITS}/${unit}'.` : `Removed ${link}.`, 0);
 }
 
-// ---- what only looks ----
+// ---- read-only commands ----
 
 const LOOKS: Readonly<Record<string, (unit: Named, process: ProgramProcess, isQuiet: boolean) => number>> = {
   status,

@@ -1,5 +1,5 @@
-// The part of a node's network plugin that carries connections: names, Services and NetworkPolicies, as Cilium and others do it in
-// place of kube-proxy. It begins to watch the cluster when the first process of its node wants to connect to somebody.
+// The part of a node's network plugin that routes connections. It handles names, Services and NetworkPolicies, like Cilium's kube-proxy
+// replacement. It starts watching the cluster at the node's first outgoing connection.
 import { LazyMap } from '../../../base/lazy-map.ts';
 import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -28,10 +28,10 @@ import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 
 const RESOLVE_US = 300;
-/** To the internet and back. */
+/** Round trip to the internet. */
 const FAR_US = 30_000;
 const RESOLV_TIMEOUT_US = 10_000_000;
-/** How it calls itself; what it passes on for containers has their names. */
+/** The plugin's own user agent. Requests relayed for containers use the containers' names. */
 export const NETWORK_PLUGIN = 'network-plugin';
 const IDENTITY: Identity = {
   userAgent: NETWORK_PLUGIN,
@@ -52,46 +52,46 @@ const INFORMERS: readonly InformerSpec[] = [
   { name: 'pods', gvr: PODS, indexers: { address: (object) => addressesOf(object as Pod) } },
 ];
 
-/** Of a balancer only what its connections still have when they come to a node. */
+/** Returns a Service's addresses. A load balancer IP counts only if packets still carry it when they reach a node. */
 function servedAddresses({ spec, status }: Service): readonly string[] {
   const balanced = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) => (ip === undefined || ipMode === 'Proxy' ? [] : [ip]));
   return [...(spec?.clusterIPs ?? []), ...(spec?.externalIPs ?? []), ...balanced];
 }
 
-/** Pods on the host's network have none of their own, and those that have ended had to give theirs back. */
+/** hostNetwork pods have no IP of their own, and terminated pods have released theirs. */
 function addressesOf({ spec, status }: Pod): readonly string[] {
   return spec?.hostNetwork === true || status?.podIP === undefined || status.phase === 'Succeeded' || status.phase === 'Failed'
     ? []
     : [status.podIP];
 }
 
-/** A client waits this long at most. */
+/** Timer for a client's connection timeout. */
 interface DialTimeout {
   readonly type: 'net-timeout';
   readonly id: number;
 }
 export type NetworkMessage = NetDial | NetConnectResponse | DialTimeout | HealthCheck | ClientMessage;
 
-/** Which way a connection took, or why it came to nothing. */
+/** The route that a connection took, or why it failed. */
 export interface RouteExplanation extends Explanation {
   readonly about: 'route';
   readonly host: string;
   readonly actions: readonly Step[];
 }
 
-/** A connection under way. `cause` is the message that asked for it: it may have to wait until the plugin knows the cluster. */
+/** A connection in progress. `cause` is the requesting message, kept because the connection may wait for the informers to sync. */
 interface Open {
   readonly request: NetDial;
   readonly cause: MessageId;
   readonly timer: TimerId;
   readonly route: Route | undefined;
-  /** The name that a DNS server is asked for, and what it has said. */
+  /** The DNS lookup in progress, and its result. */
   readonly lookup?: Lookup | undefined;
   readonly known?: KnownName;
   readonly presentation?: Presentation;
 }
 
-/** What there is to say of the end of a connection but for what came of it. */
+/** Details of a finished connection other than its outcome. */
 interface Ending extends Partial<Pick<Dialled, 'secure' | 'rcode'>> {
   readonly afterUs?: number;
 }
@@ -111,7 +111,7 @@ const originOf = ({ client, pod, namespace, outside }: NetDial): Origin => ({
   isOutside: outside !== undefined,
 });
 
-/** What a process is told when no DNS server has answered. */
+/** Returns the outcome that a process sees when no DNS server responds. */
 const unanswered = ({ protocol }: Dial): Dialled['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
 
 export class NetworkAgent {
@@ -119,7 +119,7 @@ export class NetworkAgent {
   private readonly dns: string;
   readonly client: ApiClient<number>;
   private readonly open: LazyMap<number, Open>;
-  /** Balancers that wait to be told which nodes have pods. */
+  /** Pending load balancer health checks, which ask which nodes have endpoints. */
   private checks: (HealthCheck & { readonly from: ActorId })[] = [];
   private nextId = 1;
 
@@ -158,7 +158,7 @@ export class NetworkAgent {
     }
   }
 
-  /** What had to wait until the plugin knows the cluster. */
+  /** Resumes the connections and health checks that were waiting for the informers to sync. */
   private goOn(ctx: Context): void {
     if (!this.client.allSynced) return;
     for (const [id, { route, lookup }] of this.open) if (!route && !lookup) this.route(id, ctx);
@@ -260,7 +260,7 @@ export class NetworkAgent {
   private onConnected({ requestId: id, outcome, text, secure, answer }: NetConnectResponse, ctx: Context): void {
     const lookup = this.open.get(id)?.lookup;
     if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure });
-    // Who is refused by a DNS server waits all the same: another may stand behind its address a little later.
+    // A refused DNS query still waits for its timeout, because another server may come up behind the address.
     else if (answer && lookup?.names[0] === answer.question) this.onAnswer(id, lookup, answer, ctx);
   }
 
@@ -271,9 +271,9 @@ export class NetworkAgent {
     this.ask(id, afterSilence(lookup), ctx);
   }
 
-  // ---- names that a DNS server knows ----
+  // ---- DNS lookups ----
 
-  /** Asks for the next name: the question goes the way of any connection. */
+  /** Queries the next candidate name. The query is routed like any other connection. */
   private ask(id: number, lookup: Lookup, ctx: Context): void {
     const open = this.open.get(id);
     if (!open) return;

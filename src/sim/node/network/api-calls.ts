@@ -1,4 +1,4 @@
-// Containers that ask the API server: what they send over HTTP as a request of the API, and its answer as it comes over the line.
+// API calls from containers: converts HTTP requests to API requests, and API responses to HTTP text.
 import { parseGoJson } from '../../../go/json.ts';
 import { byResource } from '../../api/kinds/index.ts';
 import { present, presentStatus } from '../../rest/present.ts';
@@ -18,7 +18,7 @@ const readJson: YamlReader = (text) => {
 };
 const writeJson = (value: unknown): string => JSON.stringify(value);
 
-/** Who shows no token is anonymous. */
+/** A request without a token is anonymous. */
 function credentialsOf(asked: HttpAsked): Credentials {
   return { user: '', groups: [], token: headerOf(asked, 'authorization').replace(/^Bearer +/i, '') };
 }
@@ -55,7 +55,7 @@ function overTheLine({ status, headers, body }: HttpResponse, asked: HttpAsked, 
   return writeHttp({ status, type: String(headers['content-type'] ?? 'text/plain'), body }, asked, '', unixUs);
 }
 
-/** What a server of TLS says to who begins without. */
+/** Returns a TLS server's response to a plain HTTP request. */
 export function notTls(asked: HttpAsked, unixUs: number): string {
   return writeHttp(
     { status: 400, type: 'text/plain; charset=utf-8', body: 'Client sent an HTTP request to an HTTPS server.\n' },

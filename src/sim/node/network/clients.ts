@@ -1,4 +1,4 @@
-// Programs in containers that ask others: what they send, and what they print of the answer and of there being none.
+// Network clients in containers: their requests, and their output on success and failure.
 import { byteLength } from '../../../base/base64.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { HttpAsked } from '../../wire/http.ts';
@@ -15,7 +15,7 @@ type Client = (args: readonly string[], process: ClientProcess) => number | unde
 const UNTRUSTED =
   'SSL certificate problem: unable to get local issuer certificate\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the webpage mentioned above.';
 
-/** What comes of a connection; undefined as long as nobody knows. */
+/** Returns the result of a TCP connection, or undefined while it is pending. */
 function connect(process: ClientProcess, host: string, port: number, seconds = 0): Dialled | undefined {
   return reach(process, { host, protocol: 'TCP', port, asked: undefined, timeoutUs: seconds * 1_000_000 || SYN_TIMEOUT_US });
 }
@@ -87,12 +87,12 @@ const CURL_VALUES = [
   'url',
 ];
 
-/** `--resolve HOST:PORT:ADDRESS` knows a name before any server is asked. */
+/** `--resolve HOST:PORT:ADDRESS` overrides DNS. */
 function resolvedTo({ host, port }: Url, given: readonly string[]): string | undefined {
   return given.map((each) => each.split(':')).find(([name, at]) => name === host && Number(at) === port)?.[2];
 }
 
-/** What --write-out can tell of a transfer, failed ones included; curl has more. */
+/** The supported subset of curl's --write-out variables, also set for failed transfers. */
 interface Transfer {
   readonly exitCode: number;
   readonly problem: string;
@@ -162,13 +162,13 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   return end(0, '', answer);
 }
 
-/** `-` is the output. */
+/** The path `-` means stdout. */
 function deliver(process: ClientProcess, path: string, text: string): void {
   if (path === '-') process.emit(text);
   else if (!path.startsWith('/dev/')) process.files.write(absolute(path, process.folder), text, process.nowUs);
 }
 
-/** busybox's. */
+/** Models busybox wget. */
 function wget(words: readonly string[], process: ClientProcess): number | undefined {
   const args = readArgs(words, 'OTtUPY', ['timeout', 'tries', 'header', 'post-data', 'user-agent', 'output-document']);
   const url = readUrl(args.words[0] ?? '');
@@ -221,7 +221,7 @@ function getent([database = '', host = '']: readonly string[], process: ClientPr
   return 0;
 }
 
-/** busybox's, and nmap's ncat. */
+/** Models busybox nc and nmap's ncat. */
 function nc(words: readonly string[], process: ClientProcess): number | undefined {
   const args = readArgs(words, 'wpiec', []);
   if (args.has('l', 'listen')) {
@@ -238,14 +238,14 @@ function nc(words: readonly string[], process: ClientProcess): number | undefine
   return outcome === 'answered' ? 0 : 1;
 }
 
-/** With one -v it keeps refusals to itself. */
+/** With a single -v, nc prints nothing for a refused connection. */
 const NC_SAYS = {
   answered: (place: string): string => `${place} open\n`,
   refused: (): string => '',
   timeout: (place: string): string => `nc: ${place}: Operation timed out\n`,
 };
 
-/** A client that asks whether its server is there: `say` is what it prints of that. */
+/** Builds a client that checks whether its server is reachable. `say` formats the result. */
 function pings(port: number, failure: number, say: (ok: boolean, host: string) => string): Client {
   return (words, process) => {
     const args = readArgs(words, 'hpUudPt', ['host', 'port', 'user', 'username', 'dbname', 'password']);

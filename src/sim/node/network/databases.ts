@@ -1,5 +1,4 @@
-// The clients of databases, as far as people use them to look whether something is there: redis-cli with a small store, mysql
-// without tables, and Cassandra's nodetool.
+// Minimal database clients for connectivity checks: redis-cli with a small store, mysql without tables, and Cassandra's nodetool.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { absolute } from '../shell/files.ts';
@@ -7,10 +6,10 @@ import { globOf } from '../../../shell/globs.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, because, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 
-/** Somebody sits there: what is printed is made for people. */
+/** Whether the session is interactive, so that output is formatted for humans. */
 const isTerminal = ({ environment }: ClientProcess): boolean => environment.has('TERM');
 
-/** Whether the server answers; undefined as long as nobody knows. */
+/** Returns '' if the server responds, an error message if not, or undefined while pending. */
 function isThere(process: ClientProcess, host: string, port: number): string | undefined {
   if (LOOPBACK.test(host) && process.answers) return '';
   const dialled = reach(process, { host, protocol: 'TCP', port, asked: undefined, timeoutUs: SYN_TIMEOUT_US });
@@ -18,7 +17,7 @@ function isThere(process: ClientProcess, host: string, port: number): string | u
   return (dialled.outcome === 'unresolved' ? 'Name or service not known' : 'Connection refused') + because(dialled);
 }
 
-/** Asks for one command after the other until there are no more, or one says that it was the last. */
+/** Reads commands at a prompt until input ends or a command quits. */
 function talk(process: ClientProcess, prompt: string, answer: (line: string) => boolean): void {
   for (;;) {
     if (isTerminal(process)) process.emit(prompt);
@@ -31,7 +30,7 @@ function talk(process: ClientProcess, prompt: string, answer: (line: string) => 
 // ---- Redis ----
 
 type Value = string | readonly string[];
-/** What a command answers: a status, a text, a number, a list, or nothing at all. */
+/** A Redis reply: status, error, string, integer, list or nil. */
 type Reply = { readonly status: string } | { readonly error: string } | string | number | readonly string[] | undefined;
 
 /** Kept in the server's folder for data, so that a volume there outlives the pod. */
@@ -45,7 +44,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 };
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, kb: 1024, m: 1_000_000, mb: 1_048_576, g: 1e9, gb: 1_073_741_824 };
 
-/** What the server has read when it started: files that have changed since make no difference. */
+/** Returns the configuration that the server read at startup. Later file changes have no effect. */
 function configured(process: ClientProcess): Readonly<Record<string, string>> {
   const [, path] = /redis-server\s+(\/\S+)/.exec(process.machine.processes.map(({ command }) => command).join('\n')) ?? [];
   const lines = (path === undefined ? undefined : process.files.contentOf(path, 0))?.split('\n') ?? [];
@@ -195,7 +194,7 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
   return failures > 0 && !isTerminal(process) ? 1 : 0;
 }
 
-/** What tells a server how to work: it does. */
+/** Administrative statements, which succeed without output. */
 const ORDERS = /^(?:alter user|change|create user|flush|grant|reset|set|start|stop)\b/i;
 
 function tell(statement: string, process: ClientProcess): boolean {
@@ -217,7 +216,7 @@ function tell(statement: string, process: ClientProcess): boolean {
   return true;
 }
 
-/** Unpacks the copy of a server's data that comes from another one, with a note of where in its log that was. */
+/** Unpacks a backup streamed from another server, along with its binlog position. */
 export function xbstream(words: readonly string[], process: ClientProcess): number {
   const folder = absolute(readArgs(words, 'C', ['directory']).value('C', 'directory') ?? '.', process.folder);
   for (const [name, text] of [
@@ -230,7 +229,7 @@ export function xbstream(words: readonly string[], process: ClientProcess): numb
 
 // ---- ZooKeeper ----
 
-/** The script of the image `kubernetes-zookeeper`: which server of how many this is follows from its name. */
+/** The start script of the `kubernetes-zookeeper` image. It derives the server's ID from the hostname. */
 export function startZookeeper(words: readonly string[], process: ClientProcess): number {
   const flags = new Map(words.map((word) => word.replace(/^--/, '').split(/=(.*)/s) as [string, string]));
   const of = (name: string, otherwise: string): string => flags.get(name) ?? otherwise;
@@ -258,7 +257,7 @@ export function startZookeeper(words: readonly string[], process: ClientProcess)
 
 // ---- Cassandra ----
 
-/** The ring is who stands behind the name of the seeds' Service. */
+/** The ring consists of the addresses behind the seed Service's name. */
 export function nodetool([command = '']: readonly string[], process: ClientProcess): number {
   if (command !== 'status') return 0;
   const { environment } = process;

@@ -1,4 +1,4 @@
-// busybox's nslookup: since 1.29 it asks the server itself, before that it left everything to the C library and printed less.
+// busybox nslookup. Since 1.29 it queries the server directly. Earlier versions use the libc resolver and print less.
 import type { Dialled, Resolver } from '../../wire/network.ts';
 import { isAddress, reverseName } from '../../net/names.ts';
 import { because } from './reach.ts';
@@ -7,19 +7,19 @@ import { readResolver } from '../../net/resolver.ts';
 
 const TIMEOUT_US = 10_000_000;
 const FAILED = 1;
-/** Everybody is caught by this once. */
+/** Hint for a common pitfall. */
 const WHOLE_NAME = ' (busybox treats a name with a dot as fully qualified, and Wheelhouse resolves no names outside the cluster)';
-/** Images that have it; the others have that of bind, which prints all but the same. */
+/** Images with busybox nslookup. The others have BIND's, whose output is nearly the same. */
 const BUSYBOX = /busybox|alpine|\/curl\b/;
 
-/** That of the Kubernetes project has been the same for years, whatever newer ones are called. */
+/** Versions before 1.29. The Kubernetes project's busybox image has not been updated in years, even under `latest`. */
 const OLD_BUSYBOX = /\bbusybox:1\.(?:\d|1\d|2[0-8])(?:\.|-|$)|(?:k8s\.io|k8s\.gcr\.io|google[-_]containers)\/busybox(?::latest)?$/;
 
 function ask(process: ClientProcess, host: string, server: string | undefined): Dialled | undefined {
   return process.dial({ host, protocol: 'DNS', port: 0, asked: undefined, timeoutUs: TIMEOUT_US, ...(server !== undefined && { server }) });
 }
 
-/** Of an address, its name; undefined while nobody knows. */
+/** Does a reverse lookup. Returns undefined while pending. */
 const askBack = (process: ClientProcess, address: string, server: string | undefined): Dialled | undefined =>
   ask(process, `${reverseName(address)}.`, server);
 
@@ -44,14 +44,14 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   const why = isBusybox && answers[0]?.missing ? WHOLE_NAME : because(answers[0] as Dialled);
   const texts = answers.map((answer, i) => textOf(answer, (names[i] ?? '').replace(/\.$/, ''), isAddress(host), why));
   process.emit(texts.join(''));
-  // It asks for addresses of IPv6 as well, and shows an answer without any as an empty line.
+  // It also queries AAAA records, and prints a blank line for an empty answer.
   if (isBusybox && !isAddress(host)) process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
   return answers.every(({ outcome }) => outcome === 'answered') ? 0 : FAILED;
 }
 
 /**
- * busybox takes the search domains for names without a dot only, and then asks for all of them: so `web.default` is not found,
- * and of `web` one reads where it is and where it is not.
+ * busybox applies the search domains only to names without a dot, and then queries all of them. So `web.default` is not found, and `web`
+ * prints both hits and misses.
  */
 function questionsFor(host: string, process: ClientProcess): readonly string[] {
   const { searches } = resolverOf(process);
@@ -66,7 +66,7 @@ function textOf({ outcome, name, addresses, rcode = 'NXDOMAIN' }: Dialled, asked
 
 const resolverOf = (process: ClientProcess): Resolver => readResolver(process.files.contentOf('/etc/resolv.conf', process.nowUs) ?? '');
 
-/** It prints the name of each address, the server's own first. */
+/** Old nslookup prints the reverse name of each address, starting with the server's. */
 function before129(host: string, given: string | undefined, process: ClientProcess): number | undefined {
   const [server = ''] = given === undefined ? resolverOf(process).servers : [given];
   const print = (title: string, name: string, addresses: readonly string[]): boolean => {

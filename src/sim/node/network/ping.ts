@@ -1,4 +1,4 @@
-// busybox's ping: an echo a second, until it is stopped or has sent as many as it should.
+// busybox ping: one echo request per second, until interrupted or the count is reached.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { because, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';

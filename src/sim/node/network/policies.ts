@@ -10,14 +10,14 @@ import { matchesLabelSelector } from '../../api/selectors.ts';
 import type { Labels } from '../../api/selectors.ts';
 import { containsAddress } from '../../net/addresses.ts';
 
-/** One end of a connection; without a namespace it is no pod. */
+/** One end of a connection. It has a namespace only if it is a pod. */
 export interface End {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Labels;
   readonly namespaceLabels: Labels;
   readonly address: string;
-  /** Numbers of the ports that its containers name. */
+  /** Named container ports. */
   readonly ports: ReadonlyMap<string, number>;
 }
 export interface Contact {
@@ -25,7 +25,7 @@ export interface Contact {
   readonly protocol: 'TCP' | 'UDP' | 'ICMP';
 }
 
-/** The policies that keep a connection from being made: those that hold for an end and do not allow it. Empty: it may be made. */
+/** Returns the policies that select either end and do not allow the connection. Empty means allowed. */
 export function deniedBy(policies: readonly NetworkPolicy[], from: End, to: End, target: Contact): readonly string[] {
   const egress = refusals(policies, from, 'Egress', ({ spec }) =>
     (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target)),
@@ -35,7 +35,7 @@ export function deniedBy(policies: readonly NetworkPolicy[], from: End, to: End,
     : refusals(policies, to, 'Ingress', ({ spec }) => (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)));
 }
 
-/** Nobody is isolated whom no policy selects; one policy that allows is enough. */
+/** A pod that no policy selects is not isolated. One allowing policy is enough. */
 function refusals(
   policies: readonly NetworkPolicy[],
   end: End,

@@ -2,7 +2,7 @@
 import type { Connections, ToolProcess } from '../shell/process.ts';
 import type { Dial, Dialled } from '../../wire/network.ts';
 export type ClientProcess = ToolProcess & Connections;
-/** Linux gives a connection up after six times without an answer. */
+/** Linux gives up connecting after six unanswered SYN retries. */
 export const SYN_TIMEOUT_US = 131_000_000;
 export const LOOPBACK = /^(?:localhost|127\.\d+\.\d+\.\d+)$/;
 
@@ -21,7 +21,7 @@ export function reach(process: ClientProcess, dial: Dial): Dialled | undefined {
   };
 }
 
-/** The file is asked before any server. */
+/** /etc/hosts is consulted before DNS. */
 function inHostsFile({ files, nowUs }: ClientProcess, host: string): string | undefined {
   return files
     .contentOf('/etc/hosts', nowUs)
@@ -30,7 +30,7 @@ function inHostsFile({ files, nowUs }: ClientProcess, host: string): string | un
     .find(([address = '', ...names]) => names.includes(host) && !address.includes(':'))?.[0];
 }
 
-/** Somebody who knows that it works elsewhere is told why it does not here. */
+/** Formats a note on why something that works in a real cluster fails in the simulator. */
 export function because({ missing }: Dialled): string {
   return missing === '' ? '' : ` (${missing})`;
 }

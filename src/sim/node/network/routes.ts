@@ -11,35 +11,35 @@ import type { Contact, End } from './policies.ts';
 import { LOOPBACK } from './reach.ts';
 import { NO_INTERNET, elsewhere, siteAt, siteNamed } from '../../net/sites.ts';
 
-/** What a network plugin knows of the cluster. */
+/** The network plugin's view of the cluster. */
 export interface NetworkSource extends NameSource {
-  /** Its own. */
+  /** The plugin's own node. */
   readonly node: string;
-  /** Of the DNS server. */
+  /** The cluster DNS address. */
   readonly dns: string;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
-  /** `pod` is its `namespace/name` if that is known: the cluster hears of an address only after the first processes run. */
+  /** `pod` is `namespace/name` if known. It is needed because a pod's IP reaches the API only after its processes have started. */
   end(address: string, pod?: string): End;
 }
 
-/** Who wants to connect: a process of a pod, or somebody outside of the cluster. */
+/** The source of a connection: a process in a pod, or a client outside the cluster. */
 export interface Origin {
   readonly address: string;
-  /** Its name, '' outside of pods. */
+  /** The pod's name, or '' if the source is not a pod. */
   readonly pod: string;
-  /** The pod's: short names are looked up there first. */
+  /** The pod's namespace, searched first for short names. */
   readonly namespace: string;
   readonly isOutside: boolean;
 }
 
-/** A step of the way: a code, and what it is about. */
+/** One step of a route: a code and its parameters. */
 export interface Step {
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
-/** `lost`: nobody answers, and the client waits until it gives up. `named`: no more than the name was asked for. */
+/** `lost`: packets are dropped and the client times out. `named`: only name resolution was requested. */
 export type Way =
   | { readonly to: 'process'; readonly node: string; readonly address: string; readonly port: number; readonly client: string }
   | { readonly to: 'apiserver' | 'site' | 'named' | 'refused' | 'lost' | 'unresolved' };
@@ -52,23 +52,23 @@ export interface Route {
 }
 const PRIVATE = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
-/** Where no DNS server is installed, policies still see its pods as they are elsewhere. */
+/** Stands in for the DNS pods when none are installed, so that policies match the usual labels. */
 const DNS_POD: Pick<End, 'namespace' | 'labels' | 'namespaceLabels'> = {
   namespace: 'kube-system',
   labels: { 'k8s-app': 'kube-dns' },
   namespaceLabels: { 'kubernetes.io/metadata.name': 'kube-system' },
 };
 
-/** Where a connection is to go. UDP: the question for a name. */
+/** A connection's destination. UDP is used for DNS queries. */
 export interface Aim extends Pick<Dial, 'host' | 'port'> {
   readonly protocol: Dial['protocol'] | 'UDP';
 }
-/** What a DNS server has said of the name, and how it came to be asked. */
+/** A DNS server's answer, and the steps that led to it. */
 export interface KnownName extends Pick<Route, 'name' | 'addresses' | 'steps'> {
   readonly server: string;
 }
 
-/** `pick` chooses one of so many; without `known` the network plugin itself knows the names of the cluster. */
+/** `pick` chooses an index below `count`. Without `known`, the network plugin resolves cluster names itself. */
 export function routeOf(aim: Aim, from: Origin, source: NetworkSource, pick: (count: number) => number, known?: KnownName): Route {
   return new Finder(source, pick, from, known).find(aim);
 }
@@ -124,7 +124,7 @@ class Finder {
     return this.ended({ to: 'process', node, address: end.address, port: end.port, client: this.from.address }, name, [address]);
   }
 
-  /** Private addresses that nobody has take no connections and refuse none. */
+  /** Connections to unassigned private addresses time out instead of being refused. */
   private outside(to: string, name: string, address: string): Route {
     if (this.source.slices('default', 'kubernetes').some(({ endpoints }) => endpoints?.some(({ addresses }) => addresses.includes(to)))) {
       this.say('apiServerFound', { address: to });
@@ -153,7 +153,7 @@ class Finder {
     return policies.length > 0;
   }
 
-  /** What stands behind an address: an endpoint of a Service, or whoever has it; `node` '' is to be found out. */
+  /** Resolves an address to a Service endpoint or to the address's owner. A `node` of '' is determined later. */
   private behind(address: string, port: number, protocol: string): Target | 'refused' | 'lost' {
     const node = this.nodeAt(address);
     const services = node ? this.source.nodePorts() : this.source.servicesAt(address);
@@ -168,7 +168,7 @@ class Finder {
     return 'lost';
   }
 
-  /** The address of a Service is only in the rules for its ports: nobody has it. */
+  /** A Service IP exists only in the rules for its ports, so it does not answer ping. */
   private echoAt(address: string): Target | 'lost' {
     const [service] = this.source.servicesAt(address);
     if (service) this.say('serviceMute', { service: service.metadata.name ?? '' });
@@ -184,14 +184,14 @@ class Finder {
       );
   }
 
-  /** The node that is an address, or that has a pod with it; '' if none has. */
+  /** Returns the node that has this address or whose pod CIDR contains it, or '' if there is none. */
   private nodeWith(address: string): string {
     const node =
       this.nodeAt(address) ?? this.source.nodes().find(({ spec }) => spec?.podCIDR !== undefined && containsAddress(spec.podCIDR, address));
     return node?.metadata.name ?? '';
   }
 
-  /** loadBalancerSourceRanges hold for the balancer's address alone. */
+  /** loadBalancerSourceRanges applies only to the load balancer's address. */
   private isLetIn({ metadata, spec, status }: Service, address: string): boolean {
     const ranges = status?.loadBalancer?.ingress?.some(({ ip }) => ip === address) ? (spec?.loadBalancerSourceRanges ?? []) : [];
     const isLetIn = ranges.length === 0 || ranges.some((range) => containsAddress(range, this.from.address));
@@ -199,7 +199,7 @@ class Finder {
     return isLetIn;
   }
 
-  /** Those outside are bound to this node by traffic policy Local, and else come to the endpoint under the node's own address. */
+  /** With traffic policy Local, external clients reach only this node's endpoints. Otherwise they are masqueraded to the node's address. */
   private fromOutside({ spec }: Service, cluster: readonly Target[], local: readonly Target[]): readonly Target[] {
     if (spec?.externalTrafficPolicy === 'Local') return local;
     const own = this.source.nodes().find(({ metadata }) => metadata.name === this.source.node)?.status?.addresses?.[0]?.address;
@@ -207,7 +207,7 @@ class Finder {
     return cluster;
   }
 
-  /** From a pod, node ports and external addresses lead to endpoints on all nodes, whatever the policy is for those outside. */
+  /** From a pod, node ports and external IPs reach endpoints on all nodes, regardless of externalTrafficPolicy. */
   private endpointOf(service: Service, port: ServicePort, isClusterIp: boolean): Target | 'refused' | 'lost' {
     const {
       metadata: { namespace = '', name: serviceName = '' },

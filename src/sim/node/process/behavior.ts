@@ -1,6 +1,6 @@
-// How a user chooses what a simulated container does. One annotation on the pod, `wheelhouse.dev/behavior`, holds for
-// all its containers but init containers; `wheelhouse.dev/behavior.NAME` for the one of that name. Words are separated
-// by commas, semicolons, spaces or `|`. Unknown words are ignored, as unknown annotations are.
+// Lets a user choose what a simulated container does. The pod annotation `wheelhouse.dev/behavior` applies to all containers except init
+// containers, and `wheelhouse.dev/behavior.NAME` to the named container. Words are separated by commas, semicolons, spaces or `|`. Unknown
+// words are ignored, like unknown annotations.
 import { milliValue, value } from '../../api/quantity.ts';
 
 export const BEHAVIOR_ANNOTATION = 'wheelhouse.dev/behavior';
@@ -8,16 +8,16 @@ export const BEHAVIOR_ANNOTATION = 'wheelhouse.dev/behavior';
 export interface Behavior {
   /** The process ends by itself. */
   readonly exit: { readonly code: number; readonly afterUs: number } | undefined;
-  /** Replaces the image's time until it listens. */
+  /** Overrides the image's delay before it starts listening. */
   readonly readyAfterUs: number | undefined;
-  /** Answers probes with failure for ever. */
+  /** Always fails probes. */
   readonly neverReady: boolean;
-  /** Answers probes with failure from then on. */
+  /** Fails probes from this time on. */
   readonly unhealthyAfterUs: number | undefined;
   /** Bytes at the start, and growth in bytes a second. */
   readonly memoryBytes: number | undefined;
   readonly memoryPerSecond: number;
-  /** Thousandths of a core, all the time. */
+  /** Constant CPU usage in millicores. */
   readonly cpuMilli: number | undefined;
   /** Does not react to SIGTERM. */
   readonly ignoresTerm: boolean;
@@ -32,7 +32,7 @@ export interface BehaviorWord {
   readonly text: string;
 }
 
-/** The words, for the page's help: `text` is a code of its texts. */
+/** The behaviour words, for the UI's help. `text` is an i18n key. */
 export const BEHAVIOR_WORDS: readonly BehaviorWord[] = [
   { code: 'exit', form: 'exit=CODE[@TIME]', example: 'exit=1@5s', text: 'behavior.exit' },
   { code: 'crash', form: 'crash[@TIME]', example: 'crash@2s', text: 'behavior.crash' },
@@ -57,12 +57,12 @@ export const DEFAULT_BEHAVIOR: Behavior = {
   startError: false,
 };
 
-/** SIGSEGV: what a crash ends with. */
+/** The exit code for SIGSEGV. */
 const CRASH_EXIT_CODE = 139;
 const SOON_US = 100_000;
 const UNITS: Readonly<Record<string, number>> = { ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000, d: 86_400_000_000 };
 
-/** `1.5s`, `200ms`, `2m`, `10` (seconds) in microseconds; undefined if it is no time. */
+/** Parses `1.5s`, `200ms`, `2m` or `10` (seconds) to microseconds. Returns undefined for an invalid duration. */
 export function parseDurationUs(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)?$/.exec(text);
   return match ? Math.round(Number(match[1]) * (UNITS[match[2] ?? 's'] as number)) : undefined;
@@ -125,7 +125,7 @@ function withMemory(behavior: Behavior, argument: string): Behavior {
   return { ...behavior, memoryBytes: quantityBytes(argument) ?? behavior.memoryBytes };
 }
 
-/** The text that holds for one container: its own annotation, else the pod's (init containers only have their own). */
+/** Returns a container's own annotation, falling back to the pod's. Init containers have no fallback. */
 export function behaviorOf(annotations: { readonly [key: string]: string } | undefined, container: string, isInit: boolean): string {
   if (!annotations) return '';
   return annotations[`${BEHAVIOR_ANNOTATION}.${container}`] ?? (isInit ? '' : annotations[BEHAVIOR_ANNOTATION]) ?? '';

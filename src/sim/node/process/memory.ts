@@ -1,19 +1,19 @@
-// How much memory a process holds as time goes by: steps, of which each adds to those before it.
+// A process's memory usage over time, as a list of cumulative steps.
 
 /** Times count from the start of the process. */
 export interface MemoryStep {
   readonly fromUs: number;
   readonly bytes: number;
-  /** What comes to that each second from then on. */
+  /** Growth in bytes per second from `fromUs` on. */
   readonly perSecond: number;
 }
 
 interface WithMemory {
-  /** In the order of their beginning. */
+  /** Sorted by start time. */
   readonly memory: readonly MemoryStep[];
 }
 
-/** A process that gets too much at once is ended after this time. */
+/** Delay before the OOM kill of a process whose single allocation exceeds the limit. */
 const TOO_MUCH_AT_ONCE_US = 50_000;
 
 /** Bytes in use `sinceUs` after the start. */
@@ -24,7 +24,7 @@ export function memoryAt({ memory }: WithMemory, sinceUs: number): number {
   return sum;
 }
 
-/** How many bytes more it will have each second, until the next step. */
+/** Returns the growth in bytes per second until the next step. */
 export function growthAt({ memory }: WithMemory, sinceUs: number): number {
   let sum = 0;
   for (const { fromUs, perSecond } of memory) if (fromUs <= sinceUs) sum += perSecond;
@@ -37,7 +37,7 @@ export function nextStepUs({ memory }: WithMemory, sinceUs: number): number {
   return Infinity;
 }
 
-/** When the kernel's OOM killer ends it, if it may not have more than `limitBytes`; Infinity: never. */
+/** Returns when the OOM killer ends the process under `limitBytes`, or Infinity if never. */
 export function outOfMemoryUs(plan: WithMemory, limitBytes: number): number {
   for (const { fromUs } of plan.memory) {
     const spareBytes = limitBytes - memoryAt(plan, fromUs);

@@ -1,5 +1,5 @@
-// What the main process of a container will do, worked out when it starts: a plan on virtual time, from the image's
-// entry in the catalogue, the command, the annotation and the limits. Nothing here runs; the runtime asks the plan.
+// Plans a container's main process in virtual time when it starts, from the image's catalogue entry, the command, the annotation and the
+// limits. Nothing runs here. The runtime queries the plan.
 import { parseBehavior } from './behavior.ts';
 import type { Behavior } from './behavior.ts';
 import { etcFiles } from '../etc-files.ts';
@@ -46,16 +46,16 @@ export interface ProcessPlan {
   /** It is a shell that has said what it does when it gets that signal: `stop` is then only a guess. */
   readonly traps: boolean;
   readonly files: readonly FileEvent[];
-  /** Volumes that it has looked into: if others change them, it may do something else. */
+  /** Volumes that it has read. A change to them may change the plan. */
   readonly reads: readonly string[];
-  /** Until when its files are known, if it goes on changing them. */
+  /** The time up to which its file events are planned, if it keeps writing. */
   readonly filesUntilUs: number | undefined;
-  /** It is in a loop that can be taken up again at each turn. */
+  /** It is in a loop that can be resumed at each iteration. */
   readonly hasTurns: boolean;
   readonly memory: readonly MemoryStep[];
   /** Cores in use: each step lasts until the next one, the last one for ever. */
   readonly cpu: readonly CpuStep[];
-  /** Why it cannot be executed, in runc's words; '' if it can. */
+  /** runc's error if it cannot be executed, otherwise ''. */
   readonly startError: string;
   /** The connection that it waits for. */
   readonly wanted: Wanted | undefined;
@@ -67,27 +67,27 @@ interface CpuStep {
 }
 
 const MIB = 1024 * 1024;
-/** What a server uses that nobody asks anything: timers, and a look at its connections. */
+/** CPU usage of an idle server: timers and connection polling. */
 const IDLE_SERVER_MILLI = 1;
 /** Loading a program and starting it. */
 const START_CPU_NS = 20_000_000;
 const NEVER_US = Infinity;
-/** How long a program of an image takes that ends by itself because something is missing. */
+/** Time until an image's program exits when a required setting is missing. */
 const GIVES_UP_US = 400_000;
 /** The stop signal ends a shell's foreground program at once when the shell hands it on. */
 const DEFAULT_STOP = { exitCode: 143, afterUs: 30_000 };
 
-/** What a container's own process has met since it began, and what it had printed before the point from which it goes on. */
+/** The inputs that a main process has received since it started, and its output before the checkpoint from which it resumes. */
 export interface Met extends Pick<ShellHost, 'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine'> {
   readonly printed: readonly PrintedPart[];
 }
 
-/** A process that begins. */
+/** Returns the inputs of a process that has just started. */
 function metNothing(config: ContainerConfig): Met {
   return { input: inputOf(config), heard: NO_PAST.heard, printed: [] };
 }
 
-/** Plans the process of a container of `image`, as far as what it has met lets it come. Pure. */
+/** Plans a container's main process as far as its inputs so far allow. Pure. */
 export function planProcess(image: CatalogueImage, config: ContainerConfig, met = metNothing(config)): ProcessPlan {
   const clash = met.from ? undefined : mountProblem(config);
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
@@ -98,22 +98,22 @@ export function planProcess(image: CatalogueImage, config: ContainerConfig, met 
   return withCpu(withMemory(withBehavior(base, behavior, program), behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
 }
 
-/** What a new process can read: nothing, unless its container keeps its input open. */
+/** Returns a new process's stdin, which is closed unless the container sets `stdin`. */
 export function inputOf({ stdin }: ContainerConfig): ProcessInput {
   return stdin ? OPEN_INPUT : NO_INPUT;
 }
 
-/** The shell that is an image's own program; a language's prompt is not simulated. */
+/** Returns the shell if it is the image's default command. Language REPLs are not simulated. */
 function ownShell(image: CatalogueImage): readonly string[] | undefined {
   return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
 }
 
-/** What a shell shows before each command. */
+/** Returns the image's shell prompt. */
 export function promptOf(image: CatalogueImage): string {
   return /\/(?:busybox|alpine)$/.test(image.repository) ? '/ # ' : '# ';
 }
 
-/** What is executed instead of the image's own program; undefined when that runs. */
+/** Returns the command that overrides the image's default program, or undefined if the default runs. */
 function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string[] | undefined {
   const script = requestScript(image, config);
   if (script) return script;
@@ -130,7 +130,7 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   return image.kind === 'server' && SERVER_PROGRAMS.has(argument) ? undefined : config.args;
 }
 
-/** Before a container's process has begun there is none. */
+/** The plan of a container that has not started. */
 export const NOT_STARTED: ProcessPlan = {
   exit: undefined,
   listensFromUs: NEVER_US,
@@ -159,7 +159,7 @@ function ownMemory({ memoryMi }: CatalogueImage): MemoryStep {
   return { fromUs: 0, bytes: memoryMi * MIB, perSecond: 0 };
 }
 
-/** Whether the image's own program runs and ends at once, because nobody has told it what it must know. */
+/** Whether the image's default program runs and exits immediately because a required variable is missing. */
 export function lacksVariable(image: CatalogueImage, config: ContainerConfig): boolean {
   const { requiresEnv } = image;
   if (!requiresEnv || argvOf(image, config) !== undefined) return false;
@@ -167,7 +167,7 @@ export function lacksVariable(image: CatalogueImage, config: ContainerConfig): b
 }
 
 function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
-  // Of an image that brings its programs, what is told to do something while others wait does it and ends.
+  // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
   const isErrand = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
   if (image.kind === 'once' || isErrand)
     return planOf(image, config, {
@@ -175,7 +175,7 @@ function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan
       ...(image.isStandIn && { isStandInTask: true }),
     });
   if (image.kind === 'shell') {
-    // Without input it reads nothing and ends.
+    // Without stdin it reads EOF and exits.
     return config.stdin
       ? planOf(image, config, {})
       : planOf(image, config, { exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' } });
@@ -202,8 +202,8 @@ function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly s
     : image.httpPaths;
 }
 
-/** What every process of a container finds; its own layer is a volume under the container's id. */
-/** What a terminal is called by who allocates one. */
+/** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
+/** The TERM variable that is set when a TTY is allocated. */
 const TERMINAL = { name: 'TERM', value: 'xterm' };
 
 export function surroundingsOf(
@@ -232,7 +232,7 @@ export function surroundingsOf(
   };
 }
 
-/** What a container's own process finds. */
+/** Builds the shell host for a container's main process. */
 function hostOf(image: CatalogueImage, config: ContainerConfig, met: Met): ShellHost {
   return {
     startUs: 0,
@@ -275,7 +275,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
   return planOf(image, config, { ...shared, exit: { atUs, exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' } });
 }
 
-/** If the last thing that a container does is a program which its image brought, and nobody waits for its end, it is a server. */
+/** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
 function servingBy(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
   const { end, guessedArgs: args } = run;
   if (!end || !args || !image.bringsPrograms || config.isTask) return run;
@@ -283,15 +283,15 @@ function servingBy(run: ShellRun, image: CatalogueImage, config: ContainerConfig
 }
 
 /**
- * A plain `sleep` or a shell as PID 1 has no handler for SIGTERM; servers do, and so do shells that trap it. The small ones
- * that serve a folder, busybox's and Python's, have none.
+ * A plain `sleep` or a shell as PID 1 has no SIGTERM handler. Servers and shells with a trap do, except the small file servers of busybox
+ * and Python.
  */
 function stopOf(run: ShellRun): ProcessPlan['stop'] {
   if (run.serving) return run.serving.root === undefined ? DEFAULT_STOP : undefined;
   return run.trap === undefined ? undefined : { exitCode: 0, afterUs: 30_000 };
 }
 
-/** What comes of SIGTERM `atUs` after the start for a shell that traps it; undefined if it goes on afterwards. */
+/** Runs a shell's SIGTERM trap at `atUs` after the start. Returns undefined if the shell keeps running. */
 export function farewellOf(
   image: CatalogueImage,
   config: ContainerConfig,
@@ -331,7 +331,7 @@ function withMemory(plan: ProcessPlan, behavior: Behavior, limitBytes: number): 
   return { ...next, exit: { atUs, exitCode: 137, reason: 'OOMKilled' } };
 }
 
-/** Of programs that run at the same time, what they use together. */
+/** Sums the CPU usage of concurrent programs. */
 function stepsOf(spans: readonly BusySpan[]): readonly CpuStep[] {
   const moments = [...new Set(spans.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))]
     .filter((atUs) => atUs < NEVER_US)
@@ -342,14 +342,14 @@ function stepsOf(spans: readonly BusySpan[]): readonly CpuStep[] {
   }));
 }
 
-/** The cgroup's cpu.max holds the process back. */
+/** Throttles the process to the cgroup's cpu.max. */
 function withCpu(plan: ProcessPlan, { cpuMilli }: Behavior, limitMilli: number): ProcessPlan {
   const idle = plan.cpu.length === 0 && plan.listensFromUs < NEVER_US ? [{ fromUs: 0, milli: IDLE_SERVER_MILLI }] : plan.cpu;
   const wanted = cpuMilli === undefined ? idle : [{ fromUs: 0, milli: cpuMilli }];
   return { ...plan, cpu: limitMilli > 0 ? wanted.map(({ fromUs, milli }) => ({ fromUs, milli: Math.min(milli, limitMilli) })) : wanted };
 }
 
-/** Processor time used `sinceUs` after the start, in nanoseconds (usage_usec of the cgroup's cpu.stat counts it in thousands). */
+/** Returns the CPU time used by `sinceUs` after the start, in nanoseconds (usage_usec in cpu.stat is the same in microseconds). */
 export function cpuTimeNs({ cpu }: ProcessPlan, sinceUs: number): number {
   return (
     START_CPU_NS +
@@ -359,7 +359,7 @@ export function cpuTimeNs({ cpu }: ProcessPlan, sinceUs: number): number {
 
 export type Answer = { readonly outcome: 'answered'; readonly statusCode: number } | { readonly outcome: 'refused' };
 
-/** What a connection to a port of the container finds `sinceUs` after its start. */
+/** Returns the result of connecting to a container port at `sinceUs` after the start. */
 export function answerOf(
   plan: ProcessPlan,
   sinceUs: number,
@@ -377,13 +377,13 @@ export function answerOf(
   return { outcome: 'answered', statusCode: 200 };
 }
 
-/** A line that a process printed, counted from its start. */
+/** A line of output, timed from the process's start. */
 export interface PrintedLine {
   readonly atUs: number;
   readonly text: string;
 }
 
-/** What the process prints until `untilUs` after its start, and from where that can be worked out next time. */
+/** Returns the process's output up to `untilUs` after its start, and a checkpoint to resume from. */
 export function printedParts(
   image: CatalogueImage,
   config: ContainerConfig,
@@ -397,7 +397,7 @@ export function printedParts(
   return { parts: [...met.printed, ...parts.filter(({ atUs }) => atUs <= untilUs)], point };
 }
 
-/** The commands that a container's own process has under way at a moment, the one in the foreground last. */
+/** Returns the commands that the main process is running at a given time, the foreground one last. */
 export function doingOf(
   image: CatalogueImage,
   config: ContainerConfig,
@@ -409,7 +409,7 @@ export function doingOf(
   return argv === undefined ? [] : runCommand(argv, { ...hostOf(image, config, met), startedUnixUs, record: { untilUs: atUs } }).doing;
 }
 
-/** The same as the lines of a log. */
+/** Splits output parts into log lines. */
 export function linesOf(parts: readonly PrintedPart[]): readonly PrintedLine[] {
   const lines: PrintedLine[] = [];
   let rest = '';

@@ -1,5 +1,5 @@
-// What programs of installations ask the API server for before they go on or end, written as scripts: other pods wait for the Secrets
-// that they make. kube-webhook-certgen, whose jobs come with ingress-nginx, also has its certificate trusted.
+// Scripts that stand in for the API calls of installer programs, because other pods wait for the Secrets that they create.
+// kube-webhook-certgen, run by the ingress-nginx Jobs, also patches in its certificate as trusted.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { encodeBytes } from '../../../base/base64.ts';
@@ -10,12 +10,12 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 const API = 'https://kubernetes.default.svc';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const ASK = `curl -sk -H "Authorization: Bearer $(cat ${ACCOUNT}/token)" -H 'Content-Type: application/json'`;
-/** Nobody looks into it: the simulator has no keys. */
+/** A placeholder that is never parsed. The simulator has no keys. */
 const CERTIFICATE = encodeBytes(bytesOfText('-----BEGIN CERTIFICATE-----\nsimulated\n-----END CERTIFICATE-----\n'));
 
 type Words = readonly string[];
 
-/** By the end of an image's name: what its program asks for, and which program goes on afterwards. */
+/** Scripts by image name suffix. Each makes the program's API calls and may then start a long-running program. */
 const SCRIPTS: readonly (readonly [string, (words: Words, config: ContainerConfig) => string | undefined])[] = [
   ['/kube-webhook-certgen', certgen],
   ['/argocd', argocd],
@@ -23,7 +23,7 @@ const SCRIPTS: readonly (readonly [string, (words: Words, config: ContainerConfi
   ['/nginx-gateway-fabric', nginxGateway],
 ];
 
-/** The script that stands for a container's own program; undefined: it asks for nothing, or nothing is known of it. */
+/** Returns the script that replaces a container's program, or undefined if the program makes no known API calls. */
 export function requestScript({ repository }: CatalogueImage, config: ContainerConfig): Words | undefined {
   const script = SCRIPTS.find(([end]) => repository.endsWith(end))?.[1]([...config.command, ...config.args], config);
   return script === undefined ? undefined : ['sh', '-c', script];
@@ -43,13 +43,13 @@ function argocd([program = '', , task]: Words, config: ContainerConfig): string 
   return isServer ? `${creating('argocd-initial-admin-secret', { password: password(config) })}\nexec ${program}` : undefined;
 }
 
-/** The members of its list of speakers share a key. */
+/** Creates the shared key for the speakers' memberlist. */
 function metallb(_: Words, config: ContainerConfig): string | undefined {
   const secret = config.env.find(({ name }) => name === 'METALLB_ML_SECRET_NAME')?.value;
   return secret === undefined ? undefined : `${creating(secret, { secretkey: password(config) })}\nexec /controller`;
 }
 
-/** The job that makes the certificates by which the controller and its nginx know each other. */
+/** The Job that creates the mutual TLS certificates for the controller and its nginx. */
 function nginxGateway(words: Words): string | undefined {
   if (words[0] !== 'generate-certs') return undefined;
   const args = readArgs(words, '', []);
@@ -59,7 +59,7 @@ function nginxGateway(words: Words): string | undefined {
 
 const password = ({ hostname }: ContainerConfig): string => encodeBytes(bytesOfText(digestOf(hostname).slice(-16)));
 
-/** One that is there already stays as it is. */
+/** Returns a command that creates a Secret. An existing one is left unchanged. */
 function creating(name: string, data: Readonly<Record<string, string>>, namespace = `$(cat ${ACCOUNT}/namespace)`): string {
   const body = JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, type: 'Opaque', data });
   return `${ASK} -o /dev/null -d '${body}' ${API}/api/v1/namespaces/${namespace}/secrets`;

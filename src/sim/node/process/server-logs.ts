@@ -1,4 +1,4 @@
-// What the servers of the catalogue write into their logs: when they are ready, what they were asked, and why they cannot start.
+// Log output of the catalogue's servers: startup lines, access logs and startup errors.
 import { formatTime } from '../../../base/time.ts';
 import { dateParts } from '../../net/http-text.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
@@ -8,10 +8,10 @@ import type { ProcessPlan } from './process.ts';
 import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
 
-/** What a server's log holds: a request, or a line that is ready. */
+/** A log entry: a request, or a preformatted line. */
 export type Logged = Access | { readonly unixUs: number; readonly line: string };
 
-/** Others that are called so are started by a program of their own. */
+/** Images named nginx that have a custom entrypoint do not count. */
 const isNginx = (image: CatalogueImage): boolean => !image.entrypoint && /^nginx(?:-unprivileged)?$/.test(programOf(image));
 
 function nginxNotice(unixUs: number, text: string, pid = 1): string {
@@ -19,7 +19,7 @@ function nginxNotice(unixUs: number, text: string, pid = 1): string {
   return `${year}/${monthNumber}/${day} ${time} [notice] ${pid}#${pid}: ${text}`;
 }
 
-/** What a server says once it listens. */
+/** Returns the lines that a server logs once it is listening. */
 export function readyLines(image: CatalogueImage, config: ContainerConfig, unixUs: number): readonly string[] {
   const { day, month, monthNumber, year, time } = dateParts(unixUs);
   const date = `${year}-${monthNumber}-${day}`;
@@ -62,7 +62,7 @@ export function standInLines({ image }: ContainerConfig, { ports, isStandInTask 
   return [`Wheelhouse stand-in for ${image}: ${isStandInTask ? 'completing without doing any work' : `serving HTTP on ${where}`}`];
 }
 
-/** What a server says when its stop signal ends it. */
+/** Returns the lines that a server logs on its stop signal. */
 export function farewellLines(image: CatalogueImage, unixUs: number): readonly string[] {
   if (!isNginx(image)) return [];
   return [
@@ -73,7 +73,7 @@ export function farewellLines(image: CatalogueImage, unixUs: number): readonly s
   ];
 }
 
-/** What a database says that finds no password to begin with. */
+/** Returns the lines that a database logs when its initial password is not set. */
 export function missingLines(image: CatalogueImage, unixUs: number): readonly string[] {
   const names = (image.requiresEnv ?? []).filter((name) => !name.endsWith('_FILE'));
   if (names[0] === 'POSTGRES_PASSWORD')

@@ -1,13 +1,13 @@
-// Where a server listens. That a pod names a port does not open it: the program decides, as its flags, a variable or its files say.
+// The ports that a server listens on. Declaring a containerPort does not open it: the program's flags, variables or files decide.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 
 const PORT_FLAG = /^--?(?:web\.)?(?:http-)?(?:port|listen)(?:-address)?$/;
-/** Controllers have several, each with a flag of its own. */
+/** Controllers listen on several ports, each with its own flag. */
 const OTHER_PORT_FLAG = /^--?[\w.-]*(?:port|address|addr|listen|bind)$/;
 /** `8080`, `:8080` or `0.0.0.0:8080`. */
 const ADDRESS = /^(?:.*:)?(\d+)$/;
-/** Configuration that somebody has mounted may say any port: then the pod's word is taken for it. */
+/** A mounted config file may set any port, so the pod's declared ports are trusted. */
 const CONFIGURATION = /^\/etc\/|conf|\/etc\//;
 
 /** The values of the flags of that name, as `-flag=value` or in the next word. */
@@ -21,7 +21,7 @@ function flagValues({ command, args }: ContainerConfig, name: RegExp): readonly 
 
 export const flagValue = (config: ContainerConfig, name: RegExp): string | undefined => flagValues(config, name)[0];
 
-/** @param own what the program listens on when nobody tells it otherwise; empty: it is not known */
+/** @param own the program's default ports, or empty if unknown */
 export function portsOf(image: CatalogueImage, config: ContainerConfig, own = image.ports): readonly number[] {
   const variable = image.portVariable && config.env.find(({ name }) => name === image.portVariable)?.value;
   const [, told] = ADDRESS.exec(flagValue(config, PORT_FLAG) ?? variable ?? '') ?? [];

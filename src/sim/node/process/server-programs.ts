@@ -1,5 +1,4 @@
-// What the servers of the catalogue answer to HTTP, and what they write into their logs. A program whose answer is not known
-// here says so in the answer.
+// HTTP responses and access logs of the catalogue's servers. For an unknown program, the response says that it is not simulated.
 import { formatTime } from '../../../base/time.ts';
 import { dateParts, headerOf, nginxPage } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
@@ -16,25 +15,25 @@ import type { Files } from '../shell/files.ts';
 export interface ServedFrom {
   readonly image: CatalogueImage;
   readonly config: ContainerConfig;
-  /** The folder whose files a small server brings. */
+  /** The document root of a small file server. */
   readonly root: string | undefined;
-  /** Of the pod. */
+  /** The pod's IP. */
   readonly ip: string;
   /** The address that the request comes from. */
   readonly client: string;
   readonly files: Files;
-  /** When it is asked, counted from its start. */
+  /** Time of the request, relative to the server's start. */
   readonly atUs: number;
   readonly unixUs: number;
 }
 
 const HTML = 'text/html';
-/** The folders that images of servers serve. */
+/** Default document roots. */
 const ROOTS = { apache: '/usr/local/apache2/htdocs', nginx: '/usr/share/nginx/html' };
-/** How servers head the list of a folder without a page of its own; others do not show one. */
+/** Titles of directory listings, shown when there is no index page. Other servers show no listing. */
 const LISTINGS: Readonly<Record<string, string>> = { httpd: 'Index of', python: 'Directory listing for' };
 const TEXT = 'text/plain; charset=utf-8';
-/** Not HTTP, as everybody knows. */
+/** Well-known servers that do not speak HTTP. */
 const OTHER_PROTOCOLS = /\/(?:redis|memcached|postgres|mysql|mariadb|mongo|rabbitmq)$/;
 
 const page = (title: string, more = ''): string =>
@@ -49,7 +48,7 @@ export function programOf({ repository, isStandIn }: CatalogueImage): string {
   return isStandIn ? '' : repository.slice(repository.lastIndexOf('/') + 1);
 }
 
-/** What a request itself tells a server to do: those that are made for trying things out obey. */
+/** An instruction in a request, which test servers such as agnhost obey. */
 export interface Order {
   readonly status?: number;
   /** The process ends. */
@@ -71,13 +70,13 @@ export function orderIn(image: string, path: string): Order {
   return place === '/echo' && code > 0 ? { status: code } : NO_ORDER;
 }
 
-/** '' where the path has none of that name. */
+/** Returns a query parameter, or '' if it is absent. */
 function parameterOf(path: string, name: string): string {
   const parameters = (path.split('?')[1] ?? '').split('&').map((each) => each.split('='));
   return decodeURIComponent(parameters.find(([each]) => each === name)?.[1]?.replaceAll('+', ' ') ?? '');
 }
 
-/** How the server calls itself in its answers. */
+/** Returns the value of the Server header. */
 export function serverName(image: CatalogueImage, { image: name }: ContainerConfig): string {
   const version = /:v?(\d+(?:\.\d+)*)/.exec(name)?.[1];
   const withVersion = (program: string): string => (version === undefined ? program : `${program}/${version}`);
@@ -91,7 +90,7 @@ export function serverName(image: CatalogueImage, { image: name }: ContainerConf
   }
 }
 
-/** What is answered to a request that the process takes with `status`, which is 404 for paths that it does not serve. */
+/** Builds the response for a request that the process handles with `status`, which is 404 for paths that it does not serve. */
 export function answerHttp(status: number, asked: HttpAsked, from: ServedFrom): HttpAnswer {
   const path = asked.path.split('?')[0] ?? '/';
   const root = from.root ?? (from.image.accessLog && ROOTS[from.image.accessLog]);
@@ -102,7 +101,7 @@ export function answerHttp(status: number, asked: HttpAsked, from: ServedFrom): 
   return { status, ...bodyOf(asked, from) };
 }
 
-/** A folder has a slash at its end: who leaves that away is sent there. */
+/** Redirects a directory path that lacks its trailing slash. */
 function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }: ServedFrom): HttpAnswer | undefined {
   const [path = '/'] = asked.path.split('?');
   if (path.endsWith('/') || !files.isFolder(`${root}${path}`, atUs)) return undefined;
@@ -113,7 +112,7 @@ function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }
   return { status: 301, type: HTML, body, location: `http://${headerOf(asked, 'host')}${path}/` };
 }
 
-/** undefined: what the image itself has in its folder. */
+/** Returns undefined to fall back to the image's default content. */
 function fromFolder(path: string, root: string, from: ServedFrom): HttpAnswer | undefined {
   const {
     files,
@@ -213,7 +212,7 @@ function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> 
   }
 }
 
-/** `netexec` has a page for what tests want to know, and tells the time on all others; the other commands say where they run. */
+/** `netexec` serves its test endpoints, and the current time on all other paths. The other agnhost commands return the hostname. */
 function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, client, unixUs }: ServedFrom): string {
   if (![...command, ...args].includes('netexec')) return hostname;
   switch (asked.path.split('?')[0]) {
@@ -234,7 +233,7 @@ function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, cl
   }
 }
 
-/** Who asks, and what, in the words of version 1.4 or of later ones. */
+/** Echoes the client and the request, in the format of version 1.4 or of later versions. */
 function echoedRequest(asked: HttpAsked, { image, config, client }: ServedFrom): string {
   const [path = '/', query = ''] = asked.path.split('?');
   const host = headerOf(asked, 'host').replace(/:\d+$/, '');

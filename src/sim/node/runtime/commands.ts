@@ -1,5 +1,4 @@
-// Commands that somebody runs in a container, and somebody at the streams of the container's own process. Both are worked out
-// anew when more was typed or something more is due.
+// Exec and attach streams. Both are re-evaluated when more input arrives or more output is due.
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { AttachRequest, ExecRequest, StreamInput } from '../../wire/streams.ts';
@@ -25,10 +24,10 @@ import { keep, runSinceUs, sendPart, sendPrinted } from './stream-parts.ts';
 import { commandName, keepFiles, keepProcessFiles } from './volumes.ts';
 
 const EXEC_US = 25_000;
-/** How far ahead it is looked for what comes next. */
+/** How far ahead to simulate when looking for the next output. */
 const LOOK_AHEAD_US = 60_000_000;
 
-/** A container whose streams can be had; else the client is refused. */
+/** Returns the running container to exec in or attach to, or sends the client an error. */
 function runningOf(
   state: RuntimeState,
   { requestId, containerId, ifEnded }: ExecRequest | AttachRequest,
@@ -62,7 +61,7 @@ export function beginCommand(
   afterUs: number,
   ctx: Context,
 ): void {
-  // The connection is there before the command has begun.
+  // The connection is established before the command starts.
   sendPart(state, requestId, {}, ctx, afterUs);
   const stream: CommandStream = {
     kind: 'command',
@@ -113,7 +112,7 @@ function runOf(
   return { run, seen: sees };
 }
 
-/** Sends what is due of a command, and waits for what comes next. */
+/** Sends a command's output up to now and schedules the next update. */
 export function continueCommand(state: RuntimeState, requestId: number, stream: CommandStream, ctx: Context): void {
   const record = recordAt(state, stream.containerId);
   if (!record) return;
@@ -154,7 +153,7 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
   keep(state, requestId, { ...stream, past, seen, sentParts, reads: run.reads }, Math.max(0, nextUs - nowUs), ctx);
 }
 
-/** More input, after what a terminal makes of the keys. */
+/** Appends input, after terminal line editing. */
 function fed(
   state: RuntimeState,
   requestId: number,
@@ -188,7 +187,7 @@ export function typeIntoCommand(state: RuntimeState, requestId: number, stream: 
   continueCommand(state, requestId, { ...stream, ...fed(state, requestId, stream, stream.input, message, atUs, ctx) }, ctx);
 }
 
-// ---- the container's own process ----
+// ---- the container's main process ----
 
 export function attach(state: RuntimeState, request: AttachRequest, ctx: Context): void {
   const { requestId, containerId, stdin, tty } = request;
@@ -212,7 +211,7 @@ export function attach(state: RuntimeState, request: AttachRequest, ctx: Context
   );
 }
 
-/** What the process has printed since the last time. */
+/** Sends the process's new output to an attached client. */
 export function continueAttach(state: RuntimeState, requestId: number, stream: AttachStream, ctx: Context): void {
   const record = state.containers.get(stream.containerId);
   if (!record) return;
@@ -238,14 +237,14 @@ export function typeIntoProcess(state: RuntimeState, requestId: number, stream: 
   goOnWith(state, { ...record, input: message.end && !record.config.stdinOnce ? { ...input, endUs: undefined } : input }, ctx);
 }
 
-/** Whoever was attached is gone; with them goes the input of a process that was promised but one. */
+/** Handles a client detaching. With stdinOnce, this closes the process's stdin. */
 export function leaveProcess(state: RuntimeState, { containerId, stdin }: AttachStream, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (!stdin || record?.container.state !== 'CONTAINER_RUNNING' || !record.config.stdinOnce || record.input.endUs !== undefined) return;
   goOnWith(state, { ...record, input: { ...record.input, endUs: runSinceUs(record, ctx) } }, ctx);
 }
 
-/** The container's own process has read or heard more, or has other limits: what it will do is planned anew. */
+/** Replans the main process after new input, a network response or a change of limits. */
 export function goOnWith(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const image = pulledImage(record.config.image);
   const { container, config } = record;
@@ -264,13 +263,13 @@ export function goOnWith(state: RuntimeState, record: ContainerRecord, ctx: Cont
   }
 }
 
-/** The container's own process goes on changing files, or somebody else has changed those that it reads. */
+/** Replans the main process when it has more file writes due, or when files that it reads have changed. */
 export function processDue(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state === 'CONTAINER_RUNNING') goOnWith(state, record, ctx);
 }
 
-/** The container's own process asks the network, when it comes to that. */
+/** Opens the main process's next connection when it is due. */
 export function dialAsProcess(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') return;
@@ -280,7 +279,7 @@ export function dialAsProcess(state: RuntimeState, containerId: string, ctx: Con
   if (dueUs < Infinity) ctx.after(dueUs - runSinceUs(record, ctx), timer);
 }
 
-/** What came of a connection that a process here wanted. */
+/** Handles the result of a connection opened by a process on this node. */
 export function onDialled(
   state: RuntimeState,
   { requestId, outcome, name, addresses, missing, secure, text, rcode }: NetDialResponse,

@@ -1,4 +1,4 @@
-// Containers and their processes: create, start, stop, the end of a process, and connections of the kubelet.
+// Container lifecycle: create, start, stop and exit, plus connections from the kubelet.
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -99,7 +99,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   answer(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
 }
 
-/** A profile that the machine does not have, in containerd's words. Nobody can load one for AppArmor here. */
+/** Returns containerd's error for a security profile that the node lacks. AppArmor profiles cannot be loaded in the simulator. */
 function missingProfile(state: RuntimeState, { seccompProfile = '', appArmorProfile }: ContainerConfig, ctx: Context): string | undefined {
   if (appArmorProfile !== undefined)
     return `failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found ${appArmorProfile}`;
@@ -136,7 +136,7 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
   if (plan.files.length > 0) keepProcessFiles(state, started, ctx);
   startProgram(state, started, image, processingUs, ctx);
   watchStart(state, ctx);
-  // The event goes first: when the kubelet hears that the start succeeded, it already knows the container's status.
+  // Send the event first, so that the kubelet has the container's status when the start response arrives.
   sendEvent(state, 'CONTAINER_STARTED_EVENT', container, ctx, processingUs);
   answer(state, ctx, { type: 'cri-start-container-response', requestId }, processingUs);
 }
@@ -176,8 +176,8 @@ function sendEvent(state: RuntimeState, event: ContainerEvent['event'], containe
   answer(state, ctx, message, processingUs);
 }
 
-/** The process is gone: whoever waits for that is told, and the kubelet gets the event. */
-/** What containerd says of a container whose process it cannot find again after a restart. */
+/** Process exit: notifies the waiting callers and sends the kubelet an event. */
+/** The exit that containerd reports for a process that it cannot find after a restart. */
 export const UNKNOWN_EXIT = { exitCode: 255, reason: 'Unknown' };
 
 export function endProcess(state: RuntimeState, containerId: string, exitCode: number, reason: string, ctx: Context): void {
@@ -227,7 +227,7 @@ export function setMissingImages(state: RuntimeState, { images }: SetMissingImag
 
 type Handler = Exclude<ConnectRequest['handler'], 'httpsGet'>;
 
-/** What a connection from the node finds that is meant for a container: another one of its pod may be what listens there. */
+/** Returns the container that accepts a connection from the node. It may be another container in the same pod. */
 function serverFor(
   state: RuntimeState,
   { containerId, port, path }: ConnectRequest,
@@ -238,17 +238,17 @@ function serverFor(
   if (!own || atPort(own, unixUs, handler, port, path).outcome === 'answered') return own;
   const other = listenerOf(state, own.container.sandboxId, port, unixUs);
   const image = pulledImage(own.config.image);
-  // Where a program listens of which nothing is known, its pod's word is taken for it.
+  // For an unknown program, assume that it listens on the port that the pod names.
   const isKnown = !image.bringsPrograms || image.ports.length > 0;
   return other ?? (isKnown ? own : { ...own, plan: { ...own.plan, ports: [port] } });
 }
 
-/** Whether it is certain that a server has no certificate: nobody has brought its program, and it is not at a port for that. */
+/** Whether a server certainly does not use TLS: it is not a custom program, and the port does not end in 443. */
 function isPlain({ config }: ContainerRecord, port: number): boolean {
   return port % 1000 !== 443 && !pulledImage(config.image).bringsPrograms;
 }
 
-/** What the kubelet comes to at a path: it follows redirects. */
+/** Returns the HTTP status that the kubelet gets for a path, following redirects. */
 function statusAt(
   state: RuntimeState,
   record: ContainerRecord,

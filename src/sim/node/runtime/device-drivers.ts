@@ -1,4 +1,4 @@
-// What the drivers of devices do on a machine. Each one is taken to run here; that of the documentation can be seen at work.
+// The node side of DRA drivers. Every driver is assumed to be running. The example driver from the docs also logs its work.
 import { klogLine } from '../../../base/klog.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { EXAMPLE_DRIVER } from '../../wire/dra.ts';
@@ -9,7 +9,7 @@ import { programPrints } from './programs.ts';
 import { answer } from './state.ts';
 import type { RuntimeState } from './state.ts';
 
-/** Writing the files by which the runtime finds the devices (CDI), or removing them. */
+/** Time to write or remove the CDI files through which the runtime finds devices. */
 const PREPARE_US = 15_000;
 const PREPARE_JITTER_US = 20_000;
 const CDI_KIND = 'k8s.gpu.example.com/gpu';
@@ -20,7 +20,7 @@ export function answerAsDriver(state: RuntimeState, request: DraRequest, ctx: Co
   answer(state, ctx, { type: `${type}-response`, requestId }, PREPARE_US + ctx.random.below(PREPARE_JITTER_US));
 }
 
-/** The example driver, if it runs here, writes down what it is asked for. */
+/** Logs the request in the example driver's container, if it runs on this node. */
 function tell(state: RuntimeState, { type, claims }: DraRequest, ctx: Context): void {
   const record = [...state.containers.values()].find(({ program }) => program?.startsWith('dra-example-driver/'));
   if (!record) return;
@@ -37,7 +37,7 @@ function tell(state: RuntimeState, { type, claims }: DraRequest, ctx: Context): 
   programPrints(state, { type: 'program-prints', containerId: record.container.id, lines }, ctx);
 }
 
-/** The kubelet sees that the connection to a driver has ended; another pod of its kind may still have one. */
+/** Tells the kubelet that a driver has disconnected, unless another pod of the same driver is still running. */
 export function driverStopped({ containers, nodeName }: RuntimeState, program: string, ctx: Context): void {
   const isDriver = (name = ''): boolean => name.startsWith('dra-example-driver/');
   if (!isDriver(program) || [...containers.values()].some((each) => each.program !== program && isDriver(each.program))) return;
@@ -45,7 +45,7 @@ export function driverStopped({ containers, nodeName }: RuntimeState, program: s
   ctx.send(kubeletId(nodeName), message);
 }
 
-/** By these variables a container sees which devices of the example driver it has. */
+/** Returns the variables that tell a container which of the example driver's devices it has. */
 export function variablesOf(claims: readonly DeviceClaimReference[], { nodeName }: RuntimeState): readonly Variable[] {
   const variables = claims.flatMap(({ uid, devices }) =>
     devices

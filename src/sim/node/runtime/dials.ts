@@ -1,4 +1,4 @@
-// Connections between processes of different pods: those that processes here want, and those that come to servers here.
+// Outgoing and incoming connections between processes in different pods.
 import { kindOf } from '../../../base/actor-id.ts';
 import { COREDNS, cniId } from '../../wire/actors.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -18,7 +18,10 @@ import { runSinceUs } from './stream-parts.ts';
 const ACCEPT_US = 300;
 const RESOLV_CONF = '/etc/resolv.conf';
 
-/** Dials what a process waits for, when it is time for it. `dueUs`: until when that has to wait, from its start; Infinity if nothing has. */
+/**
+ * Opens the connection that a process is waiting for, if it is due. Otherwise `dueUs` is its due time since process start, or Infinity if
+ * there is none.
+ */
 export function dialFor(
   state: RuntimeState,
   caller: Omit<Caller, 'index'>,
@@ -39,7 +42,7 @@ export function dialFor(
     return { past: asked, dueUs: Infinity };
   }
   const isLocal = LOOPBACK.test(wanted.dial.host);
-  // Who is on the machine's network finds there what the machine has: other such pods, and the ports of Services.
+  // For a hostNetwork pod, localhost is the node: it reaches other hostNetwork pods and Service ports.
   const isInside = isLocal && sandbox?.hostNetwork === false;
   const dial = isLocal ? { ...wanted.dial, host: LOCALHOST } : wanted.dial;
   const message: NetDial = {
@@ -57,7 +60,7 @@ export function dialFor(
   return { past: asked, dueUs: Infinity };
 }
 
-/** Of a container in which nobody has written anything it is known without looking. */
+/** Skips the file lookup if nothing has been written in the container. */
 function resolvConfOf(state: RuntimeState, record: ContainerRecord, ctx: Context): string {
   const { resolvConf } = record.config.names;
   return state.volumes.has(record.container.id)
@@ -65,7 +68,7 @@ function resolvConfOf(state: RuntimeState, record: ContainerRecord, ctx: Context
     : resolvConf;
 }
 
-/** What does not leave the pod needs no network. */
+/** Handles a connection within the pod without the network plugin. */
 function insidePod(
   state: RuntimeState,
   sandboxId: string,
@@ -86,7 +89,7 @@ function insidePod(
   };
 }
 
-/** Somebody connects to an address of this machine or of a pod on it. */
+/** Handles an incoming connection to this node or one of its pods. */
 export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: Context): void {
   const { requestId, protocol, port, client, asked } = message;
   const reply = (outcome: NetConnectResponse['outcome'], text: string, processingUs: number): void => {
@@ -111,17 +114,17 @@ export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: 
   reply('answered', found.text, ACCEPT_US + work(state, server.container.id, found.requestMs, ctx.unixUs));
 }
 
-/** Whoever listens there speaks TLS. */
+/** Servers on these ports are assumed to use TLS. */
 const TLS_PORTS = new Set([443, 8443]);
 
-/** Only a DNS server takes what comes in datagrams; nobody hears of what others do with it. */
+/** Only a DNS server handles datagrams. Other servers never respond to them. */
 function askServer({ program = '' }: ContainerRecord, { requestId, question = '', client }: NetConnect, ctx: Context): void {
   if (kindOf(program) !== COREDNS || !ctx.exists(program)) return;
   const query: DnsQuery = { type: 'dns-query', requestId, question, plugin: ctx.from, client };
   ctx.send(program, query);
 }
 
-/** A server works at a request: how long that takes in µs. One that may not use a whole core takes longer, and lets others wait. */
+/** Returns a server's time to handle a request, in µs. A CPU limit below one core makes it slower and queues other requests. */
 function work(state: RuntimeState, containerId: string, requestMs: number, unixUs: number): number {
   const server = state.containers.get(containerId);
   if (!server) return 0;

@@ -1,5 +1,5 @@
-// The machine's disk: images, layers of containers and the volumes of pods share it. The real kubelet looks every ten seconds how
-// much is left; here the machine tells it when that is too little, and tells it again for as long as it is.
+// The node's disk, shared by images, container layers and pod volumes. The real kubelet polls free space every ten seconds. Here the
+// runtime notifies it when space is low, and repeats while it stays low.
 import type { Context } from '../../kernel/actor.ts';
 import { DISK_BYTES, EVICTION_IMAGEFS_BYTES } from '../args.ts';
 import type { DiskLow } from '../../wire/machine.ts';
@@ -9,14 +9,14 @@ import { answer } from './state.ts';
 import type { DiskDue, RuntimeState } from './state.ts';
 import { bytesAt, storageOf, volumesInMemory } from './storage.ts';
 
-/** What the system itself takes. */
+/** Disk space used by the operating system. */
 const SYSTEM_BYTES = 4 * 2 ** 30;
-/** An image is on the disk as it came, and unpacked. */
+/** An image is stored both compressed and unpacked. */
 const COPIES = 2;
 /** evictionMonitoringPeriod. */
 const MONITORING_US = 10_000_000;
 
-/** The volumes that are on this disk: not those in memory, on a storage of their own, or of a pod that has ended. */
+/** Returns the volumes on this disk, excluding those in memory, on external storage or of terminated pods. */
 function volumesOnDisk(state: RuntimeState): readonly string[] {
   const podUids = new Set([...state.sandboxes.values()].filter((each) => each.state === 'SANDBOX_READY').map(({ podUid }) => podUid));
   const isTornDown = (volume: string): boolean => /^[^/]+\//.test(volume) && !podUids.has(volume.slice(0, volume.indexOf('/')));
@@ -37,11 +37,11 @@ export function usedDisk(state: RuntimeState, unixUs: number): number {
 
 const isLow = (usedBytes: number): boolean => DISK_BYTES - usedBytes < EVICTION_IMAGEFS_BYTES;
 
-/** Files or images are others than before: works out when the disk will be too full, if it will be. */
+/** Predicts when disk space will run low, if ever. Called when files or images change. */
 export function watchDisk(state: RuntimeState, ctx: Context): void {
   if (state.diskTimer !== 0) return;
   const events = volumesOnDisk(state).flatMap((volume) => state.volumes.get(volume) ?? []);
-  // Most files are small: all that was ever written would not do it.
+  // Fast path: most files are small, so even the sum of all writes stays below the threshold.
   if (!isLow(SYSTEM_BYTES + imageBytes(state) + events.reduce((sum, event) => sum + sizeOf(event), 0))) return;
   const moments = [ctx.unixUs, ...events.map(({ unixUs }) => unixUs).filter((unixUs) => unixUs > ctx.unixUs)];
   const lowUnixUs = moments.sort((a, b) => a - b).find((unixUs) => isLow(usedDisk(state, unixUs)));

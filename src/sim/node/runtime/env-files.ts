@@ -1,5 +1,5 @@
-// Variables whose values stand in a file of a volume (fileKeyRef). The kubelet reads it when it makes a container (models its
-// util/env); here that is done where the files are.
+// Environment variables read from a file in a volume (fileKeyRef). The real kubelet reads the file when it creates the container (models
+// its util/env). Here the runtime does, because it holds the files.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerConfig, Variable } from '../../wire/cri.ts';
 import { Files } from '../shell/files.ts';
@@ -7,10 +7,10 @@ import { NO_FILES } from '../../wire/files.ts';
 import type { RuntimeState } from './state.ts';
 
 const AT = '/volume';
-/** A name, and a value in single quotes that may have several lines; or what counts as nothing. */
+/** Matches NAME='value', where the value may span lines, or a line that sets nothing. */
 const DECLARATION = /[ \t]*(?:#[^\n]*|([^\s=]+)=(?:'([^']*)'[ \t]*(?:#[^\n]*)?|[ \t][^\n]*))?(?:\n|$)/y;
 
-/** '' if the key is not there; undefined if the file is wrong before it comes. */
+/** Returns '' if the key is missing, or undefined if a syntax error comes before it. */
 function valueIn(text: string, key: string): string | undefined {
   DECLARATION.lastIndex = 0;
   while (DECLARATION.lastIndex < text.length) {
@@ -21,7 +21,7 @@ function valueIn(text: string, key: string): string | undefined {
   return '';
 }
 
-/** The container with all its variables; or why it cannot have them, in the kubelet's words. */
+/** Returns the config with its file variables resolved, or the kubelet's error message. */
 export function withFileVariables({ volumes }: RuntimeState, config: ContainerConfig, ctx: Context): ContainerConfig | string {
   const { env, fileVariables = [] } = config;
   const found: Variable[] = [];

@@ -41,13 +41,13 @@ export function execSync(state: RuntimeState, { requestId, containerId, command,
   );
 }
 
-/** Works a command out as far as it comes: to its end, or to a connection that it waits for. */
+/** Runs a command until it exits or blocks on a connection. */
 function goOn(state: RuntimeState, requestId: number, call: ExecCall, ctx: Context): void {
   const record = state.containers.get(call.containerId);
   if (!record) return;
   const { containerId, command, sinceUs, limitUs, past } = call;
   const { startedUnixUs } = record.container;
-  // Numbers of streams come from the API server, these from the kubelet.
+  // Negate the kubelet's request ID so that it cannot collide with a stream ID from the API server.
   const by = commandName(containerId, -requestId);
   const run = execIn(record.plan, sinceUs, command, limitUs < Infinity, {
     ...askFrom(state, record),

@@ -1,4 +1,4 @@
-// Ports of a pod, forwarded to somebody outside: each connection speaks to whatever listens in one of the pod's containers.
+// Port forwarding. Each connection goes to whichever of the pod's containers listens on the port.
 import type { Context } from '../../kernel/actor.ts';
 import { keepsOpen, readHttp } from '../../net/http-text.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
@@ -19,7 +19,7 @@ export function portForward(state: RuntimeState, { requestId, sandboxId }: PortF
   sendPart(state, requestId, {}, ctx, CONNECT_US);
 }
 
-/** More bytes of a connection, which may be new. */
+/** Handles data on a new or existing forwarded connection. */
 export function onForwarded(
   state: RuntimeState,
   requestId: number,
@@ -52,7 +52,7 @@ export function onForwarded(
   state.streams.set(requestId, { ...stream, connections: new Map(stream.connections).set(connection, read.rest) });
 }
 
-/** `why` is not '' when there is no connection. */
+/** `why` is the error if the connection failed, otherwise ''. */
 function close(state: RuntimeState, requestId: number, stream: ForwardStream, connection: number, why: string, ctx: Context): void {
   const connections = new Map(stream.connections);
   connections.delete(connection);
@@ -60,7 +60,7 @@ function close(state: RuntimeState, requestId: number, stream: ForwardStream, co
   sendPart(state, requestId, { connection, text: why, to: why === '' ? 'out' : 'err', closes: true }, ctx, CONNECT_US);
 }
 
-/** containerd's words, in the kubelet's. */
+/** Builds containerd's error message, as wrapped by the kubelet. */
 function refusal(sandboxId: string, port: number, isThere: boolean): string {
   const failed = `error forwarding port ${port} to pod ${sandboxId}, uid : `;
   if (!isThere) return `${failed}network namespace for sandbox "${sandboxId}" is closed`;

@@ -1,5 +1,5 @@
-// The machine itself, as if it was a container: who logs in to it is in its own file system, and sees all that runs on it. It is none of
-// the containers that the runtime lists.
+// Models the node itself as a container, so that a login gets the node's filesystem and sees all its processes. The runtime does not list
+// it.
 import { MACHINE_DNS } from '../etc-files.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
@@ -57,7 +57,7 @@ const CONTAINER: RuntimeContainer = {
   message: '',
 };
 
-/** A container, or the machine: times count from its start. */
+/** Returns the record of a container, or of the node for HOST. Times are relative to its start. */
 export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id: string): ContainerRecord | undefined {
   if (id !== HOST) return containers.get(id);
   return {
@@ -75,7 +75,7 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
   };
 }
 
-/** What somebody finds who runs a command there. */
+/** Returns the shell environment for a command run in a container or on the node. */
 export function surroundingsAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
   const image = pulledImage(config.image);
   const around = surroundingsOf(config, id, tty);

@@ -10,10 +10,10 @@ import type { PullDone, RuntimeState } from './state.ts';
 
 /** 50 MB/s: a machine's share of a fast link. */
 const BYTES_PER_US = 50;
-/** Token, manifest and configuration: what is asked of the registry even when all layers are there. */
+/** Fetching the token, manifest and config from the registry, which happens even when all layers are cached. */
 const REGISTRY_US = 250_000;
 const REGISTRY_JITTER_US = 200_000;
-/** Unpacking goes on while layers arrive; what is left of it at the end. */
+/** Unpacking overlaps with the download. This is the part that remains afterwards. */
 const UNPACK_US_PER_MB = 1_500;
 
 export function isTreatedAsMissing({ missingImages }: RuntimeState, name: string): boolean {

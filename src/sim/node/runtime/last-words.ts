@@ -1,15 +1,15 @@
-// What a container leaves behind to say why it ended: its termination message, or the end of its log (models getTerminationMessage).
+// A container's termination message, from its message file or the tail of its log (models getTerminationMessage).
 import type { Context } from '../../kernel/actor.ts';
 import { logText } from './logs.ts';
 import { filesOf } from './served.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
-/** MaxContainerTerminationMessageLength, and what is taken of a log: so many characters of so many lines. */
+/** MaxContainerTerminationMessageLength, and the character and line limits for the log fallback. */
 const MESSAGE_MAX = 4096;
 const LOG_MAX = 2048;
 const LOG_LINES = 80;
 
-/** The file is read first; the log only if there is nothing in it and the container has failed. */
+/** Reads the message file. Falls back to the log only if the file is empty and the container failed. */
 export function lastWordsOf(state: RuntimeState, record: ContainerRecord, exitCode: number, ctx: Context): string {
   const { config, container } = record;
   const { path, orLog } = config.terminationMessage;

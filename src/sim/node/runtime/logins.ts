@@ -1,4 +1,4 @@
-// Who logs in to the machine (models sshd): a shell of their own, or one command, beside all that the kubelet has the machine do.
+// SSH logins to the node (models sshd): an interactive shell or a single command, independent of the kubelet.
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
 import { DENIED, RESET, brokenOff } from '../../wire/streams.ts';
@@ -8,7 +8,7 @@ import { recordAt } from './host.ts';
 import type { RuntimeState } from './state.ts';
 import { endStream, onInput } from './streams.ts';
 
-/** Keys are exchanged, and who comes is asked who they are. */
+/** Time for key exchange and authentication. */
 const LOGIN_US = 150_000;
 
 export function logIn(state: RuntimeState, { requestId, client, user, command, stdin, tty }: Login, ctx: Context): void {
@@ -16,12 +16,12 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
   const machine = recordAt(state, HOST);
   if (!machine) return;
   state.logins.set(requestId, client);
-  // A shell whose name begins with a dash is the first of a session.
+  // A leading dash marks a login shell.
   const words = command === undefined ? ['-bash'] : ['bash', '-c', command];
   beginCommand(state, machine, { requestId, command: words, stdin, tty }, LOGIN_US, ctx);
 }
 
-/** A machine that was off since knows nothing of the connection. */
+/** Forwards input to a login session, or resets the connection if the node has rebooted since. */
 export function onLoginInput(state: RuntimeState, message: LoginInput, ctx: Context): void {
   const { requestId, client } = message;
   if (state.logins.has(requestId)) onInput(state, { ...message, type: 'stream-input' }, ctx);

@@ -1,4 +1,4 @@
-// Logs of containers: what their process prints, and the requests that a server writes down.
+// Container logs: process output and server access logs.
 import { formatMicroTime } from '../../../base/time.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
@@ -19,10 +19,10 @@ import { cloneRuntime } from './state.ts';
 import type { ContainerRecord, LogStream, RuntimeState } from './state.ts';
 import { keep, runSinceUs, sendPart } from './stream-parts.ts';
 
-/** Of a server's requests so many are kept. */
+/** Maximum access log entries kept per server. */
 const ACCESSES_MAX = 64;
 
-/** The lines of a container's log after `afterUs` and until now, and when the next one is due (Infinity: nobody knows). */
+/** Returns the log lines from `afterUs` until now, and when the next one is due (Infinity if unknown). */
 function logOf(
   state: RuntimeState,
   record: ContainerRecord,
@@ -39,12 +39,12 @@ function logOf(
   return { lines: all.filter(({ atUs }) => atUs > afterUs && atUs <= sinceUs), nextUs: runs && next ? next.atUs - sinceUs : Infinity };
 }
 
-/** Leaves out whole lines that are not newer: a log that is followed has thousands of them. */
+/** Skips complete lines up to `afterUs`, because a followed log can have thousands. */
 function newer(parts: readonly PrintedPart[], afterUs: number): readonly PrintedPart[] {
   return parts.slice(parts.findLastIndex(({ atUs, text }) => atUs <= afterUs && text.endsWith('\n')) + 1);
 }
 
-/** What the server of an image writes, if it is what runs; one that lacks a variable says so and ends. */
+/** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
 function served(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
   const { container, config, plan } = record;
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
@@ -70,13 +70,13 @@ function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueIm
   return accessLine(image.accessLog ?? 'apache', access, bytesOfText(body).length);
 }
 
-/** A server has answered a request: it writes that down, if its image does so. */
+/** Records a request in the access log, if the image keeps one. */
 export function noteAccess(state: RuntimeState, record: ContainerRecord, access: Access, ctx: Context): void {
   const { accessLog, isStandIn } = pulledImage(record.config.image);
   if (accessLog || isStandIn) keepAccess(state, record.container.id, access, ctx);
 }
 
-/** Keeps the last requests of a server, for its log and for those who follow it. */
+/** Appends to a server's bounded access log and updates the clients that follow it. */
 export function keepAccess(state: RuntimeState, id: string, access: Logged, ctx: Context): void {
   state.accesses.set(id, [...(state.accesses.get(id) ?? []).slice(1 - ACCESSES_MAX), access]);
   if (state.streams.size > 0)
@@ -101,7 +101,7 @@ export function peekLog(state: RuntimeState, containerId: string, unixUs: number
 
 export function readLog(state: RuntimeState, { requestId, containerId, options }: ReadLogRequest, ctx: Context): void {
   const record = state.containers.get(containerId);
-  // The kubelet has begun to answer by the time it finds out.
+  // The kubelet has already started the response, so the error goes in the body.
   if (!record)
     return sendPart(state, requestId, { text: `unable to retrieve container logs for containerd://${containerId}`, done: true }, ctx);
   const { text, nextUs } = wholeLog(state, record, options, ctx);
@@ -110,7 +110,7 @@ export function readLog(state: RuntimeState, { requestId, containerId, options }
   if (follows) keep(state, requestId, { kind: 'log', containerId, options, sentUs: runSinceUs(record, ctx), timer: 0 }, nextUs, ctx);
 }
 
-/** What there is by now, as far as the options want it, and when more comes. */
+/** Returns the log so far, filtered by the options, and when more is due. */
 export function wholeLog(
   state: RuntimeState,
   record: ContainerRecord,
@@ -129,12 +129,12 @@ function textOf(lines: readonly PrintedLine[], { container }: ContainerRecord, {
   return limitBytes === undefined ? text : text.slice(0, limitBytes);
 }
 
-/** As the runtime writes it, with nanoseconds. */
+/** Formats a timestamp with nanoseconds, as the runtime does. */
 function timeOf(unixUs: number): string {
   return formatMicroTime(unixUs).replace('Z', '000Z');
 }
 
-/** What has been printed since the last time; the end of the process ends it. */
+/** Sends new log lines, and ends the stream when the process exits. */
 export function followLog(state: RuntimeState, requestId: number, stream: LogStream, ctx: Context): void {
   const record = state.containers.get(stream.containerId);
   if (!record) return;

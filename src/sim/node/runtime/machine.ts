@@ -5,7 +5,7 @@ import { usedDisk } from './disk.ts';
 import { usedMemory } from './memory.ts';
 import type { RuntimeState } from './state.ts';
 
-/** Without the processes of a container. */
+/** Returns the machine view without any container's processes. */
 export function machineAt(state: RuntimeState, unixUs: number): MachineView {
   return {
     cores: state.cores,

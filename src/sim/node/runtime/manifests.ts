@@ -1,4 +1,4 @@
-// The folder for static pods: the machine tells the kubelet what is in it, as reading it and inotify would.
+// Reports the contents of the static pod directory to the kubelet, in place of directory reads and inotify.
 import type { Context } from '../../kernel/actor.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/files.ts';
@@ -8,17 +8,17 @@ import type { FileEvent } from '../../wire/files.ts';
 import { answer } from './state.ts';
 import type { ManifestsDue, RuntimeState } from './state.ts';
 
-/** Names that begin with a dot are not looked at, nor are folders. */
+/** Dotfiles and subdirectories are ignored. */
 const MANIFEST = new RegExp(`^${STATIC_PODS}/([^./][^/]*)$`);
 
-/** Files of the machine change, now or in a while: the kubelet hears of those in the folder when it happens. */
+/** Schedules a kubelet notification for each current or future change in the static pod directory. */
 export function watchManifests(events: readonly FileEvent[], fromUnixUs: number, ctx: Context): void {
   const changes = events.filter(({ path, unixUs }) => unixUs >= fromUnixUs && MANIFEST.test(path));
   const due: ManifestsDue = { type: 'manifests-due' };
   for (const delayUs of new Set(changes.map(({ unixUs }) => Math.max(0, unixUs - ctx.unixUs)))) ctx.after(delayUs, due);
 }
 
-/** A kubelet that starts hears of all of them, and later of changes. */
+/** Sends the manifests to the kubelet when it starts and whenever they change. */
 export function tellManifests(state: RuntimeState, ctx: Context, isStart: boolean): void {
   const events = (state.volumes.get(HOST) ?? NO_FILES).filter(({ path, unixUs }) => unixUs <= ctx.unixUs && MANIFEST.test(path));
   if (events.length === 0) return;

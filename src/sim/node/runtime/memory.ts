@@ -1,5 +1,5 @@
-// The machine's memory. The real kubelet looks every ten seconds how much is left; here the machine tells it when there is
-// too little, and tells it again for as long as that is so.
+// The node's memory. The real kubelet polls available memory every ten seconds. Here the runtime notifies it when memory is low, and
+// repeats while it stays low.
 import type { Context } from '../../kernel/actor.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
 import type { MemoryLow } from '../../wire/machine.ts';
@@ -9,24 +9,24 @@ import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';
 
 /** The kubelet, the runtime and the rest of the system. */
 export const SYSTEM_MEMORY_BYTES = 420 * 1024 * 1024;
-/** evictionMonitoringPeriod, and how often a kubelet that has evicted a pod looks whether it is gone. */
+/** evictionMonitoringPeriod, and the interval at which the kubelet checks whether an evicted pod is gone. */
 const MONITORING_US = 10_000_000;
 const CLEANUP_POLL_US = 1_000_000;
-/** So long after the threshold was met there is less than that. */
+/** Delay after reaching the threshold, so that available memory is strictly below it. */
 const BELOW_US = 10_000;
 
 /** Bytes that a running container's process holds. */
 export const memoryUsedBy = ({ container, plan }: ContainerRecord, unixUs: number): number =>
   memoryAt(plan, Math.max(0, unixUs - container.startedUnixUs));
 
-/** What all processes of the machine hold. */
+/** Returns the memory used by all processes on the node. */
 export function usedMemory(state: RuntimeState, unixUs: number): number {
   return state.memoryBytes - balance(state, unixUs).availableBytes;
 }
 
 interface Balance {
   readonly availableBytes: number;
-  /** How much less that gets each second, and for how long this is so. */
+  /** Bytes by which available memory shrinks per second, and how long that rate lasts. */
   readonly growth: number;
   readonly forUs: number;
 }
@@ -50,12 +50,12 @@ function lookIn(state: RuntimeState, delayUs: number, ctx: Context): void {
   state.memoryTimer = delayUs === Infinity ? 0 : ctx.after(delayUs, timer);
 }
 
-/** A process begins, and takes memory within the time in which nobody looks again: what is left now need not be known. */
+/** Schedules a memory check after a process starts. It allocates before that check, so the current balance is not needed. */
 export function watchStart(state: RuntimeState, ctx: Context): void {
   lookIn(state, CLEANUP_POLL_US, ctx);
 }
 
-/** Other processes run than before: works out anew when memory will be low, if things go on like this. */
+/** Predicts when memory will run low at current growth rates. Called when the set of processes changes. */
 export function watchMemory(state: RuntimeState, ctx: Context, atLeastUs = CLEANUP_POLL_US): void {
   const { availableBytes, growth, forUs } = balance(state, ctx.unixUs);
   const spare = availableBytes - EVICTION_MEMORY_BYTES;

@@ -1,4 +1,4 @@
-// What the own process of a container has printed. It is worked out when somebody asks, from the newest point that is known.
+// The output of a container's main process, computed on demand from the latest checkpoint.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { printedParts } from '../process/process.ts';
 import type { PrintedPart } from '../shell/host.ts';
@@ -6,12 +6,12 @@ import { withPoint } from '../shell/past.ts';
 import { metBy } from './served.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
-/** How far ahead it is looked for what comes next. */
+/** How far ahead to simulate when looking for the next output. */
 const LOOK_AHEAD_US = 3_600_000_000;
-/** Older parts of what a program prints without end are forgotten, as a log is rotated. */
+/** Older output beyond this limit is dropped, as in log rotation. */
 const PRINTED_MAX = 10_000;
 
-/** All that was printed until `nowUs` after the start, and the first thing that comes in the time ahead. */
+/** Returns all output up to `nowUs` after the start, plus the next part within the look-ahead window. */
 export function printedBy(
   state: RuntimeState,
   record: ContainerRecord,

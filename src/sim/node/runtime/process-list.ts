@@ -1,4 +1,4 @@
-// Which processes a container sees: its own, those of containers that share their processes with it, or all of the machine.
+// The processes visible in a container: its own, those in a shared PID namespace, or all on the node.
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { SERVICES } from '../machine/services.ts';
@@ -8,12 +8,12 @@ import type { ProcessEntry } from '../shell/process.ts';
 import { memoryUsedBy } from './memory.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
-/** A shell, or a small program. */
+/** Memory used by a shell or a small program. */
 const CHILD_BYTES = 2 ** 20;
-/** As whom a pause container runs, and nginx its workers. */
+/** UIDs of the pause container and of nginx workers. */
 const NOBODY = 65535;
 const NGINX = 101;
-/** How servers call themselves whose images say no more than their name. */
+/** Process titles for servers whose catalogue entry gives only a name. */
 const TITLES: Readonly<Record<string, string>> = {
   pause: '/pause',
   redis: 'redis-server *:6379',
@@ -23,13 +23,13 @@ const TITLES: Readonly<Record<string, string>> = {
   'hello-app': './hello-app',
 };
 
-/** The commands that run in a container at a moment, its own first. */
+/** Returns the commands running in a container at a given time, main process first. */
 export type CommandsOf = (state: RuntimeState, record: ContainerRecord, image: CatalogueImage, atUs: number) => readonly string[];
 type Found = Pick<ProcessEntry, 'uid' | 'command' | 'cpuUs' | 'memoryBytes'> & { readonly isChild: boolean };
 
 const small = (command: string, isChild: boolean, uid = 0): Found => ({ uid, command, cpuUs: 0, memoryBytes: CHILD_BYTES, isChild });
 
-/** What can be told of a container without asking what its script is at. */
+/** Returns the commands that are known without evaluating the container's script. */
 export const ownCommands: CommandsOf = ({ cores }, { config, plan }, image) => {
   const words = [...config.command, ...config.args];
   const own = image.repository.slice(image.repository.lastIndexOf('/') + 1);
@@ -41,8 +41,8 @@ export const ownCommands: CommandsOf = ({ cores }, { config, plan }, image) => {
 };
 
 /**
- * In a shared namespace the pause container is the first; an ephemeral container joins that of its target.
- * @param requestId of the command that asks, which knows itself
+ * Lists the processes visible in a container. In a shared PID namespace the pause container comes first. An ephemeral container joins its
+ * target's namespace. `requestId` identifies the calling command, which lists itself.
  */
 export function processesOf(
   state: RuntimeState,
@@ -81,7 +81,7 @@ export function processesOf(
 
 const byStart = (a: ContainerRecord, b: ContainerRecord): number => a.container.startedUnixUs - b.container.startedUnixUs;
 
-/** All that runs on the machine; processes of containers have other numbers here than inside. */
+/** Lists all processes on the node. Container processes have different PIDs here than inside their containers. */
 function processesOfMachine(state: RuntimeState, requestId: number, unixUs: number, commandsOf: CommandsOf): readonly ProcessEntry[] {
   let free = state.nextPid;
   const numbered = (found: readonly Found[], pid: number): readonly ProcessEntry[] =>
@@ -104,7 +104,7 @@ function processesOfMachine(state: RuntimeState, requestId: number, unixUs: numb
   ].toSorted((a, b) => a.pid - b.pid);
 }
 
-/** Of one container: its own, what that has started, and what others run in it. */
+/** Lists one container's processes: the main process, its children and exec sessions. */
 function processesIn(
   state: RuntimeState,
   record: ContainerRecord,
@@ -125,7 +125,7 @@ function processesIn(
   return [own, ...children, ...sessionsIn(state, record.container.id, requestId, uid)];
 }
 
-/** The commands that others run there. */
+/** Lists the container's exec sessions. */
 function sessionsIn({ streams }: RuntimeState, containerId: string, requestId: number, uid = 0): readonly Found[] {
   return [...streams].flatMap(([id, stream]) =>
     stream.kind === 'command' && stream.containerId === containerId && (id !== requestId || isPrompt(stream.command))
@@ -134,5 +134,5 @@ function sessionsIn({ streams }: RuntimeState, containerId: string, requestId: n
   );
 }
 
-/** A shell that stays while it runs other commands. */
+/** Whether the command is an interactive shell, which keeps running while it runs other commands. */
 const isPrompt = (command: readonly string[]): boolean => /(?:^-?|\/)(?:ba|a|da)?sh$/.test(command[0] ?? '') && !command.includes('-c');

@@ -1,4 +1,4 @@
-// What programs in a container find out about their machine and the processes beside them.
+// The view that programs in a container have of the node and of other processes.
 import { randomId } from '../../../base/hex.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
@@ -14,7 +14,7 @@ import { metBy } from './served.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 
-/** `requestId`: of the command that asks, which knows itself. */
+/** `requestId` identifies the calling command, which lists itself. */
 export function machineFrom(state: RuntimeState, record: ContainerRecord, requestId: number): (atUs: number) => MachineView {
   return (atUs) => ({
     ...machineAt(state, record.container.startedUnixUs + atUs),
@@ -33,7 +33,7 @@ function servicesOf({ services, journal, sandboxes, containers, images }: Runtim
   };
 }
 
-/** The container's own process, and what it has started. */
+/** Returns the main process and its children. */
 const commandsOf: CommandsOf = (state, record, image, atUs) => {
   const { config, container } = record;
   const own = ownCommands(state, record, image, atUs);
@@ -41,13 +41,13 @@ const commandsOf: CommandsOf = (state, record, image, atUs) => {
   if (words.length === 0 || own.length > 1) return own;
   const doing = doingOf(image, config, container.startedUnixUs, atUs, metBy(state, record, atUs)).map((each) => each.join(' '));
   const [last = ''] = doing.slice(-1);
-  // A shell with nothing left to do but its last command becomes that command.
+  // A shell execs its last command, which replaces it in the process list.
   const script = words.length === 3 && words[1] === '-c' ? (words[2] ?? '').trimEnd() : '';
   const isLast = last !== '' && script.endsWith(last) && /(?:^|[;&\n])\s*$/.test(script.slice(0, -last.length));
   return isLast ? [last, ...doing.slice(0, -1)] : [words.join(' '), ...doing.filter((each) => each !== words.join(' '))];
 };
 
-/** What containerd says when runc cannot start a command in a container; undefined if it can. */
+/** Returns containerd's error if runc cannot execute a command in a container, otherwise undefined. */
 export function whyNotExecuted(
   state: RuntimeState,
   record: ContainerRecord,

@@ -1,4 +1,4 @@
-// Programs that are actors of their own: they begin and end with their container, and see and say through the runtime what a process would.
+// Programs implemented as actors. They start and stop with their container, and do their I/O through the runtime.
 import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { programId } from '../../wire/programs.ts';
@@ -11,7 +11,7 @@ import { runSinceUs } from './stream-parts.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
-/** Starts what acts by itself in a container, if its image has such a thing and runs its own program. */
+/** Starts the image's actor, if it has one and the container runs the image's default program. */
 export function startProgram(
   state: RuntimeState,
   record: ContainerRecord,

@@ -1,4 +1,4 @@
-// Containers whose nginx passes requests on to other pods: the controller beside it says where to.
+// Containers in which nginx proxies requests to other pods, as configured by its controller.
 import { kindOf } from '../../../base/actor-id.ts';
 import { assert } from '../../../base/assert.ts';
 import { INGRESS_NGINX, cniId } from '../../wire/actors.ts';
@@ -20,10 +20,10 @@ const HTTPS = 443;
 const CONNECT_TIMEOUT_US = 5_000_000;
 const TRIES = 3;
 const WORK_US = 200;
-/** Whose pod asks for another one's page does not learn what that one's server is called. */
+/** Hide the upstream's Server header from the client. */
 const HIDDEN: HeaderChanges = { remove: ['Server'] };
 
-/** The nginx of a Gateway listens from then on, where it is told to. */
+/** Applies an nginx configuration. A Gateway's nginx then listens on the configured ports. */
 export function configureNginx(state: RuntimeState, { containerId, configuration }: ConfigureNginx): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') return;
@@ -33,10 +33,10 @@ export function configureNginx(state: RuntimeState, { containerId, configuration
   state.containers.set(containerId, { ...record, answers: { ...answers, [READY_AT]: 200 } });
 }
 
-/** Where the nginx of a Gateway says that it has a configuration. */
+/** The port and path at which a Gateway's nginx reports that it is configured. */
 const READY_AT = '8081/readyz';
 
-/** Other ports of such a container are not those of its nginx. */
+/** Whether the container's nginx proxy serves this port. The container may have other ports. */
 export function isProxyAt({ nginx }: RuntimeState, { program = '', container }: ContainerRecord, port: number): boolean {
   const configuration = nginx.get(container.id);
   if (configuration?.kind === 'gateway') return configuration.ports.some((each) => each.port === port);
@@ -52,7 +52,7 @@ function programFor({ proxyPrograms }: RuntimeState, { kind }: ProxyConfiguratio
   return program;
 }
 
-/** A request to such an nginx. Before it has its first configuration it does not listen. */
+/** Handles a request to the proxy. It does not listen until it has its first configuration. */
 export function proxy(state: RuntimeState, record: ContainerRecord, connect: NetConnect, ctx: Context): void {
   const { asked, client, secure = false, port } = connect;
   const { id: containerId } = record.container;
@@ -78,7 +78,7 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
 
 type Answering = Omit<Proxied, 'upstream' | 'asked' | 'addresses' | 'answerHeaders' | 'sentUs'>;
 
-/** Where the server of an image hands everything on to, by its name and port. */
+/** Returns the name and port of the upstream to which the image's server forwards all requests. */
 export function upstreamOf({ config }: ContainerRecord): string | undefined {
   return pulledImage(config.image).passesTo;
 }
@@ -95,7 +95,7 @@ export function handOn(
   pass(state, { ...from, asked, addresses: [upstream], answerHeaders: HIDDEN, sentUs: ctx.nowUs }, ctx);
 }
 
-/** What it says itself; only that of an ingress controller does not tell its name. */
+/** Builds a response from nginx itself. Only an ingress controller's nginx omits its server name. */
 function own(
   { nginx }: RuntimeState,
   answer: Omit<OwnAnswer, 'upstream'>,
@@ -109,7 +109,7 @@ function requestIdOf({ random }: Context): string {
   return Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('');
 }
 
-/** Asks the first of the addresses that are left. */
+/** Sends the request to the first remaining upstream address. */
 function pass(state: RuntimeState, proxied: Proxied, ctx: Context): void {
   const [host = '', port] = proxied.addresses[0]?.split(':') ?? [];
   const record = state.containers.get(proxied.containerId);
@@ -129,7 +129,7 @@ function pass(state: RuntimeState, proxied: Proxied, ctx: Context): void {
   ctx.send(cniId(state.nodeName), message, WORK_US);
 }
 
-/** A pod has answered, or has not: then another is asked. */
+/** Handles an upstream's response, or tries the next upstream on failure. */
 export function onPassed(state: RuntimeState, { requestId, outcome, text }: NetDialResponse, ctx: Context): void {
   const proxied = state.proxied.get(requestId);
   state.proxied.delete(requestId);

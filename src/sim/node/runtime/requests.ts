@@ -1,4 +1,4 @@
-// A request that has come to a server, and all that follows from it.
+// Handles a request to a server, including its side effects.
 import type { Context } from '../../kernel/actor.ts';
 import { headerOf } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
@@ -9,7 +9,7 @@ import type { Answered } from './served.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { exitIn } from './stop.ts';
 
-/** The answer; the server has written the request down, and ends with its answer if it was asked to. undefined: there is none. */
+/** Returns the response, or undefined if there is none. Logs the request, and exits the server if the request asks for that. */
 export function serveRequest(
   state: RuntimeState,
   server: ContainerRecord,

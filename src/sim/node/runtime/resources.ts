@@ -1,4 +1,4 @@
-// What containers use and may use of their machine: their cgroups, read and changed while they run.
+// Reads and updates the cgroup usage and limits of running containers.
 import type { Context } from '../../kernel/actor.ts';
 import type {
   ReadMemoryRequest,
@@ -16,7 +16,7 @@ import { cpuUsedNs } from './stats.ts';
 const UPDATE_US = 15_000;
 const UPDATE_JITTER_US = 15_000;
 
-/** The new limits hold at once: whoever uses more memory than that is killed, and whoever was about to be may go on. */
+/** Applies new limits immediately. A process above the new memory limit is killed, and a raised limit can avert a pending OOM kill. */
 export function updateContainerResources(
   state: RuntimeState,
   { requestId, containerId, memoryLimitBytes, cpuLimitMilli }: UpdateContainerResourcesRequest,
@@ -37,7 +37,7 @@ export function updateContainerResources(
   answer(state, ctx, response, UPDATE_US + ctx.random.below(UPDATE_JITTER_US));
 }
 
-/** A process has used what it has used: its new limit holds from now on. */
+/** Preserves the CPU time used so far, so that the new limit applies only from now on. */
 function keepCpuTime(state: RuntimeState, before: ContainerRecord, unixUs: number): void {
   const record = state.containers.get(before.container.id);
   if (!record) return;

@@ -226,7 +226,7 @@ function list(state: RuntimeState, { requestId }: ListRequest, ctx: Context): vo
   tellManifests(state, ctx, true);
 }
 
-/** All that was in memory is gone: processes, namespaces, interfaces. What is on the disk waits for the next start. */
+/** Discards all in-memory state: processes, namespaces and interfaces. On-disk state survives until the next boot. */
 function powerOff(state: RuntimeState, ctx: Context): void {
   for (const record of state.containers.values()) if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
   for (const record of state.containers.values()) if (record.program !== undefined) stopProgram(state, record, ctx);
@@ -244,7 +244,7 @@ function powerOff(state: RuntimeState, ctx: Context): void {
   state.untold = [];
 }
 
-/** containerd reads its records again: the sandboxes are not ready and the containers have ended, nobody saw how. */
+/** containerd reloads its records: sandboxes are not ready, and containers have exited for an unknown reason. */
 function powerOn(state: RuntimeState, ctx: Context): void {
   state.on = true;
   state.nextPid = FIRST_PID;
@@ -254,7 +254,7 @@ function powerOn(state: RuntimeState, ctx: Context): void {
   for (const [id, record] of state.containers) state.containers.set(id, afterReboot(record, ctx.unixUs));
   watchMemory(state, ctx);
   watchDisk(state, ctx);
-  // The configuration of the network is a file.
+  // The CNI configuration is a file, so it survives a reboot.
   if (state.podCidr !== '') updateRuntimeConfig(state, { requestId: 0, podCidr: state.podCidr }, ctx);
   startServices(state, ctx);
   if (state.services.kubelet.isActive) ctx.spawn(kubeletId(state.nodeName), state.args);

@@ -27,7 +27,7 @@ const PAUSE_US = 60_000;
 const PAUSE_JITTER_US = 60_000;
 const TEARDOWN_US = 20_000;
 
-/** What containerd has when nobody has configured more. */
+/** Runtime handlers in containerd's default configuration. */
 const HANDLERS: readonly string[] = ['runc'];
 
 function refusalOf({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig, id: string): string | undefined {
@@ -133,7 +133,7 @@ function networkAdded(state: RuntimeState, call: CniCall, result: CniResult | un
   answer(state, ctx, response);
 }
 
-/** Containers that still run are killed, then the network is given back. Stopping twice does nothing. */
+/** Kills any running containers, then tears down the network. Idempotent. */
 export function stopPodSandbox(state: RuntimeState, { requestId, sandboxId }: StopPodSandboxRequest, ctx: Context): void {
   const sandbox = state.sandboxes.get(sandboxId);
   for (const record of state.containers.values()) {
@@ -160,7 +160,7 @@ function deleteNetwork(state: RuntimeState, sandboxId: string, requestId: number
   ctx.send(cniId(state.nodeName), call);
 }
 
-/** A container is removed with its layer. */
+/** Removes a container and its writable layer. */
 export function forget(state: RuntimeState, containerId: string): void {
   state.containers.delete(containerId);
   state.accesses.delete(containerId);
@@ -181,7 +181,7 @@ export function removePodSandbox(state: RuntimeState, { requestId, sandboxId }: 
   answer(state, ctx, { type: 'cri-remove-pod-sandbox-response', requestId });
 }
 
-/** The kubelet tells the node's pod CIDR: the runtime writes the CNI configuration from its template. */
+/** Writes the CNI configuration from its template when the kubelet supplies the node's pod CIDR. */
 export function updateRuntimeConfig(
   state: RuntimeState,
   { requestId, podCidr }: Omit<UpdateRuntimeConfigRequest, 'type'>,

@@ -1,4 +1,4 @@
-// A container as a server: what is at its ports.
+// How a container responds on its ports.
 import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
@@ -14,7 +14,7 @@ import { machineAt } from './machine.ts';
 import { ownCommands, processesOf } from './process-list.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
-/** The files of a container, for those who only look. */
+/** Returns a read-only view of a container's files. */
 export function filesOf({ volumes }: RuntimeState, { container: { id, startedUnixUs }, config }: ContainerRecord): Files {
   const { mounts = [] } = surroundingsOf(config, id);
   return new Files({ mounts, volumes, by: '', startedUnixUs, sinceUs: Infinity, nowUs: Infinity });
@@ -32,12 +32,12 @@ export function servedFrom(
   return { image, config, root: plan.root, ip, client, files: filesOf(state, record), atUs: unixUs - container.startedUnixUs, unixUs };
 }
 
-/** Whether what it answers may depend on files that the image did not bring. */
+/** Whether the server's responses may depend on files that are not part of the image. */
 export function servesFiles(state: RuntimeState, { container, plan }: ContainerRecord): boolean {
   return plan.root !== undefined || plan.httpPaths === undefined || state.volumes.has(container.id);
 }
 
-/** What a connection to a port of a container finds; nothing listens in one that does not run. */
+/** Returns the result of connecting to a container port. Nothing listens if the container is not running. */
 export function atPort(
   record: ContainerRecord | undefined,
   unixUs: number,
@@ -78,7 +78,7 @@ export function listenerOf(
   return standIn;
 }
 
-/** `requestMs`: processor time that it took. */
+/** `requestMs` is the CPU time spent on the request. */
 export interface Answered {
   readonly answer: HttpAnswer;
   readonly text: string;
@@ -88,7 +88,7 @@ export interface Answered {
 const REQUEST_MS = 0.2;
 export const LOCALHOST = '127.0.0.1';
 
-/** What a server answers to a request, and how that comes over the line; undefined if it does not. */
+/** Returns a server's response and its wire text, or undefined if it does not respond. */
 export function answerTo(
   state: RuntimeState,
   record: ContainerRecord,
@@ -104,7 +104,7 @@ export function answerTo(
   return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
 }
 
-/** For the container's own process, as of now: it has no servers at hand when it is planned, so it dials them as all others. */
+/** Returns the main process's inputs so far. Planning has no access to local servers, so the process dials them like remote ones. */
 export function metBy(state: RuntimeState, record: ContainerRecord, nowUs: number): Met {
   const {
     input,
@@ -126,7 +126,10 @@ export function metBy(state: RuntimeState, record: ContainerRecord, nowUs: numbe
   };
 }
 
-/** For the programs in a container: `atUs` counts from its start. On the machine's network localhost is not the pod's own, but the machine. */
+/**
+ * Lets programs in a container call servers in their pod. `atUs` is relative to the container's start. With hostNetwork, localhost is the
+ * node instead of the pod.
+ */
 export function askFrom(
   state: RuntimeState,
   { container: { sandboxId, startedUnixUs } }: ContainerRecord,

@@ -1,5 +1,5 @@
-// The services of the machine (models systemd), and what programs on it say to them. Stopping the kubelet ends its actor: its containers
-// go on, for they are containerd's.
+// The node's services (models systemd), and the requests that node programs send them. Stopping the kubelet ends its actor, but its
+// containers keep running because containerd owns them.
 import type { Context } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import { SERVICES } from '../machine/services.ts';
@@ -13,16 +13,16 @@ import { wholeLog } from './logs.ts';
 import { answer, reply } from './state.ts';
 import type { RuntimeState } from './state.ts';
 
-/** A process is ended or started, and systemd has heard of it. */
+/** Time for a process to start or stop and for systemd to notice. */
 const SWITCH_US = 60_000;
 const SYSTEMD = 'systemd[1]';
 const LOST: RuntimeLost = { type: 'runtime-lost' };
 
 const INSTALLED: ServiceState = { isActive: false, isEnabled: true, sinceUnixUs: 0, pid: 0 };
-/** Of a machine that has never been on. */
+/** Service states before the first boot. */
 export const NEW_SERVICES: ServiceStates = { containerd: INSTALLED, kubelet: INSTALLED };
 
-/** The machine has been switched on: what is enabled is started. */
+/** Starts the enabled services at boot. */
 export function startServices(state: RuntimeState, ctx: Context): void {
   const started = (name: ServiceName): ServiceState => {
     const { isEnabled } = state.services[name];
@@ -46,7 +46,7 @@ function start(state: RuntimeState, name: ServiceName, ctx: Context): void {
   ctx.spawn(kubeletId(state.nodeName), args);
 }
 
-/** containerd takes its containers over from their shims, and hears who has waited for it. */
+/** containerd reconnects to its shims and processes the requests and events queued while it was stopped. */
 function listenAgain(state: RuntimeState, ctx: Context): void {
   const { unheard, untold } = state;
   state.unheard = [];
@@ -74,13 +74,13 @@ export function switchService(state: RuntimeState, { verb, service }: Pick<Switc
   else stop(state, service, ctx);
 }
 
-/** From here on it is a call like any of the kubelet's; the sign tells whose it is. */
+/** Sends a CRI request as the kubelet would. A negative ID marks it as coming from a node program. */
 function call(request: CriRequest, requestId: number, ctx: Context): void {
   const numbered: CriRequest = { ...request, requestId: -requestId };
   ctx.after(0, numbered);
 }
 
-/** Carries out what a program wants of a service. `requestId` is that of its connection. */
+/** Executes a program's request to a service. `requestId` identifies its connection. */
 export function carryOut(state: RuntimeState, requestId: number, order: Order, ctx: Context): void {
   switch (order.to) {
     case 'systemd': {

@@ -29,7 +29,7 @@ import type { Past } from '../shell/past.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
 import type { ProxyProgram } from '../../net/proxying.ts';
 
-/** What a server did for others: how much processor time that took, and until when it works at it (µs since 1970). */
+/** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface Served {
   readonly cpuNs: number;
   readonly busyUnixUs: number;
@@ -41,51 +41,51 @@ export interface ContainerRecord {
   readonly container: RuntimeContainer;
   readonly config: ContainerConfig;
   readonly plan: ProcessPlan;
-  /** What its own process could read so far. */
+  /** The main process's stdin so far. */
   readonly input: ProcessInput;
-  /** What it has heard from the network. */
+  /** The network responses that it has received. */
   readonly past: Past;
-  /** What it had printed up to the point from which it is worked out. */
+  /** Its output up to the checkpoint from which it is re-evaluated. */
   readonly printed: readonly PrintedPart[];
   readonly served: Served;
-  /** What it prints because it was told to end. */
+  /** Its output in response to the stop signal. */
   readonly farewell: readonly PrintedPart[];
   /** The planned end of the process, or the SIGKILL of a stop; 0 when none is due. */
   readonly exitTimer: TimerId;
   readonly exitAtUs: number;
-  /** What acts by itself in it, and what that has said of its ports. */
+  /** The container's actor, and the port responses that the actor has declared. */
   readonly program?: ActorId;
   readonly answers?: Answers;
   /** StopContainer requests that wait for the end. */
   readonly stopWaiters: readonly number[];
 }
 
-/** Who waits for a connection: the container's own process, or a command by the number of its stream or of the kubelet's request. */
+/** The process waiting for a connection: the main process, or a command identified by its stream ID or kubelet request ID. */
 export interface Caller {
   readonly containerId: string;
   readonly by: 'process' | 'stream' | 'exec';
   readonly id: number;
   readonly index: number;
-  /** It is told of the next line of the journal. */
+  /** Waits for the next journal line. */
   readonly awaitsJournal?: boolean;
 }
 
-/** A request that an nginx before pods has passed on. */
+/** A request that an nginx proxy has forwarded to a pod. */
 export interface Proxied {
-  /** What it answers, and the message that brought that. */
+  /** The client's request, and the ID of the message that carried it. */
   readonly connect: NetConnect;
   readonly cause: MessageId;
-  /** Who brought the connection, and gets the answer. */
+  /** The network plugin that delivered the connection and receives the response. */
   readonly plugin: ActorId;
   readonly containerId: string;
   /** X-Request-ID. */
   readonly id: string;
-  /** Whether TLS is spoken at its port. */
+  /** Whether the proxy port uses TLS. */
   readonly isSecure: boolean;
   readonly upstream: string;
-  /** As the pods get it. */
+  /** The request as sent upstream. */
   readonly asked: HttpAsked;
-  /** `address:port`, the one that is asked now first. */
+  /** Remaining upstreams as `address:port`, the current one first. */
   readonly addresses: readonly string[];
   readonly answerHeaders: HeaderChanges;
   readonly sentUs: number;
@@ -107,17 +107,17 @@ export interface CniCall {
   readonly requestId: number;
 }
 
-/** A volume whose storage is elsewhere. Times are microseconds since 1970. */
+/** A volume backed by external storage. Times are Unix microseconds. */
 interface Device {
   readonly isShared: boolean;
-  /** What was written until then is in the storage. */
+  /** Writes up to this time have been flushed to the storage. */
   readonly sentUnixUs: number;
-  /** When more of it goes there; Infinity if nothing has been written. */
+  /** Time of the next flush, or Infinity if there are no unflushed writes. */
   readonly dueUnixUs: number;
   readonly timer: TimerId;
 }
 
-/** All that one machine's runtime holds. Images and records of containers are on its disk and outlive a power failure. */
+/** The state of one node's runtime. Images and container records are on disk and survive a power failure. */
 export interface RuntimeState {
   /** Registered by add-ons, and the same for every node. */
   readonly proxyPrograms: readonly ProxyProgram[];
@@ -130,14 +130,14 @@ export interface RuntimeState {
   sandboxSerial: number;
   nextPid: number;
   readonly cores: number;
-  /** The machine's memory, and when it will be low; 0 when it will not. */
+  /** Total memory, and the timer for when it will run low (0 if it will not). */
   readonly memoryBytes: number;
   memoryTimer: TimerId;
-  /** When the disk may be too full; 0 if that is not to be expected. */
+  /** Timer for when disk space may run low, or 0 if that is not expected. */
   diskTimer: TimerId;
   nextCallId: number;
   bootUnixUs: number;
-  /** Processor time of containers that have ended since. */
+  /** CPU time of the containers that have exited since boot. */
   endedCpuNs: number;
   /** By full name: `docker.io/library/nginx:1.28`. */
   readonly images: LazyMap<string, RuntimeImage>;
@@ -145,8 +145,8 @@ export interface RuntimeState {
   missingImages: readonly string[];
   readonly sandboxes: LazyMap<string, RuntimeSandbox>;
   /**
-   * What happened, and will happen, to files: `POD/NAME` is a volume that lives as long as its pod, `DRIVER^HANDLE` one of a CSI
-   * driver, `/` the machine's own file system, and the id of a container its layer.
+   * Past and future file events by volume. The key `POD/NAME` is a pod-scoped volume, `DRIVER^HANDLE` a CSI volume, `/` the node's
+   * filesystem, and a container ID that container's writable layer.
    */
   readonly volumes: LazyMap<string, readonly FileEvent[]>;
   readonly devices: LazyMap<string, Device>;
@@ -156,26 +156,26 @@ export interface RuntimeState {
   readonly cniCalls: LazyMap<number, CniCall>;
   /** Connections that processes wait for. */
   readonly dials: LazyMap<number, Caller>;
-  /** What ingress controllers have told their nginx, by container (undefined: nothing yet), and what that waits for. */
+  /** nginx configurations from ingress controllers, by container (undefined: none yet), and the upstream requests in flight. */
   readonly nginx: LazyMap<string, ProxyConfiguration | undefined>;
   readonly proxied: LazyMap<number, Proxied>;
   /** By the number of the ExecSync request. */
   readonly execs: LazyMap<number, ExecCall>;
-  /** The last requests that servers with a log of them answered, by container. */
+  /** Recent access log entries, by container. */
   readonly accesses: LazyMap<string, readonly Logged[]>;
-  /** When pods with limits on local storage are measured; 0 when nothing changes. */
+  /** Timer for measuring pods with local storage limits. 0 while no files change. */
   storageTimer: TimerId;
-  /** What clients have open, by the API server's number; those who have logged in to the machine give numbers below 0. */
+  /** Open client streams, by API server request ID. Node logins use negative IDs. */
   readonly streams: LazyMap<number, RuntimeStream>;
-  /** Who has logged in, by the number of the stream. */
+  /** Logged-in clients, by stream ID. */
   readonly logins: LazyMap<number, ActorId>;
   services: ServiceStates;
-  /** While containerd is stopped: what the kubelet has asked, and what it has not been told. */
+  /** Kubelet requests and container events queued while containerd is stopped. */
   unheard: readonly Body[];
   untold: readonly ContainerEvent[];
-  /** What the machine's services have said, the newest last. */
+  /** Service log lines, oldest first. */
   journal: readonly JournalLine[];
-  /** What the kubelet has last heard of its folder for static pods. */
+  /** The static pod directory contents last sent to the kubelet. */
   manifestsTold: string;
 }
 
@@ -189,7 +189,7 @@ export interface LogStream extends OfContainer {
   readonly options: LogOptions;
   readonly sentUs: number;
 }
-/** A command that somebody waits for. */
+/** An exec session. */
 export interface CommandStream extends OfContainer {
   readonly kind: 'command';
   readonly command: readonly string[];
@@ -199,16 +199,16 @@ export interface CommandStream extends OfContainer {
   readonly beganUs: number;
   readonly input: ProcessInput;
   readonly past: Past;
-  /** What it has seen of the machine, and when: it stays so when it is worked out anew. */
+  /** The machine views that it has read, by time. Kept so that re-evaluation gives the same result. */
   readonly seen: ReadonlyMap<number, MachineView>;
   /** The line that is being typed. */
   readonly typed: string;
-  /** How much of what it prints has been sent. */
+  /** The number of output parts already sent. */
   readonly sentParts: number;
-  /** Volumes that it has looked into. */
+  /** Volumes that it has read. */
   readonly reads: readonly string[];
 }
-/** Somebody at the streams of a container's own process. */
+/** A client attached to a container's main process. */
 export interface AttachStream extends OfContainer {
   readonly kind: 'attach';
   readonly stdin: boolean;
@@ -216,7 +216,7 @@ export interface AttachStream extends OfContainer {
   readonly typed: string;
   readonly sentUs: number;
 }
-/** Connections to ports of a pod: what has come of each and was no whole request yet. */
+/** Forwarded connections to a pod, each with the buffered text of its incomplete request. */
 export interface ForwardStream {
   readonly kind: 'forward';
   readonly sandboxId: string;
@@ -244,7 +244,7 @@ export interface ExecDone {
   readonly errors?: string;
   readonly timedOut: boolean;
 }
-/** Something more of a stream is due. */
+/** A stream has more output due. */
 export interface StreamDue {
   readonly type: 'stream-due';
   readonly requestId: number;
@@ -257,30 +257,30 @@ export interface MemoryDue {
 export interface DiskDue {
   readonly type: 'disk-due';
 }
-/** Pods with limits on local storage are to be measured. */
+/** Time to measure the pods with local storage limits. */
 export interface StorageDue {
   readonly type: 'storage-due';
 }
-/** The process of a container asks the network. */
+/** A container's main process is due to open a connection. */
 export interface ProcessDial {
   readonly type: 'process-dial';
   readonly containerId: string;
 }
-/** The process of a container is to be worked out anew: it goes on writing files, or others have changed what it reads. */
+/** A container's main process must be replanned: it has more file writes due, or files that it reads have changed. */
 export interface ProcessDue {
   readonly type: 'process-due';
   readonly containerId: string;
 }
-/** What has been written into a volume goes to its storage. */
+/** Time to flush a volume's writes to its storage. */
 export interface WriteBackDue {
   readonly type: 'write-back-due';
   readonly volume: string;
 }
-/** Files in the folder for static pods are others now. */
+/** Files in the static pod directory have changed. */
 export interface ManifestsDue {
   readonly type: 'manifests-due';
 }
-/** A command comes to a connection that it wants. */
+/** A command is due to open a connection. */
 export interface ExecDue {
   readonly type: 'exec-due';
   readonly requestId: number;
@@ -335,7 +335,7 @@ export function answer(
     | StreamPart,
   processingUs = 0,
 ): void {
-  // A program of the machine itself has called: crictl.
+  // The caller is crictl on the node, not the kubelet.
   if ('requestId' in response && state.dials.has(-response.requestId)) {
     const error = 'error' in response ? response.error : undefined;
     return reply(-response.requestId, error ? errorText(error) : '', ctx, processingUs, error ? 'refused' : 'answered');
@@ -344,10 +344,10 @@ export function answer(
   else ctx.send(kubeletId(state.nodeName), response, processingUs);
 }
 
-/** A socket of the machine and back. */
+/** Round trip over a local socket. */
 const SOCKET_US = 300;
 
-/** A service answers a program of its machine. */
+/** Sends a service's response to a program on the same node. */
 export function reply(requestId: number, text: string, ctx: Context, afterUs = 0, outcome: NetDialResponse['outcome'] = 'answered'): void {
   const response: NetDialResponse = {
     type: 'net-dial-response',

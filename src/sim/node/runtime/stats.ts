@@ -1,4 +1,4 @@
-// What the containers of a machine use, as their control groups count it.
+// Container resource usage, as cgroups account for it.
 import type { Context } from '../../kernel/actor.ts';
 import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsResponse, MachineStats } from '../../wire/cri.ts';
 import { memoryAt } from '../process/memory.ts';
@@ -9,10 +9,10 @@ import type { ContainerRecord, RuntimeState } from './state.ts';
 
 /** The kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;
-/** Prometheus' timestamps. */
+/** Prometheus timestamps have millisecond precision. */
 const PRECISION_US = 1000;
 
-/** Processor time that a container has used until now or its end, in nanoseconds. All that ask for it ask here. */
+/** Returns a container's CPU time in nanoseconds, up to now or its exit. This is the single source for that figure. */
 export function cpuUsedNs({ container, plan, served }: ContainerRecord, unixUs: number): number {
   return container.startedUnixUs === 0 ? 0 : served.cpuNs + cpuTimeNs(plan, Math.max(0, unixUs - container.startedUnixUs));
 }
@@ -36,7 +36,7 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
   answer(state, ctx, response);
 }
 
-/** Of the root's control group, in which all others are, those of ended containers too. */
+/** Returns the stats of the root cgroup, which includes all others, even those of exited containers. */
 function machineStats({ bootUnixUs, endedCpuNs }: RuntimeState, containers: readonly ContainerStats[], unixUs: number): MachineStats {
   let [cpuNs, memoryBytes] = [(unixUs - bootUnixUs) * SYSTEM_MILLI + endedCpuNs, SYSTEM_MEMORY_BYTES];
   for (const container of containers) {

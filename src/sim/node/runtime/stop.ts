@@ -1,4 +1,4 @@
-// The stop of a container: a signal, and SIGKILL when that was not enough.
+// Stops a container: the stop signal first, then SIGKILL if it does not exit.
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { StopContainerRequest } from '../../wire/cri.ts';
@@ -12,7 +12,7 @@ import { runSinceUs } from './stream-parts.ts';
 const SIGKILL_US = 10_000;
 const EXIT_CODE_SIGKILL = 137;
 
-/** Somebody inside has sent SIGTERM to the container's own process. Without a handler for it, the first process of a namespace is spared. */
+/** Handles SIGTERM sent to the main process from inside the container. PID 1 ignores it unless it has a handler. */
 export function terminateFromInside(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.stopWaiters.length === 0 && (record.plan.traps ? farewellFrom(state, record, ctx) : record.plan.stop))
@@ -44,7 +44,7 @@ export function stopContainer(state: RuntimeState, { requestId, containerId, tim
   exitIn(state, containerId, inTime ? stop.exitCode : EXIT_CODE_SIGKILL, endUs - ctx.nowUs, ctx);
 }
 
-/** The process of a container ends, whatever else it would have done. */
+/** Schedules the main process's exit, overriding its plan. */
 export function exitIn(state: RuntimeState, containerId: string, exitCode: number, inUs: number, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') return;

@@ -1,5 +1,5 @@
-// What pods with limits on local storage use of it. The real kubelet measures all pods every ten seconds; here the machine tells
-// it of those that have limits, for as long as their files change.
+// Local storage usage of pods with storage limits. The real kubelet measures all pods every ten seconds. Here the runtime reports only pods
+// with limits, and only while their files change.
 import type { Context } from '../../kernel/actor.ts';
 import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
@@ -11,7 +11,7 @@ import type { RuntimeState, StorageDue } from './state.ts';
 /** evictionMonitoringPeriod. */
 const MONITORING_US = 10_000_000;
 
-/** Files in a volume change: if its pod has limits, it is measured with the next round. */
+/** Schedules a measurement for the next interval when files change in a volume whose pod has limits. */
 export function watchStorage(state: RuntimeState, volume: string, inUs: number, ctx: Context): void {
   if (state.storageTimer !== 0) return;
   const podUid = volume.includes('/') ? volume.slice(0, volume.indexOf('/')) : state.containers.get(volume)?.container.podUid;
@@ -37,7 +37,7 @@ export function onStorageDue(state: RuntimeState, ctx: Context): void {
   if (nextUnixUs < Infinity) measureIn(state, Math.max(MONITORING_US, nextUnixUs - ctx.unixUs), ctx);
 }
 
-/** What a pod uses now, and when that will change. */
+/** Returns a pod's current usage and the time of its next change. */
 function measure(
   state: RuntimeState,
   { podUid }: RuntimeSandbox,
@@ -51,7 +51,7 @@ function measure(
 interface Place {
   readonly is: 'volumes' | 'containers';
   readonly name: string;
-  /** Of its files. */
+  /** Key in RuntimeState.volumes. */
   readonly key: string;
 }
 
@@ -71,7 +71,7 @@ export function volumesInMemory(state: RuntimeState): ReadonlySet<string> {
   return new Set(mounts.filter(({ memory }) => memory).map(({ volume }) => volume));
 }
 
-/** What files take. */
+/** Returns the total size of the files at a given time. */
 export function bytesAt(events: readonly FileEvent[], unixUs: number): number {
   return folded(events.filter((event) => event.unixUs <= unixUs)).reduce((sum, event) => sum + sizeOf(event), 0);
 }

@@ -1,4 +1,4 @@
-// What streams send, and what they share.
+// Helpers shared by all stream types.
 import type { Context } from '../../kernel/actor.ts';
 import type { Part, StreamChunk, StreamPart } from '../../wire/streams.ts';
 import type { PrintedPart } from '../shell/host.ts';
@@ -23,14 +23,14 @@ export function sendPart(state: RuntimeState, requestId: number, part: Partial<P
   };
   const client = state.logins.get(requestId);
   if (client === undefined) return answer(state, ctx, message, processingUs);
-  // Who has logged in to the machine hears from it directly.
+  // A node login gets its output directly, not through the kubelet.
   const { status: _, ...rest } = message;
   const chunk: StreamChunk = { ...rest, type: 'stream-chunk' };
   if (chunk.done) state.logins.delete(requestId);
   ctx.send(client, chunk, processingUs);
 }
 
-/** What a process has printed, in runs of the same stream; a terminal has one for both. */
+/** Sends output, grouping consecutive parts of the same stream. A TTY merges stdout and stderr. */
 export function sendPrinted(state: RuntimeState, requestId: number, parts: readonly PrintedPart[], tty: boolean, ctx: Context): void {
   for (let i = 0; i < parts.length;) {
     const to = tty ? 'out' : (parts[i]?.to ?? 'out');
@@ -46,7 +46,7 @@ export function runSinceUs({ container }: ContainerRecord, ctx: Pick<Context, 'u
   return Math.max(0, until - container.startedUnixUs);
 }
 
-/** Keeps a stream, to be looked at again at `dueUs` after now (Infinity: when something happens to it). */
+/** Stores a stream and schedules its next update in `dueUs` (Infinity: only on an event). */
 export function keep(
   state: RuntimeState,
   requestId: number,

@@ -1,4 +1,4 @@
-// What clients have open into the containers of a machine: what is sent on it, what comes back, and its end.
+// Dispatches input, output and closing for client streams into the node's containers.
 import { unreachable } from '../../../base/assert.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { StreamInput } from '../../wire/streams.ts';
@@ -10,7 +10,6 @@ import { sendPart } from './stream-parts.ts';
 
 const EXIT_CODE_SIGKILL = 137;
 
-/** Something more of a stream is due. */
 export function onStreamDue(state: RuntimeState, requestId: number, ctx: Context): void {
   const stream = state.streams.get(requestId);
   switch (stream?.kind) {
@@ -46,7 +45,7 @@ export function onInput(state: RuntimeState, message: StreamInput, ctx: Context)
   }
 }
 
-/** Nobody listens any more. */
+/** Closes a stream whose client has disconnected. */
 export function endStream(state: RuntimeState, requestId: number, ctx: Context): void {
   const stream = state.streams.get(requestId);
   if (!stream) return;
@@ -55,7 +54,7 @@ export function endStream(state: RuntimeState, requestId: number, ctx: Context):
   if (stream.kind === 'attach') leaveProcess(state, stream, ctx);
 }
 
-/** The container's process has ended: so have its commands, and its log has its last line. */
+/** Ends a container's exec sessions and log streams when its main process exits. */
 export function endStreamsOf(state: RuntimeState, containerId: string, ctx: Context): void {
   for (const [requestId, stream] of state.streams) {
     if (stream.kind === 'forward' || stream.containerId !== containerId) continue;

@@ -1,6 +1,6 @@
-// What is in the volumes of a machine, and in the layers of its containers. Processes are worked out ahead, so a volume also knows
-// what will happen to its files; when that turns out otherwise, whoever has read them is worked out anew. Volumes of CSI
-// drivers are mounted here with what their storage holds, and what is written goes back there.
+// The contents of a node's volumes and container layers. Processes are simulated ahead of time, so a volume also holds future file events.
+// When those change, every process that read them is re-evaluated. CSI volumes are mounted with their storage's contents, and writes are
+// flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
 import { partsAt } from '../file-history.ts';
 import { machineFiles } from '../machine/files.ts';
@@ -16,19 +16,19 @@ import { volumesInMemory, watchStorage } from './storage.ts';
 import { answer } from './state.ts';
 import type { ContainerRecord, ProcessDue, RuntimeState, StreamDue, WriteBackDue } from './state.ts';
 
-/** Linux writes back what has been in memory for so long (vm.dirty_expire_centisecs). */
+/** Age at which Linux writes back dirty pages (vm.dirty_expire_centisecs). */
 const DIRTY_US = 30_000_000;
 /** Storage that several machines share is written when a file is closed. */
 const SHARED_DIRTY_US = 1_000;
-/** Of more events than that in one volume, the older ones are folded. */
+/** Above this many events in one volume, the older ones are compacted. */
 const EVENTS_MAX = 2_000;
 
-/** The name of a process that is not the container's own; that one has the container's id. */
+/** Returns the name of an exec process. The main process is named by the container ID. */
 export function commandName(containerId: string, requestId: number): string {
   return `${containerId}/${requestId}`;
 }
 
-/** What a process does to files from a moment on (µs since 1970), in place of what was thought before. */
+/** Replaces a process's predicted file events from a given Unix time (µs) onward. */
 export function keepFiles(
   state: RuntimeState,
   record: ContainerRecord,
@@ -40,7 +40,7 @@ export function keepFiles(
   replace(state, record, by, (event) => event.by === by && event.unixUs > sinceUnixUs, made, ctx);
 }
 
-/** The same for the container's own process, as it is planned; it is followed further when the plan ends. */
+/** Like keepFiles, for the main process's plan. Schedules more planning for when the plan runs out. */
 export function keepProcessFiles(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const {
     container: { id, startedUnixUs },
@@ -53,7 +53,7 @@ export function keepProcessFiles(state: RuntimeState, record: ContainerRecord, c
   if (plan.filesUntilUs !== undefined && leftUs > 0) ctx.after(leftUs, due);
 }
 
-/** The processes of a container have ended: what they were about to do does not happen. */
+/** Discards the future file events of a container whose processes have exited. */
 export function endFiles(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const { id } = record.container;
   replace(state, record, id, ({ by, unixUs }) => unixUs > ctx.unixUs && by.startsWith(id), NO_FILES, ctx);
@@ -97,7 +97,7 @@ function put(state: RuntimeState, volume: string, events: readonly FileEvent[], 
   }
 }
 
-/** Folds what is long past, unless the process that did it would do it again when it is worked out anew. */
+/** Compacts old events, except those that their process would repeat when re-evaluated. */
 function shortened(state: RuntimeState, volume: string, events: readonly FileEvent[]): readonly FileEvent[] {
   const byTime = events.toSorted(inOrder);
   const untilUnixUs = Math.min(byTime[byTime.length - EVENTS_MAX / 2]?.unixUs ?? 0, state.devices.get(volume)?.sentUnixUs ?? Infinity);
@@ -114,7 +114,7 @@ function shortened(state: RuntimeState, volume: string, events: readonly FileEve
   return [...folded(byTime.filter(isSettled)), ...byTime.filter((event) => !isSettled(event))];
 }
 
-/** The kubelet writes the files of a ConfigMap or the like: all that are in the volume from now on. */
+/** Replaces a volume's contents with files from the kubelet, such as those of a ConfigMap. */
 export function writeFiles(state: RuntimeState, { podUid, name, files }: WriteFiles, ctx: Context): void {
   const volume = `${podUid}/${name}`;
   const events = state.volumes.get(volume) ?? NO_FILES;
@@ -136,7 +136,7 @@ export function filesOfMachine(state: RuntimeState, ctx: Context): Files {
   return new Files({ mounts: [layer, mount], volumes: state.volumes, by: '', startedUnixUs: ctx.unixUs, sinceUs: 0, nowUs: 0 });
 }
 
-/** What is at a path of the machine itself. */
+/** Looks up a path in the node's filesystem. */
 export function findPath(state: RuntimeState, { requestId, path, makes }: FindPathRequest, ctx: Context): void {
   const files = filesOfMachine(state, ctx);
   const place = absolute(`/host/${path}`, '/');
@@ -151,14 +151,14 @@ export function findPath(state: RuntimeState, { requestId, path, makes }: FindPa
   answer(state, ctx, response);
 }
 
-/** Volumes that live as long as their pod, which has lost a sandbox. */
+/** Removes a pod's pod-scoped volumes once its last sandbox is gone. */
 export function removePodVolumes(state: RuntimeState, podUid: string): void {
   if (state.volumes.size === 0) return;
   for (const sandbox of state.sandboxes.values()) if (sandbox.podUid === podUid) return;
   for (const volume of state.volumes.keys()) if (volume.startsWith(`${podUid}/`)) state.volumes.delete(volume);
 }
 
-/** The power fails: what was not on the disk yet is lost, and other storages are no longer mounted. */
+/** On power failure, unflushed writes are lost and external volumes are unmounted. */
 export function losePower(state: RuntimeState, ctx: Context): void {
   const inMemory = volumesInMemory(state);
   for (const [volume, events] of state.volumes) {
@@ -178,7 +178,7 @@ export function losePower(state: RuntimeState, ctx: Context): void {
 
 // ---- volumes of CSI drivers ----
 
-/** Mounts a volume; if it is, another machine has written into it. */
+/** Mounts a volume. If it is already mounted, applies another node's writes to it. */
 export function mountVolume(state: RuntimeState, { volume, files, isShared }: MountVolume, ctx: Context): void {
   const isNew = !state.devices.has(volume);
   if (isNew) state.devices.set(volume, { isShared, sentUnixUs: ctx.unixUs, dueUnixUs: Infinity, timer: 0 });
@@ -200,7 +200,7 @@ function sendWritten(state: RuntimeState, volume: string, requestId: number, ctx
   if (files.length > 0 || requestId !== 0) ctx.send(csiNodeId(state.nodeName), message);
 }
 
-/** Something is written into a volume in a while; a little later that goes to its storage. */
+/** Schedules the flush of a write that happens in `inUs`. */
 function writeBackIn(state: RuntimeState, volume: string, inUs: number, ctx: Context): void {
   const device = state.devices.get(volume);
   const delayUs = inUs + (device?.isShared ? SHARED_DIRTY_US : DIRTY_US);
