@@ -1,4 +1,4 @@
-// What an answer of the API server means to a controller (models apimachinery's api/errors).
+// Classifies API server errors for controllers (models apimachinery's api/errors).
 import type { WriteResult } from './controller.ts';
 
 interface Status {
@@ -27,7 +27,7 @@ export function isInvalid(result: WriteResult): boolean {
   return result.code === 422;
 }
 
-/** The namespace is going away: whatever is created there fails, and that is no error of the controller. */
+/** Whether a create failed because the namespace is terminating, which controllers do not treat as an error. */
 export function isNamespaceTerminating(result: WriteResult): boolean {
   return statusOf(result).details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
 }

@@ -1,5 +1,4 @@
-// Which objects belong to an owner: adopting orphans, releasing what is no longer meant (models
-// BaseControllerRefManager.ClaimObject) as steps of a sync.
+// Adopts matching orphans and releases objects that no longer match, as steps of a sync (models BaseControllerRefManager.ClaimObject).
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import { controllerOf } from '../api/meta.ts';
 import { getRequest, patchRequest } from '../client/requests.ts';
@@ -13,16 +12,16 @@ export interface ClaimRules {
   readonly owner: ApiObject;
   readonly ownerResource: GroupVersionResource;
   readonly resource: GroupVersionResource;
-  /** Comes and goes with the ownership. */
+  /** Added on adoption and removed on release. */
   readonly finalizer?: string;
   matches(candidate: ApiObject): boolean;
-  /** Told of each patched object. */
+  /** Called with each patched object. */
   wrote?(object: ApiObject): void;
 }
 
 /**
- * Of the candidates (owned ones and orphans) those that the sync works with. An adopted one is still the version of the
- * cache, without its new owner, as in the real controllers. Throws SyncError when something could not be claimed.
+ * Returns the candidates (owned objects and orphans) that belong to the owner. As in the real controllers, an adopted object is returned as
+ * cached, without its new owner reference. Throws SyncError if a claim fails.
  */
 export function claim<T extends ApiObject>(steps: Steps, candidates: readonly T[], rules: ClaimRules): readonly T[] {
   const deleting = rules.owner.metadata.deletionTimestamp !== undefined;
@@ -43,7 +42,7 @@ export function claim<T extends ApiObject>(steps: Steps, candidates: readonly T[
   return claimed;
 }
 
-/** Why the owner must not adopt, by a fresh read; undefined: it may. */
+/** Rereads the owner from the API server. Returns the reason that it must not adopt, or undefined if it may. */
 export function recheck(steps: Steps, { owner, ownerResource }: Pick<ClaimRules, 'owner' | 'ownerResource'>): string | undefined {
   const { namespace = '', name = '' } = owner.metadata;
   const answer = steps.attempt({ purpose: 'recheckOwner', spec: getRequest(ownerResource, namespace, name) });

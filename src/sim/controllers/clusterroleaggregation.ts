@@ -1,4 +1,4 @@
-// Fills ClusterRoles that are put together from others (models pkg/controller/clusterroleaggregation).
+// Fills in the rules of aggregated ClusterRoles (models pkg/controller/clusterroleaggregation).
 import { by } from '../../base/order.ts';
 import type { ClusterRole } from '../api/generated/types.ts';
 import { canonicalJson } from '../api/hash.ts';
@@ -16,7 +16,7 @@ export const clusterRoleAggregationController: Controller<undefined, 'apply'> = 
   name: NAME,
   watches: ['clusterroles'],
   workers: 5,
-  // Any role may be part of any other.
+  // Any role may be aggregated into any other, so requeue all aggregated roles.
   onChange(_change, _state, scope, enqueue) {
     for (const [name, role] of scope.informer('clusterroles').objects) if ((role as ClusterRole).aggregationRule) enqueue(name);
   },
@@ -47,7 +47,7 @@ function aggregate(role: ClusterRole, scope: Scope): Round<'apply'> {
   };
 }
 
-/** The rules of all selected roles, by the names of the roles, each once. */
+/** Returns the deduplicated rules of all selected roles, ordered by role name. */
 function rulesFor({ aggregationRule, metadata }: ClusterRole, scope: Scope): Rules {
   const rules = new Map<string, Rules[number]>();
   const others = ([...scope.informer('clusterroles').objects.values()] as ClusterRole[]).sort(by((role) => role.metadata.name ?? ''));

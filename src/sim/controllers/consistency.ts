@@ -1,18 +1,18 @@
-// A controller that reads its own writes (models pkg/controller/util/consistency, StaleControllerConsistency*): it does
-// not look at an object again before its caches have caught up with what it wrote for it.
+// Read-your-writes consistency (models pkg/controller/util/consistency, StaleControllerConsistency*): a controller does not sync an object
+// again until its caches have caught up with its writes for that object.
 import { qualifiedName } from '../api/meta.ts';
 import type { Informer } from '../client/informer.ts';
 
 interface Written {
   readonly uid: string;
-  /** Newest resourceVersion written, by the informer that will bring it. */
+  /** The latest resourceVersion written, by informer name. */
   readonly versions: ReadonlyMap<string, number>;
 }
 
 export class ConsistencyStore {
   private written = new Map<string, Written>();
 
-  /** Notes that an object with this resourceVersion was written for the owner; `informer` is the plural that sees it. */
+  /** Records a write made for the owner. `informer` names the informer that will observe it. */
   wroteAt(key: string, uid: string, informer: string, resourceVersion: string | undefined): void {
     const version = Number(resourceVersion);
     if (!(version > 0)) return;
@@ -22,12 +22,12 @@ export class ConsistencyStore {
     this.written.set(key, { uid, versions });
   }
 
-  /** Forgets an owner; with a uid only if it is that very one. */
+  /** Forgets an owner. If `uid` is given, only when it matches. */
   clear(key: string, uid?: string): void {
     if (uid === undefined || this.written.get(key)?.uid === uid) this.written.delete(key);
   }
 
-  /** Why it is too early to look at the owner; undefined when the caches are fresh enough. */
+  /** Returns the reason that the caches are too stale to sync the owner, or undefined if they have caught up. */
   staleness(key: string, informerOf: (name: string) => Informer): string | undefined {
     const written = this.written.get(key);
     if (!written) return undefined;

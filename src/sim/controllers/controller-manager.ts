@@ -1,5 +1,5 @@
-// kube-controller-manager: one process, many controllers, shared caches. It works only while it holds the lease
-// kube-system/kube-controller-manager; each controller speaks to the API server under its own service account.
+// kube-controller-manager: one process that runs many controllers with shared caches. It is active only while it holds the Lease
+// kube-system/kube-controller-manager. Each controller calls the API server with its own service account.
 import { assert, unreachable } from '../../base/assert.ts';
 import { randomUuid } from '../../base/hex.ts';
 import { byResource } from '../api/kinds/index.ts';
@@ -30,7 +30,7 @@ import type { Options } from './options.ts';
 
 export const CONTROLLER_MANAGER = 'kube-controller-manager';
 
-/** Arguments of the process: flags without dashes in front, `{'node-monitor-grace-period': '6s'}`. */
+/** Process arguments. Flags have no leading dashes: `{'node-monitor-grace-period': '6s'}`. */
 export interface ControllerManagerArgs {
   readonly flags?: Readonly<Record<string, string>>;
 }
@@ -50,9 +50,9 @@ type Message =
 export interface ManagerProgram {
   readonly kind: string;
   readonly controllers: readonly Controller[];
-  /** Its own name to the API server. */
+  /** The manager's own API credentials. */
   readonly credentials: Credentials;
-  /** The programs share one table of flags: whether one of them means something to this program. */
+  /** Whether this program accepts a flag. All manager programs share one flag table. */
   takes(flag: string): boolean;
 }
 
@@ -68,9 +68,9 @@ export class ControllerManagerState {
   readonly runs = new Map<string, ControllerRun>();
   leader: LeaderLoop | undefined;
   leaseEvents: EventRecorder;
-  /** Runs by the informer that they listen to. */
+  /** Controller runs by the name of the informer that they watch. */
   readonly listeners = new Map<string, ControllerRun[]>();
-  /** Runs that listen to custom resources. */
+  /** Controller runs that watch custom resources. */
   readonly customListeners: ControllerRun[] = [];
 
   constructor(
@@ -152,7 +152,7 @@ class CacheScope implements Scope {
   }
 }
 
-/** The manager's own name, and that of one controller. */
+/** Returns the client identity of the manager, or of one controller's service account. */
 function identityOf({ kind, credentials: own }: ManagerProgram, options: Options, suffix: string, serviceAccount?: string): Identity {
   const credentials: Credentials =
     serviceAccount === undefined
@@ -181,7 +181,7 @@ function settingsOf(program: ManagerProgram, controller: Controller, options: Op
   };
 }
 
-/** --controllers: `*` for all, `name` for one, `-name` for all but one. */
+/** --controllers: `*` enables all, `name` enables one, `-name` disables one. */
 function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Options): boolean {
   if (enabledOption !== undefined && !numbers[enabledOption]) return false;
   const names = (texts['controllers'] ?? '*').split(',').map((item) => item.trim());
@@ -204,11 +204,11 @@ function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerM
   );
 }
 
-/** The handling of one message. */
+/** Handles one message. */
 class Handler {
   private readonly state: ControllerManagerState;
   private readonly around: Surroundings;
-  /** Controllers whose queues may have got something. */
+  /** Controllers whose queues may have new keys. */
   private readonly touched: ControllerRun[] = [];
 
   constructor(state: ControllerManagerState, ctx: Context) {
@@ -268,7 +268,7 @@ class Handler {
   private start(): void {
     const { state } = this;
     const { ctx } = this.around;
-    // What the server held open for an earlier life of this process is gone.
+    // Makes the server drop any watches from before this process restarted.
     ctx.send(API_SERVER, { type: 'api-connect' });
     if (!state.options.numbers['leader-elect']) {
       this.lead();
@@ -303,7 +303,7 @@ class Handler {
       around: { ctx },
     } = this;
     if (change === 'elected' && state.leader) this.onElected(state.leader.elector);
-    // The real process exits when it loses the lease; whoever runs it starts it again, as a new candidate with empty caches.
+    // The real process exits when it loses the lease and is restarted as a new candidate with empty caches.
     if (change === 'lost') ctx.spawn(ctx.self, state.args);
   }
 
@@ -330,7 +330,7 @@ class Handler {
       client.request(ctx, spec, { kind: 'event', controller: LEASE_EVENTS }, identityOf(state.program, state.options, LEASE_EVENTS));
   }
 
-  /** Fills the caches; each controller starts when its own are filled. */
+  /** Starts the informers. Each controller starts once its own informers have synced. */
   private lead(): void {
     for (const name of this.state.listeners.keys()) {
       const spec = INFORMERS.get(name);
@@ -346,7 +346,7 @@ class Handler {
     if (!run.started && run.controller.watches.every((name) => client.informer(name).synced)) run.start(this.around);
   }
 
-  // ---- the client's events ----
+  // ---- client events ----
 
   private onClientEvent(event: ClientEvent<Tag>): void {
     switch (event.kind) {
@@ -378,7 +378,7 @@ class Handler {
   private onChange(change: Change): void {
     const { ctx, scope } = this.around;
     const runs = this.state.listeners.get(change.informer) ?? this.state.customListeners;
-    // One closure for all of them: pods have a dozen listeners, and most have nothing to add.
+    // Share one closure among the listeners: pods have a dozen, and most enqueue nothing.
     let current = runs[0] as ControllerRun;
     const enqueue: Enqueue = (key, delayUs) => {
       current.enqueue(ctx, key, delayUs);
@@ -442,14 +442,14 @@ function isServed({ gvr }: InformerSpec): boolean {
   return byResource(gvr.group, gvr.version, gvr.resource) !== undefined;
 }
 
-/** What a controller sees of a resource that the server does not have. */
+/** Returns an empty, synced informer for a resource that the server does not serve. */
 function emptyInformer(spec: InformerSpec): Informer {
   const informer = new Informer(spec);
   informer.synced = true;
   return informer;
 }
 
-/** The actor of such a process. Its arguments: ControllerManagerArgs; bad flags throw OptionError. */
+/** Creates the actor for a manager program. It takes ControllerManagerArgs and throws OptionError on invalid flags. */
 export function managerActor(program: ManagerProgram): Actor<ControllerManagerState, Message> {
   return {
     kind: program.kind,

@@ -1,4 +1,4 @@
-// One controller at work inside kube-controller-manager: its queue, its workers, and the rounds of its syncs.
+// A running controller inside kube-controller-manager: its queue, its workers, and the rounds of its syncs.
 import { assert } from '../../base/assert.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { ApiResponse } from '../wire/api.ts';
@@ -9,13 +9,13 @@ import { WorkQueue } from '../client/work-queue.ts';
 import type { Context, MessageId } from '../kernel/actor.ts';
 import type { CloudCall, Controller, Round, Scope, Write, WriteResult } from './controller.ts';
 
-/** What comes back with an answer, so that it finds its way. */
+/** Attached to a request to route its response. */
 export type Tag =
   | { readonly kind: 'write'; readonly controller: string; readonly key: string; readonly index: number }
   | { readonly kind: 'event'; readonly controller: string }
   | { readonly kind: 'lease'; readonly attempt: number };
 
-/** A worker works on a key: sent to oneself by the one that took it, so that the work has its place and time in the trace. */
+/** Sent to itself by the manager when a worker takes a key, so that the sync has its own entry and time in the trace. */
 export interface SyncMessage {
   readonly type: 'sync';
   readonly controller: string;
@@ -36,7 +36,7 @@ export interface EventRetryTimer {
   readonly controller: string;
 }
 
-/** From taking a key to the first write: reading caches and thinking. */
+/** Simulated processing time from taking a key to the first write. */
 const SYNC_US = 1000;
 
 /** A sync between two rounds: `results` fills up as answers arrive. */
@@ -51,11 +51,11 @@ interface OpenSync {
 export interface RunSettings {
   readonly identity: Identity;
   readonly workers: number;
-  /** 0: no periodic look. */
+  /** 0: no periodic sync. */
   readonly periodUs: number;
 }
 
-/** The surroundings of one message. */
+/** The context for handling one message. */
 export interface Surroundings {
   readonly ctx: Context;
   readonly scope: Scope;
@@ -65,12 +65,12 @@ export interface Surroundings {
 export class ControllerRun {
   readonly controller: Controller;
   readonly settings: RunSettings;
-  /** It works: it leads, and its caches are filled. */
+  /** True once the manager is leader and this controller's caches have synced. */
   started = false;
   state: unknown;
   queue: WorkQueue;
   private busy = 0;
-  /** The periodic look is in line or under way; the next period begins when it is over (wait.UntilWithContext). */
+  /** True while the periodic sync is queued or running. The next period starts when it ends (wait.UntilWithContext). */
   private looking = false;
   private recorder: EventRecorder;
   private open = new Map<string, OpenSync>();
@@ -139,7 +139,7 @@ export class ControllerRun {
     else this.sendEvents(around);
   }
 
-  /** Sends the next event if none is under way. */
+  /** Sends the next event if none is in flight. */
   sendEvents({ ctx, client }: Surroundings): void {
     const spec = this.recorder.next(ctx);
     if (!spec) return;

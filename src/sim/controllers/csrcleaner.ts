@@ -1,4 +1,4 @@
-// Removes certificate requests that nobody needs any more (models certificates/cleaner).
+// Deletes CertificateSigningRequests that are no longer needed (models certificates/cleaner).
 import { parseTime } from '../../base/time.ts';
 import type { CertificateSigningRequest } from '../api/generated/types.ts';
 import { CERTIFICATE_SIGNING_REQUESTS } from '../api/resources.ts';
@@ -7,7 +7,7 @@ import type { Controller } from './controller.ts';
 import { END, write } from './writes.ts';
 
 const HOUR_US = 3_600_000_000;
-/** A request that nobody decides upon stays longer than one that is settled. */
+/** Pending requests are kept longer than decided ones. */
 const PENDING_US = 24 * HOUR_US;
 
 export const csrCleaner: Controller<undefined, 'delete'> = {
@@ -17,7 +17,7 @@ export const csrCleaner: Controller<undefined, 'delete'> = {
   workers: 1,
   periodUs: HOUR_US,
   onChange() {
-    // It looks at everything once an hour.
+    // The hourly scan covers all requests.
   },
   reconcile(_key, _state, scope) {
     const old = ([...scope.informer('certificatesigningrequests').objects.values()] as CertificateSigningRequest[]).filter((request) =>
@@ -30,7 +30,7 @@ export const csrCleaner: Controller<undefined, 'delete'> = {
           progress: 'delete',
         };
   },
-  // What could not be deleted is tried again an hour later.
+  // Failed deletions are retried by the next hourly scan.
   proceed: () => END,
 };
 

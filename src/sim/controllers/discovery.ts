@@ -1,4 +1,4 @@
-// What controllers learn from the API server's discovery documents: which resources there are, and how kinds map to them.
+// API discovery for controllers: the available resources and the mapping from kinds to resources.
 import { isConditionTrue } from '../api/conditions.ts';
 import type { CustomResourceDefinition } from '../api/generated/types.ts';
 import { allKinds } from '../api/kinds/index.ts';
@@ -18,7 +18,7 @@ function resource({ group, version, plural, kind, namespaced }: Kind): Resource 
   return { gvr: { group, version, resource: plural }, kind, namespaced };
 }
 
-/** The core group's events under another name. */
+/** Groups that duplicate core resources: events.k8s.io serves the same Events. */
 const COPIES = new Set(['events.k8s.io']);
 
 function preferred(): readonly Resource[] {
@@ -37,8 +37,8 @@ export const RESOURCES: readonly Resource[] = preferred();
 export const DEFINITIONS = 'customresourcedefinitions';
 
 /**
- * The resources of a definition, in each served version; the preferred one comes first. None before it is established.
- * The real controllers ask for the discovery documents every 30 seconds; these see the same in the definitions themselves.
+ * Returns a CRD's resource in each served version, preferred first, or none until it is established. The real controllers poll discovery
+ * every 30 seconds; here they read the CRDs directly.
  */
 export function customResources(object: ApiObject): readonly Resource[] {
   const { spec, status } = object as CustomResourceDefinition;
@@ -55,7 +55,7 @@ export function customResources(object: ApiObject): readonly Resource[] {
   }));
 }
 
-/** How the informer of a custom resource is called: `widgets.example.org`, as its definition. */
+/** Returns the informer name of a custom resource, which is its CRD's name: `widgets.example.org`. */
 export function customInformer({ group, resource: plural }: GroupVersionResource): string {
   return `${plural}.${group}`;
 }
@@ -73,7 +73,7 @@ export function resourceOf(apiVersion: string, kind: string): Resource | undefin
   return byKind.get(`${apiVersion}/${kind}`);
 }
 
-/** The resource of a custom kind in its preferred version; undefined if no definition that is established has it. */
+/** Returns the resource of a custom kind in its preferred version, or undefined if no established CRD defines it. */
 export function customResourceOf(definitions: Informer, group: string, kind: string): Resource | undefined {
   for (const object of definitions.objects.values()) {
     if ((object as CustomResourceDefinition).spec.group !== group) continue;

@@ -9,13 +9,13 @@ import type { LogOptions, StreamSent, TerminalOptions } from './streams.ts';
 export type RequestVerb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection';
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply';
 
-/** Who a client says it is: the certificate's or token's content. */
+/** The identity that a client presents, as in its certificate or token. */
 export interface Credentials {
   readonly user: string;
   readonly groups: readonly string[];
   readonly uid?: string;
   readonly extra?: Readonly<Record<string, readonly string[]>>;
-  /** A bearer token to be authenticated; then `user` and `groups` are ignored. "" asks for anonymous. */
+  /** A bearer token to authenticate. If set, `user` and `groups` are ignored; "" means anonymous. */
   readonly token?: string;
   /** Impersonate-User, -Group, -Uid and -Extra- headers; a request that names no user is refused. */
   readonly impersonate?: {
@@ -35,7 +35,7 @@ export interface RequestOptions {
   readonly limit?: number;
   readonly continue?: string;
   readonly timeoutSeconds?: number;
-  /** How long the client waits for the whole answer, as it wrote it: `32s`. */
+  /** The client's timeout for the whole request, as a duration string: `32s`. */
   readonly timeout?: string;
   readonly allowWatchBookmarks?: boolean;
   readonly sendInitialEvents?: boolean;
@@ -43,18 +43,18 @@ export interface RequestOptions {
   readonly fieldManager?: string;
   readonly fieldValidation?: 'Strict' | 'Warn' | 'Ignore';
   readonly force?: boolean;
-  /** Discovery as one document, in this version of apidiscovery.k8s.io. */
+  /** Requests aggregated discovery in this version of apidiscovery.k8s.io. */
   readonly discovery?: 'v2';
-  /** Health with each of its checks. */
+  /** Makes a health endpoint list its individual checks. */
   readonly verbose?: boolean;
-  /** Of pods/log, pods/exec and pods/attach: the container ('' if the client names none), and the rest. */
+  /** For pods/log, pods/exec and pods/attach: the container ('' if unspecified). The next three fields are their other options. */
   readonly container?: string;
   readonly log?: LogOptions;
   readonly command?: readonly string[];
   readonly streams?: TerminalOptions;
-  /** Of pods/proxy and services/proxy: what the pod is asked. */
+  /** For pods/proxy and services/proxy: the HTTP request to forward to the pod. */
   readonly proxied?: HttpAsked;
-  /** What is wrong with the request as it came over HTTP: the answer, once it is known that the client may ask and that the path exists. */
+  /** An error found while parsing the HTTP request. It is returned only after authorization passes and the path is found. */
   readonly refusal?: Status;
 }
 
@@ -88,13 +88,13 @@ export interface ApiResponse {
   /** The object, the List, or a Status. */
   readonly body: JsonObject | ApiObject;
   readonly warnings: readonly string[];
-  /** Those that the handler chain sets, by their names in lower case. */
+  /** Response headers set by the handler chain, keyed by lower-case name. */
   readonly headers?: Readonly<Record<string, string>> | undefined;
 }
 
 export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
 
-/** One event of a watch stream. The object is the very one in the watch cache (ERROR: a Status). */
+/** One event of a watch stream. The object is shared with the watch cache; for ERROR it is a Status. */
 export interface WatchEvent {
   readonly type: 'watch-event';
   readonly requestId: number;
@@ -113,19 +113,19 @@ export interface WatchStop {
   readonly type: 'watch-stop';
   readonly requestId: number;
 }
-/** HTTP/2 health check of a connection that was silent. */
+/** HTTP/2 health check of an idle connection. */
 export interface ApiPing {
   readonly type: 'api-ping';
 }
 export interface ApiPong {
   readonly type: 'api-pong';
 }
-/** A client's new connection: everything that the server held open for the old one is gone. */
+/** The client has opened a new connection. The server drops all state of the old one. */
 export interface ApiConnect {
   readonly type: 'api-connect';
 }
 
-/** The server's process has ended, and with it every connection. */
+/** The server process has exited, which closes every connection. */
 export interface ApiClosed {
   readonly type: 'api-closed';
 }
@@ -133,13 +133,13 @@ export interface ApiClosed {
 export type ToApiServer = ApiRequest | StreamSent | WatchStop | ApiPing | ApiConnect;
 export type FromApiServer = ApiResponse | WatchEvent | WatchEnd | ApiPong | ApiClosed;
 
-/** A request passed on to a backend. */
+/** A request proxied to an aggregated API server. */
 export interface AggregatedRequest extends Body {
   readonly type: 'aggregated-request';
   readonly id: number;
   readonly request: ApiRequest;
 }
-/** What the backend says. */
+/** The aggregated API server's response. */
 export interface AggregatedResponse extends Body {
   readonly type: 'aggregated-response';
   readonly id: number;
@@ -147,11 +147,11 @@ export interface AggregatedResponse extends Body {
   readonly body: JsonObject;
 }
 
-/** The process gets SIGKILL. Only the ground under the cluster may say so. */
+/** Kills the API server process (SIGKILL). Only the cluster actor may send it. */
 export interface ApiExit {
   readonly type: 'api-exit';
 }
-/** A client's process has ended: the machine has closed its connection. */
+/** A client process has exited and its connection is closed. */
 export interface ApiClientGone {
   readonly type: 'api-client-gone';
   readonly client: ActorId;

@@ -3,18 +3,18 @@ import type { ApiResponse } from './api.ts';
 
 interface Call<T extends string> {
   readonly type: T;
-  /** Of the balancer. */
+  /** The load balancer's name. */
   readonly name: string;
 }
 /** Answers 404 if there is none. */
 export type GetLoadBalancer = Call<'get-load-balancer'>;
-/** Makes it, or changes it. The answer's body is a Balanced. */
+/** Creates or updates the load balancer. The response body is a `Balanced`. */
 export interface EnsureLoadBalancer extends Call<'ensure-load-balancer'> {
   /** `namespace/name` */
   readonly service: string;
   readonly ports: readonly number[];
   readonly nodes: readonly string[];
-  /** Only nodes with a pod of the Service take connections: the health check says which. */
+  /** Only nodes with a pod of the Service receive connections, as determined by the health check. */
   readonly onlyLocal: boolean;
 }
 export interface UpdateLoadBalancer extends Call<'update-load-balancer'> {
@@ -28,8 +28,8 @@ export interface Balanced {
 }
 
 /**
- * Real balancers ask every node all the time whether it has a pod of a Service with traffic policy Local (`/healthz` at its
- * healthCheckNodePort). Here one node is asked for all, and only when somebody connects: the others need not know the cluster for it.
+ * For a Service with traffic policy Local, real load balancers poll every node's healthCheckNodePort (`/healthz`) for local endpoints. Here
+ * one node answers for all, and only when a client connects, so the other nodes need no view of the cluster for it.
  */
 export interface HealthCheck {
   readonly type: 'health-check';

@@ -17,7 +17,7 @@ export interface CniRoute {
   readonly dst: string;
   readonly gw: string;
 }
-/** The result of ADD: what was made for the pod, inside its namespace and on the node. */
+/** The result of ADD: the interfaces, address and routes created for the pod, in its network namespace and on the node. */
 export interface CniResult {
   /** With prefix length: `10.244.1.5/24`. */
   readonly address: string;

@@ -29,13 +29,13 @@ export interface RuntimeSandbox {
   readonly namespaces: SandboxNamespaces;
   readonly pausePid: number;
   readonly createdUnixUs: number;
-  /** What it writes is measured. */
+  /** Whether its local storage usage is measured. */
   readonly countsStorage: boolean;
 }
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED';
 
-/** A container as ContainerStatus tells it. Times are microseconds since 1970, 0 when it has not come to that. */
+/** A container as reported by ContainerStatus. Times are Unix microseconds, or 0 if the event has not happened yet. */
 export interface RuntimeContainer {
   readonly id: string;
   readonly sandboxId: string;
@@ -43,9 +43,9 @@ export interface RuntimeContainer {
   readonly name: string;
   /** How often the container was started before (its restart count). */
   readonly attempt: number;
-  /** As the pod names it. */
+  /** The image name as written in the pod spec. */
   readonly image: string;
-  /** Repository and digest: what imageID in a pod's status says. */
+  /** Repository and digest, reported as imageID in the pod status. */
   readonly imageRef: string;
   readonly state: ContainerState;
   readonly pid: number;
@@ -64,37 +64,37 @@ export interface RuntimeImage {
   readonly sizeBytes: number;
 }
 
-/** What the kubelet tells the runtime of a pod: everything that a sandbox depends on. */
+/** The pod settings that the runtime needs to create a sandbox. */
 export interface PodSandboxConfig extends SandboxDemands {
   readonly podUid: string;
-  /** The pod's. */
+  /** The pod's labels. */
   readonly labels: Readonly<Record<string, string>>;
   readonly namespace: string;
   readonly name: string;
   readonly attempt: number;
   readonly hostNetwork: boolean;
   readonly qosClass: QosClass;
-  /** It has limits on local storage. */
+  /** True if the pod has local storage limits. */
   readonly countsStorage: boolean;
 }
 
-/** cgroup limits; 0 is none. */
+/** cgroup limits; 0 means unlimited. */
 export interface ContainerLimits {
   readonly memoryLimitBytes: number;
   readonly cpuLimitMilli: number;
 }
 
-/** Where a container may say why it has ended. */
+/** The container's terminationMessagePath and terminationMessagePolicy. */
 export interface TerminationMessage {
   readonly path: string;
-  /** If it has written nothing there and failed, the end of its log is taken (FallbackToLogsOnError). */
+  /** Use the tail of the log if the container fails and the file is empty (FallbackToLogsOnError). */
   readonly orLog: boolean;
 }
 
 export interface FileVariable {
   readonly name: string;
   readonly volume: string;
-  /** Where the volume is on the machine. */
+  /** The volume's path on the node. */
   readonly folder: string;
   readonly path: string;
   readonly key: string;
@@ -108,27 +108,27 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly Variable[];
-  /** More of them, whose values stand in files. */
+  /** Additional environment variables whose values are read from files. */
   readonly fileVariables?: readonly FileVariable[];
   readonly containerPorts: readonly number[];
   readonly mounts: readonly Mount[];
   readonly readOnlyRoot: boolean;
   readonly stdin: boolean;
-  /** Its input ends with the first who was attached to it. */
+  /** Closes stdin when the first attached client disconnects. */
   readonly stdinOnce: boolean;
   readonly tty: boolean;
-  /** The pod's name, unless it says another. */
+  /** The pod's name, unless the spec overrides the hostname. */
   readonly hostname: string;
   readonly workingDir: string;
   readonly names: PodNames;
   readonly terminationMessage: TerminationMessage;
-  /** The name of another container, '' for none, all of the `pod`, or of the machine (HOST). */
+  /** The PID namespace to share: another container's name, `pod`, HOST for the node's, or '' for none. */
   readonly seesProcessesOf: string;
   /** The pod's annotation that chooses how the process behaves (see behavior.ts); '' when it has none. */
   readonly behavior: string;
-  /** Claims whose devices it gets (the CRI names them as CDI devices). */
+  /** The ResourceClaims whose devices the container gets. The real CRI passes them as CDI devices. */
   readonly devices?: readonly DeviceClaimReference[];
-  /** Somebody waits for its end: the other containers of its pod, or a Job. */
+  /** True if the container is expected to finish, because the pod's other containers or a Job wait for it. */
   readonly isTask?: boolean;
 }
 
@@ -144,7 +144,7 @@ export interface StatusResponse extends Response<'cri-status-response'> {
   readonly networkReady: RuntimeCondition;
   readonly version: string;
 }
-/** ListPodSandbox, ListContainers and ListImages at once: what the kubelet asks when it starts. */
+/** Combines ListPodSandbox, ListContainers and ListImages. The kubelet sends it at startup. */
 export type ListRequest = Request<'cri-list'>;
 export interface ListResponse extends Response<'cri-list-response'> {
   readonly sandboxes: readonly RuntimeSandbox[];
@@ -159,7 +159,7 @@ export type UpdateRuntimeConfigResponse = Response<'cri-update-runtime-config-re
 export interface RunPodSandboxRequest extends Request<'cri-run-pod-sandbox'> {
   readonly config: PodSandboxConfig;
 }
-/** The sandbox as PodSandboxStatus would tell it, which saves asking. */
+/** Includes the sandbox's status, which saves a PodSandboxStatus call. */
 export interface RunPodSandboxResponse extends Response<'cri-run-pod-sandbox-response'> {
   readonly sandbox: RuntimeSandbox | undefined;
 }
@@ -214,28 +214,28 @@ export type RemoveImageResponse = Response<'cri-remove-image-response'>;
 export type ImageFsInfoRequest = Request<'cri-image-fs-info'>;
 export interface ImageFsInfoResponse extends Response<'cri-image-fs-info-response'> {
   readonly availableBytes: number;
-  /** What the kubelet measures besides. */
+  /** Per-pod disk usage, which a real kubelet measures itself. */
   readonly pods: readonly PodStorage[];
 }
 export interface UpdateContainerResourcesRequest extends Request<'cri-update-container-resources'>, ContainerLimits {
   readonly containerId: string;
 }
 export type UpdateContainerResourcesResponse = Response<'cri-update-container-resources-response'>;
-/** The kubelet reads the control groups of a pod; the runtime's side of the node has them. */
+/** Reads a pod's cgroup memory usage. A real kubelet does so directly; here the runtime actor holds that state. */
 export interface ReadMemoryRequest extends Request<'read-memory'> {
   readonly sandboxId: string;
 }
 export interface ReadMemoryResponse extends Response<'read-memory-response'> {
   readonly containers: readonly { readonly name: string; readonly memoryBytes: number }[];
 }
-/** The kubelet looks what the machine has at a path, for volumes that expect something there. */
+/** Checks what exists at a path on the node, for volumes that require something there. */
 export interface FindPathRequest extends Request<'find-path'> {
   readonly path: string;
-  /** What is made where there is nothing. */
+  /** The type of entry to create if the path does not exist. */
   readonly makes: 'folder' | 'file' | undefined;
 }
 export interface FindPathResponse extends Response<'find-path-response'> {
-  /** '' is nothing; of what a machine brings along nobody knows more. */
+  /** '' if the path does not exist; 'anything' for a preinstalled path whose type is not modelled. */
   readonly found: '' | 'file' | 'folder' | 'anything';
 }
 export interface ExecSyncRequest extends Request<'cri-exec-sync'> {
@@ -247,18 +247,18 @@ export interface ExecSyncRequest extends Request<'cri-exec-sync'> {
 export interface ExecSyncResponse extends Response<'cri-exec-sync-response'> {
   readonly exitCode: number;
   readonly output: string;
-  /** What of that came on the error stream. */
+  /** The part of `output` that was written to stderr. */
   readonly errors?: string;
 }
 
-/** Tells the kubelet at once what its once-a-second relist would find (CRI GetContainerEvents). */
+/** Notifies the kubelet immediately of a change that its once-a-second relist would find (CRI GetContainerEvents). */
 export interface ContainerEvent {
   readonly type: 'cri-container-event';
   readonly event: 'CONTAINER_STARTED_EVENT' | 'CONTAINER_STOPPED_EVENT';
   readonly container: RuntimeContainer;
 }
 
-/** A connection from the kubelet to a port of a pod, for a probe or a hook: not CRI, but the processes are on the runtime's side. */
+/** A connection from the kubelet to a pod's port, for a probe or hook. Not part of CRI, but the runtime actor holds the processes. */
 export interface ConnectRequest extends Request<'connect'> {
   readonly containerId: string;
   readonly handler: 'httpGet' | 'httpsGet' | 'tcpSocket' | 'grpc';
@@ -272,13 +272,13 @@ export interface ConnectResponse extends Response<'connect-response'> {
   readonly statusCode: number;
 }
 
-/** What the running containers of the machine have used so far. */
+/** Requests the resource usage of the node's running containers. */
 export interface ListContainerStatsRequest extends Request<'cri-list-container-stats'> {
-  /** What the kubelet was asked that it answers with these numbers; '' for metrics-server, which takes them as they are. */
+  /** The kubelet endpoint that these stats will answer; '' for metrics-server, which receives the raw numbers. */
   readonly path: string;
 }
 export interface MachineStats {
-  /** Processor time since the start. */
+  /** Cumulative CPU time. */
   readonly cpuNs: number;
   readonly memoryBytes: number;
 }
@@ -286,7 +286,7 @@ export interface ContainerStats extends MachineStats {
   readonly container: RuntimeContainer;
 }
 export interface ListContainerStatsResponse extends Response<'cri-list-container-stats-response'> {
-  /** Of the request. */
+  /** Copied from the request. */
   readonly path: string;
   readonly unixUs: number;
   readonly machine: MachineStats;
@@ -334,16 +334,16 @@ export type CriResponse =
   | ExecSyncResponse
   | ConnectResponse;
 
-/** A variable of the environment. */
+/** An environment variable. */
 export interface Variable {
   readonly name: string;
   readonly value: string;
 }
 
-/** What of a pod stands in these files. */
+/** The pod data that goes into a container's /etc/hosts and /etc/resolv.conf. */
 export interface PodNames {
   readonly ip: string;
-  /** Behind the host's name where the pod has a subdomain; else ''. */
+  /** The domain appended to the hostname if the pod has a subdomain; otherwise ''. */
   readonly domain: string;
   readonly aliases: readonly HostAlias[];
   readonly resolvConf: string;
@@ -351,24 +351,24 @@ export interface PodNames {
 
 export interface Privileges {
   readonly user: UserView;
-  /** Bits in the order of the kernel's numbers, for root; absent: the usual ones. */
+  /** Root's capabilities, as a bit mask by Linux capability number. Absent: the default set. */
   readonly capabilities?: number;
   /** allowPrivilegeEscalation: false */
   readonly noNewPrivileges?: boolean;
-  /** Which system calls it may use: absent: all, '': the runtime's usual ones, else a file of the machine. */
+  /** Absent: unconfined. '': the runtime's default profile. Otherwise the path of a profile on the node. */
   readonly seccompProfile?: string;
   /** Kernel parameters of the pod, as /proc/sys shows them. */
   readonly sysctls?: readonly Sysctl[];
-  /** hostUsers: false: the machine's number for the root of a user namespace of its own. */
+  /** With `hostUsers: false`, the host UID that root in the pod's user namespace maps to. */
   readonly rootOnMachine?: number;
-  /** A profile that somebody must have loaded on the machine. */
+  /** An AppArmor profile that must already be loaded on the node. */
   readonly appArmorProfile?: string;
 }
 
-/** What a pod wants that a runtime may refuse. */
+/** Sandbox settings that the runtime may reject. */
 export interface SandboxDemands {
-  /** The handler of its RuntimeClass; absent: the runtime's usual one. */
+  /** The handler of the pod's RuntimeClass. Absent: the runtime's default. */
   readonly runtimeHandler?: string;
-  /** A group without a user. */
+  /** The value of runAsGroup when it is set without runAsUser. */
   readonly groupAlone?: number;
 }

@@ -16,11 +16,11 @@ interface Response<T extends string> {
 }
 
 export interface CreateVolumeRequest extends Request<'csi-create-volume'> {
-  /** The same name gives the same volume: a repeated request makes no second one. */
+  /** The idempotency key: repeating a request with the same name returns the same volume. */
   readonly name: string;
   readonly requiredBytes: number;
   readonly parameters: Readonly<Record<string, string>>;
-  /** The node that the volume shall be reachable from; '' for any. */
+  /** The node that the volume should be accessible from; '' for any. */
   readonly preferredNode: string;
 }
 export interface CreateVolumeResponse extends Response<'csi-create-volume-response'> {
@@ -35,7 +35,7 @@ export interface ControllerPublishVolumeRequest extends Request<'csi-controller-
   readonly volumeId: string;
   readonly nodeId: string;
   readonly readonly: boolean;
-  /** Several nodes may have it at once (MULTI_NODE access modes). */
+  /** The volume may be attached to several nodes at once (MULTI_NODE access modes). */
   readonly shared: boolean;
 }
 export interface ControllerPublishVolumeResponse extends Response<'csi-controller-publish-volume-response'> {
@@ -68,7 +68,7 @@ export type CsiControllerResponse =
   | ControllerUnpublishVolumeResponse
   | ControllerExpandVolumeResponse;
 
-/** A request before it has a number. */
+/** A request before its id is assigned. */
 export type CsiCall =
   | Omit<CreateVolumeRequest, 'requestId'>
   | Omit<DeleteVolumeRequest, 'requestId'>

@@ -9,7 +9,7 @@ export interface CsiDriverInfo {
 }
 export interface NodeGetInfoResponse extends Response<'csi-node-get-info-response'> {
   readonly drivers: readonly CsiDriverInfo[];
-  /** Not a part of CSI: a real kubelet finds these by looking through its directories. */
+  /** Not part of CSI: a real kubelet finds these by scanning its directories. */
   readonly mounted: readonly { readonly driver: string; readonly handle: string; readonly targetPaths: readonly string[] }[];
 }
 interface VolumeRequest<T extends string> extends Request<T> {
@@ -48,5 +48,5 @@ export type CsiResponse =
   | NodeUnpublishVolumeResponse
   | NodeUnstageVolumeResponse;
 
-/** The driver that every machine carries; StorageClasses name it as their provisioner. */
+/** The driver installed on every node. StorageClasses name it as their provisioner. */
 export const CSI_DRIVER = 'csi.wheelhouse.dev';

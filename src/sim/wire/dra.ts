@@ -3,14 +3,14 @@
 import type { DeviceRequestAllocationResult } from '../api/generated/types.ts';
 import type { Request, Response } from './rpc.ts';
 
-/** The driver of the documentation, which one can install. */
+/** The example driver from the Kubernetes documentation, which users can install. */
 export const EXAMPLE_DRIVER = 'gpu.example.com';
 
 export interface DeviceClaimReference {
   readonly namespace: string;
   readonly name: string;
   readonly uid: string;
-  /** What was allocated to it. Real drivers read that in the claim themselves. */
+  /** The allocated devices. Real drivers read them from the claim. */
   readonly devices: readonly DeviceRequestAllocationResult[];
 }
 interface ClaimsRequest<T extends string> extends Request<T> {
@@ -22,7 +22,7 @@ export type NodePrepareResourcesResponse = Response<'dra-node-prepare-resources-
 export type NodeUnprepareResourcesRequest = ClaimsRequest<'dra-node-unprepare-resources'>;
 export type NodeUnprepareResourcesResponse = Response<'dra-node-unprepare-resources-response'>;
 
-/** A driver has connected to the kubelet, or its last process on the node is gone. */
+/** A driver has connected to the kubelet, or its last process on the node has exited. */
 export interface DriverConnection {
   readonly type: 'dra-driver-connection';
   readonly driver: string;

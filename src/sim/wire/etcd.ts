@@ -33,7 +33,7 @@ export interface EtcdTxn {
   readonly success: readonly Operation[];
   readonly failure: readonly Operation[];
 }
-/** Keys in [key, rangeEnd); without rangeEnd the one key. At `revision`, or now when 0. limit 0 is none. */
+/** Reads the keys in [key, rangeEnd), or one key without rangeEnd. Revision 0 means latest; limit 0 means unlimited. */
 export interface EtcdRange {
   readonly type: 'etcd-range';
   readonly requestId: number;
@@ -87,7 +87,7 @@ export interface EtcdResponse {
   readonly succeeded: boolean;
   readonly results: readonly OperationResult[];
   readonly lease: number;
-  /** etcd's own words: `etcdserver: mvcc: required revision has been compacted`. */
+  /** etcd's error message: `etcdserver: mvcc: required revision has been compacted`. */
   readonly error: string | undefined;
 }
 export interface EtcdEvent {
@@ -100,7 +100,7 @@ export interface EtcdWatchEvent {
   readonly watchId: number;
   readonly revision: number;
   readonly events: readonly EtcdEvent[];
-  /** Set when the watch cannot go on: it began below this compacted revision. */
+  /** Non-zero if the watch failed because its start revision is below this compacted revision. */
   readonly compactRevision: number;
 }
 
@@ -113,7 +113,7 @@ export type ToEtcd =
   | EtcdLeaseGrant
   | EtcdLeaseKeepAlive
   | EtcdLeaseRevoke;
-/** One of several members ends, and with it all connections to it; or it is there again. */
+/** A cluster member has gone down, closing all connections to it, or has come back up. */
 export interface EtcdConnection {
   readonly type: 'etcd-connection';
   readonly up: boolean;
@@ -121,10 +121,10 @@ export interface EtcdConnection {
 
 export type FromEtcd = EtcdResponse | EtcdWatchEvent | EtcdConnection;
 
-/** What changes the store. */
+/** A request that modifies the store. */
 export type Proposal = EtcdTxn | EtcdLeaseGrant | EtcdLeaseKeepAlive | EtcdLeaseRevoke | EtcdCompact;
 
-/** What an entry of the log carries: a write, and where somebody waits for it. */
+/** The payload of a Raft log entry: a write, with the member and id of the request waiting for it. */
 export interface Command {
   readonly member: ActorId;
   readonly id: number;
@@ -132,14 +132,14 @@ export interface Command {
 }
 export type MemberMessage = RaftMessage<Command, StoreSnapshot>;
 
-/** A fault given from outside: the process ends (its data stays on disk) until it is started again. */
+/** An injected fault: the process exits until it is restarted. Its data stays on disk. */
 export interface EtcdCrash {
   readonly type: 'etcd-crash';
 }
 
 /**
- * A member was stopped or started, or a link between two was changed: time for heartbeats. Nothing on a real network says so;
- * docs/decisions/0017-raft.md has the reason.
+ * Resumes heartbeats after a member stops or starts or a link between members changes. Real etcd has no such message; see
+ * docs/decisions/0017-raft.md.
  */
 export interface EtcdWake {
   readonly type: 'etcd-wake';
@@ -147,25 +147,25 @@ export interface EtcdWake {
 
 export const ERR_COMPACTED = 'etcdserver: mvcc: required revision has been compacted';
 
-/** A key and its value as a snapshot has them; the value's resourceVersion is the revision at which it was written. */
+/** A key and value in a snapshot. The value's resourceVersion is the revision at which it was written. */
 export interface SnapshotEntry {
   readonly key: string;
   readonly value: ApiObject;
 }
 
-/** All that a store holds, as the database file that one member sends to another. */
+/** The full contents of a store, like the database file that one member sends to another. */
 export interface StoreSnapshot {
   readonly revision: number;
   readonly compactRevision: number;
-  /** The keys that were not touched since the compaction began to count, and all changes from then on; oldest first. */
+  /** The keys' values from before the compaction revision, oldest first. `events` holds all changes from that revision on. */
   readonly compacted: readonly KeyValue[];
   readonly events: readonly EtcdEvent[];
   readonly leases: LeaseSnapshot;
 }
 
 /**
- * A stored object carries the revision of its last change as metadata.resourceVersion. The real API server puts it there
- * whenever it decodes a value; here it happens once, at the commit, so that one object serves everybody from then on.
+ * Sets metadata.resourceVersion to the revision of the object's last change. The real API server does this each time it decodes a value;
+ * here it is done once, on commit, so that all readers can share one object.
  */
 export function stampRevision(object: ApiObject, revision: number): ApiObject {
   return withMeta(object, { resourceVersion: String(revision) });

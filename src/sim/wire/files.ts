@@ -1,63 +1,63 @@
 // Mounts, and the contents of a volume as a history of file events.
 import { bytesOfText } from '../../base/byte-text.ts';
 
-/** What happened to a file or a folder. Whoever looks takes what happened before now. */
+/** A change to a file or directory. Readers see only the events before the current time. */
 export interface FileEvent {
-  /** Whose it is: a volume of the machine, or the layer of a container. */
+  /** The volume on the node, or the container layer, that holds the file. */
   readonly volume: string;
-  /** From the top of the volume: `log/1.log`. */
+  /** Relative to the volume's root: `log/1.log`. */
   readonly path: string;
   /** Microseconds since 1970. */
   readonly unixUs: number;
-  /** undefined: it is gone. */
+  /** undefined: deleted. */
   readonly is: 'file' | 'folder' | undefined;
-  /** undefined: a program that is not simulated made it, and nobody knows what is in it. A folder that begins empty has ''. */
+  /** undefined: unknown, because a program that is not simulated wrote it. '' for a directory created empty. */
   readonly content: string | undefined;
-  /** The content comes behind what was there. */
+  /** Appends to the existing content. */
   readonly adds: boolean;
-  /** Where that is all that is known of the content. */
+  /** Set when only the size of the content is known. */
   readonly sizeBytes?: number;
-  /** The process that did it. */
+  /** The process that made the change. */
   readonly by: string;
-  /** Whose it is afterwards, and who may do what with it; absent: it is root's, with the usual mode. */
+  /** The owner and mode after the change. Absent: owned by root, with the default mode. */
   readonly access?: Access;
 }
 
-/** Of what happens in the same microsecond, everybody sees the same first. */
+/** Orders events by time, then by process, so that all readers see the same order within one microsecond. */
 export function inOrder(a: FileEvent, b: FileEvent): number {
   return a.unixUs - b.unixUs || (a.by === b.by ? 0 : a.by < b.by ? -1 : 1);
 }
 
-/** How much it wrote. */
+/** Returns the number of bytes that the event wrote. */
 export function sizeOf({ is, content, sizeBytes }: FileEvent): number {
   if (sizeBytes !== undefined || is !== 'file' || content === undefined) return sizeBytes ?? 0;
   return /^[\0-\x7f]*$/.test(content) ? content.length : bytesOfText(content).length;
 }
 
-/** A volume in a container, or a part of it. */
+/** A volume, or a subPath of it, mounted in a container. */
 export interface Mount {
   readonly containerPath: string;
   readonly volume: string;
   readonly subPath: string;
   readonly readOnly: boolean;
-  /** Where the volume is on the machine, if it is mounted where an image may have a file. */
+  /** The volume's path on the node. Set if the mount point may be a file in the image. */
   readonly folder?: string;
-  /** What stood in it before anything happened. */
+  /** The initial contents. */
   readonly files: readonly FileEvent[];
-  /** It is kept in memory, and holds no more than that. */
+  /** Set for a memory-backed volume, with its size limit. */
   readonly memory?: { readonly limitBytes: number };
-  /** The folder at its top; absent: it is root's, and others may only look. */
+  /** The owner and mode of the root directory. Absent: owned by root and read-only for others. */
   readonly top?: Access;
-  /** The files that the kubelet writes: by their path, and all others by ''. */
+  /** The owner and mode of files written by the kubelet, by path. The key '' holds the default. */
   readonly accesses?: Readonly<Record<string, Access>>;
-  /** The kubelet writes all of it anew when something changes: the names at its top are links into `..data`. */
+  /** The kubelet rewrites the whole volume on each change, and its top-level entries are symlinks into `..data`. */
   readonly isPublished?: boolean;
-  /** The layer of an image that everybody knows: only its system's folders may hold what nobody has named. */
+  /** Set for the layer of a well-known image, in which only system directories may contain files that the simulator does not list. */
   readonly image?: 'busybox' | 'public';
 }
 export const NO_FILES: readonly FileEvent[] = [];
 
-/** What has come of events: one for each path. */
+/** Collapses a history of events into one event per path. */
 export function folded(events: readonly FileEvent[]): readonly FileEvent[] {
   const last = new Map<string, FileEvent>();
   for (const event of events.toSorted(inOrder)) {
@@ -85,6 +85,6 @@ export interface UserView {
 export interface Access {
   readonly uid: number;
   readonly gid: number;
-  /** As chmod writes it: 0o2755. */
+  /** Permission bits, as for chmod: 0o2755. */
   readonly mode: number;
 }

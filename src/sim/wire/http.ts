@@ -1,10 +1,10 @@
-// HTTP requests as they travel inside other messages.
+// An HTTP request carried inside another message.
 
 export interface HttpAsked {
   readonly method: string;
   readonly path: string;
   readonly version: string;
-  /** As they were sent, names too. */
+  /** Exactly as sent, including the case of the names. */
   readonly headers: readonly (readonly [string, string])[];
   readonly body?: string;
 }

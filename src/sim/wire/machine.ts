@@ -1,55 +1,55 @@
 // Signals between a machine and its kubelet outside CRI, and faults applied to the machine.
 
-/** What the kubelet reads in the machine's control groups: less memory is left than its eviction threshold. */
+/** Available memory, as read from the node's cgroups, is below the kubelet's eviction threshold. */
 export interface MemoryLow {
   readonly type: 'memory-low';
   readonly availableBytes: number;
   readonly containers: readonly { readonly podUid: string; readonly name: string; readonly memoryBytes: number }[];
 }
 
-/** Less of the disk is left than the kubelet's eviction threshold. */
+/** Available disk space is below the kubelet's eviction threshold. */
 export interface DiskLow {
   readonly type: 'disk-low';
 }
 
-/** What the kubelet measures of a pod with limits on local storage. */
+/** The measured disk usage of a pod with local storage limits. */
 export interface StorageUsed extends PodStorage {
   readonly type: 'storage-used';
 }
 
-/** What a pod has on the disk: bytes in its volumes and in the layers of its containers, by name. */
+/** A pod's disk usage in bytes, by volume name and by container name (writable layers). */
 export interface PodStorage {
   readonly podUid: string;
   readonly volumes: Readonly<Record<string, number>>;
   readonly containers: Readonly<Record<string, number>>;
 }
 
-/** The power fails: processes and namespaces are gone, the disk (images, records of containers) stays. */
+/** Power failure: processes and namespaces are lost; images and container records on disk are kept. */
 export interface PowerOff {
   readonly type: 'power-off';
 }
 export interface PowerOn {
   readonly type: 'power-on';
 }
-/** `kill -9` on the machine: the process of a container ends with 137. */
+/** `kill -9` on the node: the container's process exits with code 137. */
 export interface KillContainer {
   readonly type: 'kill-container';
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
 }
-/** What the kubelet finds in the folder for static pods, when it starts and with each change (inotify): texts by the names of the files. */
+/** The contents of the static pod directory by file name, sent when the kubelet starts and on each change (inotify). */
 export interface ManifestsFound {
   readonly type: 'manifests-found';
   readonly files: Readonly<Record<string, string>>;
 }
-/** A service of the machine says something: the text of one line of its journal. */
+/** One line that a systemd unit writes to the journal. */
 export interface JournalEntry {
   readonly type: 'journal-entry';
   readonly unit: string;
   readonly text: string;
 }
-/** Somebody stops or starts a service of the machine from outside. */
+/** External input that stops or starts a systemd service on the node. */
 export interface SwitchService {
   readonly type: 'switch-service';
   readonly service: ServiceName;
@@ -64,7 +64,7 @@ export type MachineMessage = PowerOff | PowerOn | KillContainer | SetMissingImag
 
 export type ServiceName = 'containerd' | 'kubelet';
 
-/** containerd tells the kubelet, by the end of their connection, that it is stopped. */
+/** The kubelet's connection to containerd has closed because containerd stopped. */
 export interface RuntimeLost {
   readonly type: 'runtime-lost';
 }

@@ -6,27 +6,27 @@ import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
 import type { LogOptions } from './streams.ts';
 
-/** A connection that a process wants. */
+/** An outgoing connection request from a process. */
 export interface Dial {
   /** A name or an address. */
   readonly host: string;
-  /** DNS: only the name is looked up. ICMP: an echo, as ping sends it. */
+  /** DNS: name lookup only. ICMP: an echo request, as sent by ping. */
   readonly protocol: 'TCP' | 'ICMP' | 'DNS';
-  /** 0 but for TCP. */
+  /** 0 unless the protocol is TCP. */
   readonly port: number;
-  /** It does not go over the network: the service `host` of the same machine is to do this. */
+  /** A command for the local service named by `host`. It does not use the network. */
   readonly order?: Order;
-  /** It speaks TLS. */
+  /** The client uses TLS. */
   readonly secure?: boolean;
-  /** Undefined: it connects and says nothing. */
+  /** The HTTP request. Undefined: connect without sending data. */
   readonly asked: HttpAsked | undefined;
   /** The DNS server to ask, in place of the container's. */
   readonly server?: string;
-  /** After so long without an answer the process gives up. */
+  /** How long the process waits for a response. */
   readonly timeoutUs: number;
 }
 
-/** What a DNS server says of a name. `name` is where it led to in the end; of an address it is the name. */
+/** A DNS response. `name` is the final name that the query resolved to; for a reverse lookup, the address's name. */
 export interface NameAnswer {
   readonly rcode: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED';
   readonly name: string;
@@ -34,52 +34,54 @@ export interface NameAnswer {
   readonly missing: string;
 }
 
-/** What came of it. `unresolved`: nobody knows the name, or nobody has answered; who only asks for a name is told a `timeout` then. */
+/**
+ * The result of a Dial. `unresolved`: the name does not exist or no DNS server responded. A DNS-only dial reports the latter as `timeout`.
+ */
 export interface Dialled {
   readonly outcome: 'answered' | 'refused' | 'timeout' | 'unresolved';
-  /** The whole name that was found; the host where that is an address. */
+  /** The fully qualified name that resolved, or the host if it is an IP address. */
   readonly name: string;
   readonly addresses: readonly string[];
-  /** Where a real cluster might have gone on: what is not simulated; else ''. */
+  /** Names the unsimulated feature with which a real cluster might have got further; otherwise ''. */
   readonly missing: string;
-  /** The server speaks TLS. */
+  /** The server uses TLS. */
   readonly secure: boolean;
-  /** The answer as it comes over the line; of a name the address of who knew it. */
+  /** The raw response; for a DNS lookup, the address of the server that answered. */
   readonly text: string;
-  /** What a DNS server has said in place of an address; absent where none has answered. */
+  /** The DNS response code if no address was returned. Absent if no server responded. */
   readonly rcode?: NameAnswer['rcode'];
 }
 
-/** From the machine's processes to its network plugin; or from outside of the cluster to that of the node that the connection reaches. */
+/** A connection request to a node's network plugin, from a process on that node or from a client outside the cluster. */
 export interface NetDial extends Request<'net-dial'> {
   readonly dial: Dial;
-  /** Whose process it is. */
+  /** The pod that the process runs in. */
   readonly pod: string;
-  /** The pod's: short names are looked up there first. */
+  /** The pod's namespace, which is searched first for short names. */
   readonly namespace: string;
-  /** How names are looked up where the process runs; absent where there is none to look up. */
+  /** The process's DNS configuration. Absent if no lookup is needed. */
   readonly resolver?: Resolver;
-  /** The address that the connection comes from. */
+  /** The source address. */
   readonly client: string;
-  /** False: a container's own program asks, and nobody waits for it. */
+  /** True for a command that a user typed and is waiting for; false for a container's own program. */
   readonly isTyped: boolean;
-  /** Who gets the answer; absent: the machine's processes. */
+  /** The external actor that gets the response. Absent: the node's container runtime. */
   readonly outside?: ActorId;
 }
 export interface NetDialResponse extends Request<'net-dial-response'>, Dialled {}
 
-/** From a network plugin to the processes of the machine that has the address. */
+/** An incoming connection, from a network plugin to the runtime of the node that has the destination address. */
 export interface NetConnect extends Request<'net-connect'> {
   readonly address: string;
-  /** UDP: a DNS server is asked for the name in `question`. */
+  /** UDP is a DNS query for the name in `question`. */
   readonly protocol: 'TCP' | 'ICMP' | 'UDP';
   readonly port: number;
   readonly question?: string;
-  /** Who has the address; '' for the machine itself. */
+  /** The pod that has the address; '' for the node itself. */
   readonly pod: string;
   readonly client: string;
   readonly asked: HttpAsked | undefined;
-  /** It speaks TLS. */
+  /** The client uses TLS. */
   readonly secure?: boolean;
   readonly isTyped: boolean;
   /** The pod runs a stand-in, and one of its Services targets this port. */
@@ -88,32 +90,32 @@ export interface NetConnect extends Request<'net-connect'> {
 export interface NetConnectResponse extends Request<'net-connect-response'> {
   readonly outcome: 'answered' | 'refused';
   readonly text: string;
-  /** The server speaks TLS. */
+  /** The server uses TLS. */
   readonly secure?: boolean;
-  /** Of a DNS server; `question` is what it was asked. */
+  /** The response of a DNS server, with the name that was queried. */
   readonly answer?: NameAnswer & { readonly question: string };
 }
 
-/** From a container runtime to the DNS server in one of its containers, which answers the network plugin that has asked. */
+/** From a container runtime to the DNS server in one of its containers. The server responds directly to `plugin`. */
 export interface DnsQuery extends Request<'dns-query'> {
   readonly question: string;
   readonly plugin: ActorId;
   readonly client: string;
 }
 
-/** What is said to a service at its socket. */
+/** A command sent to a service on the node over its local socket. */
 export type Order =
   | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
-  /** Is answered as soon as the journal has lines that are newer. */
+  /** Responds as soon as the journal has lines newer than `afterUnixUs`. */
   | { readonly to: 'journald'; readonly afterUnixUs: number }
-  /** The log of a container, which is a file that containerd writes. */
+  /** Reads a container's log file, which containerd writes. */
   | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
-  /** The number of the request is the runtime's to give. */
+  /** The runtime assigns the request id. */
   | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };
 
 export interface Resolver {
   readonly servers: readonly string[];
   readonly searches: readonly string[];
-  /** Names with as many dots are asked for as they are first. */
+  /** A name with at least this many dots is tried as an absolute name first. */
   readonly ndots: number;
 }

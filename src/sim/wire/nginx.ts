@@ -3,7 +3,7 @@ import type { HeaderChanges } from './http.ts';
 
 export type ProxyConfiguration = NginxConfiguration | GatewayConfiguration;
 
-/** nginx takes up another configuration without losing a connection. */
+/** Reloads nginx with a new configuration, without dropping connections. */
 export interface ConfigureNginx {
   readonly type: 'configure-nginx';
   readonly containerId: string;
@@ -31,19 +31,19 @@ export interface Redirect {
 
 export interface Location {
   readonly path: string;
-  /** `exact` and `prefix` as nginx has them, which looks at letters and not at the parts of a path; `pattern` ignores case. */
+  /** `exact` and `prefix` match by characters, as nginx does, not by path segments. `pattern` is case-insensitive. */
   readonly kind: 'exact' | 'prefix' | 'pattern';
-  /** `namespace-service-port`; '' for the default backend, which knows nothing. */
+  /** `namespace-service-port`; '' for the default backend. */
   readonly upstream: string;
-  /** What becomes of the path, with `$1` for groups of `path`; '': it stays. */
+  /** The rewrite target, with `$1` for capture groups of `path`. '' leaves the path unchanged. */
   readonly rewrite: string;
-  /** Who asks without TLS is sent to the same address with it. */
+  /** Redirects HTTP requests to HTTPS. */
   readonly needsTls: boolean;
 }
 export interface NginxServer {
-  /** `_` answers for hosts that no other has. */
+  /** `_` is the default server, for hosts that match no other. */
   readonly host: string;
-  /** The first that fits counts among patterns, the longest among prefixes. */
+  /** Among patterns the first match wins; among prefixes, the longest. */
   readonly locations: readonly Location[];
 }
 export interface NginxConfiguration {
@@ -58,7 +58,7 @@ export interface WeightedUpstream {
   readonly upstream: string;
   readonly weight: number;
 }
-/** What is done with a request that fits; of several the first one counts. */
+/** A request match and its actions. The first matching rule wins. */
 export interface Rule {
   readonly path: string;
   readonly kind: 'Exact' | 'PathPrefix' | 'RegularExpression';
@@ -74,13 +74,13 @@ export interface Rule {
 }
 export interface VirtualServer {
   readonly port: number;
-  /** '' answers for every host that no other has. */
+  /** '' is the default server, for hosts that match no other. */
   readonly host: string;
   readonly rules: readonly Rule[];
 }
 export interface GatewayConfiguration {
   readonly kind: 'gateway';
-  /** Where it listens, and whether it speaks TLS there. */
+  /** The listener ports, and whether each uses TLS. */
   readonly ports: readonly { readonly port: number; readonly secure: boolean }[];
   readonly servers: readonly VirtualServer[];
   /** `address:port` of ready pods. */

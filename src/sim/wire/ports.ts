@@ -1,5 +1,5 @@
 // Well-known ports.
 
-/** Where the kubelet listens: for all with TLS, and on the machine's own localhost for its health alone. */
+/** The kubelet's TLS port, and its health check port, which listens on localhost only. */
 export const KUBELET_PORT = 10_250;
 export const HEALTH_PORT = 10_248;

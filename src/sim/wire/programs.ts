@@ -2,22 +2,22 @@
 import type { ActorId } from '../kernel/actor.ts';
 import type { Variable } from './cri.ts';
 
-/** The actors that images bring along, by their kind. */
+/** The kinds of actor that run as the program of an image. */
 export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'nginx-gateway';
 
-/** What such an actor is spawned with. */
+/** The arguments that a program actor is spawned with. */
 export interface ProgramArgs {
   readonly containerId: string;
   readonly namespace: string;
   readonly pod: string;
   readonly args: readonly string[];
-  /** Its environment. */
+  /** The environment variables. */
   readonly variables: readonly Variable[];
-  /** The tag of its image, which programs tell as their version. */
+  /** The image tag, which the program reports as its version. */
   readonly version: string;
-  /** Of the pod's service account; '' if it has none. */
+  /** The pod's service account token; '' if there is none. */
   readonly token: string;
-  /** Until it has read its flags and can begin. */
+  /** The startup time, until the program has parsed its flags. */
   readonly startUs: number;
 }
 
@@ -26,7 +26,7 @@ export const programId = (kind: ProgramKind, node: string, containerId: string):
 interface OfProgram {
   readonly containerId: string;
 }
-/** It reads a file of its container. */
+/** The program reads a file in its container. */
 export interface ReadFile extends OfProgram {
   readonly type: 'read-file';
   readonly path: string;
@@ -42,7 +42,7 @@ export interface ProgramPrints extends OfProgram {
   readonly type: 'program-prints';
   readonly lines: readonly string[];
 }
-/** Where it listens from now on, and with which status it answers there: by `port/path`; a port that does not speak HTTP is `port/`. */
+/** Sets the endpoints that the program serves: the HTTP status by `port/path`. A non-HTTP port has the key `port/`. */
 export interface ProgramServes extends OfProgram {
   readonly type: 'program-serves';
   readonly answers: Answers;

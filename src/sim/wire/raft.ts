@@ -1,13 +1,13 @@
 // Messages between the members of a Raft group. T is the data of a log entry, S the data of a snapshot.
 
-/** One place in the log. An entry without data is the one with which a leader begins its term. */
+/** A log entry. One without data is the empty entry that a leader appends at the start of its term. */
 export interface Entry<T> {
   readonly index: number;
   readonly term: number;
   readonly data: T | undefined;
 }
 
-/** MsgApp: entries for the log, after the one at `prevIndex`; without entries it says how far is committed. */
+/** MsgApp: entries to append after `prevIndex`. Without entries it only updates the commit index. */
 export interface RaftAppend<T> {
   readonly type: 'raft-append';
   readonly term: number;
@@ -16,14 +16,14 @@ export interface RaftAppend<T> {
   readonly entries: readonly Entry<T>[];
   readonly commit: number;
 }
-/** MsgAppResp: the log is as the leader's up to `index`. Rejected: the entry before did not fit, and `index` may. */
+/** MsgAppResp: the log matches the leader's up to `index`. If rejected, the previous entry did not match and `index` is the next to try. */
 export interface RaftAppendResponse {
   readonly type: 'raft-append-response';
   readonly term: number;
   readonly index: number;
   readonly rejected: boolean;
 }
-/** MsgHeartbeat. `read` is the last read that it confirms; `rest` says that none will follow until something breaks. */
+/** MsgHeartbeat. `read` is the latest ReadIndex request to confirm. `rest` suspends heartbeats until the next fault. */
 export interface RaftHeartbeat {
   readonly type: 'raft-heartbeat';
   readonly term: number;
@@ -36,7 +36,7 @@ export interface RaftHeartbeatResponse {
   readonly term: number;
   readonly read: number;
 }
-/** MsgVote, or MsgPreVote: would you vote for me? A pre-vote names the term that would begin. */
+/** MsgVote or MsgPreVote. A pre-vote carries the term that the election would start. */
 export interface RaftVote {
   readonly type: 'raft-vote' | 'raft-pre-vote';
   readonly term: number;
@@ -48,7 +48,7 @@ export interface RaftVoteResponse {
   readonly term: number;
   readonly granted: boolean;
 }
-/** MsgSnap: everything up to `index`, for who lacks what the leader's log has forgotten. */
+/** MsgSnap: the state up to `index`, for a follower that needs entries that the leader has compacted. */
 export interface RaftSnapshot<S> {
   readonly type: 'raft-snapshot';
   readonly term: number;
@@ -56,12 +56,12 @@ export interface RaftSnapshot<S> {
   readonly indexTerm: number;
   readonly data: S;
 }
-/** MsgProp: what a follower was asked to write. */
+/** MsgProp: proposals that a follower forwards to the leader. */
 export interface RaftPropose<T> {
   readonly type: 'raft-propose';
   readonly data: readonly T[];
 }
-/** MsgReadIndex: how far must I have come, so that what I read is not old? */
+/** MsgReadIndex: requests the index that must be applied before serving a linearizable read. */
 export interface RaftReadIndex {
   readonly type: 'raft-read-index';
   readonly read: number;

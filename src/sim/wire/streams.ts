@@ -5,19 +5,19 @@ import type { Request } from './rpc.ts';
 
 export interface LogOptions {
   readonly follow: boolean;
-  /** Of the container before this one. */
+  /** Reads the log of the previous container instance. */
   readonly previous: boolean;
   readonly timestamps: boolean;
-  /** The last lines only; undefined: all. */
+  /** Only this many lines from the end; undefined for all. */
   readonly tailLines: number | undefined;
-  /** Lines of the last seconds only; 0: all. */
+  /** Only lines from the last so many seconds; 0 for all. */
   readonly sinceSeconds: number;
-  /** Lines since then only, in microseconds since 1970; 0: all. */
+  /** Only lines since this time, in Unix microseconds; 0 for all. */
   readonly sinceUnixUs: number;
   readonly limitBytes: number | undefined;
 }
 
-/** What `kubectl logs` asks for without flags. */
+/** The options of `kubectl logs` without flags. */
 export const WHOLE_LOG: LogOptions = {
   follow: false,
   previous: false,
@@ -27,36 +27,36 @@ export const WHOLE_LOG: LogOptions = {
   sinceUnixUs: 0,
   limitBytes: undefined,
 };
-/** What a client wants of the streams of a process. */
+/** Whether the client requests stdin and a TTY. */
 export interface TerminalOptions {
   readonly stdin: boolean;
   readonly tty: boolean;
 }
-/** What the client sends on: typed text, or bytes of a connection to a port. */
+/** Data from the client: typed text, or bytes of a forwarded connection. */
 export interface Sent {
-  /** Of a forwarded port: which connection, from 1; else 0. */
+  /** For port forwarding, the connection number, from 1; otherwise 0. */
   readonly connection: number;
   readonly port: number;
   /** Bytes as text (see byte-text.ts). */
   readonly text: string;
-  /** Nothing comes after it. */
+  /** End of input. */
   readonly end: boolean;
 }
 
-/** A part of a log that is followed, of what a process prints, or of a connection to a port. `exitCode` counts with the last part. */
+/** A chunk of a followed log, of process output, or of a forwarded connection. `exitCode` is valid only in the last chunk. */
 export interface StreamChunk {
   readonly type: 'stream-chunk';
   readonly requestId: number;
   /** Bytes as text (see byte-text.ts). */
   readonly text: string;
   readonly to: 'out' | 'err';
-  /** Of a forwarded port: which connection, and whether the other end has closed it; else 0. */
+  /** For port forwarding, the connection number; otherwise 0. `closes` is true if the other end has closed it. */
   readonly connection: number;
   readonly closes: boolean;
   readonly done: boolean;
   readonly exitCode: number;
 }
-/** What a client sends on a stream that it has open: typed text, or bytes of a connection to a port. */
+/** Data that a client sends on an open stream. */
 export interface StreamSent extends Sent {
   readonly type: 'stream-sent';
   readonly requestId: number;
@@ -67,7 +67,7 @@ interface OfContainer {
   readonly pod: string;
   readonly container: string;
 }
-/** GET /containerLogs/NAMESPACE/POD/CONTAINER; the number is the API server's. */
+/** GET /containerLogs/NAMESPACE/POD/CONTAINER. The API server assigns the request id. */
 export interface ContainerLogsRequest extends Request<'kubelet-logs'>, OfContainer {
   readonly options: LogOptions;
 }
@@ -83,12 +83,12 @@ export interface PodForwardRequest extends Request<'kubelet-port-forward'> {
   readonly pod: string;
 }
 export interface KubeletInput extends Request<'kubelet-input'>, Sent {}
-/** The client is gone, or has seen enough. */
+/** The client has disconnected or closed the stream. */
 export type StreamStop = Request<'kubelet-stop'>;
-/** Any other request to the kubelet's own server: the answer is one part. */
+/** Any other request to the kubelet's HTTP server. The response is a single part. */
 export interface KubeletHttpRequest extends Request<'kubelet-http'> {
   readonly method: string;
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
 }
 export type KubeletServerRequest =
@@ -100,13 +100,13 @@ export type KubeletServerRequest =
   | StreamStop
   | KubeletHttpRequest
   | ResourceMetricsRequest;
-/** What comes back: a part of a log, of what a process prints, or of a connection to a port. */
+/** A response chunk: part of a log, of process output, or of a forwarded connection. */
 export interface Part {
-  /** 200: more may follow until `done`; else `text` says what was wrong. */
+  /** With 200, more parts may follow until `done`. Otherwise `text` is the error message. */
   readonly status: number;
   /** Bytes as text (see byte-text.ts). */
   readonly text: string;
-  /** `err` of a forwarded connection says why there is none. */
+  /** On a forwarded connection, `err` carries the reason that connecting failed. */
   readonly to: 'out' | 'err';
   readonly connection: number;
   /** The process has closed this connection. */
@@ -115,25 +115,25 @@ export interface Part {
   readonly exitCode: number;
 }
 export interface KubeletStream extends Request<'kubelet-stream'>, Part {
-  /** Where it is more than plain text. */
+  /** Set if the content is not plain text. */
   readonly mediaType?: string;
 }
 
-/** GET /metrics/resource: the number is that of whoever measures the cluster. The answer has its numbers as they are, and not as text. */
+/** GET /metrics/resource. The scraper assigns the request id. The response holds numbers instead of the text format. */
 export type ResourceMetricsRequest = Request<'kubelet-metrics'>;
 export interface ResourceMetrics extends Omit<ListContainerStatsResponse, 'type'> {
   readonly type: 'kubelet-metrics-response';
 }
 
-/** The kubelet reads a log file as it grows; the runtime's side of the node has it. */
+/** Reads or follows a container's log file. A real kubelet does so directly; here the runtime actor holds the file. */
 export interface ReadLogRequest extends Request<'read-log'> {
   readonly containerId: string;
   readonly options: LogOptions;
 }
-/** CRI Exec, Attach and PortForward, whose streams the kubelet hands on. */
+/** CRI Exec, Attach and PortForward, whose streams the kubelet proxies. */
 interface ToContainer extends TerminalOptions {
   readonly containerId: string;
-  /** What the kubelet says if it finds then that the container does not run any more. */
+  /** The error that the kubelet reports if the container is no longer running. */
   readonly ifEnded: string;
 }
 export interface ExecRequest extends Request<'cri-exec'>, ToContainer {
@@ -148,28 +148,28 @@ export type StreamEnd = Request<'stream-end'>;
 export type StreamRequest = ReadLogRequest | ExecRequest | AttachRequest | PortForwardRequest | StreamInput | StreamEnd;
 export interface StreamPart extends Request<'stream-part'>, Part {}
 
-/** Somebody outside speaks to the machine itself, as ssh does: the cables bring it there, and what comes back goes to the client at once. */
+/** A direct connection from outside to a machine, such as ssh. It is routed to the machine, and responses go straight to the client. */
 interface ToMachine<T extends string> extends Request<T> {
-  /** As the client calls it. */
+  /** The machine's name as the client gave it. */
   readonly machine: string;
   readonly client: ActorId;
 }
 export interface Login extends ToMachine<'login'>, TerminalOptions {
   readonly user: string;
-  /** Undefined: a shell. */
+  /** Undefined: start a shell. */
   readonly command: string | undefined;
 }
 export interface LoginInput extends ToMachine<'login-input'>, Sent {}
 export type LoginEnd = ToMachine<'login-end'>;
 export type LoginMessage = Login | LoginInput | LoginEnd;
 
-/** What the client's system says where a connection does not come to anything, or breaks. */
+/** Errors that the client's operating system reports when a connection fails or breaks. */
 export const UNKNOWN_NAME = 'Name or service not known';
 export const NO_ROUTE = 'No route to host';
 export const RESET = 'Connection reset by peer';
 export const DENIED = 'Permission denied (publickey).';
 
-/** The last part of a connection that has failed: nothing but why. */
+/** Builds the final chunk of a failed connection, which holds only the error message. */
 export function brokenOff(requestId: number, why: string): StreamChunk {
   return { type: 'stream-chunk', requestId, text: why, to: 'err', connection: 0, closes: true, done: true, exitCode: 255 };
 }

@@ -2,14 +2,14 @@
 import type { FileEvent } from './files.ts';
 import type { Request } from './rpc.ts';
 
-/** The kubelet writes into a volume of a pod: these are its files from now on. */
+/** The kubelet replaces the files in a pod's volume. */
 export interface WriteFiles {
   readonly type: 'write-files';
   readonly podUid: string;
   readonly name: string;
   readonly files: Readonly<Record<string, string | undefined>>;
 }
-/** The storage plugin mounts a volume with what is in it, or has heard what another machine has written there. */
+/** The storage plugin mounts a volume with its contents, or passes on writes from another node. */
 export interface MountVolume {
   readonly type: 'mount-volume';
   readonly volume: string;
@@ -19,7 +19,7 @@ export interface MountVolume {
 export interface UnmountVolume extends Request<'unmount-volume'> {
   readonly volume: string;
 }
-/** What has been written since the last time; the number is that of the request to unmount it, else 0. */
+/** The writes since the last report. The request id is that of the unmount request being answered, or 0. */
 export interface VolumeWritten extends Request<'volume-written'> {
   readonly volume: string;
   readonly files: readonly FileEvent[];
@@ -31,7 +31,7 @@ interface StorageRequest<T extends string> extends Request<T> {
   readonly volumeId: string;
 }
 export type ReadStorage = StorageRequest<'storage-read'>;
-/** Number 0: another machine has written these. */
+/** Request id 0 marks an unsolicited update with another node's writes. */
 export interface StorageContent extends StorageRequest<'storage-read-response'> {
   readonly files: readonly FileEvent[];
   readonly isShared: boolean;

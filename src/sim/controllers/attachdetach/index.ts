@@ -1,5 +1,5 @@
-// Attaches volumes to the nodes of the pods that use them, and detaches them when those are done (models
-// volume/attachdetach with the CSI plugin: an attachment is a VolumeAttachment that the driver's attacher carries out).
+// Attaches volumes to the nodes of the pods that use them, and detaches them afterwards (models volume/attachdetach with the CSI plugin).
+// It creates VolumeAttachments, which the driver's attacher acts on.
 import { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachment } from '../../api/generated/types.ts';
 import { keyFor } from '../../api/meta.ts';
@@ -9,7 +9,7 @@ import { attachedTo, onWritten, syncPair } from './sync.ts';
 import type { Progress, State } from './sync.ts';
 import { isHealthy, isOutOfService, nodesOfClaim, pairOf, volumesOfPod } from './volumes.ts';
 
-/** The reconciler looks ten times a second. */
+/** The reconciler's loop period. */
 const LOOP_US = 100_000;
 
 export const attachDetachController: Controller<State, Progress> = {
@@ -42,7 +42,7 @@ export const attachDetachController: Controller<State, Progress> = {
   proceed: (pair, progress, results, state) => onWritten(pair, progress, results, state),
 };
 
-/** Until the reconciler's next look. */
+/** Returns the time until the reconciler's next pass. */
 function untilLoop({ nowUs }: Scope): number {
   return LOOP_US - (nowUs % LOOP_US);
 }
@@ -52,7 +52,7 @@ function onPod({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): v
   const { nodeName = '' } = pod.spec ?? {};
   if (nodeName === '') return;
   const before = old as Pod | undefined;
-  // Being bound, finishing and disappearing are what matters.
+  // Only binding, phase changes and deletion matter.
   if (type === 'updated' && before?.spec?.nodeName === nodeName && before.status?.phase === pod.status?.phase) return;
   volumesOfPod(pod, scope, (volume) => enqueue(pairOf(nodeName, volume), untilLoop(scope)));
 }
@@ -73,7 +73,7 @@ function onAttachment({ type, object }: Change, scope: Scope, enqueue: Enqueue):
   const volume = spec.source.persistentVolumeName ?? '';
   enqueue(pairOf(spec.nodeName, volume));
   if (type !== 'deleted') return;
-  // Another node may have waited for it.
+  // Another node may be waiting for the volume.
   const { namespace, name = '' } = (scope.informer('persistentvolumes').get(volume) as PersistentVolume | undefined)?.spec?.claimRef ?? {};
   if (name !== '') nodesOfClaim(keyFor(namespace, name), scope, (node) => enqueue(pairOf(node, volume), untilLoop(scope)));
 }

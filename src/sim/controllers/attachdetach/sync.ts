@@ -1,4 +1,4 @@
-// One volume at one node: attached if a pod there needs it, detached when none does and the node lets go of it.
+// Syncs one node and volume pair: attaches if a pod on the node needs the volume, and detaches once none does and it is unmounted.
 import type { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import type { AttachedVolume, Node, PersistentVolume, Pod, VolumeAttachment } from '../../api/generated/types.ts';
 import { NODES, VOLUME_ATTACHMENTS } from '../../api/resources.ts';
@@ -19,27 +19,27 @@ import {
   uniqueName,
 } from './volumes.ts';
 
-/** How long a node that does not answer may keep a volume (maxWaitForUnmountDuration). */
+/** How long to wait for an unresponsive node to unmount before force-detaching (maxWaitForUnmountDuration). */
 const UNMOUNT_WAIT_US = 360_000_000;
-/** Another operation on the same volume is under way. */
+/** The retry delay while another operation on the same volume is pending. */
 const PENDING_US = 500_000;
 
-/** What the controller believes about one volume at one node. Immutable. */
+/** The controller's record of one volume on one node. Immutable. */
 interface Attachment {
   readonly phase: 'attaching' | 'attached' | 'detaching';
   readonly uniqueName: string;
   readonly attachmentName: string;
-  /** The node still uses it, as it last said. */
+  /** Whether the node last reported the volume as in use. */
   readonly mounted: boolean;
-  /** When detaching was first wanted; 0: it is not. */
+  /** When the detach was first requested; 0 if it has not been. */
   readonly detachSinceUs: number;
-  /** The error of the attacher that pods have been told. */
+  /** The attacher error already reported to the pods. */
   readonly reported: string;
 }
 
 export interface State {
   readonly attachments: CowMap<Attachment>;
-  /** Node → pairs; and volume (with `volume:` in front) → pairs. */
+  /** Indexes pairs by node name, and by `volume:` plus the volume name. */
   readonly nodes: CowMultiMap<true>;
 }
 
@@ -50,14 +50,14 @@ export type Progress =
   | { readonly step: 'delete' };
 
 const VOLUME = 'volume:';
-/** Bucket of pairs whose pods were told that the volume is elsewhere. */
+/** Index bucket of the pairs whose pods already got a Multi-Attach event. */
 const MULTI_ATTACH = 'multi-attach:';
 
 function pairsIn(state: State, bucket: string): readonly string[] {
   return [...(state.nodes.bucket(bucket)?.keys() ?? [])].toSorted();
 }
 
-/** The pairs of a node that are attached or on the way. */
+/** Returns the node's pairs that are attached or in transition. */
 export function attachedTo(state: State, node: string): readonly string[] {
   return state.nodes.bucket(node) ? pairsIn(state, node) : [];
 }
@@ -91,7 +91,7 @@ export function syncPair(pair: string, state: State, scope: Scope): Round<Progre
   return current ? detach(pair, node, object, current, state, scope) : END;
 }
 
-/** Takes over an attachment that an earlier life of this program made, and what the node says that it uses. */
+/** Recovers an attachment made before the controller restarted, and updates it from the node's volumes in use. */
 function refresh(
   pair: string,
   known: Attachment | undefined,
@@ -181,7 +181,7 @@ function create(pair: string, volume: PersistentVolume, pods: readonly Pod[], st
   };
 }
 
-/** Told once; the volume's leaving the other node brings the key back. */
+/** Reports the Multi-Attach error once. The key is requeued when the volume detaches from the other node. */
 function multiAttach(
   pair: string,
   volume: PersistentVolume,
@@ -200,7 +200,7 @@ function multiAttach(
   return { events, explanation: explain(pair, 'multiAttach', pods.length) };
 }
 
-/** Names of pods in other namespaces are not told. */
+/** Describes the pods using the volume, without revealing pod names from other namespaces. */
 function usersText(pod: Pod, users: readonly Pod[]): string {
   if (users.length === 0) return "Volume is already exclusively attached to one node and can't be attached to another";
   const local = users.filter(({ metadata }) => metadata.namespace === pod.metadata.namespace).map(({ metadata }) => metadata.name);
@@ -258,7 +258,7 @@ function detach(
   put(state, pair, next);
   const explanation = explain(pair, force ? 'forceDetachVolume' : 'detachVolume', 0);
   if (current.phase !== 'attached' || !node) return { ...remove(next), explanation };
-  // The kubelet is told before the volume goes.
+  // Remove the volume from the node's status before detaching it.
   return { writes: [reportAttached(splitPair(pair)[0], state)], progress: { step: 'unreport', attachment: next }, explanation };
 }
 

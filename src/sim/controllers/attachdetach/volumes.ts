@@ -1,4 +1,4 @@
-// Which volumes have to be attached, and what they are called (models attachdetach's desired state of the world and csi_attacher).
+// Determines which volumes must be attached, and their names (models attachdetach's desired state of the world and csi_attacher).
 import { sha256Hex } from '../../../base/sha256.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import type { CSIDriver, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/generated/types.ts';
@@ -13,7 +13,7 @@ const MANAGED = 'volumes.kubernetes.io/controller-managed-attach-detach';
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 const SHARED = new Set(['ReadWriteMany', 'ReadOnlyMany']);
 
-/** `node-1/pvc-…`: one volume at one node. */
+/** Returns the key of a node and volume pair: `node-1/pvc-…`. */
 export function pairOf(node: string, volume: string): string {
   return `${node}/${volume}`;
 }
@@ -23,17 +23,17 @@ export function splitPair(pair: string): readonly [node: string, volume: string]
   return [pair.slice(0, slash), pair.slice(slash + 1)];
 }
 
-/** `kubernetes.io/csi/driver^handle`: what kubelet and controller call a volume in a node's status. */
+/** Returns the volume's name in the node's status: `kubernetes.io/csi/driver^handle`. */
 export function uniqueName({ spec }: PersistentVolume): string {
   return `kubernetes.io/csi/${spec?.csi?.driver}^${spec?.csi?.volumeHandle}`;
 }
 
-/** The name that one volume's attachment to one node has (csi_attacher getAttachmentName). */
+/** Returns the name of the VolumeAttachment (csi_attacher getAttachmentName). */
 export function attachmentName({ spec }: PersistentVolume, node: string): string {
   return `csi-${sha256Hex(`${spec?.csi?.volumeHandle}${spec?.csi?.driver}${node}`)}`;
 }
 
-/** A CSI volume whose driver does not say that it needs no attaching. */
+/** Whether this is a CSI volume whose driver does not set `attachRequired: false`. */
 export function isAttachable({ spec }: PersistentVolume, drivers: Informer): boolean {
   return spec?.csi !== undefined && (drivers.get(spec.csi.driver) as CSIDriver | undefined)?.spec.attachRequired !== false;
 }
@@ -46,7 +46,6 @@ export function isManaged(node: Node | undefined): boolean {
   return node?.metadata.annotations?.[MANAGED] === 'true';
 }
 
-/** Ready, as its last report says. */
 export function isHealthy(node: Node | undefined): boolean {
   return isConditionTrue(node?.status?.conditions, 'Ready');
 }

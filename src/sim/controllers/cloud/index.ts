@@ -1,5 +1,5 @@
-// cloud-controller-manager: what of Kubernetes speaks to a cloud. Here that is the service controller; machines come and go by
-// themselves, and have their addresses from the beginning. On bare metal nobody runs it, and Services stay pending.
+// cloud-controller-manager. Only its service controller is modelled: nodes are added and removed independently and start with their
+// addresses. On bare metal it does not run, and LoadBalancer Services stay pending.
 import { managerActor } from '../controller-manager.ts';
 import type { ControllerManagerState } from '../controller-manager.ts';
 import type { Actor } from '../../kernel/actor.ts';
@@ -15,7 +15,7 @@ const manager = managerActor({
 
 export const cloudControllerManager: Actor<ControllerManagerState> = {
   ...(manager as Actor<ControllerManagerState>),
-  // There is one of it: nobody has to be elected.
+  // There is only one instance, so leader election is off by default.
   init: (id, args) => manager.init(id, { flags: { 'leader-elect': 'false', ...(args as { readonly flags?: object } | undefined)?.flags } }),
   receive(state, message, ctx) {
     if (message.type === 'start' && !ctx.exists(LOAD_BALANCER)) ctx.spawn(LOAD_BALANCER);

@@ -1,4 +1,4 @@
-// Has the cloud make a load balancer for every Service that wants one (models kubernetes/cloud-provider controllers/service).
+// Provisions a cloud load balancer for every LoadBalancer Service (models kubernetes/cloud-provider controllers/service).
 import type { Node, Service } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { SERVICES } from '../../api/resources.ts';
@@ -15,9 +15,9 @@ const NAME = 'service-controller';
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
-/** Keys of syncs that only tell a balancer about other nodes. */
+/** Key prefix of syncs that only update a load balancer's node list. */
 const HOSTS = 'hosts:';
-/** Go's strconv.ParseBool takes these for false. */
+/** The strings that Go's strconv.ParseBool parses as false. */
 const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
 
 interface Input {
@@ -26,7 +26,7 @@ interface Input {
   readonly onlyHosts: boolean;
 }
 interface State {
-  /** Which nodes the balancer of each Service was told last, by `namespace/name`. */
+  /** The node list last sent to each Service's load balancer, by `namespace/name`. */
   readonly hosts: Map<string, readonly string[]>;
 }
 
@@ -59,7 +59,7 @@ export const serviceController: Controller<State, Journal<Input>> = {
   proceed: (_key, journal, results, state) => run(continueSteps(journal, results), state),
 };
 
-/** Who sets a class wants a balancer of somebody else's. */
+/** A Service with a loadBalancerClass belongs to another controller. */
 function wantsBalancer({ spec }: Service): boolean {
   return spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined;
 }
@@ -73,7 +73,7 @@ function needsUpdate(old: Service | undefined, service: Service): boolean {
   return (wantsBalancer(old) || wantsBalancer(service)) && heeded(old) !== heeded(service);
 }
 
-/** What a balancer may depend on. */
+/** Serializes the Service fields that affect its load balancer, for change detection. */
 function heeded(service: Service): string {
   const { metadata, spec = {} } = service;
   return JSON.stringify([
@@ -109,7 +109,7 @@ function nodesFor(scope: Scope): readonly string[] {
     .sort();
 }
 
-// ---- a sync ----
+// ---- sync ----
 
 function run(journal: Journal<Input>, state: State): Round<Journal<Input>> {
   return runSteps(journal, (input, steps) => (input.onlyHosts ? updateHosts(input, steps, state) : sync(input, steps, state)), explain);
@@ -202,11 +202,11 @@ function updateHosts({ service, nodes }: Input, steps: Steps, { hosts }: State):
   return {};
 }
 
-// ---- what syncs are made of ----
+// ---- helpers ----
 
 const cloud = (call: LoadBalancerCall): CloudCall => ({ to: LOAD_BALANCER, call, purpose: call.type });
 
-/** The name that most clouds give it (DefaultLoadBalancerName). */
+/** Returns the name that most cloud providers use (DefaultLoadBalancerName). */
 function balancerName({ metadata }: Service): string {
   return `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, 32);
 }
@@ -219,7 +219,7 @@ function patch({ metadata: { namespace = '', name = '' } }: Service, body: objec
   expectSuccess(steps.attempt(write('patchService', patchRequest(SERVICES, namespace, name, 'strategic', body, 'status'))), what);
 }
 
-/** Of a Service that is gone by now there is nothing to be said. */
+/** Patches the load balancer status, ignoring a Service that has been deleted. */
 function patchStatus(
   { metadata: { namespace = '', name = '' } }: Service,
   ingress: readonly { readonly ip: string; readonly ipMode: 'VIP' }[] | null,

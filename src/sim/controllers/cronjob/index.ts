@@ -10,7 +10,7 @@ import { untilNextUs } from './schedule.ts';
 import { explainCronJob, syncCronJob, timetableOf } from './sync.ts';
 import type { SyncInput } from './sync.ts';
 
-/** Jobs by the clock (models pkg/controller/cronjob, version 2). */
+/** Creates Jobs on a schedule (models pkg/controller/cronjob, version 2). */
 export const cronJobController: Controller<undefined, Journal<SyncInput>> = {
   name: 'cronjob-controller',
   watches: ['jobs', 'cronjobs'],
@@ -33,7 +33,7 @@ function run(journal: Journal<SyncInput>, scope: Scope): Round<Journal<SyncInput
   return runSteps(journal, (input, steps) => syncCronJob(input, steps, () => scope.unixUs), explainCronJob);
 }
 
-/** A new schedule is only looked at when it is due; if that is later than the old one, the old time finds nothing to do. */
+/** A changed schedule is enqueued for its next run time. If the old schedule's timer fires first, that sync does nothing. */
 function onCronJob({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
   const cronJob = object as CronJob;
   const { spec } = cronJob;

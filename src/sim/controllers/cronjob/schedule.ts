@@ -7,7 +7,7 @@ import { zoneOffsetS } from '../../api/time-zone.ts';
 const DAY_S = 86_400;
 const SECOND_US = 1_000_000;
 const YEARS_AHEAD = 5;
-/** Later than the full minute, in case clocks differ. */
+/** Added to the requeue delay to allow for clock skew. */
 const PADDING_US = 100_000;
 const MANY_MISSED = 100;
 
@@ -17,7 +17,7 @@ export interface Timetable {
   readonly zone: string;
 }
 
-/** The first time after `afterUs` that the schedule names; undefined if there is none in five years (31 February). */
+/** Returns the first scheduled time after `afterUs`, or undefined if there is none within five years (31 February). */
 export function nextTime({ schedule, zone }: Timetable, afterUs: number): number | undefined {
   if (schedule.kind === 'every') return (Math.floor(afterUs / SECOND_US) + schedule.seconds) * SECOND_US;
   const limitYear = localDate(afterUs / SECOND_US, zone)[0] + YEARS_AHEAD;
@@ -43,14 +43,14 @@ function localDate(unixS: number, zone: string): readonly [number, number, numbe
   return civilFromDays(Math.floor(localS(unixS, zone) / DAY_S));
 }
 
-/** When a local day begins, seconds since 1970; in a zone that changes its offset at midnight, the first moment of that day. */
+/** Returns the start of a local day in Unix seconds. If the zone's offset changes at midnight, this is the day's first instant. */
 function midnight(day: number, zone: string, after: number): number {
   const guess = day * DAY_S - zoneOffsetS(zone, after);
   const off = localS(guess, zone) - day * DAY_S;
   return Math.max(after + 60, off > 0 && localS(guess - off, zone) >= day * DAY_S ? guess - off : guess);
 }
 
-/** Day of the month and day of the week widen each other unless one of them is `*`. */
+/** Day of month and day of week are ORed, unless one of them is `*`. */
 function isDay({ dayOfMonth, dayOfWeek }: CronSchedule & { readonly kind: 'fields' }, year: number, month: number, day: number): boolean {
   const weekday = (((daysFromCivil(year, month, day) + 4) % 7) + 7) % 7;
   const has = (field: CronField, value: number): boolean => field.values.has(value);
@@ -60,16 +60,16 @@ function isDay({ dayOfMonth, dayOfWeek }: CronSchedule & { readonly kind: 'field
 }
 
 export interface Recent {
-  /** From when on it is looked at: the last run, or the creation. */
+  /** The start of the search: the last scheduled time, or the creation time. */
   readonly earliestUs: number;
-  /** The last time that was due; undefined: none is. */
+  /** The most recent scheduled time; undefined if none is due. */
   readonly dueUs: number | undefined;
   readonly missed: 'none' | 'few' | 'many';
 }
 
 const IMPOSSIBLE = 'time difference between two schedules is less than 1 second';
 
-/** What has become due up to `nowUs`. A text: why the schedule makes no sense. */
+/** Finds the most recent scheduled time up to `nowUs`. Returns an error message if the schedule is invalid. */
 export function recentTime({ metadata, spec, status }: CronJob, table: Timetable, nowUs: number, withDeadline: boolean): Recent | string {
   const { startingDeadlineSeconds } = spec;
   const sinceUs = parseTime(status?.lastScheduleTime ?? metadata.creationTimestamp ?? '') ?? 0;
@@ -88,7 +88,7 @@ export function recentTime({ metadata, spec, status }: CronJob, table: Timetable
   return { earliestUs, dueUs, missed: missedCount > MANY_MISSED ? 'many' : 'few' };
 }
 
-/** How long until the CronJob has to be looked at again, in µs. */
+/** Returns the delay in µs until the CronJob's next sync. */
 export function untilNextUs(cronJob: CronJob, table: Timetable, nowUs: number): number {
   const recent = recentTime(cronJob, table, nowUs, false);
   const sinceUs = typeof recent === 'string' ? nowUs : (recent.dueUs ?? (recent.missed === 'none' ? recent.earliestUs : nowUs));

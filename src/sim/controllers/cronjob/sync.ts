@@ -28,14 +28,14 @@ export interface SyncInput {
   readonly jobs: readonly Job[];
 }
 
-/** Its schedule; undefined if it makes no sense, which the API server does not let pass. */
+/** Parses the schedule. Returns undefined if it is invalid, which API validation prevents. */
 export function timetableOf({ spec }: CronJob): Timetable | undefined {
   const parsed = parseCron(spec.schedule);
   const zone = /^(?:CRON_)?TZ=(\S*)\s/.exec(spec.schedule)?.[1] ?? spec.timeZone ?? '';
   return parsed.ok ? { schedule: parsed.schedule, zone } : undefined;
 }
 
-/** @param now µs since 1970, when it is called */
+/** @param now returns the current time in Unix microseconds */
 export function syncCronJob(input: SyncInput, steps: Steps, now: () => number): Outcome {
   return new Sync(input, steps, now).run();
 }
@@ -44,7 +44,7 @@ class Sync {
   private readonly input: SyncInput;
   private readonly steps: Steps;
   private readonly now: () => number;
-  /** With the changes that the sync makes to its status. */
+  /** The working copy, with this sync's status changes. */
   private cronJob: CronJob;
   private changed = false;
 
@@ -120,7 +120,7 @@ class Sync {
 
   // ---- schedule ----
 
-  /** Returns when to look again, µs from now. */
+  /** Returns the requeue delay in µs. */
   private schedule(): number | undefined {
     const nowUs = this.steps.remember(this.now);
     for (const job of this.input.jobs) this.observe(job);
@@ -155,7 +155,7 @@ class Sync {
     return untilNextUs(this.cronJob, table, nowUs);
   }
 
-  /** A Job that has come to its end, or that nobody knows of. */
+  /** Handles a Job that has finished or is missing from the active list. */
   private observe(job: Job): void {
     const { uid, name } = job.metadata;
     const known = this.active.some((reference) => reference.uid === uid);
@@ -175,7 +175,7 @@ class Sync {
       this.setStatus({ lastSuccessfulTime: completionTime });
   }
 
-  /** Asks the API server: the cache may be older than the Job. */
+  /** Rereads the CronJob from the API server, because the cached copy may predate the Job. */
   private isActiveByNow(uid: string | undefined): boolean {
     const { namespace = '', name = '' } = this.cronJob.metadata;
     const fresh = this.steps.write({ purpose: 'refetch', spec: getRequest(CRON_JOBS, namespace, name) }).body as CronJob;
@@ -229,7 +229,7 @@ class Sync {
     return `${this.cronJob.metadata.name}-${Math.floor(dueUs / SECOND_US / 60)}`;
   }
 
-  /** False: somebody else has started it already. */
+  /** Creates the Job for a scheduled time. Returns false if another actor has already created it. */
   private start(dueUs: number, zone: string): boolean {
     const { namespace = '' } = this.cronJob.metadata;
     const wanted = this.jobFor(dueUs, zone);
@@ -302,7 +302,7 @@ function rfc1123(unixUs: number): string {
   return `${WEEKDAYS[days % 7]}, ${two(day)} ${MONTHS[month - 1]} ${year} ${formatTime(unixUs).slice(11, 19)} ${offsetText(0, '')}`;
 }
 
-/** What a sync saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainCronJob({ key, cronJob, jobs }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { schedule, concurrencyPolicy = 'Allow' } = cronJob.spec;
   return {

@@ -10,13 +10,13 @@ const MAX_US = 15 * 60_000_000;
 export class FailedPods {
   private entries = new Map<string, Entry>();
 
-  /** What is left of the wait; 0: it is over, or there was none. */
+  /** Returns the current backoff delay, or 0 if it has elapsed or there is none. */
   remainingUs(key: string, nowUs: number): number {
     const entry = this.entries.get(key);
     return entry && nowUs - entry.sinceUs < entry.delayUs ? entry.delayUs : 0;
   }
 
-  /** Notes a replacement; long after the last one it begins anew. */
+  /** Records a replacement and doubles the delay. The delay resets after twice the maximum has passed. */
   next(key: string, nowUs: number): void {
     const entry = this.entries.get(key);
     const delayUs = entry && nowUs - entry.sinceUs <= 2 * MAX_US ? Math.min(entry.delayUs * 2, MAX_US) : FIRST_US;

@@ -1,4 +1,4 @@
-// The revision of a DaemonSet's present template (models constructHistory in daemon/update.go).
+// The revision of a DaemonSet's current template (models constructHistory in daemon/update.go).
 import type { ControllerRevision, DaemonSet, Pod } from '../../api/generated/types.ts';
 import { canonicalJson, computeHash } from '../../api/hash.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -80,7 +80,7 @@ function snapshot(steps: Steps, set: DaemonSet, number: number): ControllerRevis
   throw refusal(result);
 }
 
-/** Another template has the same hash: the next sync takes another seed. */
+/** Increments collisionCount after a hash collision, so that the next sync computes a different hash. */
 function countCollision(steps: Steps, set: DaemonSet): void {
   const { namespace = '', name = '' } = set.metadata;
   const fresh = steps.write({ purpose: 'refetch', spec: getRequest(DAEMON_SETS, namespace, name) }).body as DaemonSet;
@@ -93,7 +93,7 @@ function countCollision(steps: Steps, set: DaemonSet): void {
   steps.write({ purpose: 'countCollision', spec: updateRequest(DAEMON_SETS, next, 'status') });
 }
 
-/** Of several revisions with the present template the highest stays; pods of the others are labelled for it. */
+/** Keeps the highest of several revisions that match the current template, and relabels the others' pods with its hash. */
 function deduplicated(steps: Steps, current: readonly ControllerRevision[], pods: () => readonly Pod[]): ControllerRevision {
   const kept = current.reduce((best, revision) => (revision.revision >= best.revision ? revision : best));
   if (current.length === 1) return kept;

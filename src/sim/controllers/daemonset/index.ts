@@ -24,7 +24,7 @@ interface State {
 }
 
 const REVISIONS = CONTROLLER_REVISIONS.resource;
-/** Each node is judged three times in a sync: for the pods that are missing, for the update, for the status. */
+/** A sync evaluates each node three times: for missing pods, for the update and for the status. */
 const US_PER_NODE = 20;
 
 /** One pod on every node (models pkg/controller/daemon). */
@@ -136,7 +136,7 @@ function onPod(change: Change, state: State, scope: Scope, enqueue: Enqueue): vo
     enqueueSelecting(scope.informer('daemonsets'), object, enqueue);
 }
 
-/** A node that appears, or whose labels or taints change: sets that this concerns. */
+/** Enqueues the DaemonSets affected when a node is added or its labels or taints change. */
 function onNode({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): void {
   const node = object as Node;
   if (type === 'deleted') return;

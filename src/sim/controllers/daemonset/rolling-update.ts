@@ -14,12 +14,12 @@ export interface RollingInput {
   readonly set: DaemonSet;
   readonly hash: string;
   readonly nodes: readonly Node[];
-  /** Pods by the node that they are on or meant for. */
+  /** Pods by their current or target node. */
   readonly byNode: ReadonlyMap<string, readonly Pod[]>;
   readonly unixUs: number;
 }
 
-/** The new and the old pod of a node; undefined when there are several of a kind: the core loop sorts that out first. */
+/** Returns a node's new and old pod, or undefined if there are several of either, which the core loop resolves first. */
 function pair(
   { set, hash }: RollingInput,
   pods: readonly Pod[],
@@ -38,7 +38,7 @@ export function replacement(input: RollingInput): Replacement {
   return surge === 0 ? withoutSurge(input, byNode, unavailable) : withSurge(input, byNode, surge, wanted.length);
 }
 
-/** Old pods are deleted, at most so many that `most` nodes are without an available pod. */
+/** Deletes old pods, leaving at most `most` nodes without an available pod. */
 function withoutSurge(input: RollingInput, byNode: ReadonlyMap<string, readonly Pod[]>, most: number): Replacement {
   const available = (pod: Pod): boolean => isAvailable(pod, input.set.spec?.minReadySeconds ?? 0, input.unixUs);
   let unavailable = 0;
@@ -65,7 +65,7 @@ interface Surge {
   candidates: string[];
 }
 
-/** New pods come first, on at most `most` nodes at once; the old one goes when the new one is available. */
+/** Creates new pods first, on at most `most` nodes at once, and deletes each old pod once its replacement is available. */
 function withSurge(input: RollingInput, byNode: ReadonlyMap<string, readonly Pod[]>, most: number, desired: number): Replacement {
   const count: Surge = { surging: 0, available: 0, done: [], misplaced: [], broken: [], candidates: [] };
   for (const [node, pods] of byNode) {

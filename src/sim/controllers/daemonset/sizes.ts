@@ -21,7 +21,7 @@ export function allowsSurge(set: DaemonSet): boolean {
   return surge(set, 1) > 0;
 }
 
-/** If both come to nothing one node may be without a pod: else nothing could move. */
+/** If both limits resolve to 0, maxUnavailable becomes 1 so that the update can progress. */
 export function limits(set: DaemonSet, nodes: number): Limits {
   const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
   const most = { surge: surge(set, nodes), unavailable: type === 'RollingUpdate' ? scaled(rollingUpdate?.maxUnavailable, nodes) : 0 };

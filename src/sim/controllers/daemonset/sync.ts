@@ -1,4 +1,4 @@
-// One sync of a DaemonSet: one pod on each node that it belongs on (models daemon_controller.go).
+// One sync of a DaemonSet: ensures one pod on each eligible node (models daemon_controller.go).
 import { compare } from '../../../base/order.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus, Node, Pod } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
@@ -27,16 +27,16 @@ export interface SyncInput {
   readonly unixUs: number;
 }
 
-/** What a sync asks of the world around it while it runs; each is called once, whatever the number of rounds. */
+/** A sync's access to controller state. Each call takes effect once, however many rounds the sync has. */
 export interface SyncHost {
-  /** Pods in the cache now that it owns or that nobody owns. */
+  /** Returns the cached pods that are owned by the DaemonSet or orphaned. */
   pods(): readonly Pod[];
   expect(creations: number, deletions: readonly string[]): void;
   notCreated(count: number): void;
   notDeleted(key: string): void;
   satisfied(): boolean;
   wrote(informer: string, object: ApiObject): void;
-  /** What is left of the wait before a failed pod on this node is replaced, in µs; 0: it may be, and that is noted. */
+  /** Returns the backoff in µs before a failed pod on this node may be replaced. 0 allows it and records the replacement. */
   failedPodWaitUs(node: string): number;
 }
 
@@ -111,7 +111,7 @@ class Sync {
     }
   }
 
-  /** Owned pods as the cache has them now; orphans that match are adopted. */
+  /** Returns the owned pods from the current cache, adopting matching orphans. */
   private claimed(): readonly Pod[] {
     const selector = selectorOf(this.set.spec?.selector);
     return claim(
@@ -163,7 +163,7 @@ class Sync {
     }
   }
 
-  /** Pods that run; finished ones are to be deleted, failed ones not too often. */
+  /** Returns the running pods and adds finished ones to `excess`. Failed pods are subject to backoff. */
   private sortOut(node: string, pods: readonly Pod[], excess: Pod[]): readonly Pod[] {
     const running: Pod[] = [];
     for (const pod of pods) {
@@ -195,7 +195,9 @@ class Sync {
     return running;
   }
 
-  /** While a new pod surges, the oldest new and the oldest old one stay; the old one goes when it is no longer needed. */
+  /**
+   * During a surge, keeps the oldest new pod and the oldest old pod. The old one is deleted once it is unready or the new one is available.
+   */
   private sortOutSurge(running: readonly Pod[], hash: string, excess: Pod[]): void {
     const fresh = running.find((pod) => hashLabel(pod) === hash);
     const old = running.find((pod) => hashLabel(pod) !== hash);
@@ -215,7 +217,7 @@ class Sync {
     if (errors.length > 0) throw new SyncError([...new Set(errors)].join(', '));
   }
 
-  /** Slow start: 1, 2, 4 … as long as none is refused. */
+  /** Slow start: creates batches of 1, 2, 4 … until one fails. */
   private create(nodes: readonly string[], hash: string): readonly string[] {
     const errors: string[] = [];
     for (let at = 0, size = 1; at < nodes.length && errors.length === 0; at += size, size *= 2) {
@@ -268,7 +270,7 @@ class Sync {
     return errors;
   }
 
-  /** Deletes the oldest revisions beyond the limit that no pod has. */
+  /** Deletes the oldest revisions beyond the history limit that no pod uses. */
   private cleanUp(old: readonly ControllerRevision[]): void {
     let surplus = old.length - (this.set.spec?.revisionHistoryLimit ?? 10);
     if (surplus <= 0) return;
@@ -335,7 +337,7 @@ class Sync {
 
 type Counts = Required<Omit<DaemonSetStatus, 'collisionCount' | 'conditions' | 'observedGeneration'>>;
 
-/** Writes that leave together come from goroutines of their own; Go's scheduler runs the one that was started last first. */
+/** Moves the last item first. Concurrent writes each run in a goroutine, and Go's scheduler runs the most recently started one first. */
 function atOnce<T>(started: readonly T[]): readonly T[] {
   return [...started.slice(-1), ...started.slice(0, -1)];
 }
@@ -380,7 +382,7 @@ function withStatus(set: DaemonSet, counts: Counts, observedGeneration: number |
   return { ...set, status };
 }
 
-/** What a sync saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainDaemonSet({ key, set }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const {
     desiredNumberScheduled: desired = 0,

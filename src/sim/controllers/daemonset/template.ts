@@ -1,5 +1,4 @@
-// The pods of a DaemonSet: bound to their node by affinity, tolerating what a broken node is tainted with (models
-// daemon/util).
+// Builds DaemonSet pods: pinned to their node by affinity, with tolerations for node condition taints (models daemon/util).
 import type { Affinity, DaemonSet, Node, Pod, PodSpec, Toleration } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { toleratedByAny } from '../../api/taints.ts';
@@ -32,7 +31,7 @@ function tolerationsOf(spec: PodSpec | undefined): readonly Toleration[] {
   return [...replaced, ...added.filter((candidate) => !own.some((toleration) => sameMatch(candidate, toleration)))];
 }
 
-/** The same taints are meant (Toleration.MatchToleration). */
+/** Whether two tolerations match the same taints (Toleration.MatchToleration). */
 function sameMatch(a: Toleration, b: Toleration): boolean {
   return a.key === b.key && a.effect === b.effect && a.operator === b.operator && (a.value ?? '') === (b.value ?? '');
 }
@@ -42,7 +41,7 @@ function affinityTo(affinity: Affinity | undefined, node: string): Affinity {
   return { ...affinity, nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: required } };
 }
 
-/** Whether a pod belongs on the node, and whether one that is there may stay (NodeShouldRunDaemonPod). */
+/** Whether a pod should be scheduled to the node, and whether an existing one may keep running (NodeShouldRunDaemonPod). */
 export function fit(set: DaemonSet, node: Node): { readonly run: boolean; readonly stay: boolean } {
   const spec = set.spec?.template.spec;
   const { name = '' } = node.metadata;
@@ -83,7 +82,7 @@ export function isUpdated(set: DaemonSet, pod: Pod, hash: string): boolean {
   return (hash !== '' && labels[HASH_LABEL] === hash) || (generation !== undefined && labels[GENERATION_LABEL] === generation);
 }
 
-/** The node that the pod runs on or is meant for; undefined if it does not say. */
+/** Returns the pod's node from nodeName or its node affinity, or undefined if neither names one. */
 export function targetNode(pod: Pod): string | undefined {
   if (pod.spec?.nodeName) return pod.spec.nodeName;
   const terms = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];

@@ -7,7 +7,7 @@ type Annotations = Readonly<Record<string, string>>;
 
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
 export const ROLLBACK_TO = 'deprecated.deployment.rollback.to';
-/** Annotations that belong to one of the two objects and are not copied to the other. */
+/** Annotations that are not copied between a Deployment and its ReplicaSets. */
 const OWN = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
@@ -22,7 +22,7 @@ export function withAnnotations<T extends Deployment | ReplicaSet>(object: T, an
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
 
-/** desired-replicas and max-replicas as they should be. */
+/** Returns the expected desired-replicas and max-replicas annotations. */
 export function sizeAnnotations(deployment: Deployment): Annotations {
   const desired = desiredReplicas(deployment);
   return { [DESIRED_REPLICAS]: String(desired), [MAX_REPLICAS]: String(desired + maxSurge(deployment)) };
@@ -33,8 +33,8 @@ export function hasAnnotations(object: ReplicaSet, wanted: Annotations): boolean
 }
 
 /**
- * The annotations of the new ReplicaSet: the Deployment's own ones copied, the revision raised to `revision`, and the
- * revision that it had before (it is rolled back to) put into its history. The same object if nothing changes.
+ * Returns the new ReplicaSet's annotations: copies the Deployment's, raises the revision to `revision` and, on a rollback, appends the
+ * previous revision to the history. Returns `before` itself if nothing changes.
  */
 export function newReplicaSetAnnotations(deployment: Deployment, before: Annotations, revision: number): Annotations {
   const own = deployment.metadata.annotations;
@@ -58,7 +58,7 @@ function extendHistory(history: string, revision: string): string | undefined {
   return length <= MAX_HISTORY_LENGTH ? [...revisions, revision].join(',') : undefined;
 }
 
-/** The Deployment's annotations after a rollback: its own kind of annotations stay, all others come from the ReplicaSet. */
+/** Returns the Deployment's annotations after a rollback: keeps those in OWN and takes all others from the ReplicaSet. */
 export function annotationsFrom(deployment: Deployment, replicaSet: ReplicaSet): Annotations {
   const kept = Object.entries(deployment.metadata.annotations ?? {}).filter(([name]) => OWN.has(name));
   const taken = Object.entries(replicaSet.metadata.annotations ?? {}).filter(([name]) => !OWN.has(name));

@@ -26,7 +26,7 @@ export function conditionsOf(status: DeploymentStatus | undefined): Conditions {
   return status?.conditions ?? [];
 }
 
-/** A condition that begins now. */
+/** Creates a condition timestamped with the current time. */
 export function newCondition(
   type: string,
   status: 'True' | 'False' | 'Unknown',
@@ -38,7 +38,7 @@ export function newCondition(
   return { type, status, lastUpdateTime: now, lastTransitionTime: now, reason, message };
 }
 
-/** Nothing changes while status and reason stay; the transition time stays while the status does. */
+/** Does nothing if status and reason are unchanged. Keeps lastTransitionTime if the status is unchanged. */
 export function setCondition(conditions: Conditions, next: DeploymentCondition): Conditions {
   const before = findCondition(conditions, next.type);
   if (before && before.status === next.status && before.reason === next.reason) return conditions;
@@ -76,7 +76,6 @@ export function sameConditions(a: Conditions, b: Conditions): boolean {
 
 const FOREVER = 0x7fff_ffff;
 
-/** Whether slow progress is to be reported at all. */
 export function hasProgressDeadline(deployment: Deployment): boolean {
   const seconds = deployment.spec?.progressDeadlineSeconds;
   return seconds !== undefined && seconds !== FOREVER;

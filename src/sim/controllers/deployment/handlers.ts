@@ -1,4 +1,4 @@
-// Which Deployments to look at when something changes (models the event handlers of deployment_controller.go).
+// Maps changes to the Deployments to enqueue (models the event handlers of deployment_controller.go).
 import type { Deployment, Pod } from '../../api/generated/types.ts';
 import { controllerOf, keyFor, keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';

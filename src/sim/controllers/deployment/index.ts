@@ -9,7 +9,7 @@ import { onDeploymentChange } from './handlers.ts';
 import { explainDeployment, syncDeployment } from './sync.ts';
 import type { SyncInput } from './sync-state.ts';
 
-/** Rolls out templates by sizing ReplicaSets (models pkg/controller/deployment). It keeps nothing between syncs. */
+/** Rolls out pod templates by scaling ReplicaSets (models pkg/controller/deployment). Stateless between syncs. */
 export const deploymentController: Controller<undefined, Journal<SyncInput>> = {
   name: 'deployment-controller',
   watches: ['deployments', 'replicasets', 'pods'],

@@ -1,4 +1,4 @@
-// The ReplicaSets of a Deployment: which one is new, their order, their sums (models deployment/util).
+// Helpers that classify, sort and sum the ReplicaSets of a Deployment (models deployment/util).
 import { compare } from '../../../base/order.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet } from '../../api/generated/types.ts';
 import { canonicalJson } from '../../api/hash.ts';
@@ -7,31 +7,31 @@ import { specReplicas } from './sizes.ts';
 export const TEMPLATE_HASH = 'pod-template-hash';
 export const REVISION = 'deployment.kubernetes.io/revision';
 
-/** Oldest first; of the same second by name. */
+/** Oldest first, then by name. */
 export function byCreation(a: ReplicaSet, b: ReplicaSet): number {
   return (
     compare(a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '') || compare(a.metadata.name ?? '', b.metadata.name ?? '')
   );
 }
 
-/** Largest first; of the same size the older one. */
+/** Largest first, then oldest. */
 export function bySizeOlder(a: ReplicaSet, b: ReplicaSet): number {
   return specReplicas(b) - specReplicas(a) || byCreation(a, b);
 }
 
-/** Largest first; of the same size the newer one. */
+/** Largest first, then newest. */
 export function bySizeNewer(a: ReplicaSet, b: ReplicaSet): number {
   return specReplicas(b) - specReplicas(a) || byCreation(b, a);
 }
 
-/** Lowest revision first; where that says nothing, by age. */
+/** Lowest revision first; by age if the revisions are equal or invalid. */
 export function byRevision(a: ReplicaSet, b: ReplicaSet): number {
   const left = revisionOf(a);
   const right = revisionOf(b);
   return left === undefined || right === undefined || left === right ? byCreation(a, b) : left - right;
 }
 
-/** The revision annotation: 0 without one, undefined if it is no number. */
+/** Parses the revision annotation: 0 if absent, undefined if not a number. */
 export function revisionOf(replicaSet: ReplicaSet): number | undefined {
   const value = replicaSet.metadata.annotations?.[REVISION];
   return value === undefined ? 0 : parseInteger(value);
@@ -47,7 +47,7 @@ export function maxRevision(replicaSets: readonly ReplicaSet[]): number {
   return max;
 }
 
-/** The second highest revision: what `rollout undo` without a number goes back to. 0: there is none. */
+/** Returns the second-highest revision, the default target of `rollout undo`, or 0 if there is none. */
 export function lastRevision(replicaSets: readonly ReplicaSet[]): number {
   let max = 0;
   let second = 0;
@@ -64,10 +64,10 @@ export function lastRevision(replicaSets: readonly ReplicaSet[]): number {
 
 const canonical = new WeakMap<PodTemplateSpec, string>();
 
-/** Maps and structs that are as good as absent when empty; an empty `emptyDir` or `securityContext` is not (a pointer in Go). */
+/** Fields for which empty equals absent. This is not true of `emptyDir` or `securityContext`, which are pointers in Go. */
 const NO_POINTERS = new Set(['annotations', 'labels', 'limits', 'metadata', 'nodeSelector', 'overhead', 'requests', 'resources']);
 
-/** A template as text, without the hash label and without what means nothing (Semantic.DeepEqual). */
+/** Serializes a template for comparison, omitting the hash label and empty values (Semantic.DeepEqual). */
 function canonicalTemplate(template: PodTemplateSpec): string {
   let text = canonical.get(template);
   if (text === undefined) {
@@ -126,7 +126,7 @@ export function sumStatus(replicaSets: readonly ReplicaSet[], counter: Counter):
   return sum;
 }
 
-/** Undefined if one that has been looked at does not tell. One that has not been looked at yet has none. */
+/** Sums terminatingReplicas. Returns undefined if a synced ReplicaSet does not report it; one never synced counts as 0. */
 export function sumTerminating(replicaSets: readonly ReplicaSet[]): number | undefined {
   let sum = 0;
   for (const { status } of replicaSets) {

@@ -1,4 +1,4 @@
-// Finding or making the ReplicaSet of the present template, and keeping revisions (models getNewReplicaSet in sync.go).
+// Finds or creates the ReplicaSet for the current template, and maintains revisions (models getNewReplicaSet in sync.go).
 import { findCondition } from '../../api/conditions.ts';
 import type { Deployment, LabelSelector, ReplicaSet } from '../../api/generated/types.ts';
 import { computeHash } from '../../api/hash.ts';
@@ -34,7 +34,7 @@ export function syncRevision(sync: Sync, owned: readonly ReplicaSet[], create: b
   return { current: create ? createReplicaSet(sync, old, revision) : undefined, old };
 }
 
-/** A sync asks several times; nothing that matters changes meanwhile unless it is rolled back. */
+/** Memoizes splitByTemplate, which a sync needs several times. Only a rollback changes the result within a sync. */
 function splitOnce(sync: Sync, owned: readonly ReplicaSet[]): Generations {
   const template = sync.deployment.spec?.template;
   if (sync.split?.owned !== owned || sync.split.template !== template)
@@ -65,7 +65,7 @@ function withMinReadySeconds(replicaSet: ReplicaSet, minReadySeconds: number): R
   return { ...replicaSet, spec: minReadySeconds > 0 ? { ...spec, minReadySeconds } : spec };
 }
 
-/** Puts the revision on the working copy; true if it had another. */
+/** Sets the revision on the working copy. Returns true if it changed. */
 function setRevision(sync: Sync, revision: string): boolean {
   const annotations = sync.deployment.metadata.annotations ?? {};
   if ((annotations[REVISION] ?? '') === revision) return false;
@@ -137,8 +137,8 @@ function withLabel(selector: LabelSelector, name: string, value: string): LabelS
 }
 
 /**
- * The name is taken: by our own ReplicaSet that the cache did not show (a slow watch), or by another template with the
- * same hash. Then the hash gets a new seed and the next sync tries again.
+ * Handles AlreadyExists. Either the cache had not yet shown this Deployment's own ReplicaSet, or another template has the same hash. On a
+ * collision, collisionCount is incremented and the next sync retries.
  */
 function existingReplicaSet(sync: Sync, wanted: ReplicaSet, result: WriteResult): ReplicaSet {
   const { steps } = sync;

@@ -1,5 +1,4 @@
-// Going back to an earlier revision on the server (models rollback.go): asked for by an annotation since the field
-// spec.rollbackTo is no longer part of apps/v1.
+// Server-side rollback (models rollback.go). An annotation requests it, because apps/v1 has no spec.rollbackTo.
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 import { DEPLOYMENTS } from '../../api/resources.ts';
 import { updateRequest } from '../../client/requests.ts';
@@ -10,7 +9,7 @@ import { TEMPLATE_HASH, lastRevision, parseInteger, revisionOf, sameTemplate } f
 import { syncRevision } from './revision.ts';
 import type { Sync } from './sync-state.ts';
 
-/** The revision to go back to (0: the last one); undefined when nobody asked. */
+/** Returns the rollback target (0 for the previous revision), or undefined if no rollback is requested. */
 export function rollbackRevision(deployment: Deployment): number | undefined {
   const value = deployment.metadata.annotations?.[ROLLBACK_TO];
   return value === undefined || value === '' ? undefined : parseInteger(value);
@@ -54,7 +53,7 @@ function tell(sync: Sync, type: EventDraft['type'], reason: string, message: str
   sync.steps.event({ about: sync.deployment, type, reason, message });
 }
 
-/** Writes the Deployment with the request for a rollback taken away. */
+/** Updates the Deployment with the rollback annotation removed. */
 function update(sync: Sync): void {
   const annotations = { ...sync.deployment.metadata.annotations };
   delete annotations[ROLLBACK_TO];

@@ -10,7 +10,7 @@ import { desiredReplicas, maxUnavailable, newReplicaSetSize, specReplicas } from
 import { isComplete, syncRolloutStatus } from './status.ts';
 import type { Sync } from './sync-state.ts';
 
-/** One step of a rolling update: the new ReplicaSet up if it may, else the old ones down if they may. */
+/** One step of a rolling update: scales the new ReplicaSet up if possible, otherwise scales the old ones down. */
 export function rollOut(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   const generations = syncRevision(sync, owned, true);
   const current = generations.current as ReplicaSet;
@@ -28,7 +28,7 @@ function growNew(sync: Sync, current: ReplicaSet, { old }: Generations): boolean
   return scaleReplicaSet(sync, current, next, 'new').changed;
 }
 
-/** An error here is not the sync's: it goes on as if nothing could be scaled down. */
+/** Scales down old ReplicaSets. An error does not fail the sync; it counts as nothing scaled down. */
 function shrinkOld(sync: Sync, current: ReplicaSet, generations: Generations): boolean {
   const { deployment, steps } = sync;
   const oldSize = sumSpec(generations.old);
@@ -49,7 +49,7 @@ function shrinkOld(sync: Sync, current: ReplicaSet, generations: Generations): b
   }
 }
 
-/** First what is not available anyway: taking it away costs nothing. */
+/** Removes unavailable replicas first, since that does not reduce availability. */
 function removeUnhealthy(
   sync: Sync,
   old: readonly ReplicaSet[],
@@ -71,7 +71,7 @@ function removeUnhealthy(
   return { old: after, count };
 }
 
-/** Then as many available ones as are available above the minimum. */
+/** Removes available replicas, down to the minimum availability. */
 function removeAvailable(sync: Sync, old: readonly ReplicaSet[], current: ReplicaSet, minAvailable: number): number {
   const spare = sumStatus(old, 'availableReplicas') + (current.status?.availableReplicas ?? 0) - minAvailable;
   let count = 0;
@@ -86,7 +86,7 @@ function removeAvailable(sync: Sync, old: readonly ReplicaSet[], current: Replic
   return count;
 }
 
-/** All old pods must be gone before the first new one is made. */
+/** The Recreate strategy: all old pods must be gone before the first new one is created. */
 export function recreate(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   let generations = syncRevision(sync, owned, false);
   const shrunk = active(generations.old).map((replicaSet) => scaleReplicaSet(sync, replicaSet, 0, 'recreate').changed);

@@ -1,5 +1,4 @@
-// Sizes of ReplicaSets outside of a rollout step, and the clean-up of old ones (models scale, scaleReplicaSet and
-// cleanupDeployment in sync.go).
+// Scales ReplicaSets outside a rollout step and deletes old ones (models scale, scaleReplicaSet and cleanupDeployment in sync.go).
 import type { ReplicaSet } from '../../api/generated/types.ts';
 import { REPLICA_SETS } from '../../api/resources.ts';
 import { deleteRequest, updateRequest } from '../../client/requests.ts';
@@ -11,7 +10,7 @@ import type { Generations } from './revision.ts';
 import { desiredReplicas, isRollingUpdate, isSaturated, maxSurge, proportion, specReplicas } from './sizes.ts';
 import type { Sync } from './sync-state.ts';
 
-/** Sets the size of one ReplicaSet; `changed` if it was another. `annotate`: also when only its annotations are out of date. */
+/** Scales one ReplicaSet; `changed` is true if its size changed. With `annotate`, also updates it when only its annotations are stale. */
 export function scaleReplicaSet(
   sync: Sync,
   replicaSet: ReplicaSet,
@@ -42,7 +41,7 @@ function withReplicas(replicaSet: ReplicaSet, replicas: number): ReplicaSet {
   return replicaSet.spec ? { ...replicaSet, spec: { ...replicaSet.spec, replicas } } : replicaSet;
 }
 
-/** Brings the sizes to the Deployment's when it was scaled, or while it is paused: amidst a rollout in proportion. */
+/** Scales the ReplicaSets of a scaled or paused Deployment. During a rollout they are scaled proportionally. */
 export function scale(sync: Sync, { current, old }: Generations): void {
   const { deployment } = sync;
   const desired = desiredReplicas(deployment);
@@ -72,7 +71,7 @@ function scaleInProportion(sync: Sync, running: readonly ReplicaSet[]): void {
     added += share;
     return specReplicas(replicaSet) + share;
   });
-  // What rounding left over goes to the largest.
+  // The rounding remainder goes to the largest ReplicaSet.
   if (toAdd !== 0) sizes[0] = Math.max(0, (sizes[0] ?? 0) + toAdd - added);
   sorted.forEach((replicaSet, index) => scaleReplicaSet(sync, replicaSet, sizes[index] as number, 'proportion', true));
 }

@@ -1,4 +1,4 @@
-// How many pods a Deployment may have, and how they are shared out (models the arithmetic of deployment/util).
+// Replica limits of a Deployment and their distribution among ReplicaSets (models the arithmetic of deployment/util).
 import type { Deployment, ReplicaSet } from '../../api/generated/types.ts';
 
 export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas';
@@ -24,7 +24,7 @@ function scaled(value: number | string | undefined, total: number, round: (value
   return Number.isInteger(percent) ? round((percent * total) / 100) : 0;
 }
 
-/** maxSurge rounds up, maxUnavailable down; if both come to nothing, one pod may be unavailable: else nothing could move. */
+/** maxSurge rounds up and maxUnavailable down. If both resolve to 0, maxUnavailable becomes 1 so that the rollout can progress. */
 function fencePosts(deployment: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
   const desired = desiredReplicas(deployment);
@@ -44,7 +44,7 @@ export function maxUnavailable(deployment: Deployment): number {
   return isRollingUpdate(deployment) && desired > 0 ? Math.min(fencePosts(deployment).unavailable, desired) : 0;
 }
 
-/** The size that the new ReplicaSet may have now: as much as the others and the surge leave room for. */
+/** Returns the size that the new ReplicaSet may scale to now, given the other ReplicaSets and maxSurge. */
 export function newReplicaSetSize(deployment: Deployment, allReplicas: number, newReplicas: number): number {
   const desired = desiredReplicas(deployment);
   if (!isRollingUpdate(deployment)) return desired;
@@ -61,7 +61,7 @@ export function countAnnotation(replicaSet: ReplicaSet, name: string): number | 
   return count <= MAX_INT32 ? count : undefined;
 }
 
-/** Whether the new ReplicaSet has all the pods of the Deployment, by its own account too, and all are available. */
+/** Whether the new ReplicaSet's spec, desired-replicas annotation and available count all equal the Deployment's replicas. */
 export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | undefined): boolean {
   const desired = desiredReplicas(deployment);
   return (
@@ -73,8 +73,9 @@ export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | und
 }
 
 /**
- * How many of `toAdd` replicas (negative: to remove) one ReplicaSet gets when a Deployment is scaled amidst a rollout.
- * @param added what others have got already
+ * Returns one ReplicaSet's share of `toAdd` replicas (negative to remove) when a Deployment is scaled during a rollout.
+ *
+ * @param added the replicas already given to other ReplicaSets
  */
 export function proportion(replicaSet: ReplicaSet, deployment: Deployment, toAdd: number, added: number): number {
   if (specReplicas(replicaSet) === 0 || toAdd === 0 || toAdd === added) return 0;
@@ -83,12 +84,12 @@ export function proportion(replicaSet: ReplicaSet, deployment: Deployment, toAdd
   return toAdd > 0 ? Math.min(share, allowed) : Math.max(share, allowed);
 }
 
-/** Its size times (new maximum / old maximum), as a difference. */
+/** Returns the change in size that scales the ReplicaSet by (new maximum / old maximum). */
 function fairShare(replicaSet: ReplicaSet, deployment: Deployment): number {
   const size = specReplicas(replicaSet);
   const desired = desiredReplicas(deployment);
   if (desired === 0) return -size;
-  // Without the annotation (somebody tampered with it) the present size has to do.
+  // If the annotation has been removed, fall back to the Deployment's current replica count.
   const before = countAnnotation(replicaSet, MAX_REPLICAS) || (deployment.status?.replicas ?? 0);
   if (before === 0) return 0;
   return roundHalfAway(Math.imul(size, desired + maxSurge(deployment)) / before) - size;

@@ -22,14 +22,14 @@ import { desiredReplicas, maxUnavailable } from './sizes.ts';
 import { statusWrite } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
 
-/** A deadline that is nearly over is looked at again with the queue's first back-off. */
+/** A progress deadline less than this far away is rechecked with the queue's rate limit. */
 const SECOND_US = 1_000_000;
 
 function allOf({ current, old }: Generations): readonly ReplicaSet[] {
   return current ? [...old, current] : old;
 }
 
-/** Counts from the ReplicaSets' statuses; `unavailable` from their wanted sizes, so it may be ahead of `replicas`. */
+/** Sums the ReplicaSets' statuses. `unavailable` is computed from their specs, so it may be ahead of `replicas`. */
 function computeStatus(deployment: Deployment, generations: Generations, unixUs: number): DeploymentStatus {
   const all = allOf(generations);
   const available = sumStatus(all, 'availableReplicas');
@@ -51,13 +51,13 @@ function computeStatus(deployment: Deployment, generations: Generations, unixUs:
   };
 }
 
-/** Writes the status if it differs; used where no rollout is judged (scaling, paused, being deleted). */
+/** Writes the status if it changed, without evaluating rollout progress. Used when scaling, paused or being deleted. */
 export function syncStatus(sync: Sync, generations: Generations): Outcome {
   const status = computeStatus(sync.deployment, generations, sync.input.unixUs);
   return sameStatus(sync.deployment.status, status) ? {} : put(sync, status);
 }
 
-/** The same during a rollout, with the Progressing condition and the check of the progress deadline. */
+/** Writes the status during a rollout, updating the Progressing condition and checking the progress deadline. */
 export function syncRolloutStatus(sync: Sync, generations: Generations): Outcome {
   const {
     deployment,
@@ -88,7 +88,7 @@ function judgeProgress(deployment: Deployment, status: DeploymentStatus, current
   const conditions = conditionsOf(status);
   if (!hasProgressDeadline(deployment)) return removeCondition(conditions, PROGRESSING);
   const before = findCondition(conditionsOf(deployment.status), PROGRESSING);
-  // Complete before and nothing new: this is no rollout.
+  // The last rollout completed and no new one has started.
   if (status.replicas === status.updatedReplicas && before?.reason === REASON.newReplicaSetAvailable) return conditions;
   const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
   if (isComplete(deployment, status)) {
@@ -99,7 +99,7 @@ function judgeProgress(deployment: Deployment, status: DeploymentStatus, current
   }
   if (hasProgressed(deployment.status ?? {}, status)) {
     const progressing = newCondition(PROGRESSING, 'True', REASON.replicaSetUpdated, `${subject} is progressing.`, unixUs);
-    // Each progress is noted with its time, also when the reason stays the same.
+    // Any progress refreshes lastUpdateTime, even if the reason is unchanged.
     const since = before?.status === 'True' ? before.lastTransitionTime : progressing.lastTransitionTime;
     return [...removeCondition(conditions, PROGRESSING), { ...progressing, lastTransitionTime: since }];
   }
@@ -143,7 +143,7 @@ function deadlineUs(deployment: Deployment, condition: DeploymentCondition): num
   return (parseTime(condition.lastUpdateTime ?? '') ?? 0) + (deployment.spec?.progressDeadlineSeconds ?? 0) * SECOND_US;
 }
 
-/** When to look for lack of progress; undefined if none is to be judged. */
+/** Returns the delay until the progress deadline must be checked, or undefined if no check is needed. */
 function untilDeadlineUs(deployment: Deployment, status: DeploymentStatus, unixUs: number): number | 'limited' | undefined {
   const condition = findCondition(conditionsOf(deployment.status), PROGRESSING);
   if (!hasProgressDeadline(deployment) || !condition || condition.reason === REASON.timedOut || isComplete(deployment, status))
@@ -152,7 +152,7 @@ function untilDeadlineUs(deployment: Deployment, status: DeploymentStatus, unixU
   return leftUs < SECOND_US ? 'limited' : leftUs + SECOND_US;
 }
 
-/** The failure of the new ReplicaSet, else of any. */
+/** Returns the ReplicaFailure condition of the new ReplicaSet, or else of an old one. */
 function replicaFailure({ current, old }: Generations): DeploymentCondition | undefined {
   for (const replicaSet of current ? [current, ...old] : old) {
     const condition = findCondition(replicaSet.status?.conditions, REPLICA_FAILURE);

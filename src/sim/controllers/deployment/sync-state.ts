@@ -4,30 +4,30 @@ import { updateRequest } from '../../client/requests.ts';
 import type { Write, WriteResult } from '../controller.ts';
 import type { Steps } from '../steps.ts';
 
-/** What a sync reads, once, when it begins. */
+/** The snapshot that a sync reads when it starts. */
 export interface SyncInput {
   readonly key: string;
   readonly deployment: Deployment;
-  /** ReplicaSets of the namespace that it owns or that nobody owns. */
+  /** ReplicaSets in the namespace that are owned by the Deployment or orphaned. */
   readonly candidates: readonly ReplicaSet[];
   /** uids of ReplicaSets with pods that have not finished; only filled for the Recreate strategy. */
   readonly withPods: readonly string[];
   readonly unixUs: number;
 }
 
-/** A sync under way. The Deployment is a working copy: status writes don't refresh its resourceVersion, as in the real one. */
+/** A sync in progress. The Deployment is a working copy; as in the real controller, status writes do not refresh its resourceVersion. */
 export interface Sync {
   readonly input: SyncInput;
   readonly steps: Steps;
   deployment: Deployment;
-  /** What revision.ts found for the present template. */
+  /** The memoized result of splitByTemplate (see revision.ts). */
   split?: {
     readonly owned: readonly ReplicaSet[];
     readonly template: unknown;
     readonly current: ReplicaSet | undefined;
     readonly old: readonly ReplicaSet[];
   };
-  /** A ReplicaSet as the cache has it at that moment. */
+  /** Looks up a ReplicaSet in the current cache. */
   cached(key: string): ReplicaSet | undefined;
 }
 

@@ -17,7 +17,7 @@ import { syncStatus } from './status.ts';
 import { statusWrite, writeStatus } from './sync-state.ts';
 import type { Sync, SyncInput } from './sync-state.ts';
 
-/** The body of a sync; see steps.ts for how it stops and goes on. */
+/** The body of a sync. See steps.ts for how it suspends and resumes. */
 export function syncDeployment(input: SyncInput, steps: Steps, cached: Sync['cached']): Outcome {
   const sync: Sync = { input, steps, deployment: input.deployment, cached };
   if (selectsEverything(input.deployment)) return refuseSelector(sync);
@@ -65,7 +65,7 @@ function refuseSelector(sync: Sync): Outcome {
   return {};
 }
 
-/** A pause stops the clock of the progress deadline, and resuming starts it anew. */
+/** Pausing suspends the progress deadline, and resuming restarts it. */
 function notePause(sync: Sync): void {
   if (!hasProgressDeadline(sync.deployment)) return;
   const conditions = conditionsOf(sync.deployment.status);
@@ -81,7 +81,7 @@ function notePause(sync: Sync): void {
   writeStatus(sync);
 }
 
-/** Scaled or paused: sizes follow, the rollout does not go on. */
+/** Syncs a scaled or paused Deployment: adjusts sizes without advancing the rollout. */
 function resize(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   const generations = syncRevision(sync, owned, false);
   scale(sync, generations);
@@ -89,7 +89,7 @@ function resize(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   return syncStatus(sync, generations);
 }
 
-/** Some active ReplicaSet was made for another number of replicas. */
+/** Whether an active ReplicaSet's desired-replicas annotation differs from the Deployment's replicas. */
 function wasScaled(sync: Sync, owned: readonly ReplicaSet[]): boolean {
   const { current, old } = syncRevision(sync, owned, false);
   const desired = desiredReplicas(sync.deployment);
@@ -98,7 +98,7 @@ function wasScaled(sync: Sync, owned: readonly ReplicaSet[]): boolean {
   return (current !== undefined && isForOther(current)) || old.some(isForOther);
 }
 
-/** What a sync saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainDeployment({ key, deployment }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const {
     replicas = 0,
