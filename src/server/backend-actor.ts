@@ -14,7 +14,7 @@ export interface BackendState {
   output: AggregatedRequest[];
 }
 
-/** Stands in the world for a backend outside of it: requests are fetched, answers come as inputs. */
+/** Represents an external backend in the simulation: requests are collected from its state, and responses arrive as inputs. */
 export const backendActor: Actor<BackendState, AggregatedRequest | BackendAnswer | StartMessage> = {
   kind: METRICS_SERVER,
   init: () => ({ output: [] }),

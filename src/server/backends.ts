@@ -1,5 +1,5 @@
-// Metrics APIs that run outside of the world: an APIService that leads to a service of this machine is answered by it, as
-// kube-aggregator would. Other machines are not reached.
+// Metrics APIs that run outside the simulation. As in kube-aggregator, an APIService is served by the Service that it refers to, but only
+// if that is on this machine.
 import { request as httpsRequest } from 'node:https';
 import type { APIService, JsonObject, Service } from '../sim/api/generated/types.ts';
 import { METRICS_SERVER } from '../sim/wire/actors.ts';
@@ -19,7 +19,7 @@ export interface Answer {
   readonly code: number;
   readonly body: JsonObject;
 }
-/** Asks a backend; rejects when it cannot be reached. */
+/** Sends a request to a backend; rejects if it is unreachable. */
 export type Ask = (target: Target) => Promise<Answer>;
 
 const ADMIN: Credentials = { user: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
@@ -54,7 +54,7 @@ export const askOverTls: Ask = ({ host, port, path, verify }) =>
     call.end();
   });
 
-/** Follows the APIServices of a world from now on. */
+/** Starts watching APIServices and forwarding requests to their backends. */
 export function bridgeBackends(world: WorldServer, ask: Ask = askOverTls): void {
   new Bridge(world, ask).follow();
 }
@@ -103,7 +103,7 @@ class Bridge {
     void this.probe(service, `/apis/${name}`);
   }
 
-  /** Asks for the group's discovery document and says in the status whether it came. */
+  /** Fetches the group's discovery document and records the result in the APIService's status. */
   private async probe(service: APIService, path: string): Promise<void> {
     const target = this.targetOf(service, path);
     const reached =
@@ -142,7 +142,7 @@ class Bridge {
     this.world.input(METRICS_SERVER, message);
   }
 
-  /** undefined: there is no such service, or it is not on this machine. */
+  /** Returns undefined if the Service does not exist or is not on this machine. */
   private targetOf({ spec }: APIService, path: string): Target | undefined {
     const { namespace = '', name = '', port = 443 } = spec?.service ?? {};
     const key = `/registry/services/specs/${namespace}/${name}`;

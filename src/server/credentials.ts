@@ -5,19 +5,19 @@ import { decodePart } from '../sim/rest/routes.ts';
 
 type Identity = Omit<Credentials, 'impersonate'>;
 
-/** Without TLS a local client that shows nothing is the administrator. */
+/** Without TLS, a local client that sends no credentials is the administrator. */
 export const ADMIN: Identity = { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 const ANONYMOUS: Identity = { user: '', groups: [], token: '' };
-/** No token reads like that: a certificate that this authority did not sign is refused as a wrong token is. */
+/** An invalid token, so that a certificate from an unknown CA is rejected in the same way as a bad token. */
 const REFUSED: Identity = { user: '', groups: [], token: '-' };
 
-/** Connections on which somebody showed a token. */
+/** Connections on which a token has been sent. */
 const identified = new WeakSet<object>();
 
 /**
- * Who a request says it is, and whom it wants to act as. Over TLS that is the client's certificate (CN the user, O the
- * groups), else its bearer token, else nobody. Without TLS a client that never shows credentials is the administrator; one
- * that shows them on a connection and then leaves them out means to be anonymous, as does one that tries another scheme.
+ * Extracts the credentials and impersonation headers. Over TLS the client certificate is used (CN is the user, O the groups), then the
+ * bearer token; otherwise the request is anonymous. Without TLS, a client that never sends credentials is the administrator. It is
+ * anonymous if it omits them after sending some on the same connection, or uses another authentication scheme.
  */
 export function credentialsOf(request: IncomingMessage): Credentials {
   const base = request.socket instanceof TLSSocket ? overTls(request, request.socket) : identity(request);
@@ -59,10 +59,10 @@ function identity(request: IncomingMessage): Identity {
   return byToken(token);
 }
 
-/** `Impersonate-Extra-Scopes: view`: the rest of the name is the key, which may be written with percents. */
+/** `Impersonate-Extra-Scopes: view`: the rest of the header name is the key, which may be percent-encoded. */
 const EXTRA = 'impersonate-extra-';
 
-/** Whom the Impersonate-… headers ask for; `headers` has names and values in turn, as some come several times. */
+/** Parses the Impersonate-* headers. `headers` alternates names and values, because some headers repeat. */
 export function impersonation(headers: readonly string[]): Credentials['impersonate'] {
   if (!headers.some((name, i) => i % 2 === 0 && /^impersonate-/i.test(name))) return undefined;
   const pairs = headers.flatMap((name, i) => (i % 2 === 0 ? [[name.toLowerCase(), headers[i + 1] ?? ''] as const] : []));

@@ -1,4 +1,4 @@
-// One request and its answer, whatever carries them.
+// One request and its response, independent of the transport.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { present, presentEvent, presentStatus } from '../sim/rest/present.ts';
@@ -13,33 +13,33 @@ import { isStream } from '../sim/rest/query-options.ts';
 import type { WorldServer } from './world-server.ts';
 import { readYaml } from '../sim/api/yaml.ts';
 
-/** Where an answer goes: either `answer` once, or parts of a stream and at last `end`. */
+/** Receives a response: either a single `answer`, or stream chunks followed by `end`. */
 export interface Sink {
   answer(response: HttpResponse): void;
-  /** One event of a watch, with the line break behind it, or a part of a log; '' opens the stream. */
+  /** One watch event with its trailing newline, or a chunk of a log; '' opens the stream. */
   line(text: string, contentType: string): void;
-  /** A part of the streams of a process or of a forwarded port; absent where it can only be a line. */
+  /** A chunk of an exec, attach or port-forward stream. Absent if the transport only supports lines. */
   chunk?(chunk: StreamChunk): void;
-  /** The OpenAPI document of version 2, where the client takes only its protobuf form. */
+  /** The OpenAPI v2 document, for clients that only accept its protobuf form. */
   openApi?(document: JsonObject): void;
-  /** The stream is over; a command's has its exit code. */
+  /** Ends the stream, with the exit code if it ran a command. */
   end(exitCode?: number): void;
 }
 
-/** A watch or a log that goes on: its number for WorldServer.stop, and its time limit if the world has no clock to keep it. */
+/** An open watch or log stream: its id for WorldServer.stop, and its timeout if the simulation has no clock to enforce it. */
 export interface OpenStream {
   readonly requestId: number;
   readonly timeoutSeconds: number | undefined;
 }
 
-/** Carries one request through; returns the stream if that is what it has begun. */
+/** Runs one request. Returns the stream if the request opened one. */
 export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): OpenStream | undefined {
   const translated = translate(http, readYaml);
   const { presentation, request } = translated;
   let kind = kindFor(world, presentation);
   let [isOpen, isFirst] = [true, true];
   const write = (output: GatewayOutput): void => {
-    // Its definition may have taken effect while the request was on its way.
+    // The CRD may have become established while the request was in flight.
     kind ??= kindFor(world, presentation);
     switch (output.type) {
       case 'api-response':
@@ -65,7 +65,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
     try {
       write(output);
     } catch (error) {
-      // With a clock, whoever began the exchange has long returned: nobody else could tell the client.
+      // With a wall clock the caller has already returned, so the error must be sent to the client from here.
       isOpen = false;
       world.stop(output.requestId);
       sink.answer(presentStatus(internalError(`cannot write the answer: ${String(error)}`), presentation, goYaml));
@@ -76,7 +76,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
   return { requestId, timeoutSeconds: world.clock || timeoutSeconds === 0 ? undefined : timeoutSeconds };
 }
 
-/** Gives a part of a stream to whoever waits for it. */
+/** Passes a stream chunk to the sink, as a line if it does not support chunks. */
 export function giveChunk(sink: Sink, chunk: StreamChunk): void {
   if (sink.chunk) sink.chunk(chunk);
   else sink.line(chunk.text, 'text/plain');

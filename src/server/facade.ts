@@ -10,10 +10,10 @@ import { upgrade } from './upgrade.ts';
 import { serveSim } from './sim-routes.ts';
 import type { WorldServer } from './world-server.ts';
 
-/** As Go's server: selectors may be long. */
+/** The same limit as Go's HTTP server, because selectors can be long. */
 const HEADER_BYTES = 1024 * 1024;
 
-/** A serving certificate with its key, and the authority whose client certificates are believed; all in PEM. */
+/** The serving certificate, its key and the client CA, all in PEM. */
 export interface TlsOptions {
   readonly certificate: string;
   readonly key: string;
@@ -25,7 +25,7 @@ export interface FacadeOptions {
   readonly tls?: TlsOptions;
 }
 
-/** Listens on loopback unless told otherwise. Answers only requests that name this host and come from no other site. */
+/** Listens on loopback by default. Rejects requests for other hosts and cross-site requests. */
 export function serve(world: WorldServer, { port, host, tls }: FacadeOptions): Promise<Server> {
   const begin: Begin = (http, sink) => {
     const stream = exchange(world, http, sink);
@@ -51,7 +51,7 @@ export function serve(world: WorldServer, { port, host, tls }: FacadeOptions): P
   });
 }
 
-/** Over TLS a client may show a certificate; whether it is a good one is for authentication to say. */
+/** Over TLS a client certificate is optional; authentication decides whether it is valid. */
 function listener(tls: TlsOptions | undefined, answer: RequestListener): Server {
   if (!tls) return createServer({ maxHeaderSize: HEADER_BYTES }, answer);
   const { certificate: cert, key, authority: ca } = tls;

@@ -3,7 +3,7 @@ import type { ApiClosed, ApiRequest, ApiResponse, FromApiServer, WatchEnd, Watch
 import type { Sent, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
 
-/** An HTTP client's request, as it comes from outside. */
+/** A request from an external HTTP client. */
 export interface GatewayRequest {
   readonly type: 'gateway-request';
   readonly request: ApiRequest;
@@ -17,19 +17,19 @@ export interface GatewayStop {
   readonly type: 'gateway-stop';
   readonly requestId: number;
 }
-/** The API server has accepted a watch. A first event says so too, and may come instead. */
+/** The API server has accepted a watch. The first event implies this, and may arrive instead. */
 interface WatchOpen {
   readonly type: 'watch-open';
   readonly requestId: number;
 }
 export type GatewayOutput = ApiResponse | StreamChunk | WatchOpen | WatchEvent | WatchEnd;
 
-/** What came back and was not fetched yet; the façade takes it out between two events of the world. */
+/** Responses not yet collected. The HTTP facade drains them between simulation events. */
 export interface GatewayState {
   output: (GatewayOutput | ApiClosed)[];
 }
 
-/** All HTTP clients together, as one client of the API server: requests go in as inputs, answers are fetched. */
+/** Represents all HTTP clients as one client of the API server. Requests arrive as inputs, and responses are collected from its state. */
 export const gatewayActor: Actor<GatewayState, GatewayRequest | GatewaySent | GatewayStop | FromApiServer | StreamChunk | StartMessage> = {
   kind: 'gateway',
   init: () => ({ output: [] }),

@@ -17,8 +17,8 @@ export function isLocalRequest({ headers, socket }: Pick<IncomingMessage, 'heade
 }
 
 /**
- * Whether a request must not be answered: it names another host (a browser that was led here by DNS rebinding sends the name
- * that it was led by), or a page of another site has made it. kubectl and client libraries send neither Origin nor Sec-Fetch-Site.
+ * Whether to reject a request because it names another host (as after DNS rebinding) or comes from another site's page. kubectl and client
+ * libraries send neither Origin nor Sec-Fetch-Site.
  */
 export function isForeign({ headers, socket }: Pick<IncomingMessage, 'headers' | 'socket'>): boolean {
   const { host, origin } = headers;
@@ -27,7 +27,7 @@ export function isForeign({ headers, socket }: Pick<IncomingMessage, 'headers' |
   return headers['sec-fetch-site'] === 'cross-site';
 }
 
-/** Who was told to serve other machines is reached by an address: a name could be anybody's, an address is its own. */
+/** Whether Host is the socket's own IP address. Other machines must connect by address, because anyone can point a name at it. */
 function namesAddress(host: string, localAddress: string | undefined): boolean {
   const address = host.replace(PORT, '').replace(/^\[(.*)\]$/, '$1');
   return localAddress !== undefined && address === localAddress.replace(/^::ffff:/, '');

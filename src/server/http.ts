@@ -1,4 +1,4 @@
-// Node's HTTP around exchanges with a world, wherever that world is: in this process, or in an open page.
+// Node HTTP handling for a simulation that runs either in this process or in an open page.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { gzip } from 'node:zlib';
 import type { JsonObject } from '../sim/api/generated/types.ts';
@@ -10,22 +10,22 @@ import type { Sink } from './exchange.ts';
 import { OPENAPI_V2_ANSWER, OPENAPI_V2_PROTOBUF, openApiV2Protobuf } from './openapi-protobuf.ts';
 import { jsonOfProtobuf } from './protobuf.ts';
 
-/** More of a body is read and thrown away: what is kept is enough to see that it is too large. */
+/** Bytes beyond this limit are read and discarded. The part kept is enough to detect an oversized body. */
 const KEPT_BYTES = 8 * 1024 * 1024;
 
-/** A watcher that does not read is let go before it has taken so much memory. */
+/** A watch client that stops reading is disconnected when this much is buffered for it. */
 const UNREAD_BYTES = 64 * 1024 * 1024;
 /** Node's timers count in 32 bits. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
-/** An exchange that goes on: a watch, a log that is followed, the streams of a process, forwarded ports. */
+/** An open stream: a watch, a followed log, exec or attach, or a port-forward. */
 export interface OpenExchange {
   stop(): void;
   send(sent: Sent): void;
   readonly timeoutSeconds: number | undefined;
 }
 
-/** Carries a request to a world; what comes back goes to the sink, at once or later. */
+/** Sends a request to the simulation. The response goes to the sink, immediately or later. */
 export type Begin = (http: HttpRequest, sink: Sink) => OpenExchange | undefined;
 
 export function readBody(request: IncomingMessage): Promise<Buffer> {
@@ -41,14 +41,14 @@ export function readBody(request: IncomingMessage): Promise<Buffer> {
   });
 }
 
-/** The request as the API's translation reads it; `url` is without what a proxy put before it. */
+/** Converts a Node request for the REST layer. `url` excludes any proxy prefix. */
 export function httpRequestOf(request: IncomingMessage, url: string, body: Buffer): HttpRequest {
-  // Node joins repeated headers itself, but for Set-Cookie, which nothing here reads.
+  // Node joins repeated headers itself, except Set-Cookie, which is not read here.
   const headers = request.headers as Headers;
   return { method: request.method ?? 'GET', url, ...asText(headers, body), credentials: credentialsOf(request) };
 }
 
-/** Answers one request with what an exchange says. */
+/** Runs an exchange and writes its result to the HTTP response. */
 export function answerWith(begin: Begin, request: IncomingMessage, response: ServerResponse, url: string, body: Buffer): void {
   const lines = new Lines(response);
   const open = begin(httpRequestOf(request, url, body), {
@@ -65,7 +65,10 @@ export function answerWith(begin: Begin, request: IncomingMessage, response: Ser
 
 const LINES_AFTER_MS = 2;
 
-/** The lines of a stream. Who writes is answered before watchers hear of it, which in a real server are served beside. */
+/**
+ * Buffers the lines of a stream, so that a writer gets its response before watchers get the event. A real server serves watchers
+ * concurrently.
+ */
 class Lines {
   private static readonly waiting = new Set<Lines>();
   private readonly response: ServerResponse;
@@ -107,7 +110,7 @@ function sendOpenApi(response: ServerResponse, document: JsonObject): void {
 
 type Headers = Readonly<Record<string, string | undefined>>;
 
-/** A body as text; protobuf becomes JSON, which is what everything behind this reads. */
+/** Decodes a body as text. Protobuf is converted to JSON, which the later layers read. */
 function asText(headers: Headers, body: Buffer): { readonly headers: Headers; readonly body: string } {
   const isProtobuf = headers['content-type']?.startsWith('application/vnd.kubernetes.protobuf') ?? false;
   const json = isProtobuf ? jsonOfProtobuf(body) : undefined;
@@ -116,7 +119,7 @@ function asText(headers: Headers, body: Buffer): { readonly headers: Headers; re
     : { headers: { ...headers, 'content-type': 'application/json' }, body: json };
 }
 
-/** With a clock that stands still the server's own timeout never comes: the wall clock ends the stream as well. */
+/** Ends the stream by wall-clock time, because the server's own timeout never fires while virtual time is stopped. */
 function endInTime(open: OpenExchange, response: ServerResponse, lines: Lines): void {
   const timer =
     open.timeoutSeconds === undefined
@@ -133,7 +136,7 @@ function startStream(response: ServerResponse, contentType: string): void {
   response.flushHeaders();
 }
 
-/** Characters. From here on answers are packed for clients that take it (APIResponseCompression). */
+/** In characters. Responses from this size on are gzipped for clients that accept it (APIResponseCompression). */
 const LONG_ANSWER = 128 * 1024;
 
 /** Node writes one byte for each character of a header, and throws at those that need more. Warnings may quote any text. */
@@ -144,7 +147,7 @@ function send(response: ServerResponse, answer: HttpResponse): void {
     response.end();
     return;
   }
-  // Names and values in turn: the form that Node takes without copying.
+  // Alternating names and values, which Node accepts without copying.
   const headers: string[] = [];
   for (const [name, value] of Object.entries(answer.headers))
     if (typeof value === 'string') headers.push(name, value);
@@ -160,7 +163,7 @@ function send(response: ServerResponse, answer: HttpResponse): void {
   response.end(body);
 }
 
-/** A Status made here, for what never came to an API server. */
+/** Builds an error Status for a request that never reached the API server. */
 export function statusResponse(code: number, reason: string, message: string): HttpResponse {
   const body = `${JSON.stringify({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code })}\n`;
   return { status: code, headers: { 'content-type': 'application/json' }, body };

@@ -1,4 +1,4 @@
-// `npm run -s kube-proxy < CASE.json`: the rules that kube-proxy makes of Services and EndpointSlices, in each of its modes.
+// `npm run -s kube-proxy < CASE.json`: prints the rules that each kube-proxy mode generates for Services and EndpointSlices.
 import { readFileSync } from 'node:fs';
 import { answerCase } from '../sim/node/kube-proxy/cases.ts';
 import type { ProxyCase } from '../sim/node/kube-proxy/cases.ts';

@@ -1,11 +1,11 @@
-// A kubeconfig for a served world, and where it may be written.
+// Generates and writes the kubeconfig for a served cluster.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parse, stringify } from 'yaml';
 
 const CLUSTER = 'wheelhouse';
 const READ_BY_OWNER = 0o600;
 
-/** How one user shows who it is; all in PEM, nothing where the server asks for nothing. */
+/** One user's credentials. Certificates and keys are PEM; all are absent if the server requires none. */
 export interface KubeconfigUser {
   readonly name: string;
   readonly certificate?: string;
@@ -20,7 +20,7 @@ export interface Access {
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** One context a user, named as it; the first is the current one. */
+/** Creates one context per user, named after the user. The first is the current context. */
 export function kubeconfig({ server, authority, users }: Access): string {
   return stringify(
     {
@@ -44,7 +44,7 @@ export function kubeconfig({ server, authority, users }: Access): string {
   );
 }
 
-/** Writes a kubeconfig that only its owner can read. Throws where a file is that knows other clusters: nobody gets it back. */
+/** Writes a kubeconfig that only its owner can read. Throws rather than overwrite a file that describes other clusters. */
 export function writeKubeconfig(file: string, access: Access): void {
   if (existsSync(file) && !isOurs(readFileSync(file, 'utf8')))
     throw new Error(`${file} contains something other than a Wheelhouse cluster: choose another file`);

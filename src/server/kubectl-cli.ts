@@ -1,6 +1,7 @@
-// npm run -s kubectl -- [--state FILE] [--kubeconfig FILE] [--token TOKEN=NAME[=GROUP,…[=UID]]]… ARGS…: the kubectl of the page on the
-// command line. With --stdio-json instead of ARGS it reads one command a line, {args, stdin?, files?, now?, reset?}, and writes
-// {stdout, stderr, exitCode}; what one command changed is there for the next, until `reset`.
+// Runs the page's kubectl on the command line:
+// npm run -s kubectl -- [--state FILE] [--kubeconfig FILE] [--token TOKEN=NAME[=GROUP,…[=UID]]]… ARGS…
+// With --stdio-json instead of ARGS, it reads one command per line as {args, stdin?, files?, now?, reset?} and writes {stdout, stderr,
+// exitCode}. Cluster state persists between commands until `reset`.
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';

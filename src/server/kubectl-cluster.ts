@@ -1,4 +1,4 @@
-// The kubectl of the page with a cluster of its own: one command after the other, each seeing what those before it did.
+// Runs the page's kubectl against its own cluster. Commands run in sequence and share the cluster's state.
 import { parseTime } from '../base/time.ts';
 import type { KubeConfig } from '../kubectl/config.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
@@ -8,29 +8,29 @@ import type { State } from './state-file.ts';
 import { WorldServer } from './world-server.ts';
 import type { WorldServerOptions } from './world-server.ts';
 
-/** A command line, and what it finds. */
+/** A command line and its inputs. */
 export interface Asked {
   readonly args: readonly string[];
   readonly stdin?: string;
   readonly files?: Readonly<Record<string, string>>;
-  /** What the clock shows, in RFC 3339; never earlier than when something was changed. */
+  /** The current time in RFC 3339. Must not be earlier than the last change. */
   readonly now?: string;
-  /** False: whatever it does is done in a copy of the world, so that time may go back afterwards. */
+  /** If false, the command runs in a copy of the cluster, so that a later command may use an earlier time. */
   readonly mutates?: boolean;
   readonly reset?: boolean;
 }
 
 export interface KubectlOptions {
   readonly state?: State | undefined;
-  /** Contexts and users; absent: the administrator's. `reset` puts it back. */
+  /** Contexts and users; defaults to the administrator's. `reset` restores it. */
   readonly config?: KubeConfig | undefined;
   /** Cluster options, in addition to those of the state. */
   readonly options?: WorldServerOptions['options'];
-  /** Who shows which token. */
+  /** Users by bearer token. */
   readonly tokens?: WorldServerOptions['tokens'];
 }
 
-/** Without a state: three machines and all components. With one: what it holds, and nobody but the API server. */
+/** Without a state, runs three nodes and all components. With a state, only the API server runs, serving the state's objects. */
 export class KubectlCluster {
   private readonly options: KubectlOptions;
   private world: WorldServer | undefined;

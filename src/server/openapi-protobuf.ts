@@ -1,17 +1,17 @@
-// The OpenAPI document of version 2 as protobuf (gnostic's openapi.v2.Document): kubectl asks for nothing else where it needs
-// that version. Only what clients read is written: definitions, and of operations their kinds and query parameters.
+// Encodes the OpenAPI v2 document as protobuf (gnostic's openapi.v2.Document), the only v2 format that kubectl requests. Only the parts
+// that clients read are written: definitions, and the kinds and query parameters of operations.
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { isObject } from '../base/is-object.ts';
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
 
 export const OPENAPI_V2_PROTOBUF = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
 
-/** What the answer calls itself: an @ has no place in a media type. */
+/** The response's content type. It differs from the requested one, because @ is not valid in a media type. */
 export const OPENAPI_V2_ANSWER = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
 
 type Value = string | Uint8Array | undefined;
 
-/** A message of fields that may come several times; what is undefined is left out. */
+/** Encodes a message. Arrays become repeated fields, and undefined values are omitted. */
 function message(fields: readonly (readonly [number, Value | readonly Value[]])[]): Uint8Array {
   const writer = new BinaryWriter();
   for (const [number, values] of fields) {
@@ -27,7 +27,7 @@ function message(fields: readonly (readonly [number, Value | readonly Value[]])[
 
 const text = (value: Json | undefined): string | undefined => (typeof value === 'string' ? value : undefined);
 const list = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? (value as readonly Json[]) : []);
-/** Maps are lists of pairs: 1 name, 2 value. */
+/** Maps are encoded as repeated pairs: field 1 is the name, field 2 the value. */
 const named = (object: Json | undefined, encode: (value: JsonObject) => Uint8Array): readonly Uint8Array[] =>
   Object.entries(isObject(object) ? object : {}).flatMap(([name, value]) =>
     isObject(value)
@@ -39,7 +39,7 @@ const named = (object: Json | undefined, encode: (value: JsonObject) => Uint8Arr
         ]
       : [],
   );
-/** Free-form values are YAML, of which JSON is a part. */
+/** Free-form values are encoded as YAML; JSON is valid YAML. */
 const any = (value: Json): Uint8Array => message([[2, `${JSON.stringify(value)}\n`]]);
 const extensions = (object: JsonObject): readonly Uint8Array[] =>
   Object.entries(object).flatMap(([name, value]) =>

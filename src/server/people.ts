@@ -1,8 +1,8 @@
-// Who may use a served world, as the options of the command line say it.
+// Parses the command-line options that define the users of a served cluster.
 import type { Person } from './pki.ts';
 import type { WorldServerOptions } from './world-server.ts';
 
-/** The command line is wrong: the message is all that is shown. */
+/** A command-line error. Only its message is shown. */
 export class UsageError extends Error {}
 
 export interface TokenOf {
@@ -43,7 +43,7 @@ function csvFields(line: string): readonly string[] {
   return Array.from(fields, ([, quoted, plain]) => quoted?.replaceAll('""', '"') ?? plain ?? '');
 }
 
-/** The users as the API server knows them, by their tokens. */
+/** Builds the API server's map of users by token. */
 export function tokenUsers(tokens: readonly TokenOf[]): NonNullable<WorldServerOptions['tokens']> {
   return Object.fromEntries(
     tokens.map(({ token, person: { name, groups }, uid }) => [token, { user: name, groups, ...(uid !== '' && { uid }) }]),

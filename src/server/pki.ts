@@ -1,4 +1,4 @@
-// A certificate authority for one served world: it lives as long as the process, and so do the certificates that it makes.
+// A certificate authority for one served cluster. It and its certificates only last as long as the process.
 import 'reflect-metadata';
 import { createPrivateKey } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -16,16 +16,16 @@ import {
 import type { Extension, JsonName, Name } from '@peculiar/x509';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-/** Of authorities that are brought: as openssl and cfssl make them. */
+/** The algorithm of user-supplied RSA CAs, as openssl and cfssl create them. */
 const RSA = { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256' } as const;
 const DAY_MS = 86_400_000;
-/** As kubeadm: ten years for the authority, one for what it signs. */
+/** As in kubeadm: ten years for the CA, and one year for the certificates that it signs. */
 const AUTHORITY_DAYS = 3650;
 const CERTIFICATE_DAYS = 365;
 /** Clocks of clients may be behind. */
 const SKEW_MS = 300_000;
 
-/** Texts in PEM. */
+/** A certificate and its key, in PEM. */
 export interface Pair {
   readonly certificate: string;
   readonly key: string;
@@ -39,7 +39,7 @@ export class Authority {
   /** In PEM. */
   readonly certificate: string;
   private readonly key: CryptoKey;
-  /** As it is encoded: clients compare an issuer's name with it byte by byte. */
+  /** Kept in its original encoding, because clients compare issuer names byte by byte. */
   private readonly subject: Name;
 
   private constructor(certificate: X509Certificate, key: CryptoKey) {
@@ -48,7 +48,7 @@ export class Authority {
     this.subject = certificate.subjectName;
   }
 
-  /** One that exists already, as PEM: its key is RSA's or of the curve P-256. Rejects others. */
+  /** Loads an existing CA from PEM. Rejects keys other than RSA and P-256. */
   static async read({ certificate, key }: Pair): Promise<Authority> {
     const secret = createPrivateKey(key);
     const algorithm = secret.asymmetricKeyType === 'rsa' ? RSA : ALGORITHM;
@@ -73,7 +73,7 @@ export class Authority {
     return new Authority(certificate, keys.privateKey);
   }
 
-  /** For a server that is reached by these names and addresses. */
+  /** Issues a serving certificate for these host names and IP addresses. */
   async issueServing(hosts: readonly string[]): Promise<Pair> {
     const names = new SubjectAlternativeNameExtension(
       hosts.map((value) => ({ type: isIP(value) === 0 ? ('dns' as const) : ('ip' as const), value })),
@@ -81,7 +81,7 @@ export class Authority {
     return this.issue([{ CN: ['kube-apiserver'] }], [new ExtendedKeyUsageExtension([ExtendedKeyUsage.serverAuth]), names]);
   }
 
-  /** For a client: its name and the groups it is in, as the API server reads them. */
+  /** Issues a client certificate with the user as CN and the groups as O. */
   async issueClient({ name, groups }: Person): Promise<Pair> {
     return this.issue(
       [...groups.map((group) => ({ O: [group] })), { CN: [name] }],
@@ -89,7 +89,7 @@ export class Authority {
     );
   }
 
-  /** Signs what a client asks for (PEM); the key stays with it. Rejects when it is no request or its signature is wrong. */
+  /** Signs a PEM certificate request. Rejects if it is malformed or its signature is invalid. */
   async sign(request: string, seconds: number): Promise<string> {
     const asked = new Pkcs10CertificateRequest(request);
     if (!(await asked.verify())) throw new Error('the request has an invalid signature');

@@ -1,5 +1,5 @@
-// `kubectl port-forward`: SPDY in the messages of a WebSocket (models client-go's and apimachinery's tunneling of
-// portforward.k8s.io). Each connection of the client has a stream for its bytes and one that says why there are none.
+// `kubectl port-forward`: SPDY tunnelled over a WebSocket (models client-go's and apimachinery's tunneling of portforward.k8s.io). Each
+// client connection has a data stream and an error stream.
 import type { WebSocket } from 'ws';
 import { bytesOfText, textOfBytes } from '../base/byte-text.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
@@ -9,7 +9,7 @@ import { SpdyServer } from './spdy.ts';
 export const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
 const NOTHING = new Uint8Array();
 
-/** The older form, which client libraries use: one connection to each port, with two channels that begin with its number. */
+/** The older protocol that client libraries use: one connection per port, with two channels that each start with the port number. */
 export class PortChannels {
   private readonly socket: WebSocket;
   private readonly ports: readonly number[];
@@ -44,7 +44,7 @@ export class PortChannels {
   }
 }
 
-/** The streams of one connection; 0: not opened yet. */
+/** The stream ids of one connection; 0 if not opened yet. */
 interface Pair {
   readonly port: number;
   data: number;
@@ -55,7 +55,7 @@ export class PortForward {
   private readonly socket: WebSocket;
   private readonly exchange: () => OpenExchange | undefined;
   private readonly spdy: SpdyServer;
-  /** By the client's number of the connection, which begins with 0. */
+  /** Keyed by the client's request id, which starts at 0. */
   private readonly pairs = new Map<number, Pair>();
 
   constructor(socket: WebSocket, exchange: () => OpenExchange | undefined) {
@@ -70,7 +70,7 @@ export class PortForward {
     socket.on('message', (bytes: Buffer) => this.spdy.receive(bytes));
   }
 
-  /** What comes from the pod. */
+  /** Forwards data from the pod to the client. */
   give({ connection, text, to, closes }: StreamChunk): void {
     const pair = this.pairs.get(connection - 1);
     if (!pair) return;
@@ -92,7 +92,7 @@ export class PortForward {
     if (headers.get('streamtype') === 'error') pair.error = stream;
     else pair.data = stream;
     this.pairs.set(request, pair);
-    // Who connects to a port finds out at once whether anything listens there.
+    // Connect immediately, so that the client learns whether anything listens on the port.
     if (pair.data === stream) this.exchange()?.send({ connection: request + 1, port: pair.port, text: '', end: false });
   }
 

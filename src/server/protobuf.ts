@@ -1,5 +1,5 @@
-// Request bodies in application/vnd.kubernetes.protobuf as the JSON that says the same. kubectl's generated clients send
-// nothing else for the built-in kinds (models apimachinery's protobuf serializer: an envelope `runtime.Unknown`).
+// Converts application/vnd.kubernetes.protobuf request bodies to JSON. kubectl's generated clients always send protobuf for built-in kinds
+// (models apimachinery's protobuf serializer and its `runtime.Unknown` envelope).
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
 import { formatMicroTime, formatTime } from '../base/time.ts';
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
@@ -12,7 +12,7 @@ const MAGIC = 'k8s\0';
 const DELETE_OPTIONS = 'io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions';
 const types = data.types as Readonly<Record<string, string | undefined>>;
 
-/** The JSON of a protobuf body; undefined for what is none, ends too early, or is of a kind that has no such form. */
+/** Returns undefined if the body is not protobuf, is truncated, or is of a kind without a protobuf encoding. */
 export function jsonOfProtobuf(body: Uint8Array): string | undefined {
   if (Buffer.from(body.subarray(0, MAGIC.length)).toString('latin1') !== MAGIC) return undefined;
   try {
@@ -42,9 +42,9 @@ function schemaNames(): ReadonlyMap<string, string> {
   return namesByKind;
 }
 
-// ---- the wire ----
+// ---- wire format ----
 
-/** Calls `read` for each field of a message; it says whether it took the value. */
+/** Calls `read` for each field of a message; `read` returns whether it consumed the value. */
 function eachField(bytes: Uint8Array, read: (number: number, reader: BinaryReader, wire: WireType) => boolean): void {
   const reader = new BinaryReader(bytes);
   while (reader.pos < reader.len) {
@@ -53,7 +53,7 @@ function eachField(bytes: Uint8Array, read: (number: number, reader: BinaryReade
   }
 }
 
-/** `runtime.Unknown`: 1 the type (1 apiVersion, 2 kind), 2 the object. */
+/** Reads `runtime.Unknown`: field 1 is the type (1 apiVersion, 2 kind), field 2 the object. */
 function readEnvelope(bytes: Uint8Array): { readonly apiVersion: string; readonly kind: string; readonly raw: Uint8Array } {
   const envelope: { apiVersion: string; kind: string; raw: Uint8Array } = { apiVersion: '', kind: '', raw: new Uint8Array() };
   eachField(bytes, (number, reader) => {
@@ -78,7 +78,7 @@ function fieldNames(type: string): readonly string[] {
   return names;
 }
 
-/** A struct of the type `type`, whose fields are those of `schema` (the struct around it if it is embedded). */
+/** Reads a struct of type `type`. `schema` describes its fields, and is the enclosing struct's schema if it is embedded. */
 function readStruct(bytes: Uint8Array, type: string, schema: Schema): JsonObject {
   const out: Record<string, Json> = {};
   const names = fieldNames(type);
@@ -96,7 +96,7 @@ function readStruct(bytes: Uint8Array, type: string, schema: Schema): JsonObject
   return out;
 }
 
-/** A field's value; lists and maps come an element at a time, after those in `before`. */
+/** Reads a field's value. Lists and maps arrive one element at a time, which is appended to `before`. */
 function readField(reader: BinaryReader, wire: WireType, schema: Schema, before: Json | undefined): Json {
   const { type, items } = schema;
   if (type === 'array' && items) {
@@ -119,7 +119,7 @@ function readPacked(reader: BinaryReader, items: Schema): readonly Json[] {
   return list;
 }
 
-/** A map's element: 1 key, 2 value. Lists are messages of their own there (`ExtraValue`). */
+/** Reads a map entry: field 1 is the key, field 2 the value. List values are wrapped in a message (`ExtraValue`). */
 function readEntry(bytes: Uint8Array, items: Schema): JsonObject {
   let key = '';
   let value: Json = null;
@@ -183,7 +183,7 @@ function textIn(bytes: Uint8Array): string {
   return text;
 }
 
-/** 1 whether it is a text, 2 the number, 3 the text. */
+/** Field 1 says whether the value is a string, field 2 holds the number, and field 3 the string. */
 function readIntOrString(bytes: Uint8Array): Json {
   let isText = false;
   let number = 0;
@@ -197,7 +197,7 @@ function readIntOrString(bytes: Uint8Array): Json {
   return isText ? text : number;
 }
 
-/** 1 seconds, 2 nanoseconds; both zero is Go's zero time, which JSON writes as null. */
+/** Field 1 is seconds, field 2 nanoseconds. Both zero is Go's zero time, which is null in JSON. */
 function readTimestamp(bytes: Uint8Array, format: (unixUs: number) => string): Json {
   let seconds = 0;
   let nanos = 0;

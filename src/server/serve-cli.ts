@@ -1,4 +1,4 @@
-// Serves a simulated cluster to kubectl and other clients; USAGE says how.
+// Serves a simulated cluster to kubectl and other clients. See USAGE.
 import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
@@ -189,7 +189,7 @@ async function main(): Promise<void> {
   });
   const server = await serve(world, { port: requestedPort, host: values.host, ...(access && { tls: access.tls }) });
   if (!components.includes('metrics-server')) bridgeBackends(world);
-  // Signing is a controller's work (csrsigning): without the controller manager requests stay approved.
+  // Signing is done by the csrsigning controller, so without the controller manager requests stay approved but unsigned.
   if (access && components.includes('controller-manager')) signRequests(world, access.authority);
   const { port } = server.address() as AddressInfo;
   const url = `${access ? 'https' : 'http'}://${values.host}:${port}`;

@@ -1,5 +1,5 @@
-// Signs the certificates that clients ask for with CertificateSigningRequests, once somebody has approved them (models
-// kube-controller-manager's csrsigning for kubernetes.io/kube-apiserver-client). The key of the authority is outside of the world.
+// Signs approved CertificateSigningRequests (models kube-controller-manager's csrsigning for kubernetes.io/kube-apiserver-client). The CA
+// key is held outside the simulation.
 import type { CertificateSigningRequest } from '../sim/api/generated/types.ts';
 import type { Credentials } from '../sim/wire/api.ts';
 import type { Authority } from './pki.ts';
@@ -21,7 +21,7 @@ const requests = {
   userAgent: 'kube-controller-manager',
 } as const;
 
-/** Follows the requests of a world from now on. */
+/** Starts watching CertificateSigningRequests and signing the approved ones. */
 export function signRequests(world: WorldServer, authority: Authority): void {
   world.follow(
     { ...requests, type: 'api-request', verb: 'watch', subresource: '', name: '', options: {}, patchType: undefined, body: undefined },

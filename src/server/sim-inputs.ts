@@ -1,5 +1,5 @@
-// What may be put into a served world from outside. Actors trust their messages, and the kernel cannot take back a delivery that
-// failed halfway, so an input is checked completely before the world sees it.
+// Validates external inputs to a served cluster. Actors trust their messages, and the kernel cannot undo a delivery that fails halfway, so
+// each input is fully checked first.
 import type { Pod } from '../sim/api/generated/types.ts';
 import { quantityError, value as unitsOf } from '../sim/api/quantity.ts';
 import { taintEffects } from '../sim/api/validation/affinity.ts';
@@ -17,7 +17,7 @@ import type { Check, Fields } from './sim-shapes.ts';
 
 type Fault = Exclude<ClusterInput, { readonly type: 'boot' | 'image-remove' | 'image-restore' }>;
 
-/** A link keeps its messages in order, so what is sent after it is restored still waits behind those that were delayed. */
+/** Link delays are capped because links keep messages in order: even after a link is restored, new messages wait behind delayed ones. */
 const FACTOR_MAX = 1_000_000;
 const EXTRA_US_MAX = 3_600_000_000;
 /** Time must pass on every link, or actors that answer each other could keep the clock from moving. */
@@ -82,7 +82,7 @@ function checkContainer(kernel: Kernel, kill: Extract<Fault, { readonly type: 'c
   oneOf(names)(kill.container, BODY.child('container'), errors);
 }
 
-/** The fault that `{"to": "cluster", "body": …}` asks for; undefined if `errors` says why there is none. */
+/** Parses `{"to": "cluster", "body": …}` into a fault. Returns undefined and adds to `errors` if it is invalid. */
 export function readInput(kernel: Kernel, wish: unknown, errors: Errors): Fault | undefined {
   object({ to: oneOf([CLUSTER]), body: byType(faultsOf(kernel)) })(wish, undefined, errors);
   if (errors.length > 0) return undefined;

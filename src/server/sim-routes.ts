@@ -1,4 +1,4 @@
-// What a served world offers besides Kubernetes: its clock, its inputs, its trace.
+// The non-Kubernetes endpoints of a served cluster: clock, inputs and trace.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import { Errors } from '../sim/api/validation/field.ts';
@@ -13,7 +13,7 @@ import type { WorldServer } from './world-server.ts';
 
 const QUIET_STEP_US = 1_000_000;
 const QUIET_STEPS_MAX = 3_600;
-/** A week. The server answers nobody else meanwhile, and a much longer advance would use up its event budget halfway. */
+/** One week. The server is blocked during an advance, and a much longer one would exhaust its event budget. */
 const ADVANCE_SECONDS_MAX = 604_800;
 
 interface Answer {
@@ -32,7 +32,7 @@ function bad({ list }: Errors): Answer {
 const FORBIDDEN = refused(403, 'Forbidden', 'over TLS, /sim/v1 needs a certificate or token of the group system:masters');
 const NOT_FOUND = refused(404, 'NotFound', 'there are: POST advance, POST inputs, GET hash, GET trace, GET scheduling/{namespace}/{pod}');
 
-/** The trace holds every Secret and inputs bypass authorization, so where identities count, this is for administrators only. */
+/** The trace holds every Secret and inputs bypass authorization, so over TLS these endpoints are for administrators only. */
 function isAllowed({ kernel }: WorldServer, request: IncomingMessage): boolean {
   if (!(request.socket instanceof TLSSocket)) return true;
   const credentials = credentialsOf(request);

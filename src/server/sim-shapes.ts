@@ -1,4 +1,4 @@
-// Checks of JSON from outside. Each notes what is wrong, and where.
+// Validators for external JSON. Each records its errors with their field path.
 import { isObject } from '../base/is-object.ts';
 import { Path } from '../sim/api/validation/field.ts';
 import type { Errors } from '../sim/api/validation/field.ts';
@@ -8,7 +8,7 @@ export type Check = (value: unknown, at: Path | undefined, errors: Errors) => vo
 
 const placeOf = (at: Path | undefined): Path | string => at ?? 'request body';
 
-/** The wrong value is not repeated: it may be of any size and depth. */
+/** The error omits the invalid value, which may be of any size and depth. */
 function ofType<T>(
   what: string,
   is: (value: unknown) => value is T,

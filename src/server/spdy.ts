@@ -1,5 +1,5 @@
-// The frames of SPDY/3.1 as far as kubectl's port-forward speaks it: streams that a client opens, and their bytes. No library
-// for it is kept up any more; the form is that of the protocol's draft.
+// The subset of SPDY/3.1 that kubectl's port-forward uses: client-opened streams and their data. Written from the protocol draft, because
+// no maintained library exists.
 import { constants, createDeflate, createInflate } from 'node:zlib';
 import type { Deflate, Inflate } from 'node:zlib';
 
@@ -13,7 +13,7 @@ const REST =
   'Request401 Unauthorized403 Forbidden404 Not Found500 Internal Server Error501 Not Implemented503 Service UnavailableJan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 ' +
   'Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=' +
   'gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
-/** What both ends take for already said when they compress headers. */
+/** The preset zlib dictionary for header compression. */
 export const DICTIONARY = Buffer.concat([...WORDS.split(' ').map((word) => counted(word.replace('_', ' '))), Buffer.from(REST)]);
 
 const VERSION = 3;
@@ -24,7 +24,7 @@ const PING = 6;
 const GOAWAY = 7;
 const FIN = 1;
 const HEAD_BYTES = 8;
-/** More is no frame of a port-forward. */
+/** The maximum frame size accepted for a port-forward. */
 const FRAME_BYTES_MAX = 16 * 1024 * 1024 - 1;
 
 export interface SpdyHandlers {
@@ -32,7 +32,7 @@ export interface SpdyHandlers {
   send(bytes: Buffer): void;
   open(stream: number, headers: ReadonlyMap<string, string>): void;
   data(stream: number, bytes: Buffer, isLast: boolean): void;
-  /** The client gives a stream up, or (0) all of them. */
+  /** The client closed a stream, or all streams if `stream` is 0. */
   gone(stream: number): void;
 }
 
@@ -48,7 +48,7 @@ export class SpdyServer {
   private readonly inflate: Inflate = createInflate({ dictionary: DICTIONARY });
   private readonly deflate: Deflate = createDeflate({ dictionary: DICTIONARY });
   private rest: Buffer = Buffer.alloc(0);
-  /** Headers depend on those before them, and are unpacked beside: frames wait for each other. */
+  /** Serializes frame handling, because header decompression is asynchronous and depends on earlier headers. */
   private done: Promise<void> = Promise.resolve();
 
   constructor(handlers: SpdyHandlers) {
@@ -68,7 +68,7 @@ export class SpdyServer {
     }
   }
 
-  /** Bytes on a stream; with `isLast` this end of it is closed. */
+  /** Writes data to a stream; `isLast` closes this side of it. */
   write(stream: number, bytes: Uint8Array, isLast: boolean): void {
     const head = Buffer.alloc(HEAD_BYTES);
     head.writeUInt32BE(stream);
@@ -98,7 +98,7 @@ export class SpdyServer {
   private async opened(body: Buffer, isClosed: boolean): Promise<void> {
     const stream = body.readUInt32BE();
     const headers = headersOf(await through(this.inflate, body.subarray(10)));
-    // The answer has no headers of its own.
+    // The reply has an empty header block.
     const block = await through(this.deflate, Buffer.alloc(4), constants.Z_SYNC_FLUSH);
     const reply = Buffer.alloc(HEAD_BYTES + 4);
     reply.writeUInt32BE(0x80000000 + VERSION * 0x10000 + SYN_REPLY);
@@ -110,7 +110,7 @@ export class SpdyServer {
   }
 }
 
-/** What a compressor makes of these bytes. */
+/** Passes bytes through a zlib stream and returns its output. */
 function through(stream: Inflate | Deflate, bytes: Buffer, flush?: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     stream.once('error', reject);

@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { parseTime } from '../base/time.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 
-/** Objects that a world begins with, and the time (microseconds since 1970) at which it does. */
+/** The initial objects of a cluster and its start time, in microseconds since 1970. */
 export interface State {
   readonly items: readonly ApiObject[];
   readonly unixUs: number;
-  /** Flags of the API server that had them, as far as they are known. */
+  /** The flags of the source cluster's API server, where known. */
   readonly options: Readonly<Record<string, string>>;
 }
 
-/** A v1 List, or `{now, server, list}` that has one; without `now` the clock starts at the present. */
+/** Parses a v1 List, or `{now, server, list}`. Without `now`, the clock starts at the current time. */
 export function stateOf(content: unknown): State {
   const {
     now = '',

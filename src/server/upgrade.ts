@@ -1,5 +1,5 @@
-// Requests that want a connection of their own: commands in containers and attached clients, whose WebSocket has numbered
-// channels (v5.channel.k8s.io; models apimachinery's remotecommand protocol), and forwarded ports.
+// WebSocket upgrades: exec and attach over numbered channels (v5.channel.k8s.io; models apimachinery's remotecommand protocol), and
+// port-forward.
 import { STATUS_CODES } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -19,7 +19,7 @@ const STDIN = 0;
 const STDOUT = 1;
 const STDERR = 2;
 const ERROR = 3;
-/** Version 5: the channel that comes next is closed. */
+/** In protocol v5, closes the channel whose number follows. */
 const CLOSE = 255;
 const WEBSOCKET_ONLY = statusResponse(
   400,
@@ -33,11 +33,11 @@ const sockets = new WebSocketServer({
   noServer: true,
   handleProtocols: (offered) => CHANNELS.find((protocol) => offered.has(protocol)) ?? false,
 });
-/** The tunnel's name has a slash, which is not allowed in the name of a subprotocol: it is agreed on by hand. */
+/** The tunnel's protocol name contains a slash, which is invalid in a subprotocol name, so it is negotiated manually. */
 const tunnels = new WebSocketServer({ noServer: true });
 tunnels.on('headers', (headers) => void headers.push(`Sec-WebSocket-Protocol: ${TUNNEL}`));
 
-/** Answers a request that wants another protocol than HTTP. */
+/** Handles an HTTP upgrade request. */
 export function upgrade(begin: Begin, request: IncomingMessage, url: string, socket: Duplex, head: Buffer): void {
   socket.on('error', () => socket.destroy());
   if (isForeign(request)) return refuse(socket, FORBIDDEN);
@@ -65,7 +65,7 @@ interface Channels {
   end(exitCode: number): void;
 }
 
-/** Waits for the world's first word: only then it is known whether there is a connection at all. */
+/** Delays the handshake until the API server's first response shows whether the request is accepted. */
 class Connection {
   private channels: Channels | undefined;
   private open: OpenExchange | undefined;
@@ -74,7 +74,7 @@ class Connection {
   private readonly socket: Duplex;
   private readonly head: Buffer;
 
-  /** Of a port-forward. */
+  /** Only set for a port-forward. */
   private readonly ports: readonly number[] | undefined;
 
   constructor(request: IncomingMessage, socket: Duplex, head: Buffer, ports: readonly number[] | undefined) {
@@ -99,7 +99,7 @@ class Connection {
     else refuse(this.socket, response);
   }
 
-  /** What goes wrong beyond the API server comes through the connection, which is there by then. */
+  /** Errors from beyond the API server are reported over the WebSocket, which would already be open by then. */
   private fail(status: string): void {
     this.accept();
     if (this.channels instanceof ProcessChannels) this.channels.close(status);
@@ -129,7 +129,7 @@ class Connection {
     const isTunnel = headers['sec-websocket-protocol']?.split(/, */).includes(TUNNEL) ?? false;
     if (isTunnel) delete headers['sec-websocket-protocol'];
     const take = (socket: WebSocket): void => {
-      // An error that nobody listens for would end the process.
+      // An unhandled error event would crash the process.
       socket.on('error', () => socket.terminate());
       this.channels = isTunnel
         ? new PortForward(socket, exchange)
@@ -141,7 +141,7 @@ class Connection {
   }
 }
 
-/** The streams of a process. */
+/** The exec or attach streams of a process. */
 class ProcessChannels implements Channels {
   private readonly socket: WebSocket;
 
@@ -162,9 +162,9 @@ class ProcessChannels implements Channels {
     this.close(JSON.stringify(exitStatus(exitCode)));
   }
 
-  /** Says what has become of it all. */
+  /** Sends the final Status and closes the socket. */
   close(status: string): void {
-    // In a TLS record of its own: Python's client sleeps on the socket while the rest of a record waits to be read.
+    // Sent in its own TLS record, because the Python client blocks on the socket even when part of a record is still unread.
     this.write(ERROR, Buffer.from(status), () => this.socket.close(1000));
   }
 
@@ -173,7 +173,7 @@ class ProcessChannels implements Channels {
   }
 }
 
-/** What kubectl makes its own exit code of. */
+/** The Status from which kubectl derives its exit code. */
 function exitStatus(exitCode: number): object {
   if (exitCode === 0) return { metadata: {}, status: 'Success' };
   const details = { causes: [{ reason: 'ExitCode', message: String(exitCode) }] };

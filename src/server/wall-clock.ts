@@ -1,20 +1,20 @@
-// Virtual time that goes with the wall clock: never ahead of it, and behind only where this machine is too slow. Requests come
-// in when they come; their answers when virtual time has reached them.
+// Keeps virtual time in step with the wall clock: never ahead, and behind only if this machine is too slow. Requests enter as they arrive,
+// and responses leave when virtual time reaches them.
 import type { WorldServer } from './world-server.ts';
 
-/** How often the world is brought up to the wall clock while nobody waits for it. */
+/** How often the simulation catches up with the wall clock while no request is waiting. */
 const TICK_MS = 20;
 
 export class WallClock {
   private readonly world: WorldServer;
   private readonly nowMs: () => number;
   private readonly onFault: (error: unknown) => void;
-  /** What the wall clock showed when virtual time was 0. */
+  /** The wall-clock time at virtual time 0. */
   private zeroMs: number;
   private isPlanned = false;
   private readonly ticks: NodeJS.Timeout;
 
-  /** From now on requests to this world wait for the wall clock. `onFault` hears of faults of components. */
+  /** Attaches the clock, so that requests are paced by wall-clock time. `onFault` receives errors thrown by components. */
   constructor(world: WorldServer, onFault: (error: unknown) => void, nowMs: () => number = () => performance.now()) {
     this.world = world;
     this.nowMs = nowMs;
@@ -29,14 +29,14 @@ export class WallClock {
     this.world.clock = undefined;
   }
 
-  /** Brings the world up to now. If it was told to go further by other means, the wall clock counts from there. */
+  /** Advances the simulation to the current time. If it was advanced further by other means, the clock continues from there. */
   catchUp(): void {
     const aheadUs = this.world.kernel.nowUs - this.dueUs();
     if (aheadUs > 0) this.zeroMs -= aheadUs / 1000;
     else if (aheadUs < 0) this.advance(-aheadUs);
   }
 
-  /** Something was put in that somebody waits for: it is carried on as soon as its time comes. */
+  /** A client is waiting for a response: runs the next events as soon as they are due. */
   expect(): void {
     if (this.isPlanned) return;
     this.isPlanned = true;
@@ -46,7 +46,7 @@ export class WallClock {
       this.catchUp();
       if (this.world.isAwaited) this.expect();
     };
-    // Timers are as coarse as a millisecond.
+    // Timers have a resolution of one millisecond.
     if (waitMs < 1) setImmediate(go);
     else setTimeout(go, Math.min(waitMs, TICK_MS));
   }

@@ -37,47 +37,47 @@ export interface WorldServerOptions {
   readonly components: readonly Component[];
   readonly options: Readonly<Record<string, string>>;
   readonly nodes: readonly MachineSpec[];
-  /** Objects that are there from the beginning, as they are; the clock starts at `unixUs`. */
+  /** Initial objects, loaded unchanged. The clock starts at `unixUs`. */
   readonly state?: { readonly items: readonly ApiObject[]; readonly unixUs: number };
-  /** What time it is, where no state says it; absent: that of every new world. */
+  /** The start time if there is no `state`; defaults to the standard start time of a simulation. */
   readonly unixUs?: number;
-  /** Users who show one of these tokens; absent: an administrator with ADMIN_TOKEN. */
+  /** Users by bearer token; defaults to an administrator with ADMIN_TOKEN. */
   readonly tokens?: ServerConfig['tokens'];
 }
 
 export type Listener = (output: GatewayOutput) => void;
 
-/** The token of the administrator of a world that is served without TLS; without any token a local client is the administrator as well. */
+/** The administrator's token when serving without TLS. A local client that sends no token is also the administrator. */
 const ADMIN_TOKEN = 'admin-token';
 const TOKEN_ADMIN = { user: 'admin', uid: 'admin-uid', groups: ['system:masters'] };
 const GATEWAY = 'gateway';
 const ETCD_UP_US = 500_000;
-/** How long a cluster takes to start before requests come. */
+/** Virtual time given to the cluster to start before it serves requests. */
 const START_US = 20_000_000;
-/** A served world runs for days: of its messages the last ones are kept. */
+/** A served cluster can run for days, so the trace only keeps the latest messages. */
 const TRACE_LIMIT = 500_000;
 const ANSWER_WITHIN_US = 70_000_000;
-/** Time that may pass at once for a stream when it is opened, and with all that its client sends. */
+/** The virtual time to run when a stream opens, and each time its client sends data. */
 const STREAM_TURN_US = 100_000;
 const WATCH_AGAIN_MS = 1000;
 const BUDGET = 20_000_000;
 
-/** What kubeadm would install, with the address that the kubelets tell their pods. */
+/** CoreDNS as kubeadm would install it, at the cluster DNS address that kubelets give their pods. */
 function coreDns(options: Boot['options']): readonly ApiObject[] {
   const text = COREDNS_MANIFEST.text.replace(/(clusterIP: )\S+/, `$1${clusterDnsOf(options)}`);
   return parseAllDocuments(text).map((document) => document.toJS() as ApiObject);
 }
 
-/** The longest that a writer is kept waiting for a definition to take effect. */
+/** The longest that a response is held while a CRD change takes effect. */
 const DEFINITION_SETTLES_US = 100_000;
 
-/** Whether a request may change what the server serves. A definition that is being deleted goes with the last of its objects. */
+/** Whether a request may change the served resources. Deleting the last object of a terminating CRD also removes the CRD. */
 function mayRedefine({ verb, group, version, resource }: ApiRequest): boolean {
   if (verb === 'get' || verb === 'list' || verb === 'watch') return false;
   return resource === 'customresourcedefinitions' || !byResource(group, version, resource);
 }
 
-/** A command that reads nothing ends by itself, and whoever asked waits for that. */
+/** Whether the caller waits for completion. Among streams, only an exec without stdin ends by itself. */
 function waitsForEnd(request: Omit<ApiRequest, 'requestId'>): boolean {
   return !isStream(request) || (request.subresource === 'exec' && request.options.streams?.stdin === false);
 }
@@ -86,27 +86,27 @@ function isLast(output: GatewayOutput): boolean {
   return output.type === 'api-response' || output.type === 'watch-end' || (output.type === 'stream-chunk' && output.done);
 }
 
-/** What makes virtual time pass for a world that does not hurry with requests. */
+/** Drives virtual time when requests are paced instead of run to completion immediately. */
 export interface Clock {
   catchUp(): void;
   expect(): void;
 }
 
-/** A world behind requests. Without a clock each is carried through at once, whatever virtual time that takes. */
+/** Serves requests from a simulated cluster. Without a clock, each request completes immediately, however much virtual time it takes. */
 export class WorldServer {
   readonly kernel: Kernel;
-  /** How many objects of the given state no API serves, by `apiVersion kind`. */
+  /** Counts of the state's objects whose kind is not served, by `apiVersion kind`. */
   unknown: Readonly<Record<string, number>> = {};
-  /** Hears what the API server asks of backends outside of the world. */
+  /** Receives the API server's requests to external backends. */
   onBackendRequest: ((request: AggregatedRequest) => void) | undefined;
   clock: Clock | undefined;
-  /** Requests that wait for their answer, streams not among them. */
+  /** Non-streaming requests that are waiting for a response. */
   private readonly awaited = new Set<number>();
   /** Watches that are neither accepted nor refused yet. */
   private readonly opening = new Set<number>();
   private nextRequestId = 1;
   private readonly open = new Map<number, { readonly request: ApiRequest; readonly listener: Listener }>();
-  /** Answers that wait for definitions to take effect, oldest first: a client that hurries would find them half done. */
+  /** Responses held until CRD changes take effect, oldest first. A fast client would otherwise see a half-applied change. */
   private readonly held: { readonly answer: GatewayOutput; readonly untilUs: number }[] = [];
 
   constructor({
@@ -125,7 +125,7 @@ export class WorldServer {
       ...(components.includes('metrics-server') ? [] : [backendActor as Actor]),
     ];
     this.kernel = createWorld({ seed, extraActors, traceLimit: TRACE_LIMIT, ...(unixUs !== undefined && { epochUs: unixUs - START_US }) });
-    // Nobody can go back here to ask for the table of an attempt, so it is kept where it is small.
+    // A served cluster cannot rewind to recompute a scheduling table, so tables are recorded up front for small clusters.
     this.kernel.detail = components.includes('scheduler') && nodes.length <= TABLE_NODES_MAX;
     const boot: Boot = { type: 'boot', components, nodes, options, ...(components.includes('coredns') && { addons: coreDns(options) }) };
     this.kernel.input(CLUSTER, boot);
@@ -134,10 +134,10 @@ export class WorldServer {
     this.kernel.runUntil(START_US, BUDGET);
   }
 
-  /** Sends a request; the listener hears the answer and, for a watch, its events until `stop`. */
+  /** Sends a request. The listener receives the response and, for a watch, its events until `stop`. */
   send(request: Omit<ApiRequest, 'requestId'>, listener: Listener): number {
     this.clock?.catchUp();
-    // Requests must leave in the order of their numbers, or the API server takes the gateway for restarted and drops its watches.
+    // Requests must be sent in id order, or the API server assumes that the gateway restarted and drops its watches.
     const requestId = this.nextRequestId++;
     const message: GatewayRequest = { type: 'gateway-request', request: { ...request, requestId } };
     this.open.set(requestId, { request: message.request, listener });
@@ -149,7 +149,7 @@ export class WorldServer {
     return requestId;
   }
 
-  /** Watches for good: starts over whenever the watch ends or is refused. `onEvent` runs between two steps of the world. */
+  /** Watches indefinitely, restarting whenever the watch ends or is rejected. `onEvent` runs between simulation steps. */
   follow(request: Omit<ApiRequest, 'requestId'>, onEvent: (event: WatchEvent) => void): void {
     const again = (): void => this.follow(request, onEvent);
     this.send(request, (output) => {
@@ -159,7 +159,7 @@ export class WorldServer {
     });
   }
 
-  /** Lets time pass until the client has all of its answer, but no more than that. A watch gets as long as it needs to open. */
+  /** Advances time just until the response is complete. A watch gets as long as it needs to open. */
   private carryThrough(requestId: number, withinUs: number): void {
     const startUs = this.kernel.nowUs;
     const untilUs = (): number => startUs + (this.opening.has(requestId) ? ANSWER_WITHIN_US : withinUs);
@@ -179,7 +179,7 @@ export class WorldServer {
     return this.awaited.size > 0 || this.opening.size > 0;
   }
 
-  /** More of what a client sends on a stream that it has open. */
+  /** Sends more client data on an open stream. */
   feed(requestId: number, sent: Sent): void {
     const request = this.open.get(requestId)?.request;
     if (!request) return;
@@ -187,7 +187,7 @@ export class WorldServer {
     this.clock?.catchUp();
     this.kernel.input(GATEWAY, message);
     if (this.clock) this.clock.expect();
-    // After the end of a command's input nothing more will come that could move time on.
+    // Once stdin is closed, no further input will advance time, so run the command to its end.
     else this.carryThrough(requestId, sent.end && request.subresource === 'exec' ? ANSWER_WITHIN_US : STREAM_TURN_US);
   }
 
@@ -199,7 +199,7 @@ export class WorldServer {
     this.kernel.input(GATEWAY, message);
   }
 
-  /** Lets virtual time pass. Throws EventBudgetError when the world does not come to the end of it. */
+  /** Advances virtual time. Throws EventBudgetError if the event budget runs out first. */
   advance(us: number): void {
     const untilUs = this.kernel.nowUs + us;
     const limit = this.kernel.delivered + BUDGET;
@@ -215,7 +215,7 @@ export class WorldServer {
     const { server } = this;
     this.kernel.input(to, body);
     this.advance(0);
-    // A new process gets nothing that was sent to the old one, which may not have had time to say goodbye.
+    // The API server restarted, possibly without closing its connections. The new process knows nothing of the old requests.
     if (this.server !== server) this.hangUp();
   }
 
@@ -237,7 +237,7 @@ export class WorldServer {
     return false;
   }
 
-  /** Gives out what came back. */
+  /** Delivers the collected responses to their listeners. */
   private dispatch(): void {
     this.dispatchToBackends();
     this.releaseHeld();
@@ -251,7 +251,7 @@ export class WorldServer {
     }
   }
 
-  /** The API server's process has ended, and with it all that clients had open. */
+  /** Closes all open requests and streams after the API server's process has ended. */
   private hangUp(): void {
     for (const [requestId, { request, listener }] of this.open) {
       const isWatching = request.verb === 'watch' && !this.opening.has(requestId);

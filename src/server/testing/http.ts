@@ -1,4 +1,4 @@
-// An API server for one test file, asked over HTTP.
+// An API server for one test file, accessed through HTTP requests.
 import type { HttpResponse } from '../../sim/rest/present.ts';
 import { exchange } from '../exchange.ts';
 import { WorldServer } from '../world-server.ts';

@@ -1,17 +1,17 @@
-// What the real kubectl is made to do, and what it has to say. Times and generated names are left open; the rest is exact.
+// Commands for the real kubectl, with their expected output. Everything but times and generated names must match exactly.
 
 export interface Step {
-  /** The arguments; as one text where none of them has a space. */
+  /** The arguments; a single string if none contains a space. */
   readonly run: string | readonly string[];
-  /** 0 unless given. */
+  /** The expected exit code; defaults to 0. */
   readonly exit?: number;
-  /** What it prints; nothing unless given. */
+  /** The expected output; defaults to empty. */
   readonly out?: string | RegExp;
   readonly err?: string | RegExp;
   readonly stdin?: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
-  /** Ends a command that would go on for ever, once it has printed that. */
+  /** Stops a long-running command once its output matches. */
   readonly until?: RegExp;
 }
 

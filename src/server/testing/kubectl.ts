@@ -1,4 +1,4 @@
-// Real kubectl against a served world, for tests: a child process each.
+// Runs the real kubectl against a served cluster in tests, with one child process per command.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,10 +19,10 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What takes longer hangs. */
+/** A command that takes longer is considered hung. */
 const LIMIT_MS = 120_000;
 
-/** A folder of its own with a kubeconfig, in which one kubectl after another runs. */
+/** Runs kubectl commands in a temporary directory with its own kubeconfig. */
 export class Kubectl {
   readonly folder = mkdtempSync(join(tmpdir(), 'wheelhouse-'));
   private readonly path: string;
@@ -46,7 +46,7 @@ export class Kubectl {
     writeFileSync(join(this.folder, name), text);
   }
 
-  /** Runs a command; one that would go on for ever is ended when it has printed what it is run `until` (exit code null). */
+  /** Runs a command. With `until`, it is stopped once its output matches, and its exit code is null. */
   run(args: readonly string[], { stdin = '', env = {}, until, heard, signal }: RunOptions = {}): Promise<Outcome> {
     return new Promise((resolve) => {
       const child = spawn(this.path, args, {
@@ -54,7 +54,7 @@ export class Kubectl {
         env: { PATH: process.env['PATH'], HOME: this.folder, KUBECONFIG: join(this.folder, 'config'), TZ: 'UTC', ...env },
         ...(signal && { signal }),
       });
-      // An aborted command has ended as it was meant to.
+      // Aborting a command raises an error, which is expected.
       child.on('error', () => undefined);
       const timer = setTimeout(() => child.kill('SIGKILL'), LIMIT_MS);
       const output = { stdout: '', stderr: '' };
