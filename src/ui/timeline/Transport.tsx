@@ -18,9 +18,9 @@ import styles from './Timeline.module.css';
 const FIELDS_FROM_PX = 840;
 /** Narrower than this the levels are only in that menu. */
 const LEVELS_FROM_PX = 680;
-const BARE_PX = 460;
+const BARE_PX = 520;
 /** What the rest needs with the clock. */
-const CLOCK_PX = 320;
+const CLOCK_PX = 360;
 /** A pause shorter than this is not worth mentioning. */
 const SKIP_SHOWN_US = 50_000;
 
