@@ -31,7 +31,7 @@ function codesIn(sources: readonly string[], ...patterns: readonly RegExp[]): re
 
 describe('every code of an explanation has words in both languages', () => {
   const actions = codesIn(
-    sourcesOf('controllers', 'node/kubelet', 'addons/cloud-controller-manager'),
+    sourcesOf('controllers', 'node/kubelet'),
     /\baction\(\s*([^,{]+),/g,
     /\bcode: ([^,}]+),\s+params/g,
     /\bexplain\(\s*(?:worker,\s+ctx|pair),\s+([^,)]+)[,)]/g,
@@ -76,7 +76,7 @@ describe('every code of an explanation has words in both languages', () => {
 });
 
 it('every call to a runtime, a network plugin, a storage or a driver of devices has its sentence, except for those that are never shown', () => {
-  const calls = sourcesOf('node', 'addons/csi-controller').flatMap((source) =>
+  const calls = sourcesOf('wire').flatMap((source) =>
     [...source.matchAll(/Request<'((?:cri|cni|csi|dra)-[a-z-]+)'>/g)].map((match) => match[1] ?? ''),
   );
   expect(calls).toContain('csi-create-volume');

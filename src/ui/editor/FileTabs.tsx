@@ -6,7 +6,17 @@ import { Button, IconButton } from '../shared/Button.tsx';
 import { Menu, MenuItem, MenuLine } from '../shared/Menu.tsx';
 import { NameField } from '../shared/NameField.tsx';
 import { notify } from '../shared/notices.ts';
-import { activateFile, addFile, closeFile, type EditorFile, renameFile, reopenFile, useClosedFiles, useFiles } from './files.ts';
+import {
+  activateFile,
+  addFile,
+  closeFile,
+  type EditorFile,
+  renameFile,
+  reopenFile,
+  useClosedFiles,
+  useFiles,
+  useHiddenFiles,
+} from './files.ts';
 import styles from './FileTabs.module.css';
 
 const NEW_FILE = 'untitled.yaml';
@@ -127,7 +137,9 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
 /** The file tabs, the file menu, and the switches for the terminal and the editor. */
 export function FileTabs({ onSamples }: { readonly onSamples: () => void }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'shell']);
-  const { files, activeId } = useFiles();
+  const { files: all, activeId } = useFiles();
+  const hiddenIds = useHiddenFiles((state) => state.ids);
+  const files = all.filter(({ id }) => id === activeId || !hiddenIds.has(id));
   const [renaming, setRenaming] = useState<string>();
   const terminal = useLayout((state) => state.terminalOpen);
   return (

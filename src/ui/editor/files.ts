@@ -155,3 +155,6 @@ export function showFile(name: string, text: string): void {
 
 /** Whether `freeName` could have made `name` from `original`. */
 const isNumberedCopy = (name: string, original: string): boolean => name.replace(/-\d+(?=\.[^.]*$|$)/, '') === original;
+
+/** Files that have no tab during an introductory lesson. They stay saved. */
+export const useHiddenFiles = create<{ readonly ids: ReadonlySet<string> }>(() => ({ ids: new Set() }));

@@ -21,6 +21,7 @@ import {
   renameFile,
   setText,
   useFiles,
+  useHiddenFiles,
 } from '../editor/files.ts';
 import { filesLoaded } from '../editor/persistence.ts';
 import { notify } from '../shared/notices.ts';
@@ -95,6 +96,13 @@ export function followCluster(): void {
   const { lesson } = useLesson.getState();
   if (lesson && lesson.id !== useCluster.getState().info?.lesson?.id) removeLessonFiles(lesson);
   showClusterLesson();
+  void filesLoaded.then(() => hideOtherFiles(useLesson.getState().lesson));
+}
+
+function hideOtherFiles(lesson: Lesson | undefined): void {
+  const { files } = useFiles.getState();
+  const others = lesson?.introductory ? files.filter((file) => !lesson.files.some(({ name }) => name === file.name)) : [];
+  useHiddenFiles.setState({ ids: new Set(others.map(({ id }) => id)) });
 }
 
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {

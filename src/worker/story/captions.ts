@@ -45,6 +45,8 @@ const FAULTS: Readonly<Record<string, CaptionCode>> = {
   link: 'linkSlow',
   'link-restore': 'linkRestore',
   'scheduler-configure': 'schedulerConfigure',
+  'image-remove': 'imageRemove',
+  'image-restore': 'imageRestore',
   boot: 'boot',
 };
 

@@ -87,6 +87,8 @@ function commandFailure(facts: ComponentFacts, milestones: readonly Milestone[],
   if (quorum && code >= 500 && milestones.length > 0) return stuck('failedNoQuorum', quorum, 'store', 'quorum');
   const part = facts.parts.find(({ id, stopped }) => stopped && (id === 'etcd' || id === 'kube-apiserver'));
   if (part) return stuck('failedStopped', { part: part.id }, part.id === 'etcd' ? 'store' : 'submit', 'stopped');
+  const [, kind, version] = /no matches for kind "(\w+)" in version "([^"]+)"/.exec(output?.stderr ?? '') ?? [];
+  if (kind && version) return stuck('failedKind', { kind, version }, 'submit', 'error');
   const message = brief(
     output?.stderr
       .split('\n')

@@ -57,14 +57,23 @@ const FAILURES: Partial<Readonly<Record<MilestoneType, string>>> = {
   crashAgain: 'CrashLoopBackOff',
 };
 
+const WARNING_STAGES: Readonly<Record<string, RailStage>> = {
+  ProvisioningFailed: 'controllers',
+  FailedAttachVolume: 'plugins',
+  FailedMount: 'plugins',
+  FailedCreatePodSandBox: 'plugins',
+};
+
+const stageOf = ({ type, params }: Milestone): RailStage | undefined => WARNING_STAGES[String(params['reason'])] ?? STAGE_OF.get(type);
+
 export function stagesOf(milestones: readonly Milestone[]): readonly RailStage[] {
-  const types = new Set(milestones.map(({ type }) => STAGE_OF.get(type)));
+  const types = new Set(milestones.map(stageOf));
   return RAIL_STAGES.filter((stage) => types.has(stage));
 }
 
 export function failureOf({ kind, members, wait }: Group): Rail['failure'] {
   const [first] = members;
-  const stage = first && STAGE_OF.get(first.type);
+  const stage = first && stageOf(first);
   const backOff = wait?.reason === 'crashBackOff' ? 'CrashLoopBackOff' : wait?.reason === 'pullBackOff' ? 'ImagePullBackOff' : undefined;
   const reason = kind === 'warning' ? String(first?.params['reason']) : (backOff ?? FAILURES[kind as MilestoneType]);
   return stage && reason ? { stage, reason } : undefined;

@@ -123,6 +123,11 @@ describe('an outcome', () => {
     expect(captionText(last(player.tell('create deployment web --image=nginx --replicas=2')))).toMatch(/^Stuck.*exceeded quota: small/);
   });
 
+  it('names an apiVersion that has been removed', () => {
+    const outcome = last(new StoryPlayer().tell(apply('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n')));
+    expect(captionText(outcome)).toMatch(/no Ingress in extensions\/v1beta1/);
+  });
+
   it('says that no controller acts on a custom resource', () => {
     const player = new StoryPlayer();
     player.tell(sample('customResource'));
