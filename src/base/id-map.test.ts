@@ -6,6 +6,7 @@ test('an IdMap holds what a Map holds, whatever is set and deleted', () => {
   const random = Prng.stream(1, 'id-map');
   const map = new IdMap();
   const model = new Map<number, number>();
+  const mismatches: string[] = [];
   for (let round = 0; round < 200_000; round++) {
     // Few low bits in common with the capacity, so that places are fought over, and up to 31 bits.
     const id = 1 + random.below(5000) * (random.below(2) ? 256 : 2 ** 18);
@@ -16,8 +17,9 @@ test('an IdMap holds what a Map holds, whatever is set and deleted', () => {
       map.delete(id);
       model.delete(id);
     }
-    if (map.get(id) !== model.get(id)) expect.fail(`id ${id} differs in round ${round}`);
+    if (map.get(id) !== model.get(id)) mismatches.push(`id ${id} in round ${round}`);
   }
+  expect(mismatches).toEqual([]);
   expect(map.size).toBe(model.size);
   for (const [id, value] of model) expect(map.get(id)).toBe(value);
 });
