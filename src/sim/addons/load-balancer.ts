@@ -1,5 +1,5 @@
-// The load balancers of a cloud: machines of the provider's, outside of the cluster. Each has an address, and passes connections
-// on to the nodes as they come, so that the rules of kube-proxy find that address there (ipMode VIP). Answers go back directly.
+// The cloud provider's load balancers, outside the cluster. Each has an address and forwards connections to nodes unchanged, so
+// kube-proxy's rules see that address (ipMode VIP). Responses return directly to the client.
 import type { JsonObject } from '../api/generated/types.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
@@ -15,23 +15,23 @@ import type {
   LoadBalancerCall,
 } from '../wire/cloud.ts';
 
-/** Addresses for documentation (RFC 5737): nobody has them. */
+/** A documentation range (RFC 5737), which no real host uses. */
 export const PUBLIC_RANGE = '203.0.113.0/24';
-/** A balancer takes seconds to make; to change or to take down, less. */
+/** Creating a load balancer takes seconds. Updating or deleting one is faster. */
 const CREATE_US = 3_500_000;
 const CHANGE_US = 400_000;
 const READ_US = 50_000;
 
 interface Balancer extends Omit<EnsureLoadBalancer, 'type'>, Balanced {
-  /** Before it is made it takes no connections. */
+  /** When creation completes and it starts accepting connections. */
   readonly fromUs: number;
 }
 export interface LoadBalancerState {
   /** By name. */
   readonly balancers: Map<string, Balancer>;
-  /** Connections for which it is being found out which nodes have a pod. */
+  /** Connections waiting for a health check to find the nodes with endpoints. */
   readonly waiting: Map<number, NetDial>;
-  /** The last address given out: the next is another, so that nobody is mistaken for who had it before. */
+  /** The last allocated address. Allocation continues after it, so that a released address is not reused immediately. */
   last: number;
   nextId: number;
 }
@@ -92,7 +92,7 @@ function freeAddress(state: LoadBalancerState): string | undefined {
   return undefined;
 }
 
-/** A connection that no balancer takes, or no node, is not answered. */
+/** Forwards a connection to a node. If no load balancer or node accepts it, it gets no response. */
 function balance(state: LoadBalancerState, dial: NetDial, ctx: Context): void {
   const balancer = balancerFor(state, dial, ctx.nowUs);
   const node = balancer?.ports.includes(dial.dial.port) && oneOf(balancer.nodes, ctx);
@@ -107,7 +107,7 @@ function balancerFor({ balancers }: LoadBalancerState, { dial }: NetDial, nowUs:
   return [...balancers.values()].find(({ address, fromUs }) => address === dial.host && fromUs <= nowUs);
 }
 
-/** Machines that are off are found out before. */
+/** Picks a node at random, skipping machines that are off. */
 function oneOf(nodes: readonly string[], ctx: Context): ActorId | undefined {
   const up = nodes.map(cniId).filter((node) => ctx.exists(node));
   return up.length > 1 ? up[ctx.random.below(up.length)] : up[0];

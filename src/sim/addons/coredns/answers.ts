@@ -1,4 +1,4 @@
-// What CoreDNS answers: a question goes through the plugins of its server block in their fixed order, until one knows.
+// Answers a DNS query by passing it through its server block's plugins in their fixed order, until one responds.
 import { capturesOf } from '../../../go/regexp.ts';
 import type { NameAnswer } from '../../wire/network.ts';
 import { CLUSTER_DOMAIN, recordOf } from '../../net/names.ts';
@@ -8,14 +8,14 @@ import { elsewhere, siteNamed } from '../../net/sites.ts';
 import { nameOf } from './corefile.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
 
-/** What is known of the cluster, and whether that is all. */
+/** The cluster's names, and whether the informers have synced. */
 export interface ClusterNames extends NameSource {
   readonly isSynced: boolean;
 }
-/** undefined: the next plugin is asked. */
+/** Returns undefined to pass the query to the next plugin. */
 type Plugin = (directive: Directive, name: string, zones: readonly string[], names: ClusterNames) => NameAnswer | undefined;
 
-/** What may stand among the lines of `hosts` and is no address. */
+/** Lines in a `hosts` block that are options rather than addresses. */
 const HOSTS_PROPERTIES = new Set(['fallthrough', 'no_reverse', 'reload', 'ttl']);
 
 const isIn = (name: string, zone: string): boolean => zone === '.' || name === zone || name.endsWith(`.${zone}`);
@@ -51,8 +51,8 @@ export function answerName(question: string, { directives, zones }: ServerBlock,
 // ---- rewrite ----
 
 /**
- * `rewrite [continue|stop] name [exact|prefix|suffix|substring|regex] FROM TO`; the first rule that fits is the last, unless it says
- * otherwise. `isHidden`: the answer has the name that was asked for.
+ * Applies `rewrite [continue|stop] name [exact|prefix|suffix|substring|regex] FROM TO`. Stops at the first matching rule unless it says
+ * `continue`. `isHidden` means that the answer shows the original name.
  */
 function rewritten(question: string, directives: readonly Directive[]): { readonly name: string; readonly isHidden: boolean } {
   let name = question;
@@ -83,7 +83,7 @@ function renamed(name: string, kind: string, from: string, to: string): string |
     case 'substring':
       return name.includes(from) ? name.replaceAll(from, to) : undefined;
     case 'regex': {
-      // Patterns are written for names with their last dot.
+      // Patterns are written for fully qualified names, with the trailing dot.
       const groups = capturesOf(from, `${name}.`) ?? capturesOf(from, name);
       return groups && to.replace(/\{(\d+)\}/g, (_, index: string) => groups[Number(index)] ?? '');
     }
@@ -92,7 +92,7 @@ function renamed(name: string, kind: string, from: string, to: string): string |
   }
 }
 
-// ---- who knows names ----
+// ---- plugins that resolve names ----
 
 /** Whether a plugin leaves names that it does not know to the next one. */
 function fallsThrough({ block }: Directive, name: string): boolean {
@@ -110,7 +110,7 @@ const hosts: Plugin = (directive, name, zones) => {
   return fallsThrough(directive, name) ? undefined : failed('SERVFAIL', name);
 };
 
-/** Inside, the domain of the cluster has its usual name. */
+/** Names in the configured zone are looked up under the default cluster domain. */
 const kubernetes: Plugin = (directive, name, zones, names) => {
   const own = directive.args.map(nameOf);
   const zone = zoneOf(name, own.length > 0 ? own : zones);
@@ -125,7 +125,7 @@ const kubernetes: Plugin = (directive, name, zones, names) => {
   return failed(names.isSynced ? 'NXDOMAIN' : 'SERVFAIL', name);
 };
 
-/** Whoever is asked outside knows the sites that stand in for the internet, and no name of the cluster. */
+/** The upstream resolver knows the simulated internet sites, but no cluster names. */
 const forward: Plugin = ({ args: [from = '.'] }, name) => {
   if (!isIn(name, nameOf(from))) return undefined;
   const site = siteNamed(name);

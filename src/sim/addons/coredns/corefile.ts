@@ -1,11 +1,11 @@
-// Reads a Corefile (models the parser of caddyfile, and what the plugins say of their own lines).
+// Parses a Corefile (models the caddyfile parser and the plugins' own validation).
 import { DNS_PORT } from '../../net/resolver.ts';
 
 interface Token {
   readonly text: string;
   readonly line: number;
 }
-/** A line of a server block: a plugin, what follows it, and the lines between its braces. */
+/** A directive in a server block: a plugin, its arguments, and the lines between its braces. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -34,7 +34,7 @@ const PROPERTIES: Readonly<Record<string, ReadonlySet<string>>> = {
   health: new Set(['lameduck']),
 };
 
-/** `file` is how messages call it. */
+/** `file` is the name used in error messages. */
 export function readCorefile(text: string, file: string): Corefile {
   try {
     return { ok: true, servers: new Parser(tokensOf(text), file).servers() };
@@ -64,7 +64,7 @@ function placeOf(key: string): { readonly zone: string; readonly port: number } 
   return { zone: nameOf(zone), port: Number(port ?? DNS_PORT) };
 }
 
-/** As names are compared: the root stays a dot. */
+/** Normalizes a name for comparison. The root stays a dot. */
 export const nameOf = (name: string): string => (name === '' ? '.' : name.toLowerCase().replace(/(.)\.$/, '$1'));
 
 class Parser {
@@ -83,7 +83,7 @@ class Parser {
     return servers;
   }
 
-  /** A block whose names have several ports is a server on each. */
+  /** A block whose keys name several ports yields one server per port. */
   private server(): readonly ServerBlock[] {
     const first = this.tokens[this.at]?.line;
     const keys: string[] = [];
@@ -126,7 +126,7 @@ class Parser {
     return { name: token.text, args, block };
   }
 
-  /** What stands behind a word on its line, up to a brace. */
+  /** Returns the arguments that follow a token on its line, up to a brace. */
   private restOf({ line }: Token): { readonly args: readonly string[]; readonly opens: boolean } {
     const args: string[] = [];
     for (let token = this.tokens[this.at]; token?.line === line; token = this.tokens[this.at]) {

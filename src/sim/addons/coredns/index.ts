@@ -1,5 +1,5 @@
-// CoreDNS, in pods like any other program: it reads its Corefile, watches what has names in the cluster as its service account may,
-// and answers who asks.
+// CoreDNS, running in ordinary pods. It reads its Corefile, watches the cluster's named objects with its service account's permissions, and
+// answers queries.
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { Service } from '../../api/generated/types.ts';
 import { NAMESPACES, SERVICES } from '../../api/resources.ts';
@@ -22,14 +22,14 @@ const INFORMERS: readonly InformerSpec[] = [
   { name: 'namespaces', gvr: NAMESPACES },
 ];
 
-/** The plugin kubernetes holds the servers back for so long, and says so twice a second. */
+/** The kubernetes plugin delays startup for at most this long, and logs that it is waiting twice a second. */
 const STARTUP_TIMEOUT_US = 5_000_000;
 const WAIT_US = 500_000;
-/** The plugin reload looks at the Corefile so often, give or take half of the jitter. */
+/** Interval at which the reload plugin checks the Corefile, plus or minus half the jitter. */
 const RELOAD_US = 30_000_000;
 const RELOAD_JITTER_US = 15_000_000;
 const ANSWER_US = 150;
-/** What it does where nobody tells it anything. */
+/** Defaults when no Corefile is given. */
 const USUAL_FILE = 'Corefile';
 const USUAL_TEXT = '.:53 {\nwhoami\nlog\n}\n';
 
@@ -40,13 +40,13 @@ type Message = StartMessage | ClientMessage | FileRead | DnsQuery | Timer;
 
 interface CoreDnsState {
   readonly args: ProgramArgs;
-  /** Of the flag -conf; '' without it. */
+  /** The -conf flag, or '' if it is not set. */
   readonly file: string;
   readonly client: ApiClient<never>;
-  /** The Corefile as it was read last, and what came of the last one that was right. */
+  /** The Corefile as last read, and the servers from the last valid one. */
   text: string | undefined;
   servers: readonly ServerBlock[];
-  /** When the servers begin to answer at the latest; undefined: they do. */
+  /** Deadline for the servers to start answering. Undefined once they have started. */
   waitsUntilUs: number | undefined;
 }
 
@@ -67,7 +67,7 @@ function init(args: ProgramArgs): CoreDnsState {
 }
 
 function receive(state: CoreDnsState, message: Message, ctx: Context): void {
-  // Its machine is gone, and it with it.
+  // Stop if the node no longer exists.
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
@@ -107,7 +107,7 @@ const isSynced = ({ client }: CoreDnsState): boolean => client.informers.size ==
 const directivesOf = ({ servers }: CoreDnsState, name: string): readonly Directive[] =>
   servers.flatMap(({ directives }) => directives.filter((each) => each.name === name));
 
-// ---- beginning, and beginning anew ----
+// ---- startup and reload ----
 
 function begin(state: CoreDnsState, found: string | undefined, ctx: Context): void {
   const { file, args } = state;
@@ -126,7 +126,7 @@ function begin(state: CoreDnsState, found: string | undefined, ctx: Context): vo
   return later('coredns-wait', WAIT_US, ctx);
 }
 
-/** Whether the cluster has to be known, the Corefile says. */
+/** Starts watching the cluster if the Corefile uses the kubernetes plugin. */
 function follow(state: CoreDnsState, ctx: Context): void {
   if (directivesOf(state, 'kubernetes').length > 0 && state.client.informers.size === 0) {
     ctx.send(API_SERVER, { type: 'api-connect' });
@@ -153,7 +153,7 @@ function open(state: CoreDnsState, ctx: Context): void {
   serve(state, ctx);
 }
 
-/** A Corefile that is wrong changes nothing, until a pod begins with it. */
+/** An invalid Corefile is ignored on reload. It only causes a failure when a pod starts with it. */
 function reload(state: CoreDnsState, text: string | undefined, ctx: Context): void {
   const corefile = text === undefined || text === state.text ? undefined : readCorefile(text, state.file || USUAL_FILE);
   if (corefile) {
@@ -168,7 +168,7 @@ function reload(state: CoreDnsState, text: string | undefined, ctx: Context): vo
   follow(state, ctx);
 }
 
-/** Tells the runtime which ports are open, and what the plugins health and ready say at theirs. */
+/** Tells the runtime which ports are open, and the responses of the health and ready plugins. */
 function serve(state: CoreDnsState, ctx: Context): void {
   const at = (plugin: string, path: string, usual: number, status: number): Answers =>
     Object.fromEntries(
@@ -211,7 +211,7 @@ function answer(state: CoreDnsState, { requestId, question, plugin, client }: Dn
   if (server?.directives.some(({ name }) => name === 'log')) print(state, [logLine(question, client, found, ctx)], ctx);
 }
 
-/** The common log format of the plugin log. */
+/** Formats a line in the log plugin's common log format. */
 function logLine(question: string, client: string, { rcode, addresses }: NameAnswer, ctx: Context): string {
   const port = 32_768 + ctx.random.below(28_000);
   const size = question.length + 18;

@@ -16,7 +16,7 @@ export function finalizerOf(driver: string): string {
   return `external-attacher/${driver.replaceAll('.', '-')}`;
 }
 
-/** Whether an attachment of this driver needs anything. */
+/** Whether this driver has to attach or detach the attachment's volume. */
 export function needsWork({ metadata, spec, status }: VolumeAttachment, driver: string): boolean {
   if (spec.attacher !== driver) return false;
   return metadata.deletionTimestamp === undefined
@@ -24,7 +24,7 @@ export function needsWork({ metadata, spec, status }: VolumeAttachment, driver: 
     : (metadata.finalizers?.includes(finalizerOf(driver)) ?? false);
 }
 
-/** A volume that is going, and that no attachment needs any more, loses the attacher's finalizer. */
+/** Whether the attacher's finalizer can be removed: the volume is being deleted and no attachment refers to it. */
 export function mayRelease(volume: PersistentVolume, driver: string, caches: Caches): boolean {
   const { deletionTimestamp, finalizers, name } = volume.metadata;
   if (deletionTimestamp === undefined || !(finalizers?.includes(finalizerOf(driver)) ?? false)) return false;

@@ -1,4 +1,4 @@
-// Finalizers are changed on what the API server has now, not on what a cache remembers: others change them too.
+// Changes finalizers on a fresh read from the API server rather than the cache, because other controllers change them too.
 import { PERSISTENT_VOLUMES } from '../../api/resources.ts';
 import { getRequest, patchRequest } from '../../client/requests.ts';
 import { FlowError } from './flow.ts';
@@ -6,7 +6,9 @@ import type { Flow } from './flow.ts';
 
 const ATTEMPTS = 5;
 
-/** Of a volume: reads, changes and patches with the resourceVersion read, again on conflict. A volume that is gone is fine. Throws FlowError. */
+/**
+ * Reads a volume and patches its finalizers with that resourceVersion, retrying on conflict. Ignores a deleted volume. Throws FlowError.
+ */
 export function changeFinalizers(flow: Flow, name: string, change: (finalizers: readonly string[]) => readonly string[]): void {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const { code, body } = flow.api(getRequest(PERSISTENT_VOLUMES, '', name));

@@ -1,5 +1,5 @@
-// A sync that talks to the API server and to the storage, written straight down: it stops at the first call that has no
-// answer yet, and is run again from the top with all answers so far when one arrives.
+// Lets a sync that calls the API server and the storage backend be written as straight-line code. It stops at the first call without a
+// response, and is replayed from the top with the recorded responses when one arrives.
 import type { ApiObject } from '../../api/meta.ts';
 import type { EventDraft } from '../../client/events.ts';
 import type { RequestSpec } from '../../client/requests.ts';
@@ -12,14 +12,14 @@ export interface ApiAnswer {
 export type Answer = ApiAnswer | CsiControllerResponse;
 export type Call = { readonly to: 'api'; readonly spec: RequestSpec } | { readonly to: 'storage'; readonly call: CsiCall };
 
-/** What a sync has got so far. Plain data. */
+/** A sync's recorded progress. Plain data. */
 export interface FlowState {
   readonly entries: readonly unknown[];
   readonly events: number;
 }
 export const NEW_FLOW: FlowState = { entries: [], events: 0 };
 
-/** How far one run came. `error` ends the sync; it is tried again later. */
+/** The result of one run. `error` ends the sync, which is retried later. */
 export interface FlowOutcome {
   readonly state: FlowState;
   readonly events: readonly EventDraft[];
@@ -48,12 +48,12 @@ export class Flow {
     this.entries = entries.slice();
   }
 
-  /** The answer to a request, whatever its code. */
+  /** Sends a request and returns its response, whatever the status code. */
   api(spec: RequestSpec): ApiAnswer {
     return this.next({ to: 'api', spec }) as ApiAnswer;
   }
 
-  /** The answer to a request that must succeed, or end as `accepted` says. */
+  /** Sends a request, and throws unless it succeeds or its status code is in `accepted`. */
   write(spec: RequestSpec, ...accepted: readonly number[]): ApiObject {
     const { code, body } = this.api(spec);
     if ((code >= 200 && code < 300) || accepted.includes(code)) return body;
@@ -64,7 +64,7 @@ export class Flow {
     return this.next({ to: 'storage', call }) as CsiControllerResponse;
   }
 
-  /** A value that may be another later, such as what a cache holds. */
+  /** Records a value that could differ on replay, such as a cache read. */
   remember<T>(compute: () => T): T {
     if (this.at >= this.entries.length) this.entries.push(compute());
     return this.entries[this.at++] as T;

@@ -1,5 +1,5 @@
-// The controller side of the CSI driver that every cluster here has: its sidecars external-provisioner, external-attacher
-// and external-resizer, which talk to the API server, and through CSI to the storage behind the driver.
+// The controller side of the built-in CSI driver: the external-provisioner, external-attacher and external-resizer sidecars. They talk to
+// the API server, and through CSI to the storage backend.
 import { assert, unreachable } from '../../../base/assert.ts';
 import type { CSIDriver, PersistentVolume, PersistentVolumeClaim, StorageClass, VolumeAttachment } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
@@ -31,7 +31,7 @@ import type { Caches } from './provisioner.ts';
 import { asksForMore, resize, shouldResize } from './resizer.ts';
 import { storageBackend } from './storage-backend.ts';
 
-/** The class that claims without one get. */
+/** The default StorageClass. */
 export const STANDARD_CLASS = 'standard';
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 const CLAIM = 'claim/';
@@ -67,7 +67,7 @@ const PROVISIONER = sidecar('csi-provisioner/v6.0.0');
 const ATTACHER = sidecar('csi-attacher/v4.10.0');
 const RESIZER = sidecar('csi-resizer/v2.0.0');
 
-/** Whose events: the resizer's, or those of all others. */
+/** The resizer has its own event recorder. The other sidecars share one. */
 type Recorder = 'recorder' | 'resizerRecorder';
 type Tag =
   | { readonly kind: 'op'; readonly key: string }
@@ -79,7 +79,7 @@ interface EventRetry {
 }
 type Message = StartMessage | ClientMessage | QueueTimer | EventRetry | CsiControllerResponse;
 
-/** What a sidecar does for one object, as the page tells it. */
+/** Explains to the UI what a sidecar is doing for one object. */
 export interface CsiExplanation extends Explanation {
   readonly about: 'csi';
   readonly key: string;
@@ -102,13 +102,13 @@ export class CsiControllerState {
   resizerRecorder = new EventRecorder(`external-resizer ${CSI_DRIVER}`);
   identity = '';
   readonly ops = new Map<string, Op>();
-  /** Numbers of calls to the storage, and the keys that wait for them. */
+  /** The keys waiting for storage calls, by call ID. */
   readonly calls = new Map<number, string>();
   nextCall = 1;
   readonly failures = new Map<string, number>();
-  /** Uids of claims that have got their volume, until the binder has tied the two. */
+  /** UIDs of claims whose volume has been provisioned but not yet bound. */
   readonly provisioned = new Set<string>();
-  /** The newest resourceVersion that a finished sync left behind, by key: before the cache shows it, it is too early to look again. */
+  /** The latest resourceVersion written by a finished sync, by key. The key is not synced again until the cache has caught up. */
   readonly settled = new Map<string, number>();
 
   clone(): CsiControllerState {
@@ -180,7 +180,7 @@ function start(state: CsiControllerState, ctx: Context): void {
   for (const spec of INFORMERS) state.client.watch(ctx, spec);
 }
 
-/** What an installation of the driver brings with it; what is there already stays. */
+/** Creates the objects that come with the driver's installation. Existing ones are left unchanged. */
 function install(state: CsiControllerState, ctx: Context): void {
   const driver: CSIDriver = {
     apiVersion: 'storage.k8s.io/v1',
@@ -247,7 +247,7 @@ function claimKeyOf({ spec }: PersistentVolume): string {
   return `${spec?.claimRef?.namespace ?? ''}/${spec?.claimRef?.name ?? ''}`;
 }
 
-/** The object behind a key if something has to be done for it. */
+/** Returns the object for a key if it needs work. */
 function subjectOf(state: CsiControllerState, key: string): ApiObject | undefined {
   const subject = candidate(state, key);
   const settled = state.settled.get(key);
@@ -257,7 +257,7 @@ function subjectOf(state: CsiControllerState, key: string): ApiObject | undefine
   return subject;
 }
 
-/** Only what needs something is queued. */
+/** Queues a key only if its object needs work. */
 function add(state: CsiControllerState, key: string, ctx: Context): void {
   if (subjectOf(state, key)) state.queue.add(key, ctx.messageId);
 }
@@ -324,7 +324,7 @@ function run(state: CsiControllerState, key: string, op: Op, ctx: Context): void
     return;
   }
   state.ops.delete(key);
-  // What the resizer writes says which claim it has seen: it cannot do anything twice.
+  // The resizer's writes carry the claim's resourceVersion, so a stale cache cannot make it repeat work.
   if (!key.startsWith(RESIZE)) settle(state, key, op.subject, outcome.state);
   finish(state, key, op.subject, outcome.error, ctx);
 }
@@ -404,5 +404,5 @@ export const csiController: Actor<CsiControllerState, Message> = {
   clone: (state) => state.clone(),
 };
 
-/** The kinds of actors that the storage of a cluster consists of; the first one starts the other. */
+/** The storage actors of a cluster. The first spawns the second. */
 export const storageActors: readonly Actor[] = [csiController as Actor, storageBackend as Actor];

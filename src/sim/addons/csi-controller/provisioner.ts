@@ -19,10 +19,10 @@ export interface Caches {
   all<T extends ApiObject>(informer: string): readonly T[];
 }
 
-/** What small clusters have for storage, and tutorials name in classes of their own: here it is the driver that makes such volumes. */
+/** Provisioners of small local clusters, which tutorials name in their StorageClasses. The built-in driver handles them too. */
 const OTHER_NAMES = new Set(['k8s.io/minikube-hostpath', 'rancher.io/local-path']);
 
-/** The claim waits for a volume of this driver, and nothing else has to happen first. */
+/** Whether the claim is ready to be provisioned by this driver. */
 export function shouldProvision(claim: PersistentVolumeClaim, driver: string, caches: Caches): boolean {
   const { annotations, deletionTimestamp } = claim.metadata;
   const provisioner = annotations?.[STORAGE_PROVISIONER] ?? '';

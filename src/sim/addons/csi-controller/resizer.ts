@@ -1,5 +1,5 @@
-// Makes volumes larger as their claims ask (models the sidecar external-resizer). The driver grows the file system itself,
-// so that nothing is left to do on a node.
+// Expands volumes as their claims request (models the external-resizer sidecar). The driver grows the filesystem itself, so no node
+// expansion is needed.
 import { formatTime } from '../../../base/time.ts';
 import { compareQuantities, formatQuantity, parseQuantity, quantityFromValue, quantityValue } from '../../api/quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimCondition } from '../../api/generated/types.ts';
@@ -24,7 +24,7 @@ export function asksForMore(claim: PersistentVolumeClaim, old: PersistentVolumeC
   return !old || isLess(requested(old), requested(claim));
 }
 
-/** The bound claim asks for more than it has, of a volume of this driver. */
+/** Whether a claim bound to one of this driver's volumes requests more than its capacity. */
 export function shouldResize(claim: PersistentVolumeClaim, driver: string, caches: Caches): boolean {
   const { spec, status, metadata } = claim;
   if (status?.phase !== 'Bound' || !spec?.volumeName || !isLess(status.capacity?.['storage'] ?? 0, requested(claim))) return false;
@@ -39,7 +39,7 @@ export function resize(flow: Flow, claim: PersistentVolumeClaim, driver: string,
   const { name = '' } = volume.metadata;
   const lastTransitionTime = flow.remember(() => formatTime(nowUs));
   const { allocatedResources, allocatedResourceStatuses, conditions = [] } = claim.status ?? {};
-  // What has begun is finished first, whatever is asked for meanwhile.
+  // Finish a resize in progress before starting on a newer request.
   const begun = allocatedResourceStatuses?.['storage'] === 'ControllerResizeInProgress' ? allocatedResources?.['storage'] : undefined;
   const size = begun ?? requested(claim);
   const others = conditions.filter(({ type }) => !OF_RESIZING.has(type));
@@ -67,7 +67,7 @@ export function resize(flow: Flow, claim: PersistentVolumeClaim, driver: string,
   flow.event({ about: claim, type: 'Normal', reason: 'VolumeResizeSuccessful', message: 'Resize volume succeeded' });
 }
 
-/** Only the claim as it was seen is changed. */
+/** Patches the claim's status, with its resourceVersion as a precondition. */
 function patchClaim(flow: Flow, { metadata }: PersistentVolumeClaim, status: unknown): PersistentVolumeClaim {
   const { name = '', namespace = '', resourceVersion } = metadata;
   return flow.write(

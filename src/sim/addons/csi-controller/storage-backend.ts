@@ -1,5 +1,4 @@
-// The storage behind the driver: it makes volumes, attaches them to machines, and takes its time for both. It holds what is
-// written into them.
+// The storage backend behind the driver. It creates volumes and attaches them to machines, both with a delay, and holds their data.
 import { assert, unreachable } from '../../../base/assert.ts';
 import { CowMap } from '../../../base/cow-map.ts';
 import { randomUuid } from '../../../base/hex.ts';
@@ -35,14 +34,14 @@ interface StoredVolume {
   readonly id: string;
   readonly bytes: number;
   readonly nodes: readonly string[];
-  /** Several nodes may have it at once. */
+  /** Whether several nodes may attach it at once. */
   readonly isShared: boolean;
-  /** What is in it: the last that happened to each path. */
+  /** Its contents, as the latest event for each path. */
   readonly files: readonly FileEvent[];
 }
 
 export interface BackendState {
-  /** By the name that it was asked for with. */
+  /** Volume IDs by requested name. */
   readonly names: CowMap<string>;
   readonly volumes: CowMap<StoredVolume>;
   usedBytes: number;
@@ -144,7 +143,7 @@ function publish(state: BackendState, { requestId, volumeId, nodeId, shared }: C
   );
 }
 
-/** What comes from a machine that no longer has the volume is lost; others that have it see what was written. */
+/** Drops writes from a machine that the volume is no longer attached to. Other attached machines see accepted writes. */
 function write(state: BackendState, { requestId, volumeId, files }: WriteStorage, ctx: Context): void {
   const volume = state.volumes.get(volumeId);
   const machines = volume?.nodes.map(csiNodeId) ?? [];

@@ -1,5 +1,5 @@
-// The driver with which the documentation shows Dynamic Resource Allocation, in a pod on every node: it publishes some GPUs that
-// nobody has. Preparing them is the runtime's, as with every driver.
+// The Dynamic Resource Allocation example driver from the Kubernetes docs. It runs in a pod on every node and publishes mock GPUs. The
+// runtime prepares them, as for every driver.
 import { instanceOf } from '../../../base/actor-id.ts';
 import { randomUuid } from '../../../base/hex.ts';
 import { klogLine } from '../../../base/klog.ts';
@@ -37,7 +37,7 @@ function init(args: ProgramArgs): DriverState {
 
 function receive(state: DriverState, message: Message, ctx: Context): void {
   const node = instanceOf(ctx.self);
-  // Its machine is gone, and it with it.
+  // Stop if the node no longer exists.
   if (!ctx.exists(runtimeId(node))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
@@ -61,7 +61,7 @@ function later(us: number, ctx: Context): void {
   ctx.after(us, timer);
 }
 
-/** The devices of a driver that has run here before are still there; else it asks who owns them, and publishes them. */
+/** Reuses the ResourceSlices from an earlier run on this node. Otherwise fetches the Node that will own them, and publishes them. */
 function onAnswer({ client, args }: DriverState, tag: 'slices' | 'node' | 'slice', { code, body }: ApiResponse, ctx: Context): void {
   if (code >= 400 || code === 0) {
     const { message = '' } = body as { readonly message?: string };

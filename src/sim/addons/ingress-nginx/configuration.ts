@@ -1,4 +1,5 @@
-// What nginx is told: servers by host, their locations, and the pods behind each (models internal/ingress/controller of ingress-nginx).
+// Builds the nginx configuration: servers by host, their locations, and the pods behind each (models internal/ingress/controller of
+// ingress-nginx).
 import { by } from '../../../base/order.ts';
 import type { EndpointSlice, HTTPIngressPath, Ingress, IngressClass, IngressServiceBackend, Service } from '../../api/generated/types.ts';
 import { readyAddresses } from '../../net/endpoints.ts';
@@ -23,7 +24,7 @@ const ANNOTATION = 'nginx.ingress.kubernetes.io/';
 const CATCH_ALL = '_';
 const ROOT = '/';
 
-/** Whether an Ingress is this controller's to serve. */
+/** Whether this controller is responsible for an Ingress. */
 export function isServed({ metadata, spec }: Ingress, classOf: IngressSource['classOf'], flags: ClassFlags): boolean {
   const annotated = metadata.annotations?.[OLD_ANNOTATION] ?? '';
   if (annotated !== '') return annotated === flags.annotation;
@@ -31,7 +32,7 @@ export function isServed({ metadata, spec }: Ingress, classOf: IngressSource['cl
   return name === undefined ? flags.withoutClass : classOf(name)?.spec?.controller === flags.controller;
 }
 
-/** `ingresses` are those that are served. Of two that want the same, the older has it. */
+/** `source.ingresses` holds only the served Ingresses. In a conflict, the older one wins. */
 export function configure(source: IngressSource): NginxConfiguration {
   const builder = new Builder(source);
   const sorted = [...source.ingresses].sort(by(ageKey));
@@ -46,7 +47,7 @@ const ageKey = ({ metadata: { creationTimestamp = '', namespace = '', name = '' 
 class Builder {
   private readonly source: IngressSource;
   private readonly servers = new Map<string, Location[]>([[CATCH_ALL, []]]);
-  /** Where a server sends what it has no location for. */
+  /** Each server's fallback upstream, for requests that match no location. */
   private readonly rests = new Map<string, string>();
   private readonly upstreams = new Map<string, readonly string[]>();
 
@@ -101,7 +102,7 @@ class Builder {
   }
 }
 
-/** nginx compares letters; the path type Prefix means whole parts, for which it takes two locations. */
+/** nginx matches prefixes by character, but pathType Prefix matches whole segments, so it needs two locations. */
 function placesOf({ path = '', pathType }: HTTPIngressPath): readonly Pick<Location, 'path' | 'kind'>[] {
   if (pathType === 'Exact') return [{ path: path || ROOT, kind: 'exact' }];
   if (pathType !== 'Prefix' || path === '' || path === ROOT) return [{ path: path || ROOT, kind: 'prefix' }];

@@ -1,5 +1,5 @@
-// The controller of ingress-nginx, in a pod like any other program: it watches Ingresses, Services and EndpointSlices as its service
-// account may, makes a configuration for the nginx beside it, and writes into Ingresses where they can be reached.
+// The ingress-nginx controller, running in an ordinary pod. It watches Ingresses, Services and EndpointSlices with its service account's
+// permissions, configures its nginx, and publishes addresses in Ingress statuses.
 import { instanceOf } from '../../../base/actor-id.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import type { Ingress, IngressClass, IngressLoadBalancerIngress, Service } from '../../api/generated/types.ts';
@@ -30,7 +30,7 @@ const INFORMERS: readonly InformerSpec[] = [
   SLICES_BY_SERVICE,
 ];
 
-/** --sync-rate-limit=0.3: nginx is told of changes so often at most. */
+/** --sync-rate-limit=0.3: the minimum interval between nginx updates. */
 const SYNC_EVERY_US = 3_333_333;
 /** --status-update-interval. */
 const STATUS_EVERY_US = 60_000_000;
@@ -47,7 +47,7 @@ interface IngressControllerState {
   readonly client: ApiClient<Tag>;
   recorder: EventRecorder;
   leader: LeaderLoop;
-  /** What nginx was told last, as JSON, and when; a sync may be due already. */
+  /** The last configuration sent to nginx as JSON, when it was sent, and whether a sync is scheduled. */
   told: string;
   toldUs: number;
   isDue: boolean;
@@ -86,7 +86,7 @@ function init(args: ProgramArgs): IngressControllerState {
 }
 
 function receive(state: IngressControllerState, message: Message, ctx: Context): void {
-  // Its machine is gone, and it with it.
+  // Stop if the node no longer exists.
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
@@ -119,7 +119,7 @@ const sendLease =
   (spec: RequestSpec, attempt: number): void =>
     client.request(ctx, spec, { kind: 'lease', attempt });
 
-/** The leader alone writes into Ingresses. */
+/** Only the leader updates Ingress statuses. */
 function onLeadership(state: IngressControllerState, change: LeadershipChange, ctx: Context): void {
   if (change === 'elected') publish(state, ctx);
   if (change === 'lost') state.leader.begin(ctx, sendLease(state, ctx));
@@ -165,7 +165,7 @@ function sourceOf({ client, flags }: IngressControllerState): IngressSource {
   };
 }
 
-/** Tells nginx, if there is anything new for it. */
+/** Sends nginx the configuration if it has changed. */
 function sync(state: IngressControllerState, ctx: Context): void {
   state.isDue = false;
   if (state.told === '') state.leader.begin(ctx, sendLease(state, ctx));
@@ -193,7 +193,7 @@ function publish(state: IngressControllerState, ctx: Context): void {
       });
 }
 
-/** Those of --publish-service; undefined if nobody knows. */
+/** Returns the addresses of the --publish-service Service, or undefined if it is not found. */
 function addressesOf({ flags, client }: IngressControllerState): readonly IngressLoadBalancerIngress[] | undefined {
   const { spec, status } = (client.informer('services').get(flags.publishService) as Service | undefined) ?? {};
   if (!spec) return undefined;

@@ -1,4 +1,4 @@
-// The nginx inside of an ingress controller: which location takes a request, what is passed on, and what it says itself.
+// The ingress controller's nginx: location matching, request forwarding and its own responses.
 import { dateParts, headerOf } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import type { Asking, Decision, Passed, ProxyProgram } from '../../net/proxying.ts';
@@ -9,7 +9,7 @@ const HTTPS = 443;
 
 const hostOf = (asked: HttpAsked): string => headerOf(asked, 'host').replace(/:\d+$/, '').toLowerCase();
 
-/** The location for a request; every server has one for what nothing else fits. */
+/** Returns the location for a request. Every server has a catch-all. */
 function locationFor({ servers }: NginxConfiguration, asked: HttpAsked): Location | undefined {
   const host = hostOf(asked);
   const server =
@@ -18,7 +18,7 @@ function locationFor({ servers }: NginxConfiguration, asked: HttpAsked): Locatio
     servers.find((each) => each.host === '_');
   const locations = server?.locations ?? [];
   const path = asked.path.split('?')[0] ?? '/';
-  // As soon as one location of a server is a pattern, all are.
+  // If any location of a server is a regex, all are treated as regexes.
   if (locations.some(({ kind }) => kind === 'pattern'))
     return locations.find((location) => capturesOf(`(?i)^${location.path}`, path) !== undefined);
   return (
@@ -36,7 +36,7 @@ function rewritten({ path: pattern, rewrite }: Location, path: string): string {
   return query === undefined ? target : `${target}?${query}`;
 }
 
-/** A request as the pod gets it: it learns from headers who has asked, and for what. */
+/** Builds the upstream request, with headers that describe the original client and request. */
 function passedOn(asked: HttpAsked, path: string, client: string, id: string, secure: boolean): HttpAsked {
   const host = headerOf(asked, 'host');
   const scheme = secure ? 'https' : 'http';
@@ -56,7 +56,7 @@ function passedOn(asked: HttpAsked, path: string, client: string, id: string, se
   return { ...asked, path, headers: [...added, ...others] };
 }
 
-/** What becomes of a request. */
+/** Decides whether to forward a request or respond directly. */
 function decide(configuration: NginxConfiguration, asking: Asking): Decision {
   const { asked, port, secure, client, id } = asking;
   const location = locationFor(configuration, asked);

@@ -1,4 +1,4 @@
-// The API metrics.k8s.io/v1beta1, which the API server passes requests on for (models metrics-server's pkg/api).
+// The metrics.k8s.io/v1beta1 API, to which the API server proxies requests (models metrics-server's pkg/api).
 import type { CowMap } from '../../../base/cow-map.ts';
 import { by } from '../../../base/order.ts';
 import type { JsonObject, Node, Pod } from '../../api/generated/types.ts';
@@ -78,7 +78,7 @@ function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { ki
   }
 }
 
-/** A namespace before all whose names it begins. */
+/** The NUL separator sorts a namespace before any longer namespace that it is a prefix of. */
 const sortKey = ({ metadata: { namespace = '', name = '' } }: ApiObject): string => `${namespace}\u0000${name}`;
 
 function selected(objects: readonly ApiObject[], namespace: string, { labelSelector, fieldSelector }: RequestOptions): ApiObject[] {

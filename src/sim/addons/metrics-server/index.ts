@@ -1,5 +1,5 @@
-// metrics-server v0.8: asks every kubelet every 15 seconds what its containers have used, keeps the last two answers, and
-// serves metrics.k8s.io from them, behind the API server's aggregation layer.
+// metrics-server v0.8: scrapes every kubelet every 15 seconds, keeps the last two samples, and serves metrics.k8s.io from them behind the
+// API server's aggregation layer.
 import { instanceOf } from '../../../base/actor-id.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { APIService, ClusterRole, JsonObject } from '../../api/generated/types.ts';
@@ -19,7 +19,7 @@ import type { Measurements, Rounds } from './usage.ts';
 
 /** --kubelet-request-timeout. */
 const SCRAPE_TIMEOUT_US = 10_000_000;
-/** Nodes are not all asked at once: each adds so much to the time over which the questions are spread. */
+/** Scrapes are staggered. Each node adds this much to the window over which they are spread. */
 const DELAY_PER_NODE_MS = 8;
 const DELAY_MAX_MS = 4000;
 const ANSWER_US = 1000;
@@ -30,7 +30,7 @@ interface Tick {
   readonly type: 'scrape';
 }
 const TICK: Tick = { type: 'scrape' };
-/** Who has not answered by now is left out. */
+/** Ends a scrape round, leaving out the kubelets that have not responded. */
 interface Deadline {
   readonly type: 'scrape-timeout';
 }
@@ -43,9 +43,9 @@ export interface MetricsServerState extends Rounds {
   readonly client: ApiClient<'install' | 'register'>;
   last: Measurements;
   previous: Measurements;
-  /** Whether there is anybody to ask yet. */
+  /** Whether scraping has started, which needs at least one node. */
   scrapes: boolean;
-  /** The round of questions under way: its number, how many kubelets have yet to answer, and what the others said. */
+  /** The current scrape round: its number, how many responses are outstanding, and those received. */
   round: number;
   awaited: number;
   answers: Map<string, ResourceMetrics>;
@@ -133,7 +133,7 @@ function onClientMessage(state: MetricsServerState, message: ClientMessage, ctx:
   scrape(state, ctx);
 }
 
-/** In a real cluster the API server finds out by itself that the service answers. */
+/** In a real cluster, the API server detects the Service's availability itself. */
 function reportAvailable({ client }: MetricsServerState, ctx: Context): void {
   const condition = {
     type: 'Available',
@@ -145,7 +145,7 @@ function reportAvailable({ client }: MetricsServerState, ctx: Context): void {
   client.request(ctx, patchRequest(API_SERVICES, '', SERVICE_NAME, 'merge', { status: { conditions: [condition] } }, 'status'), 'install');
 }
 
-/** Begins a round of questions. */
+/** Starts a scrape round. */
 function scrape(state: MetricsServerState, ctx: Context): void {
   ctx.after(RESOLUTION_US, TICK);
   const question: ResourceMetricsRequest = { type: 'kubelet-metrics', requestId: ++state.round };
@@ -170,7 +170,7 @@ function onMeasured(state: MetricsServerState, answer: ResourceMetrics, ctx: Con
   store(state);
 }
 
-/** The round is over. */
+/** Stores the results of a finished round. */
 function store(state: MetricsServerState): void {
   state.previous = state.last;
   state.last = state.answers;

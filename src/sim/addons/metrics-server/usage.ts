@@ -1,4 +1,4 @@
-// What pods and nodes use: the difference between the last two measurements (models metrics-server's pkg/storage).
+// Pod and node usage, computed from the last two samples (models metrics-server's pkg/storage).
 import { formatTime } from '../../../base/time.ts';
 import type { Node, ObjectMeta, Pod } from '../../api/generated/types.ts';
 import { formatQuantity, quantityFromValue } from '../../api/quantity.ts';
@@ -7,17 +7,17 @@ import type { ContainerStats, MachineStats } from '../../wire/cri.ts';
 import type { ResourceMetrics } from '../../wire/streams.ts';
 import type { Measured, NodeMetrics, PodMetrics, Usage } from '../../api/metrics.ts';
 
-/** What the kubelets of one round have said, by node. */
+/** The samples of one scrape round, by node. */
 export type Measurements = ReadonlyMap<string, ResourceMetrics>;
-/** A node that was not heard in the last round has none, and one that was not heard in the round before is yet to get its second. */
+/** The last two scrape rounds. A node needs a sample in both to have metrics. */
 export interface Rounds {
   readonly last: Measurements;
   readonly previous: Measurements;
 }
 
-/** --metric-resolution: how often kubelets are asked. */
+/** --metric-resolution: the scrape interval. */
 export const RESOLUTION_US = 15_000_000;
-/** A container that is so old when it is measured for the first time counts from its start. */
+/** If a container is at least this old at its first sample, its usage is computed from its start time. */
 const FRESH_US = 10_000_000;
 
 function usageBetween(last: MachineStats, before: MachineStats, windowUs: number): Usage {
@@ -35,7 +35,7 @@ function measured({ name = '', namespace, labels }: ObjectMeta, atUs: number, wi
 
 export function nodeMetrics({ last, previous }: Rounds, { metadata }: Node, nowUs: number): NodeMetrics | undefined {
   const [now, before] = [last.get(metadata.name ?? ''), previous.get(metadata.name ?? '')];
-  // A machine that was started anew counts from nothing.
+  // The counters reset when a machine reboots.
   if (!now || !before || now.machine.cpuNs < before.machine.cpuNs) return undefined;
   const windowUs = now.unixUs - before.unixUs;
   return { ...measured(metadata, now.unixUs, windowUs, nowUs), usage: usageBetween(now.machine, before.machine, windowUs) };
@@ -59,7 +59,7 @@ export function podMetrics({ last, previous }: Rounds, { metadata, spec }: Pod, 
   return { ...measured(metadata, now.unixUs, windowUs, nowUs), containers };
 }
 
-/** From when on a container's use is counted. */
+/** Returns the baseline from which a container's usage is computed. */
 function startOf(
   { container, memoryBytes }: ContainerStats,
   unixUs: number,

@@ -1,4 +1,4 @@
-// Conditions in the words of NGINX Gateway Fabric.
+// Status conditions, worded as in NGINX Gateway Fabric.
 import type { Condition } from './objects.ts';
 
 const condition =
@@ -16,7 +16,7 @@ export const CLASS_IGNORED = no('Accepted', 'GatewayClassConflict', 'The resourc
 
 const GATEWAY_PROGRAMMED = yes('Programmed', 'Programmed', 'The Gateway is programmed');
 
-/** Those of a Gateway of whose listeners `valid` are. */
+/** Returns the conditions of a Gateway with `valid` of `all` listeners valid. */
 export function gatewayConditions(valid: number, all: number): readonly Condition[] {
   if (valid === all) return [yes('Accepted', 'Accepted', 'The Gateway is accepted'), GATEWAY_PROGRAMMED];
   if (valid > 0) return [yes('Accepted', 'ListenersNotValid', 'The Gateway has at least one valid listener'), GATEWAY_PROGRAMMED];

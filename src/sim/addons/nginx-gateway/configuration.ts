@@ -1,4 +1,4 @@
-// What the nginx of a Gateway is told: servers by port and host, their paths, and the pods behind each Service (models
+// Builds a Gateway's nginx configuration: servers by port and host, their paths, and the pods behind each Service (models
 // internal/controller/state/dataplane of NGINX Gateway Fabric).
 import { readyAddresses } from '../../net/endpoints.ts';
 import type { GatewayConfiguration, Rule, VirtualServer, WeightedUpstream } from '../../wire/nginx.ts';
@@ -13,7 +13,7 @@ export interface AttachedRoute {
   readonly attachments: readonly Attachment[];
 }
 
-/** `routes` are those of this Gateway, the oldest first: of two that want the same, it has it. */
+/** `routes` are this Gateway's routes, oldest first. In a conflict, the older one wins. */
 export function configure(
   listeners: readonly CheckedListener[],
   routes: readonly AttachedRoute[],
@@ -39,7 +39,7 @@ export function configure(
   };
 }
 
-/** One for each match. */
+/** Returns one rule per match of the route. */
 function rulesOf(route: HttpRoute, upstreams: Record<string, readonly string[]>, source: GatewaySource): readonly Rule[] {
   return (route.spec.rules ?? []).flatMap((rule) => {
     const done = { backends: backendsOf(route, rule, upstreams, source), ...filtersOf(rule.filters ?? []) };
@@ -56,7 +56,7 @@ function rulesOf(route: HttpRoute, upstreams: Record<string, readonly string[]>,
 
 const KINDS = ['Exact', 'RegularExpression', 'PathPrefix'];
 
-/** Exact paths come first, then patterns, then longer paths before shorter ones; among equals who asks for more. */
+/** Orders exact paths first, then regexes, then longer paths before shorter ones. Ties go to the rule with more match conditions. */
 function byPrecedence(a: Rule, b: Rule): number {
   return (
     KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||

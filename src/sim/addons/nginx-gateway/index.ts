@@ -1,5 +1,5 @@
-// The controller of NGINX Gateway Fabric, in a pod like any other program. For each Gateway it makes an nginx with a Service in front,
-// tells it what the routes say, and writes into all of them what came of it.
+// The NGINX Gateway Fabric controller, running in an ordinary pod. For each Gateway it provisions an nginx and a Service, configures the
+// nginx from the routes, and writes the statuses of the Gateway API objects.
 import { instanceOf } from '../../../base/actor-id.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
 import { by } from '../../../base/order.ts';
@@ -33,7 +33,7 @@ const gatewayApi = (resource: string): GroupVersionResource => ({ group: GATEWAY
 const CLASSES = gatewayApi('gatewayclasses');
 const GATEWAYS = gatewayApi('gateways');
 const ROUTES = gatewayApi('httproutes');
-/** Of these only another generation matters: the controller itself writes their statuses. */
+/** Only generation changes matter for these resources, because the controller writes their statuses itself. */
 const OWN = new Set(['gatewayclasses', 'gateways', 'httproutes']);
 
 const informersFor = (className: string): readonly InformerSpec[] => {
@@ -52,9 +52,9 @@ const informersFor = (className: string): readonly InformerSpec[] => {
   ];
 };
 
-/** What comes within this time is worked out together. */
+/** Changes within this interval are batched into one sync. */
 const SYNC_US = 100_000;
-/** Until then all that it watches has to be there: without the definitions of the Gateway API it gives up. */
+/** Deadline for all caches to sync. Without the Gateway API CRDs, the controller exits after it. */
 const CACHE_TIMEOUT_US = 120_000_000;
 
 interface Timer {
@@ -71,7 +71,7 @@ interface GatewayControllerState {
   leader: LeaderLoop;
   isReady: boolean;
   isDue: boolean;
-  /** What each nginx was told last, as JSON, by its container. */
+  /** The last configuration sent to each nginx as JSON, by container. */
   told: ReadonlyMap<string, string>;
 }
 
@@ -103,7 +103,7 @@ function init(args: ProgramArgs): GatewayControllerState {
 }
 
 function receive(state: GatewayControllerState, message: Message, ctx: Context): void {
-  // Its machine is gone, and it with it.
+  // Stop if the node no longer exists.
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
@@ -165,7 +165,7 @@ function onClientEvent(state: GatewayControllerState, event: ClientEvent<Tag>, c
     const change = state.leader.onAnswer(tag.attempt, response.code, response.body as ApiObject, ctx, sendLease(state, ctx));
     return onLeadership(state, change, ctx);
   }
-  // Somebody was faster: the caches will know.
+  // On a conflict, sync again once the caches have the other write.
   return response.code === 409 ? syncSoon(state, ctx) : undefined;
 }
 
@@ -242,7 +242,7 @@ function writeStatus({ client }: GatewayControllerState, gvr: GroupVersionResour
   if (object) client.request(ctx, updateRequest(gvr, object, 'status'), { kind: 'write' });
 }
 
-/** Each nginx has asked for its configuration when it started, and hears of changes. */
+/** Sends the configuration to each of the Gateway's nginx pods when it starts and whenever it changes. */
 function tellNginx(
   state: GatewayControllerState,
   gateway: Gateway,
@@ -264,7 +264,7 @@ function tellNginx(
   }
 }
 
-/** Makes what the Gateway consists of, or gives it other ports. */
+/** Creates the Gateway's ServiceAccount, Service and Deployment, or updates their ports. */
 function provide({ client, args }: GatewayControllerState, gateway: Gateway, ctx: Context): void {
   const { namespace = '' } = gateway.metadata;
   const { account, service, deployment } = resourcesOf(gateway, args.version);

@@ -1,4 +1,4 @@
-// Which listeners of a Gateway can be served, and what is wrong with the others.
+// Validates a Gateway's listeners.
 import { no } from './conditions.ts';
 import { GATEWAY_API } from './objects.ts';
 import type { Condition, Gateway, Listener } from './objects.ts';
@@ -9,7 +9,7 @@ export interface CheckedListener {
   readonly listener: Listener;
   /** Empty: it is valid. */
   readonly problems: readonly Condition[];
-  /** Routes can be attached also to one that is not served for now. */
+  /** Routes can attach even to a listener that is not currently served. */
   readonly isAttachable: boolean;
 }
 
@@ -17,7 +17,7 @@ export interface CheckedListener {
 export const ROUTE_KINDS = ['HTTPRoute'];
 const PROTOCOLS = ['HTTP', 'HTTPS'];
 
-/** In the order of the Gateway. Two protocols at one port make all listeners there invalid. */
+/** Checks the listeners in spec order. Two protocols on one port invalidate all listeners on that port. */
 export function checkListeners(gateway: Gateway, source: GatewaySource): readonly CheckedListener[] {
   const { listeners } = gateway.spec;
   return listeners.map((listener) => {
@@ -48,7 +48,7 @@ function clashing({ port }: Listener): readonly Condition[] {
   ];
 }
 
-/** Who speaks TLS needs a certificate. */
+/** An HTTPS listener needs a certificate. */
 function certificateProblems({ metadata }: Gateway, { protocol, tls }: Listener, source: GatewaySource): readonly Condition[] {
   if (protocol !== 'HTTPS') return [];
   const problem = (reason: string, message: string): readonly Condition[] => [

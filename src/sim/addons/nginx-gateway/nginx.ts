@@ -1,4 +1,4 @@
-// The nginx of a Gateway: which rule takes a request, and what it makes of it (models the configuration that NGINX Gateway Fabric writes).
+// A Gateway's nginx: rule matching and request handling (models the configuration that NGINX Gateway Fabric writes).
 import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
 import { headerOf, keepsOpen } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
@@ -19,7 +19,7 @@ function decide(configuration: GatewayConfiguration, asking: Asking): Decision {
   const addresses = configuration.upstreams[upstream] ?? [];
   if (addresses.length === 0) return { status: 503, upstream };
   const { set = [], ...others } = rule.responseHeaders ?? {};
-  // These two are between the client and nginx, whatever the pod's server says of them.
+  // nginx sets these two headers itself, overriding the upstream's.
   const between = [
     { name: 'Server', value: 'nginx' },
     { name: 'Connection', value: keepsOpen(asked) ? 'keep-alive' : 'close' },
@@ -30,7 +30,7 @@ function decide(configuration: GatewayConfiguration, asking: Asking): Decision {
 const own = (status: OwnStatus): Decision => ({ status, upstream: '' });
 const hostOf = (asked: HttpAsked): string => headerOf(asked, 'host').replace(/:\d+$/, '').toLowerCase();
 
-/** The one of that very name, else the narrowest that covers it. */
+/** Returns the server with that exact host, or else the most specific wildcard match. */
 function serverFor({ servers }: GatewayConfiguration, port: number, host: string): VirtualServer | undefined {
   const here = servers.filter((server) => server.port === port);
   const wide = here.filter((server) => server.host.startsWith('*.') && covers(server.host, host));
@@ -84,7 +84,7 @@ function redirected({ scheme, hostname, port, path, statusCode = 302 }: Redirect
   };
 }
 
-/** The path that the pod sees, or the client is sent to. */
+/** Returns the path after a rewrite or redirect filter. */
 function changedPath({ type, replaceFullPath = '', replacePrefixMatch = '' }: PathChange, { path }: Rule, asked: string): string {
   const [place = '/', query] = asked.split('?');
   const end = query === undefined ? '' : `?${query}`;
@@ -94,7 +94,7 @@ function changedPath({ type, replaceFullPath = '', replacePrefixMatch = '' }: Pa
   return `${rest === '' ? replacePrefixMatch || '/' : `${prefix}/${rest}`}${end}`;
 }
 
-/** A request as the pod gets it: it learns from headers who has asked, and for what. */
+/** Builds the upstream request, with headers that describe the original client and request. */
 function passedOn(rule: Rule, { asked, client, port, secure }: Asking): HttpAsked {
   const before = headerOf(asked, 'x-forwarded-for');
   const known = [

@@ -1,5 +1,4 @@
-// The kinds of the Gateway API as far as their controller reads them. They are custom resources: what may be left out, their
-// definitions have filled in.
+// The parts of the Gateway API kinds that the controller reads. They are custom resources, so their CRDs have already applied defaults.
 import type { ApiObject } from '../../api/meta.ts';
 import type { LabelSelector } from '../../api/generated/types.ts';
 import type { HeaderChanges } from '../../wire/http.ts';
@@ -106,7 +105,7 @@ export interface HttpRoute extends ApiObject {
   readonly status?: { readonly parents?: readonly RouteParentStatus[] };
 }
 
-/** Lets objects of one namespace refer to those of its own. */
+/** Allows objects in other namespaces to refer to objects in the grant's namespace. */
 export interface ReferenceGrant extends ApiObject {
   readonly spec: {
     readonly from: readonly { readonly group: string; readonly kind: string; readonly namespace: string }[];

@@ -1,4 +1,4 @@
-// What a Gateway is made of in the cluster: an nginx of its own, and a Service in front of it (models internal/controller/provisioner).
+// The objects provisioned for a Gateway: its own nginx and a Service in front of it (models internal/controller/provisioner).
 import type { ContainerPort, Deployment, ObjectMeta, Service, ServiceAccount, ServicePort } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Gateway } from './objects.ts';
@@ -6,10 +6,10 @@ import type { Gateway } from './objects.ts';
 const INSTANCE = 'nginx-gateway';
 const METRICS: ContainerPort = { name: 'metrics', containerPort: 9113, protocol: 'TCP' };
 
-/** What the objects of a Gateway are called. */
+/** Returns the name of the objects provisioned for a Gateway. */
 export const nameOf = ({ metadata, spec }: Gateway): string => `${metadata.name}-${spec.gatewayClassName}`;
 
-/** How the controller knows what it has made for Gateways of its class. */
+/** Returns the label selector for the objects provisioned for Gateways of a class. */
 export const managedBy = (className: string): string => `app.kubernetes.io/managed-by=${INSTANCE}-${className}`;
 
 export interface GatewayResources {
@@ -18,7 +18,7 @@ export interface GatewayResources {
   readonly deployment: Deployment & ApiObject;
 }
 
-/** @param version that of the controller: its nginx has the same */
+/** @param version the controller's version, also used for its nginx */
 export function resourcesOf(gateway: Gateway, version: string): GatewayResources {
   const name = nameOf(gateway);
   const labels = {
@@ -85,7 +85,7 @@ export function resourcesOf(gateway: Gateway, version: string): GatewayResources
   };
 }
 
-/** The Service with the ports that it should have; undefined if it has them. */
+/** Returns the Service updated with the desired ports, or undefined if it already has them. */
 export function serviceWith(found: Service & ApiObject, { spec: wanted }: Service): (Service & ApiObject) | undefined {
   const [had, has] = [found.spec?.ports ?? [], wanted?.ports ?? []];
   if (had.map(({ port }) => port).join() === has.map(({ port }) => port).join()) return undefined;

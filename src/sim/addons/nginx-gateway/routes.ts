@@ -7,7 +7,7 @@ import type { BackendReference, Condition, Gateway, HttpRoute, Listener, ParentR
 import { isGranted } from './source.ts';
 import type { GatewaySource } from './source.ts';
 
-/** What came of one of a route's parentRefs. */
+/** The result of resolving one of a route's parentRefs. */
 export interface Attachment {
   readonly parentRef: ParentReference;
   readonly accepted: Condition;
@@ -15,7 +15,7 @@ export interface Attachment {
   readonly hosts: ReadonlyMap<string, readonly string[]>;
 }
 
-/** For the references of a route to this Gateway, in their order. */
+/** Resolves a route's parentRefs to this Gateway, in order. */
 export function attach(
   route: HttpRoute,
   gateway: Gateway,
@@ -69,7 +69,7 @@ function allows({ allowedRoutes }: Listener, { metadata }: HttpRoute, gateway: G
 /** Any host. */
 export const EVERY_HOST = '';
 
-/** What the names of a listener and of a route have in common: the narrower one of each pair. */
+/** Intersects a listener's hostname with a route's hostnames, keeping the more specific of each pair. */
 function hostsFor({ hostname = EVERY_HOST }: Listener, names: readonly string[]): readonly string[] {
   if (names.length === 0) return [hostname];
   return names.flatMap((name) => {
@@ -78,11 +78,11 @@ function hostsFor({ hostname = EVERY_HOST }: Listener, names: readonly string[])
   });
 }
 
-/** Whether `*.example.com` stands for the other name too. */
+/** Whether `wide` equals `narrow` or is a wildcard, such as `*.example.com`, that matches it. */
 export const covers = (wide: string, narrow: string): boolean =>
   wide === narrow || (wide.startsWith('*.') && narrow.endsWith(wide.slice(1)));
 
-/** What another listener at the same port is there for is left to it. */
+/** Drops the hosts that another listener on the same port names exactly. */
 function withoutOthers(hosts: readonly string[], { name, port }: Listener, all: readonly CheckedListener[]): readonly string[] {
   return hosts.filter(
     (host) =>
@@ -90,7 +90,7 @@ function withoutOthers(hosts: readonly string[], { name, port }: Listener, all: 
   );
 }
 
-/** `port` is that of the Service; undefined: it cannot be asked, and who is sent there gets 500. */
+/** `port` is the Service's port, or undefined if the backend is invalid, in which case requests to it get 500. */
 export interface ResolvedBackend {
   readonly reference: BackendReference;
   readonly namespace: string;
@@ -127,7 +127,7 @@ function problemOf(
   return undefined;
 }
 
-/** Whether all backends of a route exist; the last one that doesn't is told. */
+/** Returns the ResolvedRefs condition, which reports the last unresolved backend if there is one. */
 export function resolvedCondition(route: HttpRoute, source: GatewaySource): Condition {
   const problems = (route.spec.rules ?? []).flatMap(({ backendRefs = [] }, rule) =>
     backendRefs.map((reference, index) => resolveBackend(reference, `spec.rules[${rule}].backendRefs[${index}]`, route, source).problem),

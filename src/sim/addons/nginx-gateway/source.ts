@@ -1,10 +1,10 @@
-// What the controller's caches hold, as its pure parts ask for it.
+// The view of the controller's caches that its pure functions use.
 import type { EndpointSlice, Service } from '../../api/generated/types.ts';
 import type { Labels } from '../../api/selectors.ts';
 import type { Gateway, HttpRoute, ReferenceGrant } from './objects.ts';
 
 export interface GatewaySource {
-  /** Those that are this controller's to serve. */
+  /** The Gateways that this controller is responsible for. */
   readonly gateways: readonly Gateway[];
   readonly routes: readonly HttpRoute[];
   readonly grants: readonly ReferenceGrant[];
@@ -20,7 +20,7 @@ interface Referent {
   readonly name: string;
 }
 
-/** Whether an object of another namespace may be referred to: a ReferenceGrant beside it says so. */
+/** Whether a ReferenceGrant in the target's namespace allows a cross-namespace reference. */
 export function isGranted(
   grants: readonly ReferenceGrant[],
   from: Omit<Referent, 'name'> & { readonly group: string },

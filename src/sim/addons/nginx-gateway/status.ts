@@ -1,4 +1,4 @@
-// What the controller writes into GatewayClasses, Gateways and routes; undefined where it stands there already.
+// Builds the statuses of GatewayClasses, Gateways and routes. Each function returns undefined if the status is already up to date.
 import { formatTime } from '../../../base/time.ts';
 import type { Service } from '../../api/generated/types.ts';
 import type { AttachedRoute } from './configuration.ts';
@@ -10,12 +10,12 @@ import type { Condition, Gateway, GatewayClass, HttpRoute, RouteParentStatus, St
 import { resolvedCondition } from './routes.ts';
 import type { GatewaySource } from './source.ts';
 
-/** All conditions get the time of the write, as the real controller gives it to them. */
+/** Like the real controller, stamps all conditions with the time of the write. */
 function conditionsOf(conditions: readonly Condition[], generation: number | undefined, unixUs: number): readonly StoredCondition[] {
   return conditions.map((condition) => ({ ...condition, observedGeneration: generation ?? 0, lastTransitionTime: formatTime(unixUs) }));
 }
 
-/** Whether two statuses say the same, whenever they said it. */
+/** Whether two statuses are equal, ignoring transition times. */
 function saysSame(a: unknown, b: unknown): boolean {
   const timeless = (status: unknown): string => JSON.stringify(status, (key, value) => (key === 'lastTransitionTime' ? undefined : value));
   return timeless(a) === timeless(b);
@@ -60,7 +60,7 @@ function addressesOf(service: Service | undefined): readonly { readonly type: st
   );
 }
 
-/** @param attached what became of the route at each Gateway of this controller; other controllers' words stay */
+/** @param attached the route's result at each Gateway of this controller. Other controllers' entries are kept. */
 export function withRouteStatus(
   route: HttpRoute,
   attached: readonly AttachedRoute[],

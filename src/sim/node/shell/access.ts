@@ -1,18 +1,18 @@
-// Whose a file is, and who may do what with it. Root may do everything.
+// File ownership and permissions. Root bypasses permission checks.
 import type { Access, UserView } from '../../wire/files.ts';
 
 export const ROOT_USER: UserView = { uid: 0, gid: 0, supplementalGroups: [0] };
 
 export const ROOT_FILE: Access = { uid: 0, gid: 0, mode: 0o644 };
-/** As the programs of an image are. */
+/** Default permissions of an image's executables. */
 export const ROOT_PROGRAM: Access = { uid: 0, gid: 0, mode: 0o755 };
 export const ROOT_FOLDER: Access = { uid: 0, gid: 0, mode: 0o755 };
-/** As /tmp: everybody may write, and take away only what is his own. */
+/** World-writable with the sticky bit, like /tmp: users can delete only their own files. */
 export const OPEN_FOLDER: Access = { uid: 0, gid: 0, mode: 0o1777 };
-/** What is made in such a folder gets its group. */
+/** Files created in a setgid directory inherit its group. */
 const SETGID = 0o2000;
 
-/** What somebody makes in a folder, with the usual umask of 022. */
+/** Returns the owner and mode of a new file or directory, with umask 022. */
 export function newAccess({ uid, gid }: UserView, folder: Access, is: 'file' | 'folder'): Access | undefined {
   const isShared = (folder.mode & SETGID) !== 0;
   const usual = is === 'file' ? ROOT_FILE : ROOT_FOLDER;
@@ -27,7 +27,7 @@ export function allows({ uid, gid, mode }: Access, user: UserView, what: keyof t
   return (bits & BITS[what]) !== 0;
 }
 
-/** `rwxr-sr-x` */
+/** Formats a mode as `rwxr-sr-x`. */
 export function modeText(mode: number): string {
   const special = [0o4000, 0o2000, 0o1000].map((bit) => (mode & bit) !== 0);
   return [6, 3, 0]
@@ -40,7 +40,7 @@ export function modeText(mode: number): string {
     .join('');
 }
 
-/** `755`, `u+x`, `go-rwx`: the mode that a file has after chmod; undefined if that cannot be read. */
+/** Applies a chmod argument such as `755`, `u+x` or `go-rwx`. Returns undefined if it is invalid. */
 export function changedMode(mode: number, wanted: string): number | undefined {
   if (/^[0-7]{1,4}$/.test(wanted)) return Number.parseInt(wanted, 8);
   let next = mode;

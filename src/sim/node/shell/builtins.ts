@@ -9,24 +9,24 @@ import type { Variables } from '../../../shell/variables.ts';
 export interface BuiltinShell extends ToolProcess {
   readonly variables: Variables;
   folder: string;
-  /** The next line that can be read; undefined at the end. */
+  /** Reads the next line of stdin. Returns undefined at EOF. */
   nextLine(): string | undefined;
   pass(us: number): void;
-  /** Somebody types into it: it does not tell of lines. */
+  /** Whether the shell is interactive, in which case errors have no line numbers. */
   readonly isTyped: boolean;
   stopMain(): void;
   endItself(signal: number): void;
   variable(name: string): string | undefined;
 }
 
-/** Of which a shell says that they are its own. */
+/** Names that the shell reports as builtins. */
 export const BUILTINS = new Set(
   '. : [ [[ alias bg break cd chdir command continue echo eval exec exit export false fg getopts hash help history jobs kill let local printf pwd read readonly return set shift source test times trap true type ulimit umask unalias unset wait'.split(
     ' ',
   ),
 );
 
-/** Its exit code, or undefined if it is no such command. */
+/** Runs a builtin and returns its exit code, or undefined if the name is not a builtin. */
 export function runBuiltin(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
   const { variables } = shell;
   if (name === 'export' && args.every((word) => word === '-p')) shell.emit(exported(shell));
@@ -70,12 +70,12 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
   }
 }
 
-/** Signals that end a program which listens to them; SIGKILL does not reach the first process from inside. */
+/** Signals that stop a program that handles them. SIGKILL cannot reach PID 1 from inside its container. */
 const ENDING = /^(?:SIG)?(?:TERM|INT|QUIT|2|3|15)$/i;
 
 const SIGNALS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15 };
 
-/** Only the container's own process can be ended; on a machine that is crictl's and systemctl's business. */
+/** Only the container's main process can be killed. On a node, use crictl or systemctl instead. */
 function kill(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
   const { node, processes } = shell.machine;
   if (node) return undefined;
@@ -90,10 +90,10 @@ function kill(name: string, args: readonly string[], shell: BuiltinShell): numbe
     shell.endItself(SIGNALS[signal.replace('SIG', '')] ?? Number(signal));
     return 0;
   }
-  // What is in the background is not ended, but it was there.
+  // Killing a background job reports success, although the job keeps running.
   if (targets.includes(shell.variable('!') ?? '')) return 0;
   const missing = name === 'kill' ? targets.find((pid) => pid !== '1' && !processes.some((each) => String(each.pid) === pid)) : undefined;
-  // What a container's own script has started is not listed for itself.
+  // The main script cannot see its own children in the process list, so skip the check for it.
   if (missing !== undefined && processes.length > 0 && (shell.isTyped || shell.variable('$') !== '1')) {
     shell.emit(`sh: can't kill pid ${missing}: No such process\n`, 'err');
     return 1;
@@ -116,7 +116,7 @@ function changeFolder(name: string, shell: BuiltinShell): number {
   return 0;
 }
 
-/** What is handed down, as lines that set it again; where there is a bash, it is the one that is asked. */
+/** Lists exported variables as commands that would set them, in bash's format if the image has bash. */
 function exported(shell: BuiltinShell): string {
   const isBash = shell.hasProgram('bash');
   const lineOf = ([name, value]: readonly [string, string]): string =>
@@ -145,7 +145,7 @@ function sleep(args: readonly string[], shell: BuiltinShell): number {
   return 0;
 }
 
-/** `/data/*.log` as the paths that match, or as it is if none does. */
+/** Expands a glob such as `/data/*.log`. A pattern with no matches is returned unchanged. */
 export function matchingPaths(pattern: string, { files, folder, nowUs }: ToolProcess): readonly string[] {
   const start = pattern.slice(0, pattern.lastIndexOf('/') + 1);
   const glob = globOf(pattern.slice(start.length));

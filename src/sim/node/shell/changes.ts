@@ -1,11 +1,11 @@
-// The small programs that make, copy, move and remove files, and what they say when they cannot.
+// Tools that create, copy, move and remove files, and their error messages.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { complain, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { readAll } from './text.ts';
 import type { Tool, ToolProcess } from './process.ts';
 
-/** What a program says of a path that cannot be changed. */
+/** Each tool's error text for a path that cannot be changed. */
 const REFUSALS: Readonly<Record<string, (path: string) => string>> = {
   mkdir: (path) => `can't create directory '${path}'`,
   rm: (path) => `can't remove '${path}'`,
@@ -15,12 +15,12 @@ const REFUSALS: Readonly<Record<string, (path: string) => string>> = {
   sed: (path) => `can't create temp file '${path}XXXXXX'`,
 };
 
-/** `what` went wrong with a path; always 1. */
+/** Prints the error `what` for a path and returns exit code 1. */
 function refuse(process: ToolProcess, name: string, path: string, what: string): number {
   return complain(process, `${name}: ${REFUSALS[name]?.(path) ?? path}: ${what}`) ?? 1;
 }
 
-/** Does something with each path, unless it must not be changed, or the folder is missing into which it would go. */
+/** Applies an action to each path, unless the path is not writable or its parent directory is missing. */
 export function change(
   process: ToolProcess,
   name: string,
@@ -40,7 +40,7 @@ export function change(
   return code;
 }
 
-/** With `-p` the folders above it are made too, and it may be there already. */
+/** With `-p`, creates parent directories and accepts an existing one. */
 const mkdir: Tool = (args, process, name) => {
   const { files, folder, nowUs } = process;
   const options = readArgs(args, 'm', ['mode']);
@@ -104,7 +104,7 @@ const tee: Tool = (args, process, name) => {
   return change(process, name, pathsOf(args), (path) => process.files.write(path, text, process.nowUs, args.includes('-a')));
 };
 
-/** What is moved stays whose it was; a new copy gets the mode of its source, as far as the usual umask lets it. */
+/** mv keeps the owner. A new copy gets its source's mode, masked by the default umask. */
 function copyOne({ files, nowUs }: ToolProcess, name: 'cp' | 'mv', from: string, to: string): void {
   const isNewFile = !files.isKnown(to, nowUs) && !files.isFolder(from, nowUs);
   if (files.isFolder(from, nowUs)) files.makeFolder(to, nowUs);
@@ -116,7 +116,7 @@ function copyOne({ files, nowUs }: ToolProcess, name: 'cp' | 'mv', from: string,
 
 const MISSING_SOURCE = { cp: "can't stat", mv: "can't rename" };
 
-/** `cp -r FROM… TO`: into a folder that is there, else under the new name. */
+/** `cp -r FROM… TO`: copies into TO if it is an existing directory, otherwise to that name. */
 function copy(process: ToolProcess, name: 'cp' | 'mv', args: readonly string[]): number {
   const { files, nowUs, folder } = process;
   const paths = pathsOf(args);
@@ -148,7 +148,7 @@ function copy(process: ToolProcess, name: 'cp' | 'mv', args: readonly string[]):
   return code;
 }
 
-/** A new file, or with `-d` a folder, of which it tells the name. */
+/** Creates a temporary file, or a directory with `-d`, and prints its name. */
 const mktemp: Tool = (args, process) => {
   const { files, nowUs } = process;
   const letters = (Math.imul(nowUs % 2 ** 31, 1_103_515_245) >>> 0).toString(36).padStart(6, 'x').slice(-6);

@@ -26,18 +26,18 @@ const NOT_FOUND = 127;
 const NOT_EXECUTABLE = 126;
 const FORMAT_ERROR = 255;
 const EXIT_CODE_SIGTERM = 143;
-/** What a shell says of a command that Control-C ended. */
+/** Exit code of a command interrupted by Control-C. */
 export const EXIT_CODE_SIGINT = 130;
-/** What a shell ends with that cannot read its script. */
+/** Exit code for a shell syntax error. */
 const MISTAKE = 2;
-/** Among the variables, where no name has a space. */
+/** The EXIT trap is stored as a variable. The space keeps it from colliding with a real name. */
 const EXIT_TRAP = 'trap EXIT';
-/** A variable grows beyond that only in a script that fills the memory with it. */
+/** Only a script that is trying to exhaust memory grows a variable beyond this. */
 const LONGEST_VALUE = 1024 * 1024;
-/** What lies there came with the image. */
+/** Paths in these directories belong to the image. */
 const OF_IMAGE = /^\/(?:usr\/(?:local\/)?)?s?bin\//;
 
-/** As a trace shows a word. */
+/** Quotes a word for `set -x` output. */
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`);
 
 export abstract class CommandingProcess extends StreamedProcess implements ProgramProcess, BuiltinShell, ShellScope {
@@ -45,19 +45,19 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   exitCode: number | undefined;
   leaving: 'break' | 'continue' | 'return' | undefined;
   functions: ReadonlyMap<string, ShellNode> = new Map();
-  /** How many functions are under way. */
+  /** Depth of nested function calls. */
   private calling = 0;
   protected lastCode = 0;
   private failed = false;
   /** When the last command in the background ends. */
   protected busyUntilUs = 0;
   variables: Variables;
-  /** The rest of the way to the point where it goes on. */
+  /** The remaining path through the script to the resume checkpoint. */
   protected ahead: readonly number[] | undefined;
   protected line: string | undefined;
-  /** What it does when it gets SIGTERM. */
+  /** The SIGTERM trap. */
   protected trap: string | undefined;
-  /** Of the script that ran last. */
+  /** Variables of the most recently run script. */
   protected inner: Variables | undefined;
   protected readonly doing: (readonly string[])[] = [];
 
@@ -69,7 +69,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
 
   abstract run(node: ShellNode): number;
 
-  /** Variables that are set before a command are for that command alone. */
+  /** Runs a simple command. Assignments before the command apply only to it. */
   protected simple(words: readonly string[], noErrors: boolean): number {
     const [, array, isMore] = /^(\w+)(\+?)=\($/.exec(words[0] ?? '') ?? [];
     if (array !== undefined) {
@@ -87,19 +87,19 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
       this.trace(given.map(({ name, value }) => `${name}=${quoted(value)}`));
       return 0;
     }
-    // Between [[ and ]] every word stays one.
+    // There is no word splitting between [[ and ]].
     const expanded = words.slice(first).flatMap((word) => (words[first] === '[[' ? [expandText(word, this)] : this.expand(word)));
     if (this.hasFailed()) return MISTAKE;
     this.trace(expanded.map(quoted));
     return expanded.length === 0 ? this.lastCode : this.variables.with(given, () => this.command(expanded, noErrors));
   }
 
-  /** What `set -x` shows. */
+  /** Prints the `set -x` trace. */
   private trace(words: readonly string[]): void {
     if (this.variables.get('-x') !== undefined) this.emit(`+ ${words.join(' ')}\n`, 'err');
   }
 
-  /** Something is wrong with a script: its shell ends, unless somebody types into it. */
+  /** Reports a script error. The shell exits unless it is interactive. */
   fail(message: string): number {
     this.emit(`sh: ${message}\n`, 'err');
     this.failed = true;
@@ -107,14 +107,14 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return MISTAKE;
   }
 
-  /** Whether a word could not be expanded; asked once. */
+  /** Returns and clears the flag for a failed word expansion. */
   private hasFailed(): boolean {
     const { failed } = this;
     this.failed = false;
     return failed;
   }
 
-  /** A star without quotes stands for the paths that it matches. */
+  /** Expands a word, including unquoted `*` globs. */
   expand(word: string): readonly string[] {
     const words = expandWord(word, this);
     return word.includes('*') && !/['"\\]/.test(word)
@@ -170,7 +170,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     const outer = this.muted;
     this.muted = noErrors || outer;
     const body = this.functions.get(name);
-    // Who runs a command is told what is missing; a program with its whole path may have come in a volume.
+    // An interactive user gets an error for a missing program. A program given by path may come from a volume.
     const code = body
       ? this.call(body, args)
       : (this.refused(program) ?? this.scriptAt(program, args) ?? this.program(program, name, args));
@@ -204,19 +204,19 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     );
   }
 
-  /** A program that somebody has written, or brought in a volume: a script for a shell, as far as it can be read. */
+  /** Runs a user-written or volume-mounted file as a shell script, if its content is known. */
   private scriptAt(program: string, args: readonly string[]): number | undefined {
     if (!program.includes('/') || OF_IMAGE.test(program)) return undefined;
     const path = absolute(program, this.folder);
     const text = this.files.isKnown(path, this.nowUs) ? this.files.contentOf(path, this.nowUs) : undefined;
     if (text === undefined || !/^(?!#!)|^#!.*\b(?:sh|bash|ash|dash)\b/.test(text)) return undefined;
-    // Only a shell takes what does not say so for a script.
+    // Only a shell runs a file without a shebang as a script.
     if (text.startsWith('#!') || this.variables.isShell) return this.script(text, program, args);
     this.emit(`exec ${program}: exec format error\n`, 'err');
     return FORMAT_ERROR;
   }
 
-  /** Why a path cannot be run, as its exit code. */
+  /** Returns the exit code if a path cannot be executed. */
   private refused(program: string): number | undefined {
     if (!program.includes('/') || OF_IMAGE.test(program)) return undefined;
     const path = absolute(program, this.folder);
@@ -227,14 +227,14 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return isThere ? NOT_EXECUTABLE : NOT_FOUND;
   }
 
-  /** Runs a text in a shell of its own. */
+  /** Runs a script in a new shell. */
   protected script(text: string, name: string, args: readonly string[], options = ''): number {
     const outer = this.variables;
     this.variables = outer.handedOn(this.folder);
     this.variables.set('0', name);
     this.variables.arguments = args;
     this.variables.setOptions(options);
-    // Whoever goes on from a point does so in the text of that time.
+    // When resuming from a checkpoint, use the script text saved in it.
     const line = this.line;
     this.line = this.ahead ? (this.host.from?.line ?? text) : text;
     const code = this.run(parseShell(this.line));
@@ -242,13 +242,13 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     this.line = line;
     this.inner = this.variables;
     this.variables = outer;
-    // What it leaves with `exit` is itself.
+    // `exit` ends only the inner shell.
     const exitCode = this.exitCode ?? code;
     this.exitCode = undefined;
     return exitCode;
   }
 
-  /** What a script wants to be done at its end, however that comes. */
+  /** Runs the script's EXIT trap, however the script ended. */
   private leave(): void {
     const { exitCode } = this;
     const last = this.variables.get(EXIT_TRAP);
@@ -269,7 +269,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return this.lastCode;
   }
 
-  /** What a shell does itself, and what ends, waits or starts other programs. */
+  /** Runs builtins, including those that exit, wait or start other programs. */
   private builtin(name: string, args: readonly string[]): number | undefined {
     switch (name) {
       case 'sh':
@@ -335,7 +335,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     }
   }
 
-  /** `command -v NAME` and, in sentences, `type NAME`. */
+  /** Implements `command -v NAME`, and `type NAME` if `isSentence` is set. */
   private whatIs(names: readonly string[], isSentence = false): number {
     let code = 0;
     for (const name of names) {
@@ -353,7 +353,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return this.interactive;
   }
 
-  /** A signal that it sends to itself. */
+  /** Exits as if killed by a signal that the shell sent to itself. */
   endItself(signal: number): void {
     this.exitCode = 128 + signal;
   }
@@ -377,7 +377,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return code;
   }
 
-  /** `sh FILE` and `. FILE`; undefined, and said, if it is not there. */
+  /** Implements `sh FILE` and `. FILE`. Prints an error and returns undefined if the file is missing. */
   private readScript(file: string, run: (text: string) => number, who = ''): number | undefined {
     const path = absolute(file, this.folder);
     const isThere = this.files.exists(path, this.nowUs);
@@ -386,7 +386,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return undefined;
   }
 
-  /** A shell that is told what to do by what it reads, line by line. */
+  /** Reads and runs commands from stdin, line by line. */
   private readCommands(): number {
     const outer = this.interactive;
     this.interactive = true;
@@ -408,20 +408,20 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return exitCode;
   }
 
-  /** The first shell of a session says that it ends. */
+  /** Runs a login shell, which prints "logout" on exit. */
   private login(): number {
     const code = this.readCommands();
     if (!this.waiting && !this.forever && !this.told) this.emit('logout\n', 'err');
     return code;
   }
 
-  /** Whoever has logged in to a machine is root already. Without a command there is one more shell. */
+  /** A user logged in to a node is already root, so this only runs the command, or a new shell if there is none. */
   private asRoot(args: readonly string[]): number {
     const at = args.findIndex((word) => !word.startsWith('-'));
     return at < 0 ? this.shell([]) : this.command(args.slice(at));
   }
 
-  /** What is typed, with all lines that belong to it. The folder stands in the prompt. */
+  /** Prompts with the working directory and reads a command, including continuation lines. */
   private nextCommand(): string | undefined {
     const folder = this.folder.replace(/^\/root(?=\/|$)/, '~');
     if (this.host.prompt !== undefined) this.emit(this.host.prompt.replace('/', folder));
@@ -450,7 +450,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return EXIT_CODE_SIGTERM;
   }
 
-  /** Of signals only SIGTERM comes. */
+  /** SIGTERM is the only signal that is delivered. */
   private setTrap(args: readonly string[]): void {
     if (args.some((word) => /^(?:EXIT|0)$/.test(word))) this.variables.set(EXIT_TRAP, args[0] === '-' ? '' : (args[0] ?? ''));
     if (args.some((word) => /^(?:SIG)?TERM$|^15$/.test(word))) this.trap = args[0] === '-' ? undefined : args[0];
@@ -472,7 +472,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return code;
   }
 
-  /** `env A=1 COMMAND`; with `-i` it finds nothing else. */
+  /** `env A=1 COMMAND`. With `-i`, the command inherits no other variables. */
   private withEnvironment(args: readonly string[]): number {
     const { isBare, given, command } = environmentIn(args);
     const outer = this.variables;
@@ -482,7 +482,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     return code;
   }
 
-  /** Runs commands with what it reads. */
+  /** Runs commands with arguments read from stdin. */
   private xargs(args: readonly string[]): number {
     const lines: string[] = [];
     for (let line = this.nextLine(); line !== undefined; line = this.nextLine()) lines.push(line.replace(/\n$/, ''));

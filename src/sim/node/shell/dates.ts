@@ -1,4 +1,4 @@
-// `date`, which tells the time of the container, or another one that it is given.
+// `date`: prints the container's time or a given one.
 import { formatDate, formatTime, parseTime } from '../../../base/time.ts';
 import type { ToolProcess } from './process.ts';
 
@@ -6,7 +6,7 @@ const S = 1_000_000;
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
 const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
-/** `@86400`, `2026-01-05`, `2026-01-05 09:30`; undefined if it is no time. */
+/** Parses `@86400`, `2026-01-05` or `2026-01-05 09:30`. Returns undefined for an invalid time. */
 function timeOf(text: string): number | undefined {
   const [, seconds] = /^@(\d+)$/.exec(text) ?? [];
   if (seconds !== undefined) return Number(seconds) * S;
@@ -14,7 +14,7 @@ function timeOf(text: string): number | undefined {
   return day === undefined ? undefined : parseTime(`${day}T${clock}${second}Z`);
 }
 
-/** `+%H:%M:%S`: the signs that people use; others stay as they are. */
+/** Formats a time, as in `+%H:%M:%S`. Only common specifiers are supported, and others are left unchanged. */
 function formatted(unixUs: number, format: string): string {
   const [, Y = '', m = '', d = '', H = '', M = '', second = ''] = /^(\d+)-(\d+)-(\d+)T(\d+):(\d+):(\d+)/.exec(formatTime(unixUs)) ?? [];
   const long = formatDate(unixUs);

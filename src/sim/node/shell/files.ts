@@ -1,5 +1,5 @@
-// Files as the processes of a container find them: those of its own layer and of the volumes that are mounted in it. Only what
-// somebody made, changed or took away is known. What an image brought is taken to be there, with nothing to be read from it.
+// The filesystem seen by a container's processes: its writable layer and its mounted volumes. Only files that were created, changed or
+// deleted are tracked. The image's own files are assumed to exist, with unknown content.
 
 import { formatTime } from '../../../base/time.ts';
 import type { Access, FileEvent, Mount, UserView } from '../../wire/files.ts';
@@ -7,12 +7,12 @@ import { NO_FILES, inOrder, sizeOf } from '../../wire/files.ts';
 import { OPEN_FOLDER, ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, ROOT_USER, allows, newAccess } from './access.ts';
 export const NO_VOLUMES: readonly string[] = [];
 
-/** A file that a mount brings along. */
+/** Returns a file that a mount contains from the start. */
 export function fileFromStart(path: string, content: string | undefined): FileEvent {
   return { volume: '', path, unixUs: 0, is: 'file', content, adds: false, by: '' };
 }
 
-/** The volume of the machine's own files, of which hostPath shows a part. */
+/** The volume key of the node's own filesystem, part of which hostPath exposes. */
 export const HOST = '/';
 
 /** How a process sees files. */
@@ -20,42 +20,42 @@ export interface FileView {
   readonly mounts: readonly Mount[];
   readonly volumes: { get(volume: string): readonly FileEvent[] | undefined };
   readonly by: string;
-  /** The times that it names count from then on, in microseconds since 1970. */
+  /** The Unix time in microseconds to which the process's times are relative. */
   readonly startedUnixUs: number;
-  /** Where the container's processes begin: made for them, unless the image has it. */
+  /** The container's working directory. It is created if the image lacks it. */
   readonly folder?: string;
-  /** Whose files it makes; absent: root's. */
+  /** Owner of new files. Defaults to root. */
   readonly user?: UserView;
-  /** What it did later than that is worked out anew. */
+  /** The process's own events after this time are recomputed. */
   readonly sinceUs: number;
   readonly nowUs: number;
 }
 
-/** So much is worked out ahead of what a process does to files. */
+/** Maximum number of file events simulated ahead for one process. */
 const EVENTS_MAX = 400;
-/** Of an image, and of a machine, these are folders. */
+/** Paths that are known to be directories in an image or on a node. */
 const FOLDERS =
   /^(?:(?:bin|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)?|usr\/(?:bin|lib|local|sbin|share)|usr\/share\/nginx(?:\/html)?|usr\/local\/(?:bin|lib|apache2(?:\/htdocs)?)|var\/(?:cache|lib|log|run|spool|tmp|www(?:\/html)?)|etc\/nginx(?:\/conf\.d)?)$/;
-/** Nobody changes these, and `tail -f /dev/null` waits for nothing. */
+/** Kernel filesystems never change, so `tail -f /dev/null` has no writes to wait for. */
 const OF_KERNEL = /^(?:dev|proc|sys)(?:\/|$)/;
 const EMPTY_IN_IMAGE = /^(?:tmp|run|var\/run|root|home|mnt|media|srv|data)\//;
 const SYSTEM_FILES = {
   busybox: /^(?:bin|dev|lib\w*|proc|sys|usr\/s?bin)\//,
   public: /^(?:bin|boot|dev|etc|lib\w*|opt|proc|sbin|sys|usr|var)\//,
 };
-/** What other images have at their top. */
+/** Top-level directories that other images have but busybox lacks. */
 const NOT_IN_BUSYBOX = /^(?:media|mnt|opt|sbin|srv)$/;
 const FULL_ON_MACHINE = /^(?:bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|var)\//;
-/** A file system of its own in each container. */
+/** A separate filesystem in each container. */
 const SHARED_MEMORY = '/dev/shm/';
-/** Everybody may write there. */
+/** World-writable directories. */
 const OPEN_TO_ALL = /^(?:var\/)?tmp$/;
 const ROOT = ['bin', 'dev', 'etc', 'home', 'proc', 'root', 'sys', 'tmp', 'usr', 'var'];
 
-/** The folder that the kubelet publishes, and the link to it. */
+/** The kubelet's timestamped data directory and the `..data` symlink to it. */
 const PUBLISHED = /^\.\.(?:data|\d{4}_[\d_.]+)(?:\/|$)/;
 
-/** `/a/../b/` as `/b`, from a folder. */
+/** Resolves a path against a directory and normalizes it: `/a/../b/` becomes `/b`. */
 export function absolute(path: string, from: string): string {
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${from}/${path}`).split('/')) {
@@ -69,7 +69,7 @@ function isWithin(path: string, folder: string): boolean {
   return folder === '' || folder === '/' || path === folder || path.startsWith(`${folder}/`);
 }
 
-/** Of events in their order, the index of the last that has happened by then; -1 if none has. */
+/** Returns the index of the last of the sorted events at or before the given time, or -1 if there is none. */
 function lastUntil(events: readonly FileEvent[], untilUnixUs: number): number {
   let [from, to] = [0, events.length];
   while (from < to) {
@@ -80,7 +80,7 @@ function lastUntil(events: readonly FileEvent[], untilUnixUs: number): number {
   return from - 1;
 }
 
-/** Where a path leads. */
+/** A path resolved to its mount. */
 interface Place {
   readonly mount: Mount;
   readonly inside: string;
@@ -89,16 +89,16 @@ interface Place {
 const isLayer = ({ containerPath }: Mount): boolean => containerPath === '/';
 
 export class Files {
-  /** By the process that asks. */
+  /** File events made by this process. */
   readonly made: FileEvent[] = [];
   private readonly view: FileView;
-  /** The folders that a container has whatever its image is. */
+  /** Directories that exist in the container regardless of its image. */
   private readonly madeFolders: readonly string[];
   private ahead = 0;
-  /** What is done until then has been done before, and is known. */
+  /** Events up to this time were computed in an earlier run and are already recorded. */
   settledUs = -1;
   private readonly looked = new Set<string>();
-  /** The last file that was read, up to one of its events: whoever follows a long log reads it again and again. */
+  /** Caches the last file read, up to one of its events, because following a long log rereads it many times. */
   private read: { readonly history: readonly FileEvent[]; readonly last: number; readonly text: string } | undefined;
   /** By volume and path, each in the order of time. */
   private readonly histories = new Map<string, Map<string, FileEvent[]>>();
@@ -108,17 +108,17 @@ export class Files {
     this.madeFolders = [...view.mounts.map(({ containerPath }) => containerPath), absolute(view.folder ?? '', '/')];
   }
 
-  /** Volumes in which it has looked for something. */
+  /** Volumes that this process has read. */
   get reads(): readonly string[] {
     return this.looked.size === 0 ? NO_VOLUMES : [...this.looked];
   }
 
-  /** Another process beside this one gets as far. */
+  /** Resets the look-ahead budget, so that a concurrent process can be simulated equally far. */
   renew(): void {
     this.ahead = 0;
   }
 
-  /** Nobody follows it further. */
+  /** Whether the look-ahead budget is used up. */
   get isFull(): boolean {
     return this.ahead >= EVENTS_MAX;
   }
@@ -157,13 +157,13 @@ export class Files {
     return history[lastUntil(history, this.view.startedUnixUs + atUs)];
   }
 
-  /** What nobody made is there if the image or the machine may have brought it. */
+  /** An untracked path exists if the image or the node may contain it. */
   exists(path: string, atUs: number): boolean {
     const latest = this.latest(this.placeOf(path), atUs);
     return latest ? latest.is !== undefined : this.mayHold(path, atUs) || this.isFolder(path, atUs);
   }
 
-  /** Whether there may be something of which nobody knows: the nearest folder that somebody made tells. */
+  /** Whether an untracked file may exist at this path. The nearest tracked parent directory decides. */
   private mayHold(path: string, atUs: number): boolean {
     const { mount, inside } = this.placeOf(path);
     for (let end = path.lastIndexOf('/'); end > 0 && end >= mount.containerPath.length; end = path.lastIndexOf('/', end - 1)) {
@@ -188,12 +188,12 @@ export class Files {
     );
   }
 
-  /** Whether somebody made it, or may have done so: it is not the image's. */
+  /** Whether the path was, or may have been, created or mounted rather than shipped in the image. */
   isBrought(path: string, atUs: number): boolean {
     return this.isKnown(path, atUs) || (this.isMounted(path) && this.mayHold(path, atUs));
   }
 
-  /** Whether somebody made it: then it is known what it is. */
+  /** Whether the path is tracked, so that its type is known. */
   isKnown(path: string, atUs: number): boolean {
     return this.latest(this.placeOf(path), atUs)?.is !== undefined;
   }
@@ -203,28 +203,28 @@ export class Files {
     return !isLayer(this.placeOf(path).mount);
   }
 
-  /** Whether what lies at one path can be renamed to the other. */
+  /** Whether both paths are on the same mount, so that a rename is possible. */
   isTogether(path: string, other: string): boolean {
     return this.placeOf(path).mount === this.placeOf(other).mount;
   }
 
-  /** Of what somebody made or brought, its mode says so. */
+  /** Checks the execute bits of a created or mounted file. */
   isExecutable(path: string, atUs: number): boolean {
     const access = this.accessOf(path, atUs);
     return this.user.uid === 0 ? (access.mode & 0o111) !== 0 : allows(access, this.user, 'execute');
   }
 
-  /** The volumes that it has. */
+  /** The mounted volumes. */
   get mounted(): readonly Mount[] {
     return this.view.mounts.filter((mount) => !isLayer(mount));
   }
 
-  /** Bytes in files that somebody made below a path, itself included. */
+  /** Returns the total size of the tracked files at and below a path. */
   usedAt(path: string, atUs: number): number {
     return [path, ...this.below(path, atUs)].reduce((sum, each) => sum + this.statOf(each, atUs).sizeBytes, 0);
   }
 
-  /** Whose a path is, and who may do what with it. */
+  /** Returns a path's owner and mode. */
   accessOf(path: string, atUs: number): Access {
     const place = this.placeOf(path);
     const { mount, inside } = place;
@@ -232,9 +232,9 @@ export class Files {
     if (latest?.is !== undefined && latest.access) return latest.access;
     const { top, accesses } = mount;
     const isFolder = this.isFolder(path, atUs);
-    // A part that the kubelet had to make is as open as the whole.
+    // A subPath directory created by the kubelet has the same mode as the volume's root.
     if (top && isFolder && path === mount.containerPath) return top;
-    // What nobody has written may be a program.
+    // An untracked file may be an executable.
     if (!isFolder) return accesses?.[inside] ?? accesses?.[''] ?? (latest ? ROOT_FILE : ROOT_PROGRAM);
     return OPEN_TO_ALL.test(inside) && (isLayer(mount) || mount.volume === HOST) ? OPEN_FOLDER : ROOT_FOLDER;
   }
@@ -243,7 +243,7 @@ export class Files {
     return this.view.user ?? ROOT_USER;
   }
 
-  /** Why a path cannot be written, made or (`removes`) taken away; undefined if it can. */
+  /** Returns why a path cannot be written, created or (with `removes`) deleted, or undefined if it can. */
   refusal(path: string, atUs: number, removes = false): string | undefined {
     if (this.isReadOnly(path)) return 'Read-only file system';
     if (this.user.uid === 0) return undefined;
@@ -259,7 +259,7 @@ export class Files {
   /** chmod and chown. */
   change(path: string, access: Partial<Access>, atUs: number): void {
     const isFolder = this.isFolder(path, atUs);
-    // Of an image's own files nobody knows what is in them.
+    // The content of the image's own files is unknown.
     if (!isFolder && !this.isKnown(path, atUs)) return;
     const isUnknown = isFolder ? this.mayHold(`${path}/file`, atUs) : this.contentOf(path, atUs) === undefined;
     this.put(path, atUs, {
@@ -271,19 +271,19 @@ export class Files {
     });
   }
 
-  /** Whether a volume begins here. */
+  /** Whether the path is a volume's mount point. */
   isTop(path: string): boolean {
     const { mount } = this.placeOf(path);
     return !isLayer(mount) && mount.containerPath === path;
   }
 
-  /** How much more fits where a path lies; Infinity where nobody has set a limit. */
+  /** Returns the space available for a file at this path, or Infinity if there is no limit. */
   roomAt(path: string, atUs: number): number {
     const { containerPath, memory } = this.placeOf(path).mount;
     return memory ? Math.max(0, memory.limitBytes - this.usedAt(containerPath, atUs) + this.statOf(path, atUs).sizeBytes) : Infinity;
   }
 
-  /** Size, and when it was changed last: undefined if nobody has. */
+  /** Returns the size and modification time. The time is undefined for an untracked path. */
   statOf(path: string, atUs: number): { readonly sizeBytes: number; readonly unixUs: number | undefined } {
     const history = this.historyOf(this.placeOf(path));
     const last = lastUntil(history, this.view.startedUnixUs + atUs);
@@ -296,7 +296,7 @@ export class Files {
     return { sizeBytes, unixUs: history[last]?.unixUs || undefined };
   }
 
-  /** Where a name leads that the kubelet has published; undefined: it is no link. */
+  /** Returns the target of a symlink created by the kubelet, or undefined if the path is not one. */
   linkOf(path: string, atUs: number): string | undefined {
     const { mount } = this.placeOf(path);
     const name = path.slice(mount.containerPath.length + 1);
@@ -305,13 +305,13 @@ export class Files {
     return name.startsWith('..') ? undefined : `..data/${name}`;
   }
 
-  /** What else stands in a folder that the kubelet publishes. */
+  /** Returns the hidden entries of a kubelet-written volume: the timestamped directory and `..data`. */
   publishedIn(folder: string, atUs: number): readonly string[] {
     const { mount } = this.placeOf(folder);
     return mount.isPublished && mount.containerPath === folder ? [this.editionOf(mount, atUs), '..data'] : [];
   }
 
-  /** Where a path ends up when all links are followed. */
+  /** Resolves all symlinks in a path. */
   realPath(path: string, atUs: number): string {
     const { mount } = this.placeOf(path);
     if (!mount.isPublished || path === mount.containerPath) return path;
@@ -319,7 +319,7 @@ export class Files {
     return absolute(rest, `${mount.containerPath}/${this.editionOf(mount, atUs)}`);
   }
 
-  /** The folder that the kubelet wrote last, named after the moment. */
+  /** Returns the name of the kubelet's latest timestamped data directory. */
   private editionOf(mount: Mount, atUs: number): string {
     const { startedUnixUs } = this.view;
     const times = [...this.historiesOf(mount).values()].flat().map(({ unixUs }) => unixUs);
@@ -349,7 +349,7 @@ export class Files {
     return text;
   }
 
-  /** What will happen to a path after a moment, as far as that is known by now. */
+  /** Returns the currently predicted changes to a path after a given time. */
   changesAfter(path: string, afterUs: number): readonly { readonly atUs: number; readonly change: FileEvent }[] {
     const { startedUnixUs } = this.view;
     const history = this.historyOf(this.placeOf(path));
@@ -366,14 +366,14 @@ export class Files {
     if (!this.isFolder(path, atUs)) this.put(path, atUs, { is: 'folder', content: '', adds: false });
   }
 
-  /** A program that is not simulated may have put anything into the volume in which a path lies. */
+  /** Marks the path's volume as having unknown content, because an unsimulated program may have written anything to it. */
   fill(path: string, atUs: number): void {
     const { containerPath } = this.placeOf(path).mount;
     if (this.isMounted(path) && !this.mayHold(`${containerPath}/file`, atUs))
       this.put(containerPath, atUs, { is: 'folder', content: undefined, adds: false });
   }
 
-  /** Takes a path away, with all below it. */
+  /** Removes a path recursively. */
   remove(path: string, atUs: number): void {
     for (const each of [path, ...this.below(path, atUs)]) this.put(each, atUs, { is: undefined, content: undefined, adds: false });
   }
@@ -395,7 +395,7 @@ export class Files {
     if (this.read?.history === history && at <= this.read.last) this.read = undefined;
   }
 
-  /** What is written again stays whose it was; what is new is its maker's. Undefined: root's, as usual. */
+  /** An overwritten file keeps its owner, and a new one belongs to its creator. Returns undefined for the root default. */
   private accessAfter(path: string, place: Place, is: 'file' | 'folder', atUs: number): Access | undefined {
     const paths = this.historiesOf(place.mount).get(place.inside) ?? NO_FILES;
     const before = paths[lastUntil(paths, this.view.startedUnixUs + atUs)];
@@ -405,7 +405,7 @@ export class Files {
     return newAccess(this.user, this.accessOf(path.slice(0, path.lastIndexOf('/')) || '/', atUs), is);
   }
 
-  /** All paths below a folder that somebody made. */
+  /** Lists all tracked paths below a directory. */
   below(folder: string, atUs: number): readonly string[] {
     const paths: string[] = [];
     for (const mount of this.view.mounts) {

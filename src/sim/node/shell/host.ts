@@ -1,4 +1,4 @@
-// What a command is given to run, and what is known of it afterwards.
+// The inputs and results of running a command.
 import { USUAL_CAPABILITIES, hasCapability } from '../capabilities.ts';
 import { Files } from './files.ts';
 import { NO_FILES } from '../../wire/files.ts';
@@ -15,51 +15,51 @@ import type { Ask, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 
-/** What commands can find out about their container. */
+/** The container environment in which a command runs. */
 export interface ShellHost {
   /** When the command starts, counted from the start of the container's process. */
   readonly startUs: number;
-  /** Where its files are, its container's own layer first; absent: there is only that, and nothing happened to it. */
+  /** The container's mounts, writable layer first. Defaults to an unmodified layer alone. */
   readonly mounts?: readonly Mount[];
   readonly volumes?: FileView['volumes'];
-  /** Whether the container's own program answers at that time. */
+  /** Whether the container's main program is listening at the given time. */
   readonly listening: (atUs: number) => boolean;
-  /** What listens in the pod answers; absent: it is dialled as all others are. */
+  /** Calls a server in the same pod. If absent, such servers are dialled like remote ones. */
   readonly ask?: (atUs: number) => Ask;
-  /** What came of connections, by their number; absent: nobody can wait, and all that is asked succeeds. */
+  /** Connection results by index. If absent, the command cannot block and every connection succeeds. */
   readonly heard?: ReadonlyMap<number, Heard>;
-  /** Where to go on instead of at the beginning. */
+  /** The checkpoint to resume from. */
   readonly from?: ShellPoint | undefined;
-  /** Points are noted up to now; of what is printed later only the first part is told. */
+  /** The current time. Checkpoints are recorded up to it, and only the first output part after it is reported. */
   readonly nowUs?: number;
   /** When the container's process started, in microseconds since 1970; what `date` prints follows from it. */
   readonly startedUnixUs?: number;
-  /** To be told everything that is printed until then: what a log holds, what somebody sees who waits for it. */
+  /** Records all output up to this time, for a log or a waiting client. */
   readonly record?: { readonly untilUs: number };
-  /** Absent: nothing can be read. */
+  /** Stdin. Empty if absent. */
   readonly input?: ProcessInput;
-  /** Under which name it changes files; absent: there is no other. */
+  /** The process name attached to its file events. Absent if it is the only process. */
   readonly by?: string;
-  /** Somebody waits for what the command says: neither a script of the container's nor a probe. */
+  /** Whether a user is waiting for the output, as opposed to a container script or a probe. */
   readonly isWatched?: boolean;
-  /** A terminal is at the other end: shells print their prompt. */
+  /** Set if a terminal is attached, so that shells print this prompt. */
   readonly prompt?: string;
   readonly hostname?: string;
-  /** Where it begins; absent: `/`. */
+  /** The initial working directory. Defaults to `/`. */
   readonly folder?: string;
   readonly env?: readonly Variable[];
   /** False where the image has no tar. */
   readonly hasTar?: boolean;
-  /** What programs there are; absent: all that are known. */
+  /** The available programs. Defaults to all known ones. */
   readonly userland?: Userland;
   readonly user?: UserView;
-  /** What root may do; absent: as usual. */
+  /** Root's capabilities. Defaults to containerd's. */
   readonly capabilities?: number;
   /** The machine at a moment, counted from the start of the container's process. */
   readonly machine?: (atUs: number) => MachineView;
 }
 
-/** Something that a process printed, counted from its start. */
+/** A piece of output, timed from the process's start. */
 export interface PrintedPart {
   readonly atUs: number;
   readonly text: string;
@@ -69,16 +69,16 @@ export interface PrintedPart {
 export interface ShellRun {
   /** Undefined: it runs until it is stopped, or until more can be read. */
   readonly end: { readonly atUs: number; readonly exitCode: number } | undefined;
-  /** The arguments of the program that it ran last, if nothing is known of that. */
+  /** The arguments of the last program that it ran, if that program is unknown. */
   readonly guessedArgs: readonly string[] | undefined;
-  /** What it did to files, from the point on where it began. */
+  /** Its file events since the checkpoint at which it began. */
   readonly files: readonly FileEvent[];
-  /** Volumes in which it looked for something: it may do something else when they change. */
+  /** Volumes that it read. A change to them may change the result. */
   readonly reads: readonly string[];
-  /** Until when that is known, if it goes on writing. */
+  /** The time up to which its file events are known, if it keeps writing. */
   readonly knownUntilUs: number | undefined;
   readonly output: string;
-  /** What of that came on the error stream. */
+  /** The stderr part of the output. */
   readonly errors: string;
   readonly serving: Serving | undefined;
   readonly memory: readonly MemoryStep[];
@@ -87,29 +87,29 @@ export interface ShellRun {
   readonly stopsMainUs: number | undefined;
   /** With `record`: the commands that were under way at its end. */
   readonly doing: readonly (readonly string[])[];
-  /** The script that it runs when it gets SIGTERM; undefined if it has not said so. */
+  /** Its SIGTERM trap, if it has set one. */
   readonly trap: string | undefined;
-  /** Only with `record`; from the point on where it began. */
+  /** Output parts since the checkpoint at which it began. Only with `record`. */
   readonly parts: readonly PrintedPart[];
   /** The connection that it waits for. */
   readonly wanted: Wanted | undefined;
-  /** From where it can be taken up again. */
+  /** The checkpoint from which it can be resumed. */
   readonly point: ShellPoint | undefined;
-  /** There are such points, or will be. */
+  /** Whether it has, or will have, loop checkpoints. */
   readonly hasTurns: boolean;
 }
 
 const LAYER: readonly Mount[] = [{ containerPath: '/', volume: '', subPath: '', readOnly: false, files: NO_FILES }];
 const NO_VOLUMES = new Map<string, never>();
 
-/** A process, as far as it only knows where it is. */
+/** Base class for a process: its host, filesystem and clock. */
 export class HostedProcess {
   readonly files: Files;
   nowUs: number;
   folder: string;
   protected readonly host: ShellHost;
 
-  /** `files`: those of the process beside which it runs. */
+  /** `files` shares the filesystem of a concurrent process. */
   constructor(host: ShellHost, files?: Files) {
     const { startUs, mounts = LAYER, volumes = NO_VOLUMES, by = '', startedUnixUs = 0, nowUs = startUs, from, user = ROOT_USER } = host;
     this.host = host;
@@ -123,7 +123,7 @@ export class HostedProcess {
     return this.host.hostname ?? 'localhost';
   }
 
-  /** As the pod names it. */
+  /** The image name as written in the pod spec. */
   get image(): string {
     return this.host.userland?.name ?? '';
   }
@@ -140,12 +140,12 @@ export class HostedProcess {
     return this.host.user ?? ROOT_USER;
   }
 
-  /** Whether it may do what the kernel keeps for root (`CHOWN`). */
+  /** Whether it runs as root with a given capability, such as `CHOWN`. */
   isCapable(of: string): boolean {
     return this.user.uid === 0 && hasCapability(this.host.capabilities ?? USUAL_CAPABILITIES, of);
   }
 
-  /** Whether somebody has installed a program here. */
+  /** Whether a program has been installed in this container. */
   isAdded(name: string): boolean {
     return this.files.isBrought(`${INSTALLED_IN}/${name}`, this.nowUs);
   }
@@ -163,7 +163,7 @@ export class HostedProcess {
   }
 }
 
-/** What a program's name alone tells. `image` is the name that the pod gives, with its tag. */
+/** Determines which programs exist. `name` is the image name in the pod spec, with its tag. */
 export interface Userland {
   readonly image: CatalogueImage;
   readonly name: string;

@@ -1,9 +1,9 @@
-// What a process reads from its standard input, and when it came. A process is worked out anew whenever more has come, so
-// that what it does is always a function of all its input.
+// A process's stdin, with arrival times. The process is re-evaluated whenever more arrives, so its behaviour is always a function of its
+// whole input.
 
 /**
- * Times count from the start of the container's process. What a terminal makes of keys has no text: `interrupt` is Control-C,
- * which takes what was typed before with it, `end` Control-D, which ends what is read now and not what is read later.
+ * Times are relative to the start of the container's process. Control keys have no text: `interrupt` is Control-C, which discards the input
+ * typed before it, and `end` is Control-D, which ends only the current read.
  */
 export interface InputPart {
   readonly atUs: number;
@@ -30,7 +30,7 @@ export interface InputPlace {
 }
 const BEGINNING: InputPlace = { part: 0, offset: 0 };
 
-/** A text that is there as a whole. */
+/** Returns a reader for text that is available all at once. */
 export function readerOf(text: string, atUs: number): InputReader {
   return new InputReader({ parts: [{ atUs, text }], endUs: atUs });
 }
@@ -51,7 +51,7 @@ export class InputReader {
     return { part: this.part, offset: this.offset };
   }
 
-  /** What is there, in the parts in which it came. */
+  /** Reads the next chunk as it arrived. */
   chunk(): Taken {
     const part = this.input.parts[this.part];
     if (!part) return this.nothing();
@@ -62,7 +62,7 @@ export class InputReader {
     return text === '' ? this.chunk() : { kind: 'text', atUs: part.atUs, text };
   }
 
-  /** Up to the next line break and with it, or what is left at the end. */
+  /** Reads a line including its line break, or the remaining text at EOF. */
   line(): Taken {
     let text = '';
     for (let at = this.part, offset = this.offset; at < this.input.parts.length; at++, offset = 0) {
@@ -84,7 +84,7 @@ export class InputReader {
     return text === '' ? this.nothing() : { kind: 'text', atUs: this.input.endUs, text };
   }
 
-  /** When Control-C ends what has begun at `fromUs`, if it does until `untilUs`; the input is then read up to it. */
+  /** Returns the time of the first Control-C between `fromUs` and `untilUs`, if any, and consumes the input up to it. */
   interrupt(fromUs: number, untilUs: number): number | undefined {
     for (let at = this.part; at < this.input.parts.length; at++) {
       const part = this.input.parts[at];

@@ -1,10 +1,10 @@
-// Programs that run somebody's own code. What that does is not known, but it serves the ports that its container names; and none of
-// it is in the images themselves: it comes in a volume, or a command has written it.
+// Interpreters that run user code. The code is not simulated, but is assumed to serve the container's declared ports. It is never part of
+// the image: it comes from a volume or was written by a command.
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
 interface Interpreter {
-  /** The file that it starts with; undefined if it needs none. */
+  /** Returns the entry file, or undefined if none is needed. */
   readonly fileOf: (args: readonly string[]) => string | undefined;
   readonly complaint: (path: string, name: string) => string;
   readonly exitCode: number;
@@ -39,7 +39,7 @@ const INTERPRETERS: Readonly<Record<string, Interpreter>> = {
   java: { fileOf: script('.jar'), complaint: (path) => `Error: Unable to access jarfile ${path}`, exitCode: 1 },
 };
 
-/** The exit code; undefined if it is no such program, or nobody's file is run. `serve` lets it go on. */
+/** Returns the exit code, or undefined if this is not an interpreter running a user's file. `serve` keeps it running. */
 export function runCode(
   name: string,
   args: readonly string[],

@@ -1,5 +1,5 @@
-// ls and readlink, with the output of busybox. Links are known only where the kubelet makes them: what it publishes of a ConfigMap,
-// a Secret or the downward API lies in a folder named after the time, and the names that containers see lead there.
+// ls and readlink, with busybox's output. The only symlinks are the kubelet's: it writes ConfigMap, Secret and downward API files to a
+// timestamped directory, and the names that containers see link into it.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
@@ -60,7 +60,7 @@ function namesIn(path: string, options: string, { files, folder, nowUs }: ToolPr
   return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.publishedIn(place, nowUs), ...names] : names;
 }
 
-/** Folders and those in them, but not where links lead. */
+/** Lists directories recursively, without following symlinks. */
 function foldersBelow(path: string, options: string, process: ToolProcess): readonly string[] {
   const { files, folder, nowUs } = process;
   const top = absolute(path, folder);
@@ -76,7 +76,7 @@ function foldersBelow(path: string, options: string, process: ToolProcess): read
   });
 }
 
-/** As `ls -l` shows names. */
+/** Formats entries as `ls -l` does. */
 function detailed({ folder, names }: Group, process: ToolProcess, isFollowed: boolean): string {
   const { startedUnixUs } = process;
   const found = names.map((name) => detailsOf(absolute(name, folder === '' ? process.folder : folder), process, isFollowed));
@@ -97,7 +97,7 @@ interface Details extends Access {
   readonly link: string | undefined;
 }
 
-/** @param isFollowed what a link leads to is looked at instead of the link */
+/** @param isFollowed whether to describe a symlink's target instead of the link */
 function detailsOf(path: string, { files, nowUs }: ToolProcess, isFollowed: boolean): Details {
   const { sizeBytes, unixUs } = files.statOf(path, nowUs);
   const link = isFollowed ? undefined : files.linkOf(path, nowUs);
@@ -108,7 +108,7 @@ function detailsOf(path: string, { files, nowUs }: ToolProcess, isFollowed: bool
   return { ...access, kind: 'd', links: linksOf(path, files, nowUs), sizeBytes: BLOCK_BYTES, unixUs, link };
 }
 
-/** A folder of a volume counts those in it; overlayfs, on which images lie, does not. */
+/** Returns a directory's link count. In a volume it includes subdirectories. On the image's overlayfs it is always 1. */
 function linksOf(path: string, files: Files, nowUs: number): number {
   if (!files.isMounted(path)) return 1;
   if (files.publishedIn(path, nowUs).length > 0) return 3;
@@ -117,7 +117,7 @@ function linksOf(path: string, files: Files, nowUs: number): number {
 
 const KINDS = { d: 'directory', l: 'symbolic link', '-': 'regular file' };
 
-/** `-c FORMAT` knows the signs that people use; `-L` follows links. */
+/** `-c FORMAT` supports the common specifiers. `-L` follows symlinks. */
 export const stat: Tool = (words, process) => {
   const args = readArgs(words, 'c', []);
   const format = args.value('c');
@@ -149,14 +149,14 @@ export const stat: Tool = (words, process) => {
   return failed ?? 0;
 };
 
-/** What the kernel calls the namespace of a process: those of the machine have the first numbers. */
+/** Returns the target of a /proc/PID/ns link. The host's namespaces have the lowest inode numbers. */
 function namespaceAt(path: string, { files, nowUs }: ToolProcess): string | undefined {
   const [, kind] = /^\/proc\/(?:self|1)\/ns\/(\w+)$/.exec(path) ?? [];
   const [, root = 0] = files.contentOf('/proc/self/uid_map', nowUs)?.trim().split(/\s+/).map(Number) ?? [];
   return kind && `${kind}:[${4_026_531_837 + (kind === 'user' ? root / 65_536 : 0)}]`;
 }
 
-/** `-f` says where a path ends up; without it only a link leads anywhere. */
+/** `-f` resolves any path. Without it, only a symlink gives a result. */
 export const readlink: Tool = (args, process) => {
   const path = absolute(args.at(-1) ?? '', process.folder);
   const link = namespaceAt(path, process) ?? process.files.linkOf(path, process.nowUs);

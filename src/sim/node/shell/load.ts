@@ -1,10 +1,10 @@
-// What commands take of their machine: programs that are made for that, and loops that do not rest.
+// CPU and memory load of commands: stress tools and busy loops.
 import { parseDurationUs } from '../process/behavior.ts';
 import { growthAt, memoryAt } from '../process/memory.ts';
 import type { MemoryStep } from '../process/memory.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 
-/** Thousandths of a core that are busy from one moment to another, counted from the start of the container's process. */
+/** CPU usage in millicores over an interval, relative to the start of the container's process. */
 export interface BusySpan {
   readonly fromUs: number;
   readonly untilUs: number;
@@ -15,7 +15,7 @@ const CORE_MILLI = 1000;
 
 export class ProcessLoad {
   memory: readonly MemoryStep[] = [];
-  /** How long nothing was done but wait. */
+  /** Total time spent waiting. */
   idleUs = 0;
   spans: readonly BusySpan[] = [];
 
@@ -24,12 +24,12 @@ export class ProcessLoad {
     return Object.assign(copy, this);
   }
 
-  /** A whole core is busy from now on. */
+  /** Occupies one core from `fromUs` on. */
   work(fromUs: number): void {
     this.add(fromUs, Infinity, CORE_MILLI);
   }
 
-  /** Memory is taken, and `perSecond` more from then on. */
+  /** Allocates `bytes`, plus `perSecond` each second afterwards. */
   take(fromUs: number, bytes: number, perSecond = 0): void {
     if (bytes > 0 || perSecond > 0) this.memory = [...this.memory, { fromUs, bytes, perSecond }];
   }
@@ -38,13 +38,13 @@ export class ProcessLoad {
     if (milli > 0 && untilUs > fromUs) this.spans = [...this.spans, { fromUs, untilUs, milli }];
   }
 
-  /** All memory that was taken is given back. */
+  /** Frees all allocated memory. */
   free(atUs: number): void {
     const bytes = -memoryAt(this, atUs);
     if (bytes < 0) this.memory = [...this.memory, { fromUs: atUs, bytes, perSecond: -growthAt(this, atUs) }];
   }
 
-  /** What was done from one moment to another, `idleUs` of it waiting, is done again and again for ever. */
+  /** Extrapolates the load of an interval, `idleUs` of which was spent waiting, as an endless loop. */
   repeat(fromUs: number, untilUs: number, idleUs: number): void {
     const inside = this.spans
       .filter((span) => span.fromUs >= fromUs)
@@ -53,7 +53,7 @@ export class ProcessLoad {
     this.add(fromUs, Infinity, Math.round((inside + (untilUs - fromUs - idleUs) * CORE_MILLI) / (untilUs - fromUs)));
   }
 
-  /** Whatever was going on has been ended. */
+  /** Ends all CPU and memory load. */
   end(atUs: number): void {
     this.spans = this.spans.map((span) => (span.untilUs > atUs ? { ...span, untilUs: atUs } : span));
     this.free(atUs);
@@ -68,7 +68,7 @@ export function isEndless({ condition, until }: Extract<ShellNode, { kind: 'whil
 
 const ENDLESS = /^(?:if=)?\/dev\/(?:zero|u?random)$/;
 
-/** What people run to keep a processor busy, and what comes to no end. `isLost`: nobody gets what it prints. */
+/** Whether this is a common endless command for burning CPU. `isLost` means that its output is discarded. */
 export function isBusyWork(name: string, args: readonly string[], isLost: boolean): boolean {
   if (name === 'yes') return isLost;
   if (!args.some((word) => ENDLESS.test(word))) return false;
@@ -86,7 +86,7 @@ interface StressProcess {
 
 const HOGS = { cpu: '-c', io: '-i', vm: '-m', hdd: '-d' };
 
-/** The `stress` of vish/stress, by which the documentation shows limits: `-cpus 2 -mem-total 150Mi`. */
+/** Models vish/stress, which the Kubernetes docs use to demonstrate limits: `-cpus 2 -mem-total 150Mi`. */
 function runSmallStress(args: readonly string[], process: StressProcess): number {
   const option = (name: string): string => args[args.indexOf(name) + 1 || args.length] ?? '0';
   const [, bytes = 0, unit = ' '] = /^(\d+)([KMG]i)?$/.exec(option('-mem-total')) ?? [];

@@ -1,4 +1,4 @@
-// chmod, chown and chgrp, as busybox has them.
+// busybox's chmod, chown and chgrp.
 import { changedMode } from './access.ts';
 import type { Access } from '../../wire/files.ts';
 import { complain, missing } from './arguments.ts';
@@ -39,7 +39,7 @@ export const chmod: Tool = (args, process, name) => {
   return change(process, name, args, isAllowed, ({ mode }) => ({ mode: changedMode(mode, wanted) ?? mode }));
 };
 
-/** Names other than root's are not known. */
+/** The only known user name is root. */
 const idOf = (text: string): number | undefined => (text === 'root' ? 0 : /^\d+$/.test(text) ? Number(text) : undefined);
 
 export const chown: Tool = (args, process, name) => {

@@ -1,4 +1,4 @@
-// apt, apk and yum: they bring programs that an image does not have. Only the names of the programs are kept, in /usr/bin.
+// apt, apk and yum install programs that an image lacks. Only the programs' names are recorded, in /usr/bin.
 import type { ToolProcess } from './process.ts';
 
 /** Packages that are not named after the one program in them. */
@@ -27,7 +27,7 @@ const APT_FAILED = 100;
 
 export const INSTALLED_IN = '/usr/bin';
 
-/** Its exit code; undefined if it is none of these programs, or is to do something else. */
+/** Returns the exit code, or undefined if this is not a package manager or the subcommand is unsupported. */
 export function managePackages(name: string, args: readonly string[], process: ToolProcess): number | undefined {
   const isApt = name === 'apt' || name === 'apt-get';
   if (!isApt && !/^(?:apk|yum|dnf|microdnf)$/.test(name)) return undefined;
@@ -48,7 +48,7 @@ export function managePackages(name: string, args: readonly string[], process: T
     process.emit(isApt ? 'Reading package lists...\n' : 'OK\n');
     return 0;
   }
-  // Images for containers come without the lists.
+  // Container images ship without apt package lists.
   if (isApt && !process.machine.node && !process.files.isBrought(LISTS, process.nowUs)) {
     process.emit(`${READING}${packages.map((each) => `E: Unable to locate package ${each}\n`).join('')}`);
     return APT_FAILED;

@@ -1,5 +1,5 @@
-// What a process has heard from the network, and from where on it is worked out anew. A process that asks in a loop would otherwise
-// be worked out from its beginning with every answer.
+// A process's network history and its checkpoint for re-evaluation. Without checkpoints, a process that polls in a loop would be replayed
+// from the start for every response.
 import type { Dial, Dialled } from '../../wire/network.ts';
 import type { InputPlace } from './input.ts';
 import type { ProcessLoad } from './load.ts';
@@ -10,25 +10,25 @@ import type { VariablesPoint } from '../../../shell/variables.ts';
 export interface Heard extends Dialled {
   readonly atUs: number;
 }
-/** A connection that a process waits for; `index` counts all that it wanted from 0. */
+/** A connection that a process is waiting for. `index` numbers its connections from 0. */
 export interface Wanted {
   readonly index: number;
   readonly atUs: number;
   readonly dial: Dial;
 }
 
-/** A server that took the foreground, or went into the background; `root` is the folder whose files it serves, if it does. */
+/** A server started in the foreground or background. `root` is its document root, if it serves files. */
 export interface Serving {
   readonly atUs: number;
   readonly ports: readonly number[];
   readonly root?: string | undefined;
 }
 
-/** A shell at the beginning of a turn of its outermost loop, or at its very beginning: that has no way. */
+/** A checkpoint: the shell's state at the start of an iteration of its outermost loop, or at its very start (with no `way`). */
 export interface ShellPoint {
-  /** Where in the script: at which item of each list. */
+  /** Position in the script, as an index into each nested list. */
   readonly way: readonly number[] | undefined;
-  /** The line that was typed, if the loop stands in one. */
+  /** The typed command line that contains the loop, if any. */
   readonly line: string | undefined;
   readonly atUs: number;
   readonly folder: string;
@@ -41,15 +41,15 @@ export interface ShellPoint {
   readonly functions: ReadonlyMap<string, ShellNode>;
   readonly trap: string | undefined;
   readonly input: InputPlace;
-  /** How much had been printed since the point before it. */
+  /** Number of output parts since the previous checkpoint. */
   readonly parts: number;
-  /** What it had running in the background, and where that goes on: not later than this. */
+  /** Background jobs, each with its own checkpoint, which is no later than this one. */
   readonly jobs: readonly { readonly node: Extract<ShellNode, { kind: 'command' }>; readonly at: ShellPoint }[];
 }
 
-/** What a process has met on the network. */
+/** A process's network history. */
 export interface Past {
-  /** By index; what lies before the point is forgotten. */
+  /** Connection results by index. Those before the checkpoint are dropped. */
   readonly heard: ReadonlyMap<number, Heard>;
   readonly point: ShellPoint | undefined;
   /** How many connections were asked for. */
@@ -61,7 +61,7 @@ export function withHeard(past: Past, index: number, heard: Heard): Past {
   return { ...past, heard: new Map(past.heard).set(index, heard) };
 }
 
-/** Begins at a newer point from now on. */
+/** Moves to a newer checkpoint and drops the results before it. */
 export function withPoint(past: Past, point: ShellPoint | undefined): Past {
   if (!point || point === past.point) return past;
   return { ...past, point, heard: new Map([...past.heard].filter(([index]) => index >= point.calls)) };

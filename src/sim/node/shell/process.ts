@@ -6,7 +6,7 @@ import type { ServiceName } from '../../wire/machine.ts';
 import type { UserView } from '../../wire/files.ts';
 import type { Files } from './files.ts';
 
-/** What a program finds: its files and streams, and where it runs. */
+/** A program's environment: its files, streams and host. */
 export interface ToolProcess {
   readonly nowUs: number;
   readonly files: Files;
@@ -15,22 +15,21 @@ export interface ToolProcess {
   /** When the container started, in microseconds since 1970. */
   readonly startedUnixUs: number;
   readonly hasTar: boolean;
-  /** The name of the container's image, with its tag; '' if nobody knows. */
+  /** The container's image name with its tag, or '' if unknown. */
   readonly image: string;
-  /** Nothing it does counts any more: it waits, was interrupted or has to end. */
+  /** Whether evaluation has stopped because the process is blocked, interrupted or exiting. */
   readonly over: boolean;
   emit(text: string, to?: 'out' | 'err'): void;
-  /** The next part of what can be read; undefined at the end, or when `over`. */
+  /** Reads the next chunk of stdin. Returns undefined at EOF or when `over`. */
   chunk(): string | undefined;
-  /** Time passes, unless it is interrupted. */
+  /** Advances time, unless interrupted. */
   pass(us: number): void;
   /** Runs until it is stopped. */
   goOn(): void;
-  /** Takes ever more memory, until it is ended for that. */
+  /** Allocates memory without bound until it is OOM-killed. */
   hoard(): void;
-  /** What was handed down to it, by name. */
+  /** Environment variables. */
   readonly environment: ReadonlyMap<string, string>;
-  /** Whom it runs as. */
   readonly user: UserView;
   isCapable(of: string): boolean;
   hasProgram(name: string): boolean;
@@ -40,19 +39,19 @@ export interface ToolProcess {
 
 export type Tool = (args: readonly string[], process: ToolProcess, name: string) => number;
 
-/** What such a program finds, more than the small ones. */
+/** The extended environment of larger programs, such as servers and network clients. */
 export interface ProgramProcess extends ToolProcess, Connections {
   /** The name of its image, with the tag. */
   readonly image: string;
-  /** What its shell says of a program that is not there. */
+  /** Returns the shell's "not found" message for a program. */
   missing(name: string): string;
   /** Tells the container's own program to end. */
   stopMain(): void;
-  /** The last program of which nothing is known. */
+  /** The last unknown program that was run. */
   guessed: Guessed | undefined;
 }
 
-/** A process of a container as it sees it itself; its own command is number 1. */
+/** A process as seen from inside its container, where the main process is PID 1. */
 export interface ProcessEntry {
   readonly pid: number;
   readonly parent: number;
@@ -74,32 +73,32 @@ export interface MachineView {
   readonly node?: ServicesView;
 }
 
-/** A program of which nothing is known is taken to have done its work and ended. */
+/** An unknown program, which is assumed to succeed and exit. */
 export interface Guessed {
   readonly untilUs: number;
   readonly args: readonly string[];
 }
 
-/** Asks a port of the pod: the answer as it comes over the line, undefined where nothing listens. */
+/** Calls a port in the same pod. Returns the raw response, or undefined if nothing is listening. */
 export type Ask = (port: number, asked: HttpAsked | undefined) => string | undefined;
 
-/** How a process reaches others, and is reached. */
+/** A process's network interface: outgoing connections and listening. */
 export interface Connections {
-  /** Absent: servers of the pod are reached as all others are. */
+  /** If undefined, servers in the same pod are dialled like remote ones. */
   readonly ask: Ask | undefined;
   /** Whether the container's own program answers now. */
   readonly answers: boolean;
-  /** It stands still until something more is known. */
+  /** Whether it is blocked on input or a network response. */
   readonly waiting: boolean;
-  /** What came of a connection; undefined while nothing has, and when somebody has interrupted it. */
+  /** Returns a connection's result, or undefined while it is pending or if it was interrupted. */
   dial(dial: Dial): Dialled | undefined;
-  /** Time passes, unless it is interrupted. */
+  /** Advances time, unless interrupted. */
   pass(us: number): void;
-  /** Takes the foreground, or goes into the background, and listens; with the files of a folder, if it serves any. */
+  /** Starts listening, in the foreground or background, and serves files from `root` if given. */
   serve(ports: readonly number[], root?: string, inBackground?: boolean): void;
 }
 
-/** How a service is doing. Of one that has ended, `pid` is the process that it had. */
+/** A service's state. For a stopped service, `pid` is its last PID. */
 export interface ServiceState {
   readonly isActive: boolean;
   /** It starts with the machine. */
@@ -122,7 +121,7 @@ export interface JournalLine {
   /** The service that it is about. */
   readonly unit: string;
   readonly unixUs: number;
-  /** Who has said it, with the number of the process: `kubelet[812]`. */
+  /** The logging process and its PID, such as `kubelet[812]`. */
   readonly by: string;
   readonly text: string;
 }

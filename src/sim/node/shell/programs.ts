@@ -1,4 +1,4 @@
-// Programs that images bring along: servers that take the foreground, clients that ask them, and what nobody knows.
+// Programs shipped in images: foreground servers, their clients, and unknown programs.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { piTo } from '../../../shell/programs/pi.ts';
 import { runPython } from '../../../shell/programs/python.ts';
@@ -9,7 +9,7 @@ import { runCode, runsCodeOfImage } from './interpreters.ts';
 import { managePackages } from './packages.ts';
 import type { ProgramProcess } from './process.ts';
 
-/** Servers by which images are known: they take the foreground, at the ports of their image. */
+/** Well-known server programs. They run in the foreground and listen on their image's ports. */
 export const SERVER_PROGRAMS = new Set([
   'nginx',
   'nginx-debug',
@@ -36,7 +36,7 @@ export const SERVER_PROGRAMS = new Set([
 ]);
 
 const RULES = '; select a node or a Service on the page to see the rules kube-proxy would write';
-/** What does instead of programs that are not simulated. */
+/** Suggested alternatives to programs that are not simulated. */
 const INSTEAD: Readonly<Record<string, string>> = {
   chroot: '; log in to the machine instead: ssh NODE',
   'iptables-save': RULES,
@@ -50,9 +50,8 @@ const NOT_FOUND = 127;
 const UNKNOWN_COMMAND_US = 50_000;
 
 /**
- * Runs a program; its exit code.
- * @param isWatched somebody waits for what it says: at a prompt, or of a command that was run in the container
- * @param isInstalled the image has it, whether or not it is simulated
+ * Runs a program and returns its exit code. `isWatched`: a user is waiting for the output, at a prompt or through exec. `isInstalled`: the
+ * image has the program, whether or not it is simulated.
  */
 export function runProgram(
   name: string,
@@ -90,7 +89,10 @@ export function notFound(name: string, process: ProgramProcess): number {
   return NOT_FOUND;
 }
 
-/** In a script of the container's an unknown program is somebody's own, and works: `git clone URL /app` leaves files in /app. Who asks for it is told the truth. */
+/**
+ * In a container's script, an unknown program is assumed to succeed: `git clone URL /app` leaves files in /app. A user who runs it directly
+ * is told that it is missing or not simulated.
+ */
 function unknown(name: string, args: readonly string[], process: ProgramProcess, isWatched: boolean, isInstalled: boolean): number {
   if (isWatched && !isInstalled) return notFound(name, process);
   if (isWatched) {
@@ -132,13 +134,13 @@ function say(process: ProgramProcess, text: string): number {
   return 0;
 }
 
-/** The tag of an image is all that is known of the version of its program. */
+/** Derives the program's version from the image tag. */
 function versionOf(title: string, { image }: ProgramProcess): string {
   const [, version] = /:v?(\d+(?:\.\d+)*)/.exec(image) ?? [];
   return version === undefined ? title.replace(/\W+$/, '') : title + version;
 }
 
-/** busybox's, which goes into the background without -f. */
+/** busybox httpd, which runs in the background unless given -f. */
 function httpd(words: readonly string[], process: ProgramProcess): number {
   const args = readArgs(words, 'phcur', []);
   process.serve([Number(/\d+$/.exec(args.value('p') ?? '')?.[0] ?? 80)], absolute(args.value('h') ?? '.', process.folder), !args.has('f'));
@@ -147,7 +149,7 @@ function httpd(words: readonly string[], process: ProgramProcess): number {
 
 const DIGITS_MAX = 10_000;
 
-/** Of its scripts only the one that all write who want a Job that works: it prints pi. */
+/** Simulates only the script of the well-known example Job, which prints pi. */
 function perl(args: readonly string[], process: ProgramProcess): number {
   process.pass(5_000_000);
   const digits = /\bbpi\((\d+)\)/.exec(args.join(' '))?.[1];

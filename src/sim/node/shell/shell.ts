@@ -14,12 +14,12 @@ import { close, sinkAt } from './sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
 
-/** A running command is followed this far, or so many turns of a loop ahead; what loops longer loops for ever. */
+/** Look-ahead limits in time and loop iterations. A loop that exceeds them is treated as endless. */
 const HORIZON_US = 31 * 86_400_000_000;
 const LOOPS_MAX = 2_000;
-/** A log is followed further than what only has to be known to go on for ever. */
+/** A higher limit applies when recording a log than when only detecting an endless loop. */
 const RECORDED_LOOPS_MAX = 200_000;
-/** So much is printed between two points from which it can go on. */
+/** Number of output parts between two checkpoints. */
 const POINT_PARTS = 64;
 const POINT_US = 60_000_000;
 const EXIT_CODE_SIGTERM = 143;
@@ -30,7 +30,7 @@ export function runCommand(argv: readonly string[], host: ShellHost): ShellRun {
   return machine.result(exitCode);
 }
 
-/** How a shell ends that traps SIGTERM, and what it prints then. */
+/** The exit and output of a shell's SIGTERM trap. */
 export interface Farewell {
   readonly exitCode: number;
   readonly afterUs: number;
@@ -46,18 +46,18 @@ export function signalShell(argv: readonly string[], host: ShellHost, atUs: numb
 
 type Command = NodeOf<'command'>;
 
-/** A command in the background, as its shell remembers it. */
+/** A background job of the shell. */
 interface Job {
   readonly node: Command;
-  /** Its beginning, and what it has noted since. */
+  /** Its starting checkpoint and those recorded since. */
   readonly points: readonly ShellPoint[];
   readonly untilUs: number;
   readonly hasCalled: boolean;
-  /** When it prints something, in the order of time. */
+  /** Times of its output, in ascending order. */
   readonly printsUs: readonly number[];
 }
 
-/** How many of these moments, which are in order, are not later. */
+/** Counts the sorted times that are at or before `untilUs`. */
 function countUntil(momentsUs: readonly number[], untilUs: number): number {
   let [from, to] = [0, momentsUs.length];
   while (from < to) {
@@ -68,20 +68,20 @@ function countUntil(momentsUs: readonly number[], untilUs: number): number {
   return from;
 }
 
-/** A script that calls itself again and again takes ever more memory, like any other program. */
+/** Beyond this depth, a recursive script is treated as consuming memory without bound. */
 const DEPTH_MAX = 400;
 
 class Machine extends CommandingProcess implements InterpreterHost {
   private readonly points: ShellPoint[] = [];
-  /** How many parts of the script are being run, each inside the one before. */
+  /** Current nesting depth of script nodes. */
   private depth = 0;
   conditionDepth = 0;
   private hasTurns = false;
-  /** How much had been printed, and done to files, at the newest point. */
+  /** Number of output parts and file events at the latest checkpoint. */
   private noted = 0;
-  /** It goes on changing files after that. */
+  /** Set if it keeps changing files after this time. */
   private knownUntilUs: number | undefined;
-  /** At which item of each list the script stands; undefined where it cannot be taken up again. */
+  /** Position in the script, as an index into each nested list. Undefined where it cannot be resumed. */
   private way: readonly number[] | undefined = [];
   private readonly jobs: Job[] = [];
 
@@ -95,7 +95,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
         ? undefined
         : { atUs: this.nowUs, exitCode: this.exitCode ?? (this.interrupted ? EXIT_CODE_SIGINT : exitCode) };
     if (this.jobs.length > 0) this.parts.sort((a, b) => a.atUs - b.atUs);
-    // What is still in the background is not heard after the end.
+    // Drop output that background jobs would print after the shell exits.
     const parts = end && this.busyUntilUs > end.atUs ? this.parts.filter(({ atUs }) => atUs <= end.atUs) : this.parts;
     return {
       end,
@@ -118,7 +118,10 @@ class Machine extends CommandingProcess implements InterpreterHost {
     };
   }
 
-  /** A trap is run when the command in front has ended, or at once if that waits for others; undefined if it changes nothing. */
+  /**
+   * Runs the SIGTERM trap after the foreground command ends, or immediately if that command is `wait`. Returns undefined if the shell does
+   * not exit.
+   */
   farewell(atUs: number): Farewell | undefined {
     const waits = this.doing.at(-1)?.[0] === 'wait';
     const beginsUs = waits ? atUs : this.forever || this.waiting ? Infinity : this.nowUs;
@@ -127,7 +130,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     const shell = new Machine({ ...host, startUs: beginsUs, nowUs: Infinity, record: { untilUs: Infinity } }, this.files);
     [shell.variables, shell.functions, shell.folder] = [this.inner ?? this.variables, this.functions, this.folder];
     shell.run(parseShell(this.trap));
-    // `wait` tells of the signal, and is mostly the last command.
+    // An interrupted `wait` returns the signal's exit code, and is usually the last command.
     const exitCode = shell.exitCode ?? (waits ? EXIT_CODE_SIGTERM : undefined);
     return exitCode === undefined ? undefined : { exitCode, afterUs: shell.nowUs - atUs, parts: shell.parts };
   }
@@ -172,10 +175,10 @@ class Machine extends CommandingProcess implements InterpreterHost {
     for (const [i, node] of nodes.entries()) {
       const output = i < nodes.length - 1 ? { text: '' } : outer.output;
       this.plumbing = { ...outer, input, output };
-      // Each part is a shell of its own: what it sets is not seen afterwards.
+      // Each stage runs in a subshell, so its assignments are not visible afterwards.
       code = node.kind === 'command' && node.words.length > 0 && node.words[0] !== 'read' ? this.run(node) : this.subshell(node);
       failed = code || failed;
-      // What waits or never ends has printed all that can be passed on.
+      // A stage that blocks or never ends passes on the output that it has produced so far.
       if (output && output !== outer.output) input = readerOf(output.text, this.nowUs);
     }
     this.plumbing = outer;
@@ -204,7 +207,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
       output: { length },
       parts: { length: count },
     } = this;
-    // Neither waits nor says anything: it will go on like that and is not followed further, nor has it heard of Control-C.
+    // An endless loop that neither waits nor prints is a busy loop. It is not simulated further and does not see Control-C.
     const isBusy = (): boolean =>
       isEndless(node) && this.load.idleUs === idleUs && this.output.length === length && this.parts.length === count;
     const changes = this.files.made.length;
@@ -236,14 +239,17 @@ class Machine extends CommandingProcess implements InterpreterHost {
     };
   }
 
-  /** A turn of the outermost loop begins: after it has heard from the network, printed or written much, it need not be worked out from its start again. */
+  /**
+   * Records a checkpoint at the start of an iteration of the outermost loop, after a network response or much output or many writes, so
+   * that the script need not be replayed from its start.
+   */
   private note(way: readonly number[]): void {
-    // Who asks the network in the background is asked again from the beginning.
+    // A background job that uses the network must be replayed from the start, so it prevents checkpoints.
     const jobs = this.jobs.filter(({ untilUs }) => untilUs > this.nowUs);
     if (jobs.some(({ hasCalled }) => hasCalled)) return;
     this.hasTurns = true;
     const done = this.parts.length + this.files.made.length;
-    // Of files that others change, nobody remembers for ever how they were.
+    // The history of files that others change is not kept forever, so checkpoint periodically.
     const isOld = this.nowUs - (this.point?.atUs ?? 0) >= POINT_US && (this.files.reads.length > 0 || jobs.length > 0);
     const isNew = isOld || this.calls > (this.point?.calls ?? 0) || done - this.noted >= POINT_PARTS;
     if (!isNew || this.nowUs > (this.host.nowUs ?? 0)) return;
@@ -265,7 +271,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
       functions: this.functions,
       trap: this.trap,
       input: this.plumbing.input.place,
-      // What is in the background has printed ahead.
+      // Background jobs have been simulated ahead, so exclude their future output.
       parts: jobs.reduce((count, { printsUs }) => count - printsUs.length + countUntil(printsUs, this.nowUs), this.parts.length),
       jobs: jobs.flatMap(({ node, points }) => {
         const at = points.findLast(({ atUs }) => atUs <= this.nowUs);
@@ -296,8 +302,8 @@ class Machine extends CommandingProcess implements InterpreterHost {
   }
 
   /**
-   * A shell beside this one. `at`: it has been there before, and goes on from then; what it did until this one's own point is
-   * known.
+   * Runs a background job in a separate shell. `at` resumes it from a checkpoint. Its effects up to this shell's own checkpoint are already
+   * recorded.
    */
   private inBackground(node: Command, at?: ShellPoint): void {
     const start = at ?? this.pointAt(undefined, []);
@@ -320,7 +326,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     this.jobs.push({ node, points: [start, ...job.points], untilUs, hasCalled: job.calls > start.calls, printsUs });
   }
 
-  /** What a shell in the background has done is seen where this one's doings are; when it prints. */
+  /** Merges a background job's effects into this shell and returns the times of its output. */
   private adopt(job: Machine, settledUs: number): readonly number[] {
     const parts = job.parts.filter(({ atUs }) => atUs > settledUs);
     for (const part of parts) this.parts.push(part);
@@ -332,7 +338,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     this.stopsMainUs ??= job.stopsMainUs;
     this.serving = job.serving ?? this.serving;
     if (job.knownUntilUs !== undefined) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, job.knownUntilUs);
-    // Where it goes on, its load is in the point of this one.
+    // A resumed job's load is already in this shell's checkpoint.
     if (settledUs < 0) this.load = Object.assign(job.load, { idleUs: this.load.idleUs });
     return parts.map(({ atUs }) => atUs).sort((a, b) => a - b);
   }
@@ -359,7 +365,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
       errorsToOutput: errorsToOutput || outer.errorsToOutput,
       outputToErrors: outputToErrors || outer.outputToErrors,
     };
-    // Where it goes on from a point, it has written before.
+    // When resuming from a checkpoint, the file has already been written to, so append.
     if (from && output) [output.adds, output.isUsed] = [true, true];
     const code = body ? (isSubshell ? this.subshell(body) : this.run(body)) : this.simple(words, errors !== undefined);
     this.plumbing = outer;
@@ -367,7 +373,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     return code;
   }
 
-  /** Why nothing can be written at a path. */
+  /** Returns why a path cannot be written. */
   private refusal(name: string): string | undefined {
     const { path } = sinkAt(name, this.folder, true);
     if (path === undefined) return undefined;
@@ -386,7 +392,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     return exitCode;
   }
 
-  /** What a command reads; undefined, and said, if its file is missing. */
+  /** Returns a command's stdin. Prints an error and returns undefined if the redirected file is missing. */
   private inputOf({ input, inputText }: Redirects): InputReader | undefined {
     if (inputText !== undefined) return readerOf(`${expandText(inputText, this)}\n`, this.nowUs);
     if (input === undefined) return this.plumbing.input;

@@ -1,16 +1,16 @@
-// What stands at both ends of a command.
+// A command's input and output redirections.
 import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import type { InputReader } from './input.ts';
 
-/** Text for another command, or a file, into which it goes as it comes. */
+/** An output destination: a buffer for another command, or a file that is written as output arrives. */
 export interface Sink {
   text: string;
   readonly path?: string;
-  /** What comes next is put behind what is there. */
+  /** Whether the next write appends. */
   adds?: boolean;
   isUsed?: boolean;
-  /** It goes to a device. */
+  /** Output goes to a device and is discarded. */
   readonly isLost?: boolean;
 }
 
@@ -22,10 +22,10 @@ export interface Plumbing {
   readonly outputToErrors: boolean;
 }
 
-/** Where the kubelet looks for a last word of a container. */
+/** The default terminationMessagePath. */
 export const TERMINATION_LOG = '/dev/termination-log';
 
-/** `> PATH`; what devices take is gone. */
+/** Returns the sink for `> PATH`. Output to devices is discarded. */
 export function sinkAt(name: string, folder: string, adds: boolean): Sink {
   const path = absolute(name, folder);
   return (/^\/dev\/(?!shm\/)/.test(path) && path !== TERMINATION_LOG) || path.startsWith('/proc/')

@@ -1,4 +1,4 @@
-// What a running command has to do with the world outside of it: what it prints, reads and hears, and the time that passes.
+// A running command's I/O: output, stdin, network and elapsed time.
 import { ownText } from '../../../base/own-text.ts';
 import type { Files } from './files.ts';
 import type { Dial, Dialled } from '../../wire/network.ts';
@@ -20,7 +20,7 @@ export abstract class StreamedProcess extends HostedProcess {
   protected errors = '';
   protected readonly parts: PrintedPart[] = [];
   protected forever = false;
-  /** Nothing more can be read yet. */
+  /** Blocked until more input arrives. */
   waiting = false;
   protected interrupted = false;
   protected muted = false;
@@ -33,7 +33,7 @@ export abstract class StreamedProcess extends HostedProcess {
   /** Connections so far. */
   protected calls = 0;
   protected wanted: Wanted | undefined;
-  /** The next thing that it will print is known: nobody asks for more. */
+  /** The next future output is known, so simulation can stop. */
   protected told = false;
   /** When `timeout` ends what is running. */
   protected limitUs = Infinity;
@@ -43,7 +43,7 @@ export abstract class StreamedProcess extends HostedProcess {
     this.plumbing = { input: new InputReader(host.input ?? NO_INPUT), output: undefined, errorsToOutput: false, outputToErrors: false };
   }
 
-  /** Nothing more happens, as far as is known. */
+  /** Whether evaluation has gone as far as it currently can. */
   abstract get over(): boolean;
 
   emit(given: string, to: 'out' | 'err' = 'out'): void {
@@ -79,7 +79,7 @@ export abstract class StreamedProcess extends HostedProcess {
     return taken.kind === 'text' ? taken.text : undefined;
   }
 
-  /** Time passes, unless Control-C ends what is running. */
+  /** Advances time, unless Control-C interrupts. */
   pass(us: number): void {
     const atUs = this.plumbing.input.interrupt(this.nowUs, this.nowUs + us);
     if (atUs !== undefined) this.interrupted = true;
@@ -96,7 +96,7 @@ export abstract class StreamedProcess extends HostedProcess {
     }
   }
 
-  /** Reads or makes so much that it takes ever more memory, until it is ended for that. */
+  /** Allocates memory without bound until it is OOM-killed. */
   hoard(): void {
     this.load.take(this.nowUs, 0, HOARDED_PER_SECOND);
     this.goOn();

@@ -1,10 +1,10 @@
-// Small programs that tell of the machine, its processes and its disks, with the output of busybox.
+// Tools that report on the machine, its processes and its disks, with busybox's output.
 import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate } from '../../../base/time.ts';
 import { absolute } from './files.ts';
 import { globOf } from '../../../shell/globs.ts';
 import type { MachineView, ProcessEntry, Tool, ToolProcess } from './process.ts';
-/** Where nobody has said what the machine is like. */
+/** The default when the host provides no machine view. */
 export const NO_MACHINE: MachineView = {
   cores: 1,
   memoryBytes: 2 ** 30,
@@ -18,13 +18,13 @@ export const NO_MACHINE: MachineView = {
 const KIB = 1024;
 const NOT_FOUND = 127;
 const MINUTE_US = 60_000_000;
-/** Of the kernel's memory for files, half has not been written back. */
+/** The amount of memory reported as shared. */
 const SHARED_BYTES = 3 * KIB * KIB;
 export const KERNEL = '6.12.48+deb13-amd64';
 
 const kib = (bytes: number): number => Math.round(bytes / KIB);
 export const nameOf = (id: number): string => (id === 0 ? 'root' : String(id));
-/** `58.4G`: the largest unit that leaves a number before the point. */
+/** Formats a size in the largest unit that keeps it at least 1, such as `58.4G`. */
 function inUnits(bytes: number): string {
   if (bytes === 0) return '0';
   let [size, unit] = [bytes / KIB, 0];
@@ -32,7 +32,7 @@ function inUnits(bytes: number): string {
   return `${size.toFixed(1)}${'KMGT'.charAt(unit)}`;
 }
 
-/** Those that were there before, and the one that asks. */
+/** Lists the existing processes plus the calling command. */
 function processesSeen(name: string, args: readonly string[], { machine: { processes }, user }: ToolProcess): readonly ProcessEntry[] {
   const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
   return [...processes, { pid, parent: 0, uid: user.uid, command: [name, ...args].join(' '), cpuUs: 0, memoryBytes: KIB * KIB }];
@@ -105,7 +105,7 @@ const top: Tool = (args, process, name) => {
       `${String(pid).padStart(5)} ${String(parent).padStart(5)} ${nameOf(uid).padEnd(8)} ${state}    ${String(kib(memoryBytes)).padStart(5)} ${share.padStart(4)} ${'0'.padStart(3)} ${'0%'.padStart(4)} ${command}\n`,
     );
   }
-  // Without -b and -n it goes on until somebody ends it.
+  // Without -n it runs until interrupted.
   if (!args.some((word) => /^-\w*n/.test(word))) process.goOn();
   return 0;
 };
@@ -207,7 +207,7 @@ const df: Tool = (args, process) => {
   return 0;
 };
 
-/** Without arguments what is mounted; only who is privileged may mount more, and that is not simulated. */
+/** Lists mounts when given no arguments. Mounting needs privileges and is not simulated. */
 const mount: Tool = (args, process) => {
   if (process.machine.node || (args.length > 0 && process.isCapable('SYS_ADMIN'))) {
     process.emit('mount: Wheelhouse does not simulate this program\n', 'err');
@@ -234,7 +234,7 @@ const mount: Tool = (args, process) => {
 
 const isBelow = (path: string, folder: string): boolean => folder === '/' || path === folder || path.startsWith(`${folder}/`);
 
-/** What somebody made; of what an image brought nobody knows the size. */
+/** Counts only tracked files, because the sizes of the image's files are unknown. */
 const du: Tool = (args, process) => {
   const isShort = args.some((word) => /^-\w*h/.test(word));
   for (const path of [...args.filter((word) => !word.startsWith('-')), '.'].slice(
@@ -247,7 +247,7 @@ const du: Tool = (args, process) => {
   return 0;
 };
 
-/** `dd if=/dev/zero of=FILE bs=1M count=100`: a file of that size, of which only the size is known. */
+/** `dd if=/dev/zero of=FILE bs=1M count=100` creates a file of that size, with unknown content. */
 const dd: Tool = (args, process) => {
   const option = (name: string): string | undefined => args.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
   const [blockBytes, count, name] = [bytesOf(option('bs') ?? '512'), Number(option('count') ?? 1), option('of')];
@@ -265,7 +265,7 @@ const dd: Tool = (args, process) => {
   return 0;
 };
 
-/** Nothing is written: the file system only keeps the room. */
+/** Reserves space without writing, so it takes no write time. */
 const fallocate: Tool = (args, process) => {
   const bytes = bytesOf(readArgs(args, 'lo', ['length']).value('l', 'length') ?? '0');
   if (makeFile(args.at(-1), bytes, process, Infinity) === bytes) return 0;
@@ -278,11 +278,11 @@ function bytesOf(text: string): number {
   return Number(digits) * KIB ** ' kmg'.indexOf(unit.toLowerCase() || ' ');
 }
 
-/** A disk takes a gigabyte in a second. */
+/** Disk write speed: 1 GB/s. */
 const DISK_BYTES_PER_US = 1_000;
 const OPEN_US = 100;
 
-/** Returns how much there was room for. */
+/** Creates a file and returns the number of bytes that fit. */
 function makeFile(name: string | undefined, bytes: number, process: ToolProcess, bytesPerUs: number): number {
   if (name === undefined) return bytes;
   const path = absolute(name, process.folder);
@@ -293,7 +293,7 @@ function makeFile(name: string | undefined, bytes: number, process: ToolProcess,
   return fits;
 }
 
-/** What is in a folder goes before it. */
+/** Removes children before their directory. */
 function removeAll(paths: readonly string[], process: ToolProcess): number {
   const { files, nowUs } = process;
   let code = 0;
@@ -308,7 +308,7 @@ function removeAll(paths: readonly string[], process: ToolProcess): number {
   return code;
 }
 
-/** `find FOLDER -mindepth 1 -name PATTERN -type f -delete`: of what somebody made. */
+/** `find FOLDER -mindepth 1 -name PATTERN -type f -delete`, over tracked files only. */
 const find: Tool = (args, process) => {
   const { files, folder, nowUs } = process;
   const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);

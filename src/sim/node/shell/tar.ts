@@ -4,20 +4,20 @@ import { bytesOfText, textOfBytes } from '../../../base/byte-text.ts';
 const BLOCK = 512;
 const NAME_LENGTH = 100;
 
-/** `content` undefined: a folder. */
+/** `content` is undefined for a directory. */
 export interface TarEntry {
   readonly name: string;
   readonly content: string | undefined;
 }
 
-/** As text that stands for the bytes (see byte-text.ts). */
+/** Returns the archive's bytes encoded as text (see byte-text.ts). */
 export function packTar(entries: readonly TarEntry[], modifiedS: number): string {
   return `${entries.map((entry) => packEntry(entry, modifiedS)).join('')}${'\0'.repeat(2 * BLOCK)}`;
 }
 
 function packEntry({ name, content }: TarEntry, modifiedS: number): string {
   const path = content === undefined ? `${name}/` : name;
-  // GNU's way with names that the field does not hold: an entry before it has the name as its content.
+  // GNU long names: a preceding entry holds the name as its content.
   const long = lengthOf(path) < NAME_LENGTH ? '' : withContent('././@LongLink', `${path}\0`, 'L', 0);
   return long + withContent(path, content ?? '', content === undefined ? '5' : '0', modifiedS);
 }
@@ -29,7 +29,7 @@ function withContent(name: string, content: string, type: string, modifiedS: num
 
 const lengthOf = (text: string): number => bytesOfText(text).length;
 
-/** A text in a field of so many bytes. */
+/** Pads or truncates text to a field of `length` bytes. */
 function field(text: string, length: number): string {
   const bytes = bytesOfText(text);
   return bytes.length > length ? textOfBytes(bytes.subarray(0, length)) : text + '\0'.repeat(length - bytes.length);
@@ -50,7 +50,7 @@ function headerOf(name: string, size: number, type: string, modifiedS: number): 
   return `${before}${sum.toString(8).padStart(6, '0')}\0 ${after}`;
 }
 
-/** The entries of an archive; undefined if it is none. Long names in the forms of GNU and pax are read. */
+/** Returns an archive's entries, or undefined if it is not a tar archive. Supports GNU and pax long names. */
 export function unpackTar(text: string): readonly TarEntry[] | undefined {
   const bytes = bytesOfText(text);
   const entries: TarEntry[] = [];

@@ -1,10 +1,10 @@
-// The line discipline of a pseudo terminal: what a person types is echoed and edited until it is a line; Control-C and
-// Control-D mean what they mean. Models Linux's n_tty in its ordinary (cooked) mode.
+// The line discipline of a pseudo terminal: echoes and edits typed input until a line is complete, and handles Control-C and Control-D.
+// Models Linux's n_tty in canonical (cooked) mode.
 
 /** The line that is being typed. */
 export interface Typed {
   readonly pending: string;
-  /** To be shown to who types. */
+  /** Text to echo to the terminal. */
   readonly echo: string;
   /** Finished lines, each with its line break, that the process may read. */
   readonly text: string;
@@ -12,7 +12,7 @@ export interface Typed {
   readonly ends: boolean;
 }
 
-/** What comes of some more keys after `pending`. Keys after Control-C in the same part count as typed after it. */
+/** Processes keys typed after the `pending` text. Keys that follow Control-C in the same chunk start a new line. */
 export function typeKeys(pending: string, keys: string): Typed {
   let [line, echo, text, interrupts, ends] = [pending, '', '', false, false];
   for (const key of keys) {
@@ -33,7 +33,7 @@ export function typeKeys(pending: string, keys: string): Typed {
   return { pending: line, echo, text, interrupts, ends };
 }
 
-/** What a terminal is sent for what a process prints. */
+/** Converts line breaks to CRLF for a terminal. */
 export function onScreen(text: string): string {
   return text.replaceAll(/\r?\n/g, '\r\n');
 }

@@ -1,25 +1,25 @@
-// The small programs that read text, from files or from what comes, and print it or a part of it.
+// Text tools that read files or stdin and print all or part of them.
 import { filesOf, filters, isInPlace } from '../../../shell/programs/filters.ts';
 import type { Filtered } from '../../../shell/programs/filters.ts';
 import { complain, missing, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
-/** Everything that can be read. */
+/** Reads all of stdin. */
 export function readAll(process: ToolProcess): string {
   let text = '';
   for (let part = process.chunk(); part !== undefined; part = process.chunk()) text += part;
   return text;
 }
 
-/** The text of a file; of '-' what can be read. */
+/** Reads a file, or stdin for '-'. */
 function textOf(process: ToolProcess, path: string): string {
   if (path === '-') return readAll(process);
   const place = absolute(path, process.folder);
   return process.files.contentOf(place, process.nowUs) ?? textOfKernel(place, process) ?? '';
 }
 
-/** What people look for below /proc: how a process was started, and what the machine has. */
+/** Returns commonly read /proc files: process command lines and machine information. */
 function textOfKernel(path: string, { machine }: ToolProcess): string | undefined {
   const [, pid, file] = /^\/proc\/(\d+)\/(cmdline|comm)$/.exec(path) ?? [];
   const command = machine.processes.find((each) => String(each.pid) === pid)?.command.split(' ');
@@ -36,7 +36,7 @@ function textOfKernel(path: string, { machine }: ToolProcess): string | undefine
     .join('');
 }
 
-/** The paths that can be read; of the others it complains. */
+/** Returns the readable paths and prints an error for each of the others. */
 function readable(process: ToolProcess, name: string, paths: readonly string[]): readonly string[] {
   return paths.filter((path) => {
     const place = absolute(path, process.folder);
@@ -57,12 +57,12 @@ export function cat(args: readonly string[], process: ToolProcess): number {
   return 0;
 }
 
-/** `tail /dev/zero`: these keep what they read until they have come to its end. */
+/** These buffer their input until EOF, so `tail /dev/zero` exhausts memory. */
 const KEEPS_ALL = new Set(['tail', 'sort']);
 const ENDLESS_FILE = /^\/dev\/(?:zero|u?random|full)$/;
-/** With these, a file that is not there counts as a mistake in the command. */
+/** These tools treat a missing file as a usage error. */
 const STRICT = new Set(['grep', 'egrep', 'sort']);
-/** Where several files are not one long text. */
+/** These tools process each file separately instead of concatenating them. */
 const APART = /^(?:e?grep|wc|head|tail|sha256sum)$/;
 
 export function filter(
@@ -104,7 +104,7 @@ function atOnce(process: ToolProcess, name: string, args: readonly string[], pat
 const NOTHING: Filtered = { text: '', exitCode: 0 };
 const WC_WIDTH = 9;
 
-/** What is printed of each file, with its name. */
+/** Runs the filter on each file and labels the output with the file's name. */
 function eachApart(process: ToolProcess, name: string, args: readonly string[], paths: readonly string[], hasNames: boolean): Filtered {
   const texts = paths.map((path) => textOf(process, path));
   const results = texts.map((text) => filters[name]?.(args, text) ?? NOTHING);
@@ -134,7 +134,7 @@ function filesBelow({ files, folder, nowUs }: ToolProcess, path: string): readon
     .map((each) => `${path.replace(/\/$/, '')}${each.slice(top === '/' ? 0 : top.length)}`);
 }
 
-/** What comes is printed as it comes; with -F that may be the file itself. */
+/** Prints data as it is appended. With -F, also waits for the file to appear. */
 export function follow(process: ToolProcess, args: readonly string[]): number {
   const paths = filesOf('tail', args);
   const absent = missing(process, 'tail', paths);

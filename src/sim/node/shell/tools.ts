@@ -1,4 +1,4 @@
-// The small programs that every image with a shell has: they print, read, make, copy and pack files.
+// The basic tools in every image that has a shell: they print, read, create, copy and archive files.
 import { echoText } from '../../../shell/builtins.ts';
 import { formatted } from '../../../shell/programs/printf.ts';
 import { counted, filters } from '../../../shell/programs/filters.ts';
@@ -47,7 +47,7 @@ export function isTool(name: string): boolean {
   return Object.hasOwn(TOOLS, name) || Object.hasOwn(filters, name);
 }
 
-/** Runs such a program; its exit code, or undefined if it is none of them. */
+/** Runs a tool and returns its exit code, or undefined if there is no such tool. */
 export function runTool(name: string, args: readonly string[], process: ToolProcess): number | undefined {
   if (Object.hasOwn(TOOLS, name)) return TOOLS[name]?.(args, process, name);
   return Object.hasOwn(filters, name) ? filtered(process, name, args) : undefined;
@@ -56,7 +56,7 @@ export function runTool(name: string, args: readonly string[], process: ToolProc
 const filtered = (process: ToolProcess, name: string, args: readonly string[]): number =>
   filter(process, name, args, (path, text) => change(process, name, [path], (place) => process.files.write(place, text, process.nowUs)));
 
-/** The address and the full name of the machine itself, as /etc/hosts has them. */
+/** Returns the host's own address and full name from /etc/hosts. */
 function lineOfHost({ files, hostname, nowUs }: ToolProcess): readonly [string, string] {
   const lines = files.contentOf('/etc/hosts', nowUs)?.split('\n') ?? [];
   const [address = '127.0.0.1', name = hostname] = lines.map((line) => line.split('\t')).find((names) => names.includes(hostname)) ?? [];
@@ -78,7 +78,7 @@ function print(process: ToolProcess, text: string, end = '\n'): number {
   return 0;
 }
 
-/** `printenv NAME`: the values alone, and 1 where one is not set. */
+/** `printenv NAME` prints only the values, and exits with 1 if any is unset. */
 function printVariables(process: ToolProcess, names: readonly string[]): number {
   if (names.length === 0) return runTool('env', names, process) ?? 0;
   const values = names.map((name) => process.environment.get(name));
@@ -132,7 +132,7 @@ function pack(process: ToolProcess, folder: string, paths: readonly string[]): n
       return complain(process, `tar: ${path}: No such file or directory\ntar: error exit delayed from previous errors`) ?? 1;
     const known = [top, ...files.below(top, nowUs)].filter((each) => files.isKnown(each, nowUs));
     if (known.length === 0) return complain(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`) ?? 1;
-    // As tar does, names are kept as they were given, without what would make them absolute.
+    // Like tar, keep names as given but strip leading slashes.
     for (const each of known)
       entries.push({
         name: `${path}${each.slice(top.length)}`.replace(/^\/+/, ''),
