@@ -13,7 +13,7 @@ import { NetworkAgent } from './network/agent.ts';
 import type { NetworkMessage } from './network/agent.ts';
 
 const BRIDGE = 'cni0';
-/** The plugins are programs that the runtime executes: most of the time is starting them. */
+/** The runtime executes the plugins as programs, so process startup dominates their latency. */
 const ADD_US = 50_000;
 const ADD_JITTER_US = 50_000;
 const DEL_US = 40_000;
@@ -57,7 +57,7 @@ function vethName(ctx: Context): string {
 
 const byte = (value: number): string => (HEX[(value >> 4) & 15] ?? '') + (HEX[value & 15] ?? '');
 
-/** Locally administered, made from the address, as the bridge plugin does. */
+/** Derives a locally administered MAC address from the IP, as the bridge plugin does. */
 function macOf(address: number): string {
   return `0a:58:${byte(address / 16_777_216)}:${byte(address / 65_536)}:${byte(address / 256)}:${byte(address)}`;
 }

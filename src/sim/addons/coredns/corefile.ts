@@ -12,7 +12,7 @@ export interface Directive {
   readonly block: readonly (readonly string[])[];
 }
 export interface ServerBlock {
-  /** `.`, `cluster.local`: lower case, without the dot at the end. */
+  /** Lowercase zone names without a trailing dot, such as `cluster.local`. The root is `.`. */
   readonly zones: readonly string[];
   readonly port: number;
   readonly directives: readonly Directive[];
@@ -58,7 +58,7 @@ function tokensOf(text: string): readonly Token[] {
     );
 }
 
-/** `.:53`, `dns://example.org:1053`. */
+/** Parses a server block key such as `.:53` or `dns://example.org:1053`. */
 function placeOf(key: string): { readonly zone: string; readonly port: number } {
   const [, zone = '.', port] = /^(?:\w+:\/\/)?(.*?)(?::(\d+))?$/.exec(key) ?? [];
   return { zone: nameOf(zone), port: Number(port ?? DNS_PORT) };

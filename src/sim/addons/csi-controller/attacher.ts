@@ -11,7 +11,7 @@ import type { Caches } from './provisioner.ts';
 const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
 const SHARED = new Set(['ReadWriteMany', 'ReadOnlyMany']);
 
-/** `external-attacher/csi-example-dev`: on the attachment while it may be attached, and on its volume. */
+/** Returns the finalizer, such as `external-attacher/csi-example-dev`, that is on an attachment and its volume while it may be attached. */
 export function finalizerOf(driver: string): string {
   return `external-attacher/${driver.replaceAll('.', '-')}`;
 }

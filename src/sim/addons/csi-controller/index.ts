@@ -83,7 +83,7 @@ type Message = StartMessage | ClientMessage | QueueTimer | EventRetry | CsiContr
 export interface CsiExplanation extends Explanation {
   readonly about: 'csi';
   readonly key: string;
-  /** `csi-create-volume`, `create persistentvolumes`; '' when it is done. */
+  /** The current step, such as `csi-create-volume` or `create persistentvolumes`. '' when done. */
   readonly doing: string;
   readonly error: string;
 }

@@ -116,7 +116,7 @@ function volumeOf(
   };
 }
 
-/** Data first, then the object; the finalizer keeps the object until the data is gone. */
+/** Deletes the data first and then the object. The finalizer keeps the object until the data is gone. */
 export function deleteVolume(flow: Flow, volume: PersistentVolume, caches: Caches): void {
   const { name = '' } = volume.metadata;
   const attached = flow.remember(

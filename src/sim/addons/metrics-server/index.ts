@@ -23,7 +23,7 @@ const SCRAPE_TIMEOUT_US = 10_000_000;
 const DELAY_PER_NODE_MS = 8;
 const DELAY_MAX_MS = 4000;
 const ANSWER_US = 1000;
-/** Its pod is scheduled, pulled and started first. */
+/** Startup delay for scheduling its pod, pulling the image and starting it. */
 const START_US = 6_000_000;
 
 interface Tick {

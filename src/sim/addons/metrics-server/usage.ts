@@ -17,7 +17,7 @@ export interface Rounds {
 
 /** --metric-resolution: the scrape interval. */
 export const RESOLUTION_US = 15_000_000;
-/** If a container is at least this old at its first sample, its usage is computed from its start time. */
+/** A container at least this old, but younger than one scrape interval, is measured from its start time. */
 const FRESH_US = 10_000_000;
 
 function usageBetween(last: MachineStats, before: MachineStats, windowUs: number): Usage {

@@ -217,7 +217,7 @@ function sync(state: GatewayControllerState, ctx: Context): void {
   }
 }
 
-/** The routes that name this Gateway. */
+/** Syncs one Gateway and returns the routes that refer to it. */
 function syncGateway(
   state: GatewayControllerState,
   gateway: Gateway,

@@ -7,7 +7,7 @@ import type { GatewaySource } from './source.ts';
 
 export interface CheckedListener {
   readonly listener: Listener;
-  /** Empty: it is valid. */
+  /** Empty if the listener is valid. */
   readonly problems: readonly Condition[];
   /** Routes can attach even to a listener that is not currently served. */
   readonly isAttachable: boolean;

@@ -60,7 +60,7 @@ function fits({ path, kind, method, headers, queryParams }: Rule, asked: HttpAsk
 const isValue = ({ type, value }: ValueMatch, given: string): boolean =>
   type === 'RegularExpression' ? given !== '' && matchesPattern(value, given) : given === value;
 
-/** @param chance in [0, 1) */
+/** @param chance a random number in [0, 1) */
 function choose(backends: readonly WeightedUpstream[], chance: number): string {
   const total = backends.reduce((sum, { weight }) => sum + weight, 0);
   let left = chance * total;

@@ -10,13 +10,13 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(' '));
 
 /** Shell builtins and command wrappers that also exist as executables. */
 const WRAPPERS = words('sh ash dash bash env nohup time timeout xargs setsid true false test sleep kill killall pkill stress stress-ng');
-/** Every image with a shell has them, and they are not simulated. */
+/** Programs that every image with a shell has, but that are not simulated. */
 const COMMON = words(
   'chroot cksum cmp comm cpio diff expand factor fold fuser gunzip gzip install join less link logger login ln lsof md5sum mkfifo mknod mktemp more mount nice od openssl passwd paste patch renice reset sha1sum sha256sum sha512sum shuf split strings stty su sum sysctl taskset tsort tty truncate umount unlink unzip usleep vi watch xxd yes zcat',
 );
 /** In busybox, but not in Debian-based images. */
 const NETWORK = words('arp ifconfig ip netstat route traceroute');
-/** Little used, and not simulated. */
+/** Rarely used programs that are not simulated. */
 const RARE = words(
   'arping ascii bc bunzip2 bzcat bzip2 cal clear crc32 crond crontab dc devmem dmesg dnsdomainname dos2unix ed fgrep ftpget ftpput getopt groups halt hexdump hostid hwclock ionice ipcalc last linux32 linux64 logread lsmod lzcat mdev mkpasswd nameif nologin nsenter partprobe ping6 pivot_root poweroff reboot run-parts setpriv sha3sum shred start-stop-daemon sulogin swapon syslogd tc telnet telnetd tftp traceroute6 tree ts udhcpc uncompress unix2dos unlzma unshare unxz users uudecode uuencode w watchdog who xz xzcat zcip',
 );
@@ -77,7 +77,7 @@ export function isSimulated(program: string): boolean {
   return WRAPPERS.has(program) || isTool(program) || clientOf(program) !== undefined || program === 'httpd';
 }
 
-/** Whether an image has a program that not all have. */
+/** Whether an image has a program beyond the simulated basic tools. */
 export function hasOwn({ image, name, isMachine }: Userland, program: string): boolean {
   if (isMachine) return COMMON.has(program) || ON_MACHINE.has(program) || MACHINE_PROGRAMS.has(program);
   if (SERVER_PROGRAMS.has(program)) return image.kind === 'server';
@@ -89,7 +89,7 @@ export function isInstalled(userland: Userland, program: string): boolean {
   return !isPublic(userland) || isSimulated(program) || hasOwn(userland, program);
 }
 
-/** Why runc cannot execute a program, in its words; undefined if it can. */
+/** Returns runc's error if it cannot execute a program, otherwise undefined. */
 export function execProblem(userland: Userland, program: string, process: HostedProcess): string | undefined {
   const { files, folder, nowUs: atUs } = process;
   const quoted = JSON.stringify(program);

@@ -135,7 +135,7 @@ class PortRules {
     );
   }
 
-  /** External addresses, the load balancer's and the node port. */
+  /** Writes the rules for external IPs, load balancer IPs and the node port. */
   private writeExternal(): void {
     const {
       port: {

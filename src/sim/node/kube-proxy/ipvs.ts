@@ -53,7 +53,7 @@ function serversOf(port: ProxyPort, node: ProxyNode): readonly VirtualServer[] {
     scheduler: 'rr',
     flags: affinitySeconds > 0 ? 1 : 0,
     timeout: affinitySeconds,
-    // With traffic policy Local and no local endpoint, this node's pods still reach the remote endpoints.
+    // With traffic policy Local and no local endpoint, fall back to all endpoints so that this node's pods can still connect.
     realServers: (policy === 'local' && local.length > 0 ? local : cluster).map((target) => ({ address: joinHostPort(target), weight: 1 })),
   });
   return [

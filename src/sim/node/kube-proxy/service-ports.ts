@@ -39,7 +39,7 @@ export interface ProxyPort extends Usable {
   readonly loadBalancerIps: readonly string[];
   /** Sources allowed to use the load balancer's addresses. Empty allows all. */
   readonly sourceRanges: readonly string[];
-  /** 0: none. */
+  /** 0 if there is no node port. */
   readonly nodePort: number;
   readonly healthCheckNodePort: number;
   /** Session affinity timeout, or 0 for no affinity. */

@@ -1,5 +1,5 @@
-// Whether this node can take a pod that was bound to it (models pkg/kubelet/lifecycle predicates over the scheduler's
-// AdmissionCheck): resources first, then node affinity, node name, host ports and NoExecute taints. First failure counts.
+// Kubelet admission for a pod bound to this node (models pkg/kubelet/lifecycle predicates over the scheduler's AdmissionCheck). Checks
+// resources, node affinity, node name, host ports and NoExecute taints in that order, and reports the first failure.
 import type { Node, Pod, Taint, Toleration } from '../../api/generated/types.ts';
 import { value } from '../../api/quantity.ts';
 import { matchesNodeSelector } from '../../api/selectors.ts';

@@ -19,7 +19,7 @@ export const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
 export const TRUE: Verdict = { status: 'True' };
 export const FALSE: Verdict = { status: 'False' };
 
-/** Go's %s of a []string. */
+/** Formats a list as Go's %s formats a []string. */
 function goList(names: readonly string[]): string {
   return `[${names.join(' ')}]`;
 }
@@ -55,7 +55,7 @@ export function containersReady(list: readonly StatusOf[], phase: PodStatus['pha
   return unready.length === 0 ? TRUE : falseBecause('ContainersNotReady', `containers with unready status: ${goList(unready)}`);
 }
 
-/** Ready is ContainersReady and every readiness gate. */
+/** A pod is Ready when ContainersReady and all its readiness gates are true. */
 export function podReady(pod: Pod, containers: Verdict, conditions: readonly PodCondition[]): Verdict {
   if (containers.status !== 'True') return containers;
   const missing: string[] = [];

@@ -142,7 +142,7 @@ function addWaiting(worker: ReadonlyWorker, view: ContainerView, status: Mutable
   status.state = { waiting: message === '' ? { reason } : { reason, message } };
 }
 
-/** Started: no startup probe, or it succeeded. */
+/** A running container has started if its startup probe succeeded or it has none. */
 export function isStarted(worker: ReadonlyWorker, view: ContainerView, status: ContainerStatus): boolean {
   if (!status.state?.running || !isRunning(view)) return false;
   const result = resultOf(view, 'startup');

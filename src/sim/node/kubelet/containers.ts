@@ -100,7 +100,7 @@ export function formatPod(pod: Pod): string {
   return `${name}_${namespace}(${uid})`;
 }
 
-/** Changes one view of a worker that is being edited. */
+/** Updates one container view of a writable worker. */
 export function setView(worker: PodWorker, index: number, change: Partial<ContainerView>): ContainerView {
   const next: ContainerView = { ...(worker.containers[index] as ContainerView), ...change };
   worker.containers[index] = next;

@@ -17,7 +17,7 @@ function sameMembers(a: object, b: object): boolean {
   return true;
 }
 
-/** Whether `a` has a member that `b` does not have at all. */
+/** Whether `a` has a field that is absent from `b`. */
 function hasMore(a: object, b: object): boolean {
   for (const key in a) {
     if (isAbsent((b as Readonly<Record<string, unknown>>)[key]) && !isAbsent((a as Readonly<Record<string, unknown>>)[key])) return true;

@@ -1,5 +1,5 @@
-// Images of containers: pull policy, one pull after the other (serializeImagePulls), back-off of pulls that fail
-// (models pkg/kubelet/images image_manager.go).
+// The image manager: pull policy, serialized pulls (serializeImagePulls) and back-off for failed pulls (models pkg/kubelet/images
+// image_manager.go).
 import type { Container } from '../../api/generated/types.ts';
 import { SECRETS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';

@@ -26,7 +26,6 @@ function graceSeconds(worker: PodWorker, view: ContainerView, reason: KillAction
   return probe?.terminationGracePeriodSeconds ?? worker.pod.spec?.terminationGracePeriodSeconds ?? MINIMUM_GRACE_SECONDS;
 }
 
-/** Begins to kill a running container. */
 export function killContainer(state: KubeletState, worker: PodWorker, action: KillAction, ctx: Context, ordered = false): void {
   const view = worker.containers[action.view];
   if (!view?.current || !isRunning(view) || worker.kills.some((kill) => kill.containerId === view.current?.id && kill.step !== 'stopped'))

@@ -420,7 +420,7 @@ function onResponse(
   }
 }
 
-/** An object that the pod refers to has arrived. */
+/** Resumes a pod's sync when an object that it refers to arrives. */
 function resume(state: KubeletState, worker: PodWorker | undefined, ctx: Context): void {
   if (!worker) return;
   if (worker.phase === 'mountingVolumes' && worker.mountTimer === 0) mountNow(state, worker, ctx);

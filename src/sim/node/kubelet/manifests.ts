@@ -20,7 +20,7 @@ const UID_DIGITS = 32;
 /** Static pods tolerate all NoExecute taints. */
 const STAYS: Toleration = { operator: 'Exists', effect: 'NoExecute' };
 
-/** @param path of the file, which the pod's UID depends on */
+/** @param path the file's path, from which the pod's UID is derived */
 export function readManifest(path: string, text: string, nodeName: string, unixUs: number): Manifest {
   const refuse = (problem: string): Manifest => ({ text, pod: undefined, problem });
   const decoded = decode(text);

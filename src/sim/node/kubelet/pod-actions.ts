@@ -20,7 +20,7 @@ export interface PodActions {
   readonly kill: readonly KillAction[];
 }
 
-/** The kubelet's explanation: the list of actions for a pod and why, in codes and parameters. */
+/** Explains a pod's actions and their reasons to the UI, as codes and parameters. */
 export interface PodActionsExplanation extends Explanation {
   readonly about: 'podActions';
   readonly pod: string;

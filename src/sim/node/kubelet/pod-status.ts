@@ -94,7 +94,7 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
   const old = worker.status ?? pod.status ?? NOTHING;
   const list = statusesOf(worker, old);
   const phase = failure ? 'Failed' : settledPhase(pod, old, phaseOf(worker, list, podIsTerminal));
-  // The address of a sandbox that is not ready is only known to a kubelet that has seen it ready.
+  // A sandbox that is not ready has an IP only if this kubelet saw it while it was ready.
   const podIp = isHostNetwork(pod)
     ? nodeIp
     : sandbox?.state === 'SANDBOX_READY'
@@ -143,7 +143,7 @@ function statusesOf(worker: ReadonlyWorker, old: PodStatus): readonly StatusOf[]
   });
 }
 
-/** A terminal phase is never left. */
+/** A pod never leaves a terminal phase. */
 function settledPhase(pod: Pod, old: PodStatus, phase: Phase): Phase {
   if (pod.status?.phase !== undefined && isTerminal(pod.status.phase)) return pod.status.phase;
   if (!isTerminal(phase) && old.phase !== undefined && isTerminal(old.phase)) return old.phase;

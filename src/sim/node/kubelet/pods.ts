@@ -200,7 +200,7 @@ export function removeOrphans(state: KubeletState, ctx: Context): void {
   unpublishInherited(state, (uid) => (state.pods.get(uid)?.phase ?? 'terminated') === 'terminated', ctx);
 }
 
-/** A sandbox that belongs to no pod. */
+/** Stops and removes a sandbox that belongs to no pod. */
 export function removeSandbox(state: KubeletState, sandboxId: string, ctx: Context): void {
   toRuntime(state, ctx, { type: 'cri-stop-pod-sandbox', requestId: newCall(state, ctx, 'stop-sandbox', '', 0), sandboxId });
   toRuntime(state, ctx, { type: 'cri-remove-pod-sandbox', requestId: newCall(state, ctx, 'remove-sandbox', '', 0), sandboxId });

@@ -4,7 +4,7 @@ import { capabilitiesOf } from '../capabilities.ts';
 import type { Privileges } from '../../wire/cri.ts';
 
 const NOTHING: Omit<Privileges, 'user'> = {};
-/** Where the kubelet looks for profiles. */
+/** The kubelet's seccomp profile directory. */
 const SECCOMP = '/var/lib/kubelet/seccomp';
 
 /** Size of each pod's user namespace: the 16-bit UID range. */

@@ -183,7 +183,7 @@ function create(state: KubeletState, worker: PodWorker, index: number, ctx: Cont
   });
 }
 
-/** An object that the pod waited for has arrived. */
+/** Resumes creating the container when an object that its environment refers to arrives. */
 export function environmentArrived(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const index = worker.start?.queue[0];
   if (index !== undefined && worker.start?.step === 'resolvingEnvironment') create(state, worker, index, ctx);

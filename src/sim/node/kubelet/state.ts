@@ -57,7 +57,7 @@ export type ContainerKind = 'init' | 'sidecar' | 'container' | 'ephemeral';
 export interface ContainerView {
   readonly name: string;
   readonly kind: ContainerKind;
-  /** Position in its list of the spec. */
+  /** Index in its container list in the pod spec. */
   readonly index: number;
   /** The latest container in the runtime, and the one before it. */
   readonly current: RuntimeContainer | undefined;
@@ -334,7 +334,7 @@ export interface KubeletState {
   nodeStatusInFlight: boolean;
   /** The value last reported in an event. */
   isNodeSchedulable: boolean;
-  /** metadata.resourceVersion and uid of the lease; '' when it is not known. */
+  /** The Lease's metadata, or undefined if it is not known. */
   lease: { readonly resourceVersion: string; readonly creationTimestamp: string; readonly uid: string } | undefined;
   /** Containers that have exited since the last relist. */
   exits: readonly RuntimeContainer[];
@@ -372,7 +372,7 @@ export interface KubeletState {
   readonly visitors: LazyMap<number, Visitor>;
 }
 
-/** Sandboxes, and containers by their kind. */
+/** Start counts for sandboxes and for each kind of container. */
 export type Started = Readonly<Record<'pods' | ContainerKind, number>>;
 
 export function copyWorker(worker: PodWorker): PodWorker {

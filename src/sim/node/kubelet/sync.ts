@@ -35,8 +35,8 @@ import { refreshStatus, sandboxReady, terminateStatus } from './status-manager.t
 import { writeVolumes } from './volume-files.ts';
 import { areMounted, mountPending, mountSoon } from './volumes.ts';
 
-/** A failed sync is retried after ERROR_BACKOFF_US or when its back-off ends, but no later than the periodic resync. */
 const NO_LABELS: Readonly<Record<string, string>> = {};
+/** A failed sync is retried after ERROR_BACKOFF_US or when its back-off ends, but no later than the periodic resync. */
 const ERROR_BACKOFF_US = 10_000_000;
 const RESYNC_US = 60_000_000;
 const TRANSIENT_BACKOFF_US = 1_000_000;
@@ -275,7 +275,7 @@ function devicesFailed(state: KubeletState, worker: PodWorker, problem: string, 
   finish(state, worker, ctx, RESYNC_US);
 }
 
-/** A claim that the pod waits for has been read, or prepared by one of its drivers. */
+/** Resumes a pod when one of its claims has been fetched, or prepared by a driver. */
 export function claimsArrived(state: KubeletState, worker: PodWorker, error: RpcError | undefined, ctx: Context): void {
   if (worker.phase !== 'creatingSandbox') return;
   for (const call of state.calls.values()) if (call.kind === 'run-sandbox' && call.uid === worker.uid) return;
@@ -389,7 +389,7 @@ export function sandboxStopped(state: KubeletState, worker: PodWorker, response:
 
 // ---- the end of a sync ----
 
-/** completeWork: sync again at once, later, or when something happens. */
+/** Models completeWork: schedules the next sync immediately, after a delay, or on the next event. */
 function finish(state: KubeletState, worker: PodWorker, ctx: Context, retryUs = 0): void {
   worker.busy = false;
   worker.kills = [];

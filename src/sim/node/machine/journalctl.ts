@@ -27,7 +27,7 @@ const UNIT_SECONDS: readonly (readonly [RegExp, number])[] = [
 ];
 const LAST_LINES = 10;
 
-/** `10 min ago`, `-1h`, `today`, `now`, `2026-01-05 09:00[:00]`; undefined if it is none of them. */
+/** Parses `10 min ago`, `-1h`, `today`, `now` or `2026-01-05 09:00[:00]`. Returns undefined for anything else. */
 function timeOf(text: string, nowUnixUs: number): number | undefined {
   const midnight = nowUnixUs - (nowUnixUs % 86_400_000_000);
   if (text === 'now') return nowUnixUs;
@@ -54,7 +54,7 @@ export function linesOf(journal: readonly JournalLine[], process: ProgramProcess
     .join('');
 }
 
-/** How many lines: `-n 20`, `-n20`, `-n` alone, and with -f the last ten. */
+/** Returns the line count from `-n 20`, `-n20` or a bare `-n`. With -f it defaults to ten. */
 function countOf(args: Args): number | undefined {
   const given = args.value('n', 'lines');
   if (given === undefined) return args.has('f', 'follow') ? LAST_LINES : undefined;

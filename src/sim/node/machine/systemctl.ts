@@ -137,7 +137,7 @@ function describe(unit: string, service: ServiceName, { services }: ServicesView
   return `${isActive ? '●' : '○'} ${unit} - ${description}\n${rows.map(([name, text]) => `${name.padStart(11)}: ${text}\n`).join('')}`;
 }
 
-/** `2min 5s ago`: two units where the larger one is small. */
+/** Formats an age such as `2min 5s ago`, with a second unit when the first has a small value. */
 function agoOf(us: number): string {
   const seconds = Math.floor(us / SECOND_US);
   const [minutes, hours, days] = [Math.floor(seconds / 60), Math.floor(seconds / 3600), Math.floor(seconds / 86_400)];

@@ -33,7 +33,7 @@ type Value = string | readonly string[];
 /** A Redis reply: status, error, string, integer, list or nil. */
 type Reply = { readonly status: string } | { readonly error: string } | string | number | readonly string[] | undefined;
 
-/** Kept in the server's folder for data, so that a volume there outlives the pod. */
+/** Stored in the server's data directory, so that a volume mounted there keeps it across pods. */
 const STORE = '/data/dump.rdb';
 const DEFAULTS: Readonly<Record<string, string>> = {
   maxmemory: '0',
@@ -116,7 +116,7 @@ function answerOf(process: ClientProcess, line: string, isHere: boolean): Reply 
   return reply;
 }
 
-/** null: no such command. */
+/** Runs a Redis data command. Returns null for an unknown command. */
 function onStore(store: Map<string, Value>, command: string, key: string, values: readonly string[]): Reply | null {
   const value = store.get(key);
   const list = typeof value === 'string' ? [] : (value ?? []);

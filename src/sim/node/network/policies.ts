@@ -1,4 +1,4 @@
-// Which connections NetworkPolicies let through (models what every network plugin that enforces them does).
+// NetworkPolicy evaluation, as done by any network plugin that enforces it.
 import type {
   NetworkPolicy,
   NetworkPolicyEgressRule,

@@ -175,7 +175,7 @@ class Finder {
     return service ? 'lost' : { address, port: 0, node: '' };
   }
 
-  /** localhost comes here only from pods on the machine's network. */
+  /** Only hostNetwork pods reach this with localhost. */
   private nodeAt(address: string): Node | undefined {
     return this.source
       .nodes()
@@ -229,7 +229,7 @@ class Finder {
   }
 }
 
-/** The node whose rules these are. */
+/** Returns the name and zone of the node whose rules are applied. */
 function placeOf({ node, nodes }: Pick<NetworkSource, 'node' | 'nodes'>): From {
   return { node, zone: nodes().find(({ metadata }) => metadata.name === node)?.metadata.labels?.['topology.kubernetes.io/zone'] ?? '' };
 }

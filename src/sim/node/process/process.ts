@@ -38,12 +38,12 @@ export interface ProcessPlan {
   readonly isStandInServer?: boolean;
   /** It is a stand-in that completes without doing anything. */
   readonly isStandInTask?: boolean;
-  /** The folder whose files it serves. */
+  /** Its document root. */
   readonly root: string | undefined;
   readonly httpPaths: readonly string[] | undefined;
   /** undefined: ignores the stop signal. */
   readonly stop: { readonly exitCode: number; readonly afterUs: number } | undefined;
-  /** It is a shell that has said what it does when it gets that signal: `stop` is then only a guess. */
+  /** Whether it is a shell with a trap for the stop signal, in which case `stop` is only an estimate. */
   readonly traps: boolean;
   readonly files: readonly FileEvent[];
   /** Volumes that it has read. A change to them may change the plan. */
@@ -74,7 +74,7 @@ const START_CPU_NS = 20_000_000;
 const NEVER_US = Infinity;
 /** Time until an image's program exits when a required setting is missing. */
 const GIVES_UP_US = 400_000;
-/** The stop signal ends a shell's foreground program at once when the shell hands it on. */
+/** A foreground program exits promptly when its shell forwards the stop signal. */
 const DEFAULT_STOP = { exitCode: 143, afterUs: 30_000 };
 
 /** The inputs that a main process has received since it started, and its output before the checkpoint from which it resumes. */
@@ -202,10 +202,10 @@ function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly s
     : image.httpPaths;
 }
 
-/** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
 /** The TERM variable that is set when a TTY is allocated. */
 const TERMINAL = { name: 'TERM', value: 'xterm' };
 
+/** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
 export function surroundingsOf(
   config: ContainerConfig,
   id: string,
@@ -425,8 +425,8 @@ export function linesOf(parts: readonly PrintedPart[]): readonly PrintedLine[] {
 }
 
 /**
- * Runs a command in the container, as ExecSync does, `sinceUs` after its start. A container that was told to be
- * unhealthy fails the commands of probes.
+ * Runs a command in the container, as ExecSync does, `sinceUs` after its start. Probe commands fail in a container whose behaviour
+ * annotation makes it unhealthy.
  */
 export function execIn(
   plan: ProcessPlan,

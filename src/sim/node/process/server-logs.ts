@@ -56,7 +56,7 @@ export function readyLines(image: CatalogueImage, config: ContainerConfig, unixU
   }
 }
 
-/** Returns the line with which a stand-in introduces itself. */
+/** Returns a stand-in's startup log line. */
 export function standInLines({ image }: ContainerConfig, { ports, isStandInTask }: ProcessPlan): readonly string[] {
   const where = ports.length === 0 ? 'any port' : `port ${[...new Set(ports)].join(', ')}`;
   return [`Wheelhouse stand-in for ${image}: ${isStandInTask ? 'completing without doing any work' : `serving HTTP on ${where}`}`];

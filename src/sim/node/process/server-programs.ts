@@ -51,7 +51,7 @@ export function programOf({ repository, isStandIn }: CatalogueImage): string {
 /** An instruction in a request, which test servers such as agnhost obey. */
 export interface Order {
   readonly status?: number;
-  /** The process ends. */
+  /** If set, the process exits with this code. */
   readonly exitCode?: number;
 }
 const NO_ORDER: Order = {};
@@ -245,7 +245,7 @@ function echoedRequest(asked: HttpAsked, { image, config, client }: ServedFrom):
   return `\n\nHostname: ${config.hostname}\n\nPod Information:\n\t-no pod information available-\n\nServer values:\n\tserver_version=nginx: 1.13.3 - lua: 10008\n\nRequest Information:\n\tclient_address=${client}\n\tmethod=${asked.method}\n\treal path=${path}\n\tquery=${query}\n\trequest_version=1.1\n\trequest_scheme=http\n\trequest_uri=${uri}\n\nRequest Headers:\n${headers.map((line) => `\t${line}`).join('')}\nRequest Body:\n\t${body}\n\n`;
 }
 
-/** The page of these images is simulated as their tag `plain-text` writes it. */
+/** Simulates these images' page in the format of their `plain-text` tag. */
 function nginxHello({ path }: HttpAsked, { image, config: { hostname }, ip, unixUs }: ServedFrom): string {
   const { day, month, year, time } = dateParts(unixUs);
   const id = digestOf(`${hostname} ${unixUs}`).slice(-32);

@@ -176,10 +176,10 @@ function sendEvent(state: RuntimeState, event: ContainerEvent['event'], containe
   answer(state, ctx, message, processingUs);
 }
 
-/** Process exit: notifies the waiting callers and sends the kubelet an event. */
 /** The exit that containerd reports for a process that it cannot find after a restart. */
 export const UNKNOWN_EXIT = { exitCode: 255, reason: 'Unknown' };
 
+/** Handles a process exit: notifies the waiting callers and sends the kubelet an event. */
 export function endProcess(state: RuntimeState, containerId: string, exitCode: number, reason: string, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') return;

@@ -7,7 +7,7 @@ import { growthAt, memoryAt, nextStepUs } from '../process/memory.ts';
 import { answer } from './state.ts';
 import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';
 
-/** The kubelet, the runtime and the rest of the system. */
+/** Memory used by the kubelet, the runtime and the rest of the system. */
 export const SYSTEM_MEMORY_BYTES = 420 * 1024 * 1024;
 /** evictionMonitoringPeriod, and the interval at which the kubelet checks whether an evicted pod is gone. */
 const MONITORING_US = 10_000_000;

@@ -50,7 +50,7 @@ export interface ContainerRecord {
   readonly served: Served;
   /** Its output in response to the stop signal. */
   readonly farewell: readonly PrintedPart[];
-  /** The planned end of the process, or the SIGKILL of a stop; 0 when none is due. */
+  /** Timer for the planned exit or for the SIGKILL that ends a stop. 0 if none is scheduled. */
   readonly exitTimer: TimerId;
   readonly exitAtUs: number;
   /** The container's actor, and the port responses that the actor has declared. */
@@ -195,7 +195,7 @@ export interface CommandStream extends OfContainer {
   readonly command: readonly string[];
   readonly stdin: boolean;
   readonly tty: boolean;
-  /** When it began, after the start of the container's process. */
+  /** Start time, relative to the start of the container's process. */
   readonly beganUs: number;
   readonly input: ProcessInput;
   readonly past: Past;

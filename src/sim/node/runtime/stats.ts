@@ -7,7 +7,7 @@ import { SYSTEM_MEMORY_BYTES } from './memory.ts';
 import { answer } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
-/** The kubelet, the runtime and the rest of the system. */
+/** CPU used by the kubelet, the runtime and the rest of the system. */
 const SYSTEM_MILLI = 40;
 /** Prometheus timestamps have millisecond precision. */
 const PRECISION_US = 1000;

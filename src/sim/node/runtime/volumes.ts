@@ -18,7 +18,7 @@ import type { ContainerRecord, ProcessDue, RuntimeState, StreamDue, WriteBackDue
 
 /** Age at which Linux writes back dirty pages (vm.dirty_expire_centisecs). */
 const DIRTY_US = 30_000_000;
-/** Storage that several machines share is written when a file is closed. */
+/** Shared storage is flushed as soon as a file is closed. */
 const SHARED_DIRTY_US = 1_000;
 /** Above this many events in one volume, the older ones are compacted. */
 const EVENTS_MAX = 2_000;

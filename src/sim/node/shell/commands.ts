@@ -456,7 +456,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     if (args.some((word) => /^(?:SIG)?TERM$|^15$/.test(word))) this.trap = args[0] === '-' ? undefined : args[0];
   }
 
-  /** The command takes the place of the shell. */
+  /** `exec` replaces the shell with the command. */
   private exec(words: readonly string[]): number {
     if (words.length === 0) return 0;
     const code = this.command(words);

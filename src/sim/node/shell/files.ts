@@ -198,7 +198,7 @@ export class Files {
     return this.latest(this.placeOf(path), atUs)?.is !== undefined;
   }
 
-  /** Whether it lies in a volume. */
+  /** Whether the path is in a volume. */
   isMounted(path: string): boolean {
     return !isLayer(this.placeOf(path).mount);
   }

@@ -67,7 +67,7 @@ export interface PrintedPart {
 }
 
 export interface ShellRun {
-  /** Undefined: it runs until it is stopped, or until more can be read. */
+  /** Undefined if it runs until stopped or is blocked on input. */
   readonly end: { readonly atUs: number; readonly exitCode: number } | undefined;
   /** The arguments of the last program that it ran, if that program is unknown. */
   readonly guessedArgs: readonly string[] | undefined;

@@ -14,7 +14,7 @@ const BLOCK_BYTES = 4096;
 
 /** One folder, or the files that were named. */
 interface Group {
-  /** '' for files. */
+  /** '' for a group of files. */
   readonly folder: string;
   readonly title: string;
   readonly names: readonly string[];

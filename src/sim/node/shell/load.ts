@@ -60,7 +60,7 @@ export class ProcessLoad {
   }
 }
 
-/** `while true`, `while :` */
+/** Recognizes `while true` and `while :`. */
 export function isEndless({ condition, until }: Extract<ShellNode, { kind: 'while' }>): boolean {
   const only = condition.kind === 'sequence' && condition.items.length === 1 ? condition.items[0]?.node : undefined;
   return only?.kind === 'command' && /^(?:true|:)$/.test(only.words[0] ?? '') && !until;

@@ -7,7 +7,7 @@ import type { Tool, ToolProcess } from './process.ts';
 
 const OPTIONS = /^-[Rvcfhn]+$/;
 
-/** Changes paths, and with `-R` all below them, where that is allowed. */
+/** Applies a change to each path where permitted, recursively with `-R`. */
 function change(
   process: ToolProcess,
   name: string,

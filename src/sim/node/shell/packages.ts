@@ -1,7 +1,7 @@
 // apt, apk and yum install programs that an image lacks. Only the programs' names are recorded, in /usr/bin.
 import type { ToolProcess } from './process.ts';
 
-/** Packages that are not named after the one program in them. */
+/** Programs by package, for packages not named after their only program. */
 const PACKAGES: Readonly<Record<string, string>> = {
   procps: 'ps top free uptime pgrep pkill vmstat w watch',
   'procps-ng': 'ps top free uptime pgrep pkill vmstat w watch',

@@ -45,7 +45,7 @@ export interface ProgramProcess extends ToolProcess, Connections {
   readonly image: string;
   /** Returns the shell's "not found" message for a program. */
   missing(name: string): string;
-  /** Tells the container's own program to end. */
+  /** Asks the container's main process to exit. */
   stopMain(): void;
   /** The last unknown program that was run. */
   guessed: Guessed | undefined;
@@ -86,7 +86,7 @@ export type Ask = (port: number, asked: HttpAsked | undefined) => string | undef
 export interface Connections {
   /** If undefined, servers in the same pod are dialled like remote ones. */
   readonly ask: Ask | undefined;
-  /** Whether the container's own program answers now. */
+  /** Whether the container's main program is listening now. */
   readonly answers: boolean;
   /** Whether it is blocked on input or a network response. */
   readonly waiting: boolean;
