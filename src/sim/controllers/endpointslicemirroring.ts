@@ -1,4 +1,4 @@
-// Copies Endpoints that somebody keeps by hand into EndpointSlices (models pkg/controller/endpointslicemirroring).
+// Mirrors manually managed Endpoints into EndpointSlices (models pkg/controller/endpointslicemirroring).
 import type {
   DiscoveryEndpointPort,
   Endpoint,
@@ -34,7 +34,7 @@ export interface State {
   readonly tracked: Map<string, Tracked>;
 }
 
-/** What the writes are for: the slices of Endpoints, or taking away those of Endpoints that are not mirrored. */
+/** Whether the sync is writing mirrored slices, or deleting those of Endpoints that should not be mirrored. */
 export type Progress = 'write' | 'clean';
 
 export const endpointSliceMirroringController: Controller<State, Progress> = {
@@ -66,7 +66,7 @@ function isMine({ metadata }: EndpointSlice): boolean {
   return metadata.labels?.[MANAGED_BY] === MANAGER;
 }
 
-/** Not what another controller keeps, nor a lock of old times. */
+/** Excludes Endpoints with the skip-mirror label and legacy leader election locks. */
 function isMirrored({ metadata: { labels, annotations } }: Endpoints): boolean {
   return labels?.[SKIP_MIRROR] !== 'true' && annotations?.[LEADER] === undefined;
 }
@@ -137,7 +137,7 @@ function take({ updates, fresh, left }: Plan, wanted: EndpointSlice, endpoints: 
   if (!isSame(existing, wanted, endpoints)) updates.push(named(wanted, existing));
 }
 
-/** A slice that is not wanted any more takes the place of one of its family that would have to be made. */
+/** Reuses unneeded slices in place of new ones of the same address type. */
 function recycle(plan: Plan): void {
   plan.fresh = plan.fresh.filter((slice) => {
     const spare = [...plan.left].find(({ addressType }) => addressType === slice.addressType);
@@ -148,7 +148,7 @@ function recycle(plan: Plan): void {
   });
 }
 
-/** Replaces whatever the slice of that name holds. */
+/** Gives the desired slice an existing slice's name, so that an update replaces its contents. */
 function named(wanted: EndpointSlice, { metadata: { name } }: EndpointSlice): EndpointSlice {
   const { generateName: _none, ...metadata } = wanted.metadata;
   return { ...wanted, metadata: { ...metadata, name } };
@@ -215,7 +215,7 @@ function mirrorAddress({ ip, hostname, nodeName, targetRef }: EndpointAddress, r
   };
 }
 
-/** The same endpoints in any order, the same marks, and an owner that is this very object. */
+/** Whether the slice has the desired endpoints (in any order), labels and annotations, and is owned by this Endpoints object. */
 function isSame(
   { endpoints: found = [], metadata }: EndpointSlice,
   wanted: EndpointSlice,

@@ -1,4 +1,4 @@
-// Makes the claims of generic ephemeral volumes (models volume/ephemeral).
+// Creates the PVCs of generic ephemeral volumes (models volume/ephemeral).
 import type { PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import { keyFor, keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS } from '../api/resources.ts';
@@ -9,7 +9,7 @@ import type { Controller, Round, Scope } from './controller.ts';
 import { controllerRef } from './owners.ts';
 import { END, onlyResult, write } from './writes.ts';
 
-/** A claim that is being created, and the volumes that come after it. */
+/** The volume whose claim is being created, and the volumes still to process. */
 interface Progress {
   readonly pod: Pod;
   readonly volume: string;

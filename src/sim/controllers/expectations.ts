@@ -1,30 +1,30 @@
-// What a controller has asked for and not yet seen in its cache (models UIDTrackingControllerExpectations). Until it
-// has, its next sync must not count: the cache would make it create or delete the same thing twice.
+// Tracks the creates and deletes that a controller has requested but not yet seen in its cache (models UIDTrackingControllerExpectations).
+// Until they are observed, a sync must not act on the cache, or it would repeat them.
 
 const TIMEOUT_US = 5 * 60_000_000;
 
 interface Expectation {
   creations: number;
-  /** Keys (`namespace/name`) of objects that are to go. */
+  /** Keys (`namespace/name`) of the objects expected to be deleted. */
   readonly deletions: Set<string>;
   readonly sinceUs: number;
 }
 
-/** By the key of the owner. A fulfilled entry is dropped, so there are only as many as there are owners waiting. */
+/** Keyed by owner. Fulfilled entries are dropped, so only waiting owners have one. */
 export class Expectations {
   private entries = new Map<string, Expectation>();
 
-  /** Replaces what was expected before. */
+  /** Replaces any previous expectations. */
   expectCreations(key: string, count: number, nowUs: number): void {
     this.expect(key, count, [], nowUs);
   }
 
-  /** Replaces what was expected before. */
+  /** Replaces any previous expectations. */
   expectDeletions(key: string, deletions: readonly string[], nowUs: number): void {
     this.expect(key, 0, deletions, nowUs);
   }
 
-  /** Both at once; replaces what was expected before. */
+  /** Sets expected creations and deletions together, replacing any previous expectations. */
   expect(key: string, creations: number, deletions: readonly string[], nowUs: number): void {
     if (creations > 0 || deletions.length > 0) this.entries.set(key, { creations, deletions: new Set(deletions), sinceUs: nowUs });
     else this.entries.delete(key);
@@ -47,13 +47,13 @@ export class Expectations {
     this.entries.delete(key);
   }
 
-  /** True when nothing is outstanding, or when it has been for so long (5 minutes) that the watch must have missed it. */
+  /** True when nothing is outstanding, or after the 5-minute timeout, when the watch is assumed to have missed the events. */
   satisfied(key: string, nowUs: number): boolean {
     const entry = this.entries.get(key);
     return entry === undefined || nowUs - entry.sinceUs > TIMEOUT_US;
   }
 
-  /** What is outstanding, for the page. */
+  /** Returns the outstanding counts, for the UI. */
   outstanding(key: string): { readonly creations: number; readonly deletions: number } {
     const entry = this.entries.get(key);
     return { creations: entry?.creations ?? 0, deletions: entry?.deletions.size ?? 0 };

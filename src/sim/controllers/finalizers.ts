@@ -1,19 +1,19 @@
-// Adding and taking away finalizers.
+// Helpers to add and remove finalizers.
 import type { ApiObject } from '../api/meta.ts';
 
-/** It is being deleted, and the finalizer keeps it. */
+/** Whether the object is being deleted and still has the finalizer. */
 export function isHeld({ metadata }: ApiObject, finalizer: string): boolean {
   return metadata.deletionTimestamp !== undefined && (metadata.finalizers?.includes(finalizer) ?? false);
 }
 
-/** The object with the finalizer; undefined if it has it. */
+/** Returns a copy with the finalizer added, or undefined if it is already present. */
 export function addedFinalizer<T extends ApiObject>(object: T, finalizer: string): T | undefined {
   const { finalizers = [] } = object.metadata;
   if (finalizers.includes(finalizer)) return undefined;
   return { ...object, metadata: { ...object.metadata, finalizers: [...finalizers, finalizer] } };
 }
 
-/** The object without the finalizer; undefined if it does not have it. */
+/** Returns a copy with the finalizer removed, or undefined if it is not present. */
 export function removedFinalizer<T extends ApiObject>(object: T, finalizer: string): T | undefined {
   const { finalizers = [], ...metadata } = object.metadata;
   if (!finalizers.includes(finalizer)) return undefined;

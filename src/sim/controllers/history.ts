@@ -20,7 +20,7 @@ const MAX_PREFIX = 223;
 
 const patches = new WeakMap<PodTemplateSpec, JsonObject>();
 
-/** What a revision stores: the strategic patch that puts the template back. The same object for the same template. */
+/** Returns a revision's data: the strategic merge patch that restores the template. Memoized by template. */
 export function revisionData(template: PodTemplateSpec): JsonObject {
   let data = patches.get(template);
   if (!data) patches.set(template, (data = { spec: { template: { ...(template as JsonObject), $patch: 'replace' } } }));
@@ -48,7 +48,7 @@ function byRevision(a: ControllerRevision, b: ControllerRevision): number {
   return compare(`${a.metadata.creationTimestamp}/${a.metadata.name}`, `${b.metadata.creationTimestamp}/${b.metadata.name}`);
 }
 
-/** A revision as it would be created for the owner's present template. */
+/** Builds the ControllerRevision for the owner's current template. */
 export function newRevision(owner: ApiObject, template: PodTemplateSpec, revision: number, collisionCount: number): ControllerRevision {
   const data = revisionData(template);
   const hash = revisionHash(data, collisionCount);
@@ -76,7 +76,7 @@ export function sameRevision(a: ControllerRevision, b: ControllerRevision): bool
   return a.data === b.data || canonicalJson(a.data) === canonicalJson(b.data);
 }
 
-/** Creates a revision; another one with its name makes the hash take a new seed. Returns it and the collisions so far. */
+/** Creates a revision, incrementing the collision count and rehashing on a name collision. Returns the revision and the count. */
 export function createRevision(
   steps: Steps,
   owner: ApiObject,
@@ -98,7 +98,7 @@ export function createRevision(
   }
 }
 
-/** Gives an old revision a new number: it is current again. */
+/** Renumbers an old revision that has become current again. */
 export function renumberRevision(steps: Steps, revision: ControllerRevision, number: number): ControllerRevision {
   if (revision.revision === number) return revision;
   return steps.write({
@@ -114,7 +114,7 @@ export function deleteRevision(steps: Steps, revision: ControllerRevision): void
   if (!isSuccess(result) && result.code !== 404) throw refusal(result);
 }
 
-/** Takes over orphaned revisions. */
+/** Adopts orphaned revisions. */
 export function adoptRevisions(
   steps: Steps,
   owner: ApiObject,

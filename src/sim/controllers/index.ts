@@ -1,4 +1,4 @@
-// All controllers of kube-controller-manager. A new one is a file (or folder) and a line here.
+// All controllers of kube-controller-manager. Register new ones here.
 import type { Controller } from './controller.ts';
 import { attachDetachController } from './attachdetach/index.ts';
 import { clusterRoleAggregationController } from './clusterroleaggregation.ts';

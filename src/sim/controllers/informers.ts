@@ -1,4 +1,4 @@
-// The shared caches of kube-controller-manager: one watch per resource, whatever number of controllers listen.
+// The shared informers of kube-controller-manager: one watch per resource, however many controllers use it.
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { claimOfVolume } from '../api/volumes.ts';
@@ -9,9 +9,8 @@ import { controllerIndexValue } from './owners.ts';
 
 const NONE: readonly string[] = [];
 
-/** By namespace. */
 const namespace: Indexer = (object) => object.metadata.namespace ?? '';
-/** By controller, or by namespace for orphans: what a controller may own now or adopt (models PodControllerIndex). */
+/** Indexes by controller UID, or by namespace for orphans, to find the objects that a controller owns or may adopt (PodControllerIndex). */
 const controller: Indexer = controllerIndexValue;
 const nodeName: Indexer = (object) => (object as ApiObject as Pod).spec?.nodeName || NONE;
 
@@ -28,7 +27,7 @@ const claim: Indexer = (object) => {
   return keys ?? NONE;
 };
 
-/** The VolumeAttributesClasses that a claim or a volume has, or shall get. */
+/** Returns the current and desired VolumeAttributesClasses of a claim or volume. */
 export function attributesClassesOf({ spec, status }: PersistentVolume | PersistentVolumeClaim): readonly string[] {
   const wanted = spec?.volumeAttributesClassName;
   const { currentVolumeAttributesClassName: current, modifyVolumeStatus } = (status ?? {}) as NonNullable<PersistentVolumeClaim['status']>;
@@ -39,7 +38,7 @@ export function attributesClassesOf({ spec, status }: PersistentVolume | Persist
 }
 const attributesClass: Indexer = (object) => attributesClassesOf(object as ApiObject as PersistentVolume);
 
-/** Indexes by plural; every namespaced resource has `namespace` besides. */
+/** Indexers by plural. Every namespaced resource also gets `namespace`. */
 const INDEXERS: Readonly<Record<string, Readonly<Record<string, Indexer>>>> = {
   pods: { controller, nodeName, claim },
   replicasets: { controller },
@@ -53,7 +52,7 @@ const INDEXERS: Readonly<Record<string, Readonly<Record<string, Indexer>>>> = {
 /** The indexes of a custom resource. */
 export const CUSTOM_INDEXERS: InformerSpec['indexers'] = { namespace };
 
-/** What the informer of a resource watches; by plural. */
+/** Informer specs by plural. */
 export const INFORMERS: ReadonlyMap<string, InformerSpec> = new Map(
   RESOURCES.map((resource) => {
     const name = resource.gvr.resource;

@@ -1,4 +1,4 @@
-// The flags of kube-controller-manager that mean something here, by their real names and with their real defaults (1.36).
+// The supported flags of kube-controller-manager, with their real names and defaults (1.36).
 import { parseGoDuration } from '../../go/duration.ts';
 import { OptionError } from '../../base/option-error.ts';
 
@@ -98,8 +98,8 @@ export interface Options {
 }
 
 /**
- * Defaults overlaid by flags, given without dashes in front: `{'node-monitor-grace-period': '6s'}`.
- * Throws OptionError for an unknown flag, a malformed value, or flags that exclude each other.
+ * Applies flags over the defaults. Flags have no leading dashes: `{'node-monitor-grace-period': '6s'}`. Throws OptionError for an unknown
+ * flag, a malformed value, or mutually exclusive flags.
  */
 export function parseOptions(flags: Readonly<Record<string, string>>): Options {
   const numbers: Record<string, number> = {};
@@ -116,7 +116,7 @@ export function parseOptions(flags: Readonly<Record<string, string>>): Options {
   return options;
 }
 
-/** The flag without an IP family is for clusters that have only one. */
+/** --node-cidr-mask-size is valid only in single-stack clusters, and not together with the per-family flags. */
 function checkMaskSize({ numbers, texts }: Options): void {
   if (texts['cluster-cidr']?.includes(',')) throw new OptionError('usage of --node-cidr-mask-size is not allowed with dual-stack clusters');
   if (numbers['node-cidr-mask-size-ipv4'])

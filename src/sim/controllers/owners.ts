@@ -1,4 +1,4 @@
-// Who manages what: controller references as all workload controllers use them (models pkg/controller's ref manager).
+// Controller reference helpers shared by the workload controllers (models pkg/controller's ref manager).
 import type { LabelSelector, OwnerReference } from '../api/generated/types.ts';
 import { controllerOf, keyFor, keyOf } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -7,7 +7,7 @@ import type { Selector } from '../api/selectors.ts';
 import type { Change, Informer } from '../client/informer.ts';
 import type { Enqueue } from './controller.ts';
 
-/** Whom the controller reference of an object names, if it is of that kind and the very same one (models resolveControllerRef). */
+/** Resolves an object's controller reference if its kind and UID match (models resolveControllerRef). */
 export function ownerIn(owners: Informer, kind: string, object: ApiObject): ApiObject | undefined {
   const reference = controllerOf(object);
   if (reference?.kind !== kind) return undefined;
@@ -15,7 +15,7 @@ export function ownerIn(owners: Informer, kind: string, object: ApiObject): ApiO
   return owner?.metadata.uid === reference.uid ? owner : undefined;
 }
 
-/** Something of another kind controls the object, and did before: the change concerns nobody of this kind. So are most of pods. */
+/** Whether the object has the same controller of another kind before and after the change, so it can be ignored. True of most pods. */
 export function belongsElsewhere({ object, old }: Change, kind: string): boolean {
   const owner = controllerOf(object);
   return owner !== undefined && owner.kind !== kind && (!old || controllerOf(old)?.uid === owner.uid);
@@ -23,7 +23,7 @@ export function belongsElsewhere({ object, old }: Change, kind: string): boolean
 
 const labelSelector = (owner: ApiObject): Selector => selectorOf((owner as { spec?: { selector?: LabelSelector } }).spec?.selector);
 
-/** An orphan has come: whoever selects it may want to adopt it. Who selects everything adopts nothing. */
+/** Enqueues the owners whose selector matches an orphan, so that they can adopt it. An empty selector adopts nothing. */
 export function enqueueSelecting(
   owners: Informer,
   orphan: ApiObject,
@@ -39,8 +39,8 @@ export function enqueueSelecting(
 }
 
 /**
- * Enqueues whom the change of a dependent concerns: its owner, the one that it had before, and for an orphan who selects it.
- * Returns its owner.
+ * Enqueues the owners affected by a dependent's change: its current and previous owner or, for an orphan, those that select it. Returns its
+ * current owner.
  */
 export function enqueueConcerned({ type, object, old }: Change, owners: Informer, kind: string, enqueue: Enqueue): ApiObject | undefined {
   const owner = ownerIn(owners, kind, object);
@@ -73,12 +73,12 @@ export function controllerIndexValue(object: ApiObject): string {
   return controllerOf(object)?.uid ?? object.metadata.namespace ?? '';
 }
 
-/** The objects of this owner in the `controller` index. */
+/** Returns the `controller` index value of the objects that this owner controls. */
 export function ownedIndexValue(owner: ApiObject): string {
   return owner.metadata.uid ?? '';
 }
 
-/** The strategic patch by which an orphan is adopted. The uid makes it fail if the name has been taken by another. */
+/** Builds the strategic merge patch that adopts an orphan. The UID makes it fail if the object was recreated. */
 export function adoptPatch(owner: ApiObject, dependent: ApiObject, finalizer?: string): unknown {
   return {
     metadata: {
@@ -97,7 +97,7 @@ export function releasePatch(owner: ApiObject, dependent: ApiObject, finalizer?:
   };
 }
 
-/** Why a fresh copy of the owner forbids adopting; undefined: it may adopt (models RecheckDeletionTimestamp). */
+/** Checks a fresh copy of the owner. Returns the reason that it must not adopt, or undefined (models RecheckDeletionTimestamp). */
 export function adoptionRefusal(owner: ApiObject, fresh: ApiObject): string | undefined {
   const { namespace, name, uid } = owner.metadata;
   if (fresh.metadata.uid !== uid)

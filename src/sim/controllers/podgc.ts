@@ -1,5 +1,4 @@
-// Removes pods that nobody else will: of deleted nodes, too many finished ones, and such as were deleted before they
-// had a node (models pkg/controller/podgc).
+// Deletes pods of deleted nodes, excess terminated pods, and terminating pods that were never scheduled (models pkg/controller/podgc).
 import { by } from '../../base/order.ts';
 import { formatTime } from '../../base/time.ts';
 import { findCondition } from '../api/conditions.ts';
@@ -13,7 +12,7 @@ import { END, onlyResult, write } from './writes.ts';
 
 const NAME = 'pod-garbage-collector';
 const PERIOD_US = 20_000_000;
-/** How long a missing node is waited for before its pods go. */
+/** How long a node must be missing before its pods are deleted. */
 const QUARANTINE_US = 40_000_000;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
@@ -39,7 +38,7 @@ export const podGarbageCollector: Controller<State, Progress> = {
   init: () => ({ quarantine: new Map() }),
   clone: (state) => ({ quarantine: new Map(state.quarantine) }),
   onChange() {
-    // It looks at everything every 20 s and at nothing in between.
+    // The scan every 20 s covers all pods.
   },
   reconcile: (_key, state, scope) => collect(state, scope),
   proceed(_key, progress, results, _state, scope) {
@@ -81,7 +80,7 @@ function collect(state: State, scope: Scope): Round<Progress> {
   return { writes, progress: { step: 'nodes', names, before, after: unscheduled } };
 }
 
-/** Ready=True is not stated, and somebody has tainted the node as out of service. */
+/** Whether the node is not Ready and has the out-of-service taint. */
 function isOutOfService({ spec, status }: Node): boolean {
   const ready = findCondition(status?.conditions, 'Ready');
   return ready?.status !== 'True' && (spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) ?? false);
@@ -99,7 +98,7 @@ function surplus(terminated: readonly Pod[], scope: Scope): readonly Job[] {
     .map((pod) => ({ pod, orphaned: false, why: 'terminated' }));
 }
 
-/** Takes missing nodes into quarantine; returns those whose quarantine is over. */
+/** Quarantines missing nodes and returns those whose quarantine has expired. */
 function released(missing: ReadonlySet<string>, { quarantine }: State, { nowUs }: Scope): readonly string[] {
   for (const name of missing) if (!quarantine.has(name)) quarantine.set(name, nowUs + QUARANTINE_US);
   const over = [...quarantine].filter(([, untilUs]) => untilUs <= nowUs).map(([name]) => name);
@@ -129,7 +128,7 @@ function next(jobs: readonly Job[], scope: Scope): Round<Progress> {
     actions: [{ code: 'deletePod', params: { pod: name, why } }],
   };
   if (isTerminal(pod)) return { ...remove(jobs), explanation };
-  // Without a kubelet nobody else would say that the pod has come to its end.
+  // Set the phase to Failed, since no kubelet will.
   const status = orphaned ? { phase: 'Failed', conditions: [disruption(pod, scope)] } : { phase: 'Failed' };
   return {
     writes: [write('failPod', patchRequest(PODS, namespace, name, 'strategic', { metadata: { uid }, status }, 'status'))],

@@ -1,4 +1,4 @@
-// What controllers ask of a pod (models pkg/api/v1/pod and the pod filters of pkg/controller).
+// Pod predicates shared by controllers (models pkg/api/v1/pod and the pod filters of pkg/controller).
 import { parseTime } from '../../base/time.ts';
 import { findCondition } from '../api/conditions.ts';
 import type { Pod, PodCondition } from '../api/generated/types.ts';
@@ -11,7 +11,7 @@ export function isReady(pod: Pod): boolean {
   return podCondition(pod, 'Ready')?.status === 'True';
 }
 
-/** Since when the pod is ready, in microseconds since 1970; 0 if it is not, or does not say. */
+/** Returns when the pod became ready, in Unix microseconds; 0 if it is not ready or the time is missing. */
 export function readySinceUs(pod: Pod): number {
   const condition = podCondition(pod, 'Ready');
   return condition?.status === 'True' && condition.lastTransitionTime ? (parseTime(condition.lastTransitionTime) ?? 0) : 0;
@@ -30,7 +30,7 @@ export function isTerminal(pod: Pod): boolean {
   return phase === 'Succeeded' || phase === 'Failed';
 }
 
-/** Neither finished nor being deleted: what counts as a replica. */
+/** Whether the pod counts as a replica: neither finished nor being deleted. */
 export function isActive(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp === undefined && !isTerminal(pod);
 }

@@ -1,4 +1,4 @@
-// Keeps a claim while a scheduled pod uses it (models volume/pvcprotection).
+// Blocks the deletion of a PVC while a scheduled pod uses it (models volume/pvcprotection).
 import type { PersistentVolumeClaim, Pod } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -24,7 +24,7 @@ export const pvcProtectionController: Controller<undefined, Progress> = {
       if (type !== 'deleted' && (isHeld(object, FINALIZER) || addedFinalizer(object, FINALIZER) !== undefined)) enqueue(keyOf(object));
       return;
     }
-    // A pod that runs cannot set a claim free.
+    // A running pod cannot unblock a claim's deletion.
     const pod = object as Pod;
     if (type !== 'deleted' && !isTerminal(pod) && (pod.spec?.nodeName ?? '') !== '') return;
     if ((pod.spec?.volumes ?? []).length === 0) return;
@@ -39,7 +39,7 @@ export const pvcProtectionController: Controller<undefined, Progress> = {
     if (!isHeld(claim, FINALIZER))
       return update(claim.metadata.deletionTimestamp === undefined ? addedFinalizer(claim, FINALIZER) : undefined);
     for (const pod of scope.informer('pods').byIndex('claim', key)) if (uses(pod as Pod, claim)) return END;
-    // The cache may not have the newest pod: the API server is asked before the claim is let go.
+    // The cache may be missing a new pod, so list pods from the API server before removing the finalizer.
     return {
       writes: [write('listPods', listRequest(PODS, claim.metadata.namespace ?? '', NO_OPTIONS))],
       progress: { step: 'pods', claim },
@@ -55,7 +55,7 @@ export const pvcProtectionController: Controller<undefined, Progress> = {
   },
 };
 
-/** A scheduled pod uses its claims; one that its kubelet has finished with no longer the claims that were made for it. */
+/** Whether a scheduled pod uses the claim. A pod that its kubelet has shut down no longer uses its ephemeral volume claims. */
 function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if ((pod.spec?.nodeName ?? '') === '') return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;

@@ -1,4 +1,4 @@
-// Keeps a bound volume until its claim is gone (models volume/pvprotection).
+// Blocks the deletion of a PersistentVolume while it is bound (models volume/pvprotection).
 import type { PersistentVolume } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUMES } from '../api/resources.ts';
@@ -10,7 +10,7 @@ import { END, endAfter, write } from './writes.ts';
 
 const FINALIZER = 'kubernetes.io/pv-protection';
 
-/** The volume as it should be: with the finalizer while it lives, without it when it may go; undefined: as it is. */
+/** Adds the finalizer to a live volume, or removes it from a deleted, unbound one. Returns undefined if no update is needed. */
 function next(volume: PersistentVolume): PersistentVolume | undefined {
   if (volume.metadata.deletionTimestamp === undefined) return addedFinalizer(volume, FINALIZER);
   return volume.status?.phase === 'Bound' ? undefined : removedFinalizer(volume, FINALIZER);

@@ -1,5 +1,5 @@
-// Recounts what quotas allow against what there is (models pkg/controller/resourcequota). New objects are counted by
-// admission; here they are given back when objects go, and everything is set right now and then.
+// Recalculates ResourceQuota usage (models pkg/controller/resourcequota). Admission charges for new objects; this controller replenishes
+// quota when objects are deleted, and periodically recounts everything.
 import type { ContainerStatus, Pod, ResourceQuota, Service } from '../api/generated/types.ts';
 import { canonicalJson } from '../api/hash.ts';
 import { keyOf, qualifiedName } from '../api/meta.ts';
@@ -23,7 +23,7 @@ interface Counted {
   readonly name: string;
 }
 
-/** What can be counted: `pods`, `deployments.apps`, and the informer that sees it. */
+/** The countable resources, such as `pods` and `deployments.apps`, each with its informer. */
 const COUNTED: readonly Counted[] = RESOURCES.filter((entry) => entry.namespaced && entry.gvr.resource !== 'events').map(({ gvr }) => ({
   informer: gvr.resource,
   name: qualifiedName(gvr.resource, gvr.group),
@@ -46,7 +46,7 @@ export const resourceQuotaController: Controller<undefined, 'update'> = {
     }
     const quotas = scope.informer('resourcequotas');
     if (quotas.objects.size === 0 || !givesBack(change, scope.unixUs)) return;
-    // The informer of a custom resource has the name by which it is counted.
+    // A custom resource's informer name is also its quota resource name.
     const name = NAME_OF.get(change.informer) ?? change.informer;
     for (const quota of quotas.byIndex('namespace', change.object.metadata.namespace ?? '')) {
       if (namesFor(name, Object.keys((quota as ResourceQuota).status?.hard ?? {})).length > 0) enqueue(keyOf(quota));
@@ -82,7 +82,7 @@ function givesBack({ type, informer, object, old }: Change, unixUs: number): boo
       return podGivesBack(old as Pod, object as Pod, unixUs);
     case 'services':
       return quotaType(object as Service) !== quotaType(old as Service);
-    // The real one compares pointers, which are never the same: it looks after every change.
+    // The real filter compares pointers, which always differ, so every update triggers a sync.
     case 'persistentvolumeclaims':
       return true;
     default:
@@ -99,7 +99,7 @@ function podGivesBack(before: Pod, after: Pod, unixUs: number): boolean {
   );
 }
 
-/** A container runs with other resources than before. */
+/** Whether any container's actual resources have changed. */
 function resized(before: readonly ContainerStatus[] | undefined, after: readonly ContainerStatus[] | undefined): boolean {
   if (before === after) return false;
   return (before ?? []).some(({ name, resources }) => {
@@ -112,7 +112,7 @@ function quotaType({ spec }: Service): string {
   return spec?.type === 'NodePort' || spec?.type === 'LoadBalancer' ? spec.type : '';
 }
 
-/** Usage of all that the quota limits; what nobody can count stays as it is. */
+/** Computes the usage of each limited resource. Resources that cannot be counted keep their previous value. */
 function usedOf(quota: ResourceQuota, counted: readonly Counted[], scope: Scope): Amounts {
   const limits = Object.keys(quota.spec?.hard ?? {});
   const before = amountsOf(quota.status?.used);
@@ -133,7 +133,7 @@ function usedOf(quota: ResourceQuota, counted: readonly Counted[], scope: Scope)
   return used;
 }
 
-/** Custom resources of which a limit speaks, `count/widgets.example.org`, as far as they are defined. */
+/** Returns the custom resources named in limits such as `count/widgets.example.org`, if their CRDs exist. */
 function customCounted(limits: readonly string[], scope: Scope): readonly Counted[] {
   const found: Counted[] = [];
   for (const limit of limits) {

@@ -13,7 +13,7 @@ const DESCRIPTION =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. ' +
   'No other usage is guaranteed across distributions of Kubernetes clusters.';
 
-/** What --root-ca-file holds here: the certificate of a CA made for this purpose, which has signed nothing. */
+/** The simulated --root-ca-file: a throwaway CA certificate that has signed nothing. */
 export const ROOT_CA = `-----BEGIN CERTIFICATE-----
 MIIBfjCCASWgAwIBAgIULfQqHTMK6dSJViOmcx1FegW3C44wCgYIKoZIzj0EAwIw
 FTETMBEGA1UEAwwKa3ViZXJuZXRlczAeFw0yNjExMjAxOTE4NDRaFw0zNjExMTcx
@@ -53,7 +53,7 @@ export const rootCaPublisher: Controller<undefined, Progress> = {
     };
     return { writes: [write('update', updateRequest(CONFIG_MAPS, next))], progress: 'update' };
   },
-  // Nothing to publish to a namespace that is going or gone.
+  // Ignore errors from a terminating or deleted namespace.
   proceed: (_key, progress, results) =>
     endAfter(results, (result) => progress === 'create' && (isNotFound(result) || isNamespaceTerminating(result))),
 };

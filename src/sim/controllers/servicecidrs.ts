@@ -1,4 +1,4 @@
-// Declares ServiceCIDRs ready, and keeps those whose addresses Services have (models pkg/controller/servicecidrs).
+// Marks ServiceCIDRs ready, and blocks their deletion while Services use their addresses (models pkg/controller/servicecidrs).
 import { formatTime, parseTime } from '../../base/time.ts';
 import type { IPAddress, ServiceCIDR } from '../api/generated/types.ts';
 import { SERVICE_CIDRS } from '../api/resources.ts';
@@ -12,7 +12,7 @@ import { END, write } from './writes.ts';
 const NAME = 'service-cidr-controller';
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 const MANAGED_BY = 'ipaddress.kubernetes.io/managed-by';
-/** So long API servers may still take addresses from a range that is ending. */
+/** How long API servers may still allocate addresses from a ServiceCIDR that is being deleted. */
 const GRACE_US = 10_000_000;
 
 export const serviceCidrController: Controller<undefined, 'write'> = {
@@ -22,12 +22,12 @@ export const serviceCidrController: Controller<undefined, 'write'> = {
   workers: 5,
   onChange({ type, informer, object }, _state, scope, enqueue) {
     if (informer === 'ipaddresses') {
-      // Only an address that comes or goes can hold a range or let it go.
+      // Only adding or deleting an IPAddress can block or unblock a ServiceCIDR's deletion.
       if (type !== 'updated')
         for (const { metadata } of holding(object as IPAddress, scope)) if (metadata.deletionTimestamp) enqueue(metadata.name ?? '');
       return;
     }
-    // Another range can hold the addresses of one that is ending.
+    // The changed range may cover the addresses of one that is being deleted.
     for (const range of ranges(scope))
       if (range.metadata.name === object.metadata.name || range.metadata.deletionTimestamp) enqueue(range.metadata.name ?? '');
   },
@@ -68,7 +68,7 @@ function maintain(range: ServiceCIDR, scope: Scope): Round<'write'> {
   return writes.length > 0 ? { writes, progress: 'write' } : END;
 }
 
-/** A range goes when other ranges have all of its addresses, or no Service has one of them. */
+/** A ServiceCIDR can be deleted once other ranges cover all its addresses, or no Service uses any of them. */
 function end(range: ServiceCIDR, scope: Scope): Round<'write'> {
   const message = 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR';
   if (!isCovered(range, scope) && isUsed(range, scope)) {

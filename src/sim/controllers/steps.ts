@@ -1,24 +1,23 @@
-// Syncs that are a long sequence of single writes, each depending on the answers before. Such a sync is written
-// straight down; it stops at the first write that has no answer yet and, when the answer is there, is run again from
-// the top with all answers so far. What it reads must therefore be in its input, or be remembered: then every run takes
-// the same way.
+// Lets a sync with many dependent writes be written as straight-line code. The body stops at the first write without a response. When the
+// response arrives, the body is replayed from the top with all responses so far. Everything that it reads must come from its input or
+// through `remember`, so that every replay takes the same path.
 import { errorText, isNamespaceTerminating, isSuccess } from './api-errors.ts';
 import type { CloudCall, EventDraft, PlanExplanation, Round, Write, WriteResult } from './controller.ts';
 
 export type Action = PlanExplanation['actions'][number];
 
-/** A sync under way: what it began with, and answers and remembered values in order. Plain data. */
+/** A sync in progress: its input, then its responses and remembered values in order. Plain data. */
 export interface Journal<I> {
   readonly input: I;
   readonly entries: readonly unknown[];
-  /** How many events and actions earlier rounds have told already. */
+  /** The numbers of events and actions already emitted by earlier rounds. */
   readonly events: number;
   readonly actions: number;
-  /** The body has come to its end: only its last write has no answer yet. */
+  /** True once the body has returned and only its last write awaits a response. */
   readonly ended: boolean;
 }
 
-/** How a sync ends. `lastWrite` is a write that nothing depends on but whether the sync has failed. */
+/** The result of a sync. `lastWrite` is a final write whose response only decides whether the sync failed. */
 export interface Outcome {
   readonly requeueAfterUs?: number | 'limited';
   readonly lastWrite?: Write;
@@ -32,10 +31,10 @@ class Pending {
   }
 }
 
-/** Ends a sync; the key comes back with the rate limit. */
+/** Fails a sync. The key is requeued with rate limiting. */
 export class SyncError extends Error {
   override readonly name = 'SyncError';
-  /** Nothing can be done about it: the key is left alone. */
+  /** A permanent error: the key is not requeued. */
   readonly final: boolean;
 
   constructor(message: string, final = false) {
@@ -44,7 +43,7 @@ export class SyncError extends Error {
   }
 }
 
-/** What the body of such a sync works with. */
+/** The operations available to the body of a sync. */
 export class Steps {
   readonly entries: unknown[];
   readonly events: EventDraft[] = [];
@@ -55,32 +54,32 @@ export class Steps {
     this.entries = entries.slice();
   }
 
-  /** Writes and gives the answer, whatever it is. */
+  /** Sends a write and returns the result, even if it failed. */
   attempt(write: Write | CloudCall): WriteResult {
     return this.attemptAll([write])[0] as WriteResult;
   }
 
-  /** Writes several at once and gives their answers in the same order. */
+  /** Sends writes concurrently and returns their results in the same order. */
   attemptAll(writes: readonly (Write | CloudCall)[]): readonly WriteResult[] {
     if (writes.length === 0) return [];
     if (this.at >= this.entries.length) throw new Pending(writes);
     return this.entries[this.at++] as readonly WriteResult[];
   }
 
-  /** Writes and gives the answer; a refusal ends the sync. */
+  /** Sends a write and returns the result. Throws SyncError if it failed. */
   write(write: Write | CloudCall): WriteResult {
     const result = this.attempt(write);
     if (!isSuccess(result)) throw refusal(result);
     return result;
   }
 
-  /** A value that may be another when it is asked for later, such as what a cache holds now. */
+  /** Computes a value once and returns the same value on replays. Use it for anything that can change, such as a cache read. */
   remember<T>(compute: () => T): T {
     if (this.at >= this.entries.length) this.entries.push(compute());
     return this.entries[this.at++] as T;
   }
 
-  /** Does something outside of the sync, and not again in later runs. */
+  /** Runs a side effect once, skipping it on replays. */
   once(effect: () => void): void {
     this.remember(() => {
       effect();
@@ -97,14 +96,15 @@ export class Steps {
   }
 }
 
-/** The error that a refused write is; in a namespace that goes away it is final. */
+/** Converts a failed write to a SyncError, which is permanent if the namespace is terminating. */
 export function refusal(result: WriteResult): SyncError {
   return new SyncError(errorText(result), isNamespaceTerminating(result));
 }
 
 /**
- * Runs the body as far as its answers reach.
- * @param explain makes the explanation of the actions that this round adds
+ * Runs the body until it finishes or reaches a write without a response.
+ *
+ * @param explain builds the explanation of the actions that this round adds
  */
 export function runSteps<I>(
   journal: Journal<I>,
@@ -149,12 +149,12 @@ function runBody<I>(input: I, steps: Steps, body: (input: I, steps: Steps) => Ou
   }
 }
 
-/** The journal of a sync that begins. */
+/** Creates the journal of a new sync. */
 export function beginSteps<I>(input: I): Journal<I> {
   return { input, entries: [], events: 0, actions: 0, ended: false };
 }
 
-/** The journal after the answers to the writes that it stopped at. */
+/** Appends the results of the pending writes to the journal. */
 export function continueSteps<I>(journal: Journal<I>, results: readonly WriteResult[]): Journal<I> {
   return { ...journal, entries: [...journal.entries, results] };
 }

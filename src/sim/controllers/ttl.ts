@@ -8,7 +8,7 @@ import { END, endAfter, write } from './writes.ts';
 
 const ANNOTATION = 'node.alpha.kubernetes.io/ttl';
 
-/** Steps overlap, so that a cluster at a border does not go back and forth. */
+/** The ranges overlap, so that a cluster near a boundary does not flap. */
 const STEPS: readonly { readonly min: number; readonly max: number; readonly seconds: number }[] = [
   { min: 0, max: 100, seconds: 0 },
   { min: 90, max: 500, seconds: 15 },

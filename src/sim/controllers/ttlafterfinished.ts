@@ -11,7 +11,7 @@ import { END, onlyResult, write } from './writes.ts';
 
 type Progress = 'look' | 'delete';
 
-/** When the Job may go, µs since 1970; undefined: it has no limit, has not finished, or goes already. */
+/** Returns the Job's expiry in Unix microseconds, or undefined if it has no TTL, is unfinished or is already being deleted. */
 function expiryUs(job: Job): number | undefined {
   const { ttlSecondsAfterFinished } = job.spec ?? {};
   const finish = conditionOf(job.status?.conditions, 'Complete') ?? conditionOf(job.status?.conditions, 'Failed');
@@ -20,7 +20,7 @@ function expiryUs(job: Job): number | undefined {
   return finishedUs + ttlSecondsAfterFinished * 1_000_000;
 }
 
-/** Whether the time has come; else when to look again. */
+/** Returns 'expired', or a round that requeues the Job for its expiry time. */
 function check(job: Job, unixUs: number): Round<never> | 'expired' {
   const expiry = expiryUs(job);
   if (expiry === undefined) return END;
@@ -39,7 +39,7 @@ export const ttlAfterFinishedController: Controller<undefined, Progress> = {
     const job = scope.informer('jobs').get(key) as Job | undefined;
     const verdict = job ? check(job, scope.unixUs) : END;
     if (verdict !== 'expired' || !job) return verdict === 'expired' ? END : verdict;
-    // The limit may have been changed since.
+    // Reread the Job, because its TTL may have changed.
     const { namespace = '', name = '' } = job.metadata;
     return { writes: [write('getJob', getRequest(JOBS, namespace, name))], progress: 'look' };
   },

@@ -1,4 +1,4 @@
-// Keeps a VolumeAttributesClass while a claim or a volume has it, or shall get it (models volume/vacprotection).
+// Blocks the deletion of a VolumeAttributesClass while a claim or volume uses or requests it (models volume/vacprotection).
 import type { PersistentVolume, PersistentVolumeClaim, VolumeAttributesClass } from '../api/generated/types.ts';
 import { VOLUME_ATTRIBUTES_CLASSES } from '../api/resources.ts';
 import { updateRequest } from '../client/requests.ts';
@@ -20,7 +20,7 @@ export const vacProtectionController: Controller<undefined, 'update'> = {
       if (type !== 'deleted' && (missing || isHeld(object, FINALIZER))) enqueue(object.metadata.name ?? '');
       return;
     }
-    // Classes that it let go of.
+    // Enqueue the classes that the object no longer references.
     const before = type === 'added' || !old ? [] : attributesClassesOf(old as PersistentVolume | PersistentVolumeClaim);
     if (before.length === 0) return;
     const now = type === 'deleted' ? [] : attributesClassesOf(object as PersistentVolume | PersistentVolumeClaim);
@@ -35,7 +35,7 @@ export const vacProtectionController: Controller<undefined, 'update'> = {
   proceed: (_name, _progress, results) => endAfter(results),
 };
 
-/** The class as it should be; undefined: as it is. */
+/** Adds or removes the finalizer as needed. Returns undefined if no update is needed. */
 function next(found: VolumeAttributesClass | undefined, isUsed: () => boolean): VolumeAttributesClass | undefined {
   if (!found) return undefined;
   if (isHeld(found, FINALIZER)) return isUsed() ? undefined : removedFinalizer(found, FINALIZER);

@@ -1,4 +1,4 @@
-// Says what is wrong with the types in policies' expressions (models pkg/controller/validatingadmissionpolicystatus).
+// Type-checks the expressions of ValidatingAdmissionPolicies (models pkg/controller/validatingadmissionpolicystatus).
 import { byKey } from '../../base/order.ts';
 import { checkTypes, propsOf } from '../api/cel/type-checking.ts';
 import type { CheckedType } from '../api/cel/type-checking.ts';
@@ -64,7 +64,7 @@ interface Served {
   readonly props: JSONSchemaProps;
 }
 
-/** The types that the rules name in so many words, in the order of their names; rules with wildcards name none. */
+/** Returns the types that the rules name explicitly, sorted by name. Rules with wildcards are skipped. */
 function typesOf({ matchConstraints }: ValidatingAdmissionPolicySpec, scope: Scope): readonly CheckedType[] {
   const found = new Map<string, Served>();
   for (const { apiGroups = [], apiVersions = [], resources = [] } of matchConstraints?.resourceRules ?? []) {
@@ -105,7 +105,7 @@ function servedAs(scope: Scope, isWanted: (served: Omit<Served, 'props'>) => boo
   return undefined;
 }
 
-/** Definitions leave out what all objects have. */
+/** Adds the fields common to all objects, which CRD schemas omit. */
 function withMetadata(props: JSONSchemaProps): JSONSchemaProps {
   const text = { type: 'string' };
   return {

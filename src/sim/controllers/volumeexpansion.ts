@@ -1,5 +1,5 @@
-// Tells who asks for a larger volume that something outside has to make it larger (models volume/expand): no volume of
-// this world can be expanded by the controller manager itself.
+// Reports that a resized PVC is waiting for an external resizer (models volume/expand). The controller manager cannot expand any simulated
+// volume itself.
 import type { PersistentVolume, PersistentVolumeClaim } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUMES } from '../api/resources.ts';

@@ -1,4 +1,4 @@
-// How many pods of a disruption budget are expected, healthy and may go (models pkg/controller/disruption).
+// Computes a PodDisruptionBudget's expected pods, healthy pods and allowed disruptions (models pkg/controller/disruption).
 import { formatTime, parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type {
@@ -17,7 +17,7 @@ import { controllerOf, keyFor } from '../../api/meta.ts';
 import type { Scope } from '../controller.ts';
 import { isReady } from '../pods.ts';
 
-/** How long an eviction that was allowed may take until the pod counts again (DeletionTimeout). */
+/** How long a pod may outlive its approved eviction before it counts as healthy again (DeletionTimeout). */
 export const DELETION_TIMEOUT_US = 120_000_000;
 
 export interface Scale {
@@ -27,7 +27,7 @@ export interface Scale {
 
 type Workload = ReplicaSet | ReplicationController | StatefulSet | Deployment;
 
-/** The object whose scale decides how many pods there should be, as the caches know it; undefined if it is none of the common kinds. */
+/** Returns the scale of a pod's controller from the caches, or undefined if it is not one of the common workload kinds. */
 function cachedScale(owner: OwnerReference, namespace: string | undefined, scope: Scope): Scale | undefined {
   const find = <T extends Workload>(informer: string, name: string, uid: string): T | undefined => {
     const object = scope.informer(informer).get(keyFor(namespace, name)) as T | undefined;
@@ -44,7 +44,7 @@ function cachedScale(owner: OwnerReference, namespace: string | undefined, scope
       const replicaSet = find<ReplicaSet>('replicasets', owner.name, owner.uid);
       const above = replicaSet && controllerOf(replicaSet);
       if (!above) return scale(replicaSet);
-      // A ReplicaSet that something else manages says nothing by itself.
+      // For a ReplicaSet that has a controller, the controller's scale applies instead.
       return above.kind === 'Deployment' && groupOf(above) === 'apps'
         ? scale(find<Deployment>('deployments', above.name, above.uid))
         : undefined;
@@ -58,13 +58,13 @@ export function groupOf({ apiVersion }: Pick<OwnerReference, 'apiVersion'>): str
   return apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : '';
 }
 
-/** What the API server said of the scale of owners that no cache holds, by their uid: it, or why there is none. */
+/** The scale subresources of uncached owners by UID, or an error message for each that could not be read. */
 export type Scales = ReadonlyMap<string, Scale | string>;
 
 export interface Expected {
   readonly pods: number;
   readonly healthy: number;
-  /** Some pods have no controller, and the budget would need one. */
+  /** True if some pods have no controller although the budget needs their controllers' scale. */
   readonly unmanaged: boolean;
   readonly problem: string | undefined;
 }
@@ -74,12 +74,12 @@ function scaledUp(value: number | string, total: number): number {
   return typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * total) / 100);
 }
 
-/** Whether the number of pods that there should be is asked of what manages them. */
+/** Whether the expected pod count comes from the scale of the pods' controllers. */
 function needsScale({ spec = {} }: PodDisruptionBudget): boolean {
   return spec.maxUnavailable !== undefined || typeof spec.minAvailable === 'string';
 }
 
-/** What manages the pods, each once, with the first of its pods; empty if the budget does not ask. */
+/** Returns the pods' distinct controllers, each with its first pod. Empty if the budget does not need their scale. */
 function ownersOf(
   budget: PodDisruptionBudget,
   pods: readonly Pod[],
@@ -92,7 +92,7 @@ function ownersOf(
   return found;
 }
 
-/** Owners of the pods whose scale only the API server knows. */
+/** Returns the owners whose scale is not cached and must be read from the API server. */
 export function ownersToAsk(budget: PodDisruptionBudget, pods: readonly Pod[], scope: Scope): readonly OwnerReference[] {
   return [...ownersOf(budget, pods).values()]
     .filter(({ owner, pod }) => !cachedScale(owner, pod.metadata.namespace, scope))
@@ -123,7 +123,7 @@ export function expectedOf(budget: PodDisruptionBudget, pods: readonly Pod[], sc
   return { pods: total, healthy, unmanaged, problem: undefined };
 }
 
-/** Pods that were promised to go: those still awaited, those that did not go in time, and when to look again. */
+/** Pods with an approved eviction: those still pending, those that timed out, and when to recheck. */
 export interface Disrupted {
   readonly awaited: Readonly<Record<string, string>>;
   readonly overdue: readonly Pod[];
@@ -155,7 +155,7 @@ export function healthyCount(pods: readonly Pod[], { awaited }: Disrupted): numb
   ).length;
 }
 
-/** The status that follows; the same object if nothing changed. */
+/** Returns the new status, or the same object if nothing changed. */
 export function nextStatus(
   budget: PodDisruptionBudget,
   expected: Expected,
@@ -184,7 +184,7 @@ export function nextStatus(
   return sameStatus(status, next) ? status : next;
 }
 
-/** The budget cannot be computed: nothing may go (failSafe). */
+/** Returns the status for a failed sync, which allows no disruptions (failSafe). */
 export function failedStatus({ status = {} }: PodDisruptionBudget, problem: string, unixUs: number): PodDisruptionBudgetStatus {
   return {
     ...status,

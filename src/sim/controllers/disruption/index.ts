@@ -1,4 +1,4 @@
-// Keeps the status of disruption budgets: how many pods may go now (models pkg/controller/disruption).
+// Maintains the status of PodDisruptionBudgets, including the allowed disruptions (models pkg/controller/disruption).
 import { formatTime, parseTime } from '../../../base/time.ts';
 import type { CustomResourceDefinition, OwnerReference, Pod, PodCondition, PodDisruptionBudget } from '../../api/generated/types.ts';
 import { byResource } from '../../api/kinds/index.ts';
@@ -19,11 +19,11 @@ import type { Scale, Scales } from './health.ts';
 const BUDGET = 'budget/';
 const POD = 'pod/';
 const STALE = 'stale/';
-/** A pod that should have been evicted and was not loses the mark after this (stalePodDisruptionTimeout). */
+/** A pod that was not evicted after all has its DisruptionTarget condition reset after this long (stalePodDisruptionTimeout). */
 const STALE_US = 120_000_000;
-/** Finding out whether a pod belongs to a budget, and what manages it. */
+/** Simulated time to match one pod against a budget and find its controller. */
 const US_PER_POD = 10;
-/** Built-in kinds that have a scale. */
+/** Built-in kinds that have a scale subresource. */
 const SCALED = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet']);
 
 export type Progress =
@@ -102,7 +102,7 @@ function podsOf(budget: PodDisruptionBudget, scope: Scope): readonly Pod[] {
   return pods;
 }
 
-/** Asks for the scale of what manages the pods, where no cache holds it: any kind with a scale subresource may. */
+/** Reads the scale of owners that are not cached. Any kind with a scale subresource can be an owner. */
 function begin(budget: PodDisruptionBudget, scope: Scope): Round<Progress> {
   const owners = ownersToAsk(budget, podsOf(budget, scope), scope);
   const writes = owners.flatMap((owner): readonly Write[] => {
@@ -201,7 +201,7 @@ function fail(budget: PodDisruptionBudget, problem: string, scope: Scope): Round
   return { writes: [write('failSafe', updateRequest(POD_DISRUPTION_BUDGETS, next, 'status'))], progress: { step: 'failed' } };
 }
 
-// ---- pods that were marked for disruption and are still there ----
+// ---- stale DisruptionTarget conditions ----
 
 function isMarked(pod: Pod): boolean {
   if (pod.metadata.deletionTimestamp !== undefined || isTerminal(pod)) return false;

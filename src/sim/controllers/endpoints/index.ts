@@ -1,4 +1,4 @@
-// Keeps the Endpoints object of services with a selector, the older form of EndpointSlices (models pkg/controller/endpoint).
+// Maintains the legacy Endpoints object of each Service with a selector (models pkg/controller/endpoint).
 import type { Endpoints, EndpointSubset, Pod, Service } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { ENDPOINTS } from '../../api/resources.ts';
@@ -18,7 +18,7 @@ const MANAGER = 'endpoint-controller';
 
 export interface State {
   readonly triggers: Map<string, TriggerState>;
-  /** The resourceVersion that was replaced: a cache that still shows it is behind. */
+  /** The resourceVersion that the last update replaced. A cache that still shows it is stale. */
   readonly replaced: Map<string, string>;
 }
 export type Progress = { readonly verb: 'delete' | 'create' } | { readonly verb: 'update'; readonly replaced: string };
@@ -105,7 +105,7 @@ function addressesOf(subsets: readonly EndpointSubset[] = []): number {
   return subsets.reduce((sum, { addresses = [], notReadyAddresses = [] }) => sum + addresses.length + notReadyAddresses.length, 0);
 }
 
-/** The labels of Endpoints are those of the service and the two that the controller adds; without its mark they are not its own yet. */
+/** Compares labels, ignoring the two that the controller adds. Endpoints without its managed-by label always need an update. */
 function sameLabels(current: Readonly<Record<string, string>> = {}, wanted: Readonly<Record<string, string>> = {}): boolean {
   if (current[MANAGED_BY] !== MANAGER) return false;
   const keys = Object.keys(current).filter((key) => key !== HEADLESS && key !== MANAGED_BY);
@@ -120,7 +120,7 @@ function endpointsOf(
   truncated: boolean,
 ): Endpoints {
   const { name, namespace, labels } = service.metadata;
-  // Whether they are headless the controller decides, whatever the service's own label says.
+  // The controller sets the headless label itself, ignoring any such label on the Service.
   const { [HEADLESS]: _label, ...ownLabels } = labels ?? {};
   const { clusterIP = '' } = service.spec ?? {};
   const { [OVER_CAPACITY]: _old, ...kept } = withTriggerTime(current?.metadata.annotations, time) ?? {};
@@ -151,7 +151,7 @@ function onWritten(key: string, progress: Progress, results: readonly WriteResul
       return isNotFound(result) ? END : { error };
     case 'create': {
       if (isNamespaceTerminating(result)) return END;
-      // The real controller makes the object without a namespace, so its event is in namespace default.
+      // The real controller builds the object without a namespace, so its event goes to the default namespace.
       const { namespace: _none, ...metadata } = (result.write.spec.body as Endpoints).metadata;
       const about: Endpoints = { apiVersion: 'v1', kind: 'Endpoints', metadata };
       return {

@@ -39,7 +39,7 @@ function portsOf(service: Service, pod: Pod): readonly EndpointPort[] {
 
 const keyOfPort = ({ name, port, protocol, appProtocol }: EndpointPort): string => JSON.stringify([name, port, protocol, appProtocol]);
 
-/** The subsets that a service's pods make: addresses grouped by the ports that all of them have. */
+/** Builds the subsets for a Service's pods, grouping addresses that have the same ports. */
 export function subsetsOf(service: Service, pods: Iterable<Pod>): readonly EndpointSubset[] {
   const { publishNotReadyAddresses: publish = false, ports = [], clusterIP } = service.spec ?? {};
   if (ports.length === 0 && clusterIP !== 'None') return [];
@@ -50,7 +50,7 @@ export function subsetsOf(service: Service, pods: Iterable<Pod>): readonly Endpo
     if (!address) continue;
     const key = `${address.ip} ${pod.metadata.uid}`;
     const entry: Entry = { address, ready: publish || isReady(pod) };
-    // A headless service may have no ports: then there is one group without.
+    // A headless Service may have no ports, which gives one group without a port.
     for (const port of ports.length === 0 ? [undefined] : portsOf(service, pod)) {
       const name = port ? keyOfPort(port) : '';
       let group = byPort.get(name);
@@ -61,7 +61,7 @@ export function subsetsOf(service: Service, pods: Iterable<Pod>): readonly Endpo
   return repack([...byPort.values()]);
 }
 
-/** Subsets that somebody wrote, in canonical form: an address that is not ready in one of them is not ready. */
+/** Puts user-written subsets in canonical form. If an address is listed as both ready and not ready, not ready wins. */
 export function repackSubsets(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
   const byPort = new Map<string, { readonly port: EndpointPort | undefined; readonly entries: Map<string, Entry> }>();
   const known = new Map<string, EndpointAddress>();
@@ -108,7 +108,10 @@ function repack(
   });
 }
 
-/** At most MAX_ADDRESSES, ready ones first, of each subset in proportion to its size; the same subsets if they fit (truncateEndpoints). */
+/**
+ * Truncates to MAX_ADDRESSES, preferring ready addresses and shrinking each subset proportionally (truncateEndpoints). Returns the same
+ * subsets if they fit.
+ */
 export function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
   const ready = subsets.reduce((sum, { addresses = [] }) => sum + addresses.length, 0);
   const notReady = subsets.reduce((sum, { notReadyAddresses = [] }) => sum + notReadyAddresses.length, 0);
@@ -145,7 +148,7 @@ function sameList<T>(a: readonly T[] = [], b: readonly T[] = [], same: (x: T, y:
   return a.length === b.length && a.every((item, i) => same(item, b[i] as T));
 }
 
-/** Equal but for the resourceVersions of the pods that they refer to. */
+/** Compares subsets, ignoring the resourceVersions in pod references. */
 export function sameSubsets(a: readonly EndpointSubset[] | undefined, b: readonly EndpointSubset[]): boolean {
   return sameList(
     a,

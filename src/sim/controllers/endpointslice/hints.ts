@@ -1,5 +1,5 @@
-// Which endpoints of a service are meant for which zones and nodes: the hints of spec.trafficDistribution and those of the
-// annotation service.kubernetes.io/topology-mode (models endpointslice/trafficdist and endpointslice/topologycache).
+// Computes the zone and node hints of a Service's endpoints, for spec.trafficDistribution and for the annotation
+// service.kubernetes.io/topology-mode (models endpointslice/trafficdist and endpointslice/topologycache).
 import { byKey } from '../../../base/order.ts';
 import { isConditionTrue } from '../../api/conditions.ts';
 import type { Endpoint, EndpointHints, EndpointSlice, Node, Service } from '../../api/generated/types.ts';
@@ -10,14 +10,14 @@ const ZONE = 'topology.kubernetes.io/zone';
 const MODE = 'service.kubernetes.io/topology-mode';
 const DEPRECATED_MODE = 'service.kubernetes.io/topology-aware-hints';
 const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
-/** So much more than its share may a zone's endpoints have to carry. */
+/** The fraction by which the load on a zone's endpoints may exceed their fair share. */
 const OVERLOAD = 0.2;
 
 type Slices = readonly EndpointSlice[];
-/** Endpoints by the zone that they are for. */
+/** A number per zone: endpoint counts or CPU shares. */
 type Zones = ReadonlyMap<string, number>;
 
-/** What is remembered of the topology hints of one service: endpoints by zone, per address type. Immutable. */
+/** The cached topology hints of one Service: endpoint counts by zone, per address type. Immutable. */
 export interface ServiceHints {
   readonly populated: boolean;
   readonly families: ReadonlyMap<string, Zones>;
@@ -30,7 +30,7 @@ export interface HintEvent {
   readonly message: string;
 }
 
-/** Slices of one address type that are written, and those that would stay as they are. */
+/** The slices of one address type to create, update or leave unchanged. */
 export interface Draft {
   readonly create: Slices;
   readonly update: Slices;
@@ -43,7 +43,7 @@ export interface Hinted {
   readonly hints: ServiceHints;
 }
 
-/** Sets, changes or takes away hints in what is written, and writes what has wrong ones. */
+/** Sets or removes hints on the slices being written, and also updates otherwise unchanged slices whose hints are wrong. */
 export function withHints(service: Service, family: string, draft: Draft, before: ServiceHints, nodes: Informer): Hinted {
   if (isAuto(service)) return byTopology(family, draft, before, sharesOf(nodes));
   const events: readonly HintEvent[] = before.populated
@@ -71,7 +71,7 @@ function forgotten({ families }: ServiceHints, family: string): ServiceHints {
   return families.size === 0 ? NO_HINTS : { populated: false, families: new Map([...families].filter(([name]) => name !== family)) };
 }
 
-// ---- one endpoint at a time ----
+// ---- per-endpoint hints ----
 
 type HintOf = (endpoint: Endpoint) => EndpointHints | undefined;
 
@@ -114,7 +114,7 @@ function distributed(endpoint: Endpoint, distribution: string | undefined): Endp
 
 const DISABLED = 'TopologyAwareHintsDisabled';
 
-/** What part of all processors each zone has, by its ready nodes; undefined if there are not two zones, or a node does not tell. */
+/** Returns each zone's share of the CPU on ready nodes. Undefined if there are fewer than two zones or a node has no zone or CPU. */
 export function sharesOf(nodes: Informer): Zones | undefined {
   const milliCpu = new Map<string, number>();
   let total = 0;
@@ -149,7 +149,7 @@ interface Allocation {
 }
 type Allocations = ReadonlyMap<string, Allocation>;
 
-/** How many endpoints each zone is to have of so many; a text if that cannot be done. */
+/** Allocates a number of endpoints to zones. Returns an error message if that is impossible. */
 function allocate(endpoints: number, shares: Zones | undefined): Allocations | string {
   if (!shares) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes';
   const counts = `(${endpoints} endpoints, ${shares.size} zones)`;
@@ -195,7 +195,7 @@ function without(family: string, draft: Draft, before: ServiceHints, why: string
   return { ...rehinted(draft, () => undefined), events: [event], hints: forgotten(before, family) };
 }
 
-/** Slices whose hints still do; the others are written again. `given` counts the endpoints of those that stay. */
+/** Returns the slices whose hints must be rewritten (`again`), and the per-zone endpoint counts of the others (`given`). */
 function keepHints(unchanged: Slices, allocations: Allocations): { readonly again: Slices; readonly given: Map<string, number> } {
   const again: EndpointSlice[] = [];
   const given = new Map<string, number>();
@@ -221,7 +221,7 @@ function hintsByZone(slice: EndpointSlice, given: Zones, allocations: Allocation
   return own;
 }
 
-/** Each endpoint to its own zone first; then zones that have too many give some to those that have too few. */
+/** Assigns each endpoint to its own zone, then moves endpoints from zones with a surplus to zones with a deficit. */
 function distribute(written: Slices, fresh: number, given: Map<string, number>, allocations: Allocations): EndpointSlice[] {
   const count = (zone: string, by: number): Map<string, number> => given.set(zone, (given.get(zone) ?? 0) + by);
   for (const slice of written) for (const endpoint of endpointsOf(slice)) if (isReady(endpoint)) count(endpoint.zone ?? '', 1);
@@ -229,7 +229,7 @@ function distribute(written: Slices, fresh: number, given: Map<string, number>, 
   return written
     .map((slice, at) =>
       hinted(slice, (endpoint) => {
-        // What an endpoint that is not ready has stays, except in slices that are made anew.
+        // An unready endpoint keeps its hints, except in newly created slices.
         if (!isReady(endpoint)) return at < fresh ? undefined : endpoint.hints;
         const { zone = '' } = endpoint;
         return { forZones: [{ name: zone }] };
@@ -263,7 +263,7 @@ function moved(
   return { ...slice, endpoints };
 }
 
-/** Whole endpoints that zones have to give and to receive, the largest differences first. */
+/** Returns how many whole endpoints each zone must give or receive, matching the largest differences first. */
 function surplus(
   given: Zones,
   allocations: Allocations,
@@ -289,7 +289,7 @@ function most(differences: Zones, direction: 1 | -1): { readonly zone: string; r
   return found;
 }
 
-/** A zone has fewer endpoints than its nodes would need. */
+/** Whether a zone has too few endpoints for its share of the nodes' CPU. */
 export function isOverloaded({ families }: ServiceHints, shares: Zones | undefined): boolean {
   return [...families.values()].some((zones) => {
     if (zones.size === 0) return false;

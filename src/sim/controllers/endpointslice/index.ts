@@ -1,4 +1,4 @@
-// Keeps the EndpointSlices of services with a selector (models pkg/controller/endpointslice).
+// Maintains the EndpointSlices of each Service with a selector (models pkg/controller/endpointslice).
 import type { EndpointSlice, Node, Pod, Service } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
 import { ENDPOINT_SLICES } from '../../api/resources.ts';
@@ -19,7 +19,7 @@ import { effortUs, triggerTime, withTriggerTime } from './trigger-time.ts';
 import type { TriggerState } from './trigger-time.ts';
 
 const NAME = 'endpointslice-controller';
-/** A slice that somebody else changed is looked at again not before this. */
+/** The minimum delay before syncing after an external change to a slice. */
 const SLICE_CHANGE_DELAY_US = 1_000_000;
 /** Failed syncs are repeated after 1 s, doubling up to 1000 s, at most 15 times. */
 const RETRY_US = 1_000_000;
@@ -30,7 +30,7 @@ export interface State {
   readonly tracked: Map<string, Tracked>;
   readonly triggers: Map<string, TriggerState>;
   readonly failures: Map<string, number>;
-  /** Services whose slices are being written: what the watch tells of them before the answers come is nobody else's work. */
+  /** Services with slice writes in flight. Watch events that arrive before the responses are not treated as external changes. */
   readonly writing: Set<string>;
   /** Topology hints of services that have some. */
   readonly hints: Map<string, ServiceHints>;
@@ -105,7 +105,7 @@ function onSlice(
   if (changedHands || (isMine(slice) && !state.writing.has(key) && isForeign(state.tracked.get(key), slice))) enqueue(key);
 }
 
-/** Other zones, or other nodes in them: services whose hints no longer suit are looked at again. */
+/** When a node's zone or readiness changes, enqueues the Services whose hints have become overloaded. */
 function onNode({ type, object, old }: Change, state: State, scope: Scope, enqueue: Enqueue): void {
   if (state.hints.size === 0) return;
   const [node, before] = [object as Node, old as Node | undefined];
@@ -157,7 +157,7 @@ function writesOf(service: Service, { create, update, remove }: Changes, time: s
     metadata: { ...slice.metadata, annotations: withTriggerTime(slice.metadata.annotations, time) },
   });
   const { namespace = '' } = service.metadata;
-  // While the service is being deleted the garbage collector takes its slices: new ones would only get in its way.
+  // Create no slices for a Service being deleted: the garbage collector is removing them.
   const created = service.metadata.deletionTimestamp === undefined ? create : [];
   return [
     ...created.map((slice) => write('createSlice', createRequest(ENDPOINT_SLICES, stamped(slice), namespace))),

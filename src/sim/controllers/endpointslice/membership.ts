@@ -1,4 +1,4 @@
-// Which services a change of a pod concerns (models endpointslice/util controller_utils).
+// Finds the Services affected by a pod change (models endpointslice/util controller_utils).
 import type { Pod, Service } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { sameLabels } from '../../api/selectors.ts';
@@ -9,7 +9,7 @@ import { isReady } from '../pods.ts';
 type Wanted = readonly (readonly [key: string, value: string])[];
 const selectors = new WeakMap<Service, Wanted>();
 
-/** Whether the service has a selector, and the labels match it. Called for every pod of a namespace: a plain comparison. */
+/** Whether the Service has a selector that matches the labels. Kept to a plain comparison because it runs for every pod in a namespace. */
 export function selects(service: Service, labels: Labels | undefined): boolean {
   const { selector } = service.spec ?? {};
   if (selector === undefined) return false;
@@ -27,14 +27,14 @@ function sameAddresses(a: Pod, b: Pod): boolean {
 }
 
 /**
- * Whether an update may change a pod's endpoints (models podEndpointsChanged): readiness, addresses, and everything once it is
- * being deleted. Its end alone is not seen: the endpoint of a pod that has completed stays, not ready, until something else changes.
+ * Whether an update may affect a pod's endpoints (models podEndpointsChanged): a change of readiness or addresses, or any change during
+ * deletion. A phase change alone does not count, so a completed pod stays as an unready endpoint until something else changes.
  */
 function endpointChanged(before: Pod, after: Pod): boolean {
   return after.metadata.deletionTimestamp !== undefined || isReady(before) !== isReady(after) || !sameAddresses(before, after);
 }
 
-/** Calls `visit` with the key of every service that has to look at its endpoints because of this change of a pod. */
+/** Calls `visit` with the key of each Service that must resync because of this pod change. */
 export function servicesOfPodChange({ type, object, old }: Change, services: Informer, visit: (key: string) => void): void {
   const pod = object as Pod;
   const before = type === 'updated' ? (old as Pod) : undefined;

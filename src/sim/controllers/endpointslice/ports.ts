@@ -1,4 +1,4 @@
-// Ports of endpoints: which a service has on a pod, and the order in which the real controllers keep them.
+// Resolves a Service's ports on a pod, and orders endpoint ports as the real controllers do.
 import { by } from '../../../base/order.ts';
 import type { DiscoveryEndpointPort, EndpointPort, Pod, Service, ServicePort } from '../../api/generated/types.ts';
 
@@ -30,7 +30,7 @@ export function orderSlicePorts(ports: readonly DiscoveryEndpointPort[]): readon
   );
 }
 
-/** The same for Endpoints, whose port type has other fields (portsByHash). */
+/** Orders the ports of an Endpoints subset by hash. Their Go type has different fields (portsByHash). */
 export function orderSubsetPorts(ports: readonly EndpointPort[]): readonly EndpointPort[] {
   return sortByHash(
     ports,
@@ -39,7 +39,7 @@ export function orderSubsetPorts(ports: readonly EndpointPort[]): readonly Endpo
   );
 }
 
-/** The number behind a service's targetPort on this pod; undefined if no container has a port of that name and protocol. */
+/** Resolves a Service's targetPort on a pod. Returns undefined if no container has a port with that name and protocol. */
 export function findPort(pod: Pod, { targetPort, port, protocol }: ServicePort): number | undefined {
   if (targetPort === undefined) return port;
   if (typeof targetPort === 'number') return targetPort;
@@ -51,7 +51,7 @@ export function findPort(pod: Pod, { targetPort, port, protocol }: ServicePort):
   return undefined;
 }
 
-/** One set of ports and a text that is equal for equal sets. */
+/** A set of ports, with a key that is equal for equal sets. */
 export interface PortSet {
   readonly ports: readonly DiscoveryEndpointPort[];
   readonly key: string;
@@ -68,7 +68,7 @@ export function portSet(ports: readonly DiscoveryEndpointPort[]): PortSet {
   };
 }
 
-/** The ports that a service has on a pod. They depend on the pod only where the service names ports by name. */
+/** Resolves a Service's ports on a pod. Only named target ports depend on the pod. */
 export function servicePorts(service: Service, pod: Pod): PortSet {
   const { ports = [] } = service.spec ?? {};
   if (ports.length === 0) return NONE;

@@ -1,5 +1,5 @@
-// From a service and its pods to slices: what to create, update and delete so that they hold just the right endpoints,
-// with as few writes as possible (models endpointslice/reconciler.go).
+// Computes the EndpointSlices to create, update and delete for a Service and its pods, with as few writes as possible (models
+// endpointslice/reconciler.go).
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../api/generated/types.ts';
 import { sameLabels } from '../../api/selectors.ts';
 import type { Labels } from '../../api/selectors.ts';
@@ -24,7 +24,7 @@ export interface Changes {
   readonly create: readonly EndpointSlice[];
   readonly update: readonly EndpointSlice[];
   readonly remove: readonly EndpointSlice[];
-  /** What could not be done; the rest is done all the same. */
+  /** Errors, which do not prevent the other changes. */
   readonly problems: readonly string[];
   readonly events: readonly HintEvent[];
   readonly hints: ServiceHints;
@@ -72,7 +72,7 @@ function addressTypes({ spec = {} }: Service): readonly AddressType[] {
   return clusterIP.includes(':') ? ['IPv6'] : ['IPv4'];
 }
 
-/** All that a service wants for one set of ports. */
+/** The desired endpoints for one set of ports. */
 interface Wanted {
   readonly ports: PortSet;
   readonly endpoints: Map<string, Endpoint>;
@@ -110,7 +110,7 @@ function reconcileFamily(input: Input, family: AddressType, existing: readonly E
   return reuse(service, { ...withHints(service, family, { create, update, unchanged }, input.hints, input.nodes), remove, problems });
 }
 
-/** A service always has a slice: without endpoints it is an empty one without ports. */
+/** A Service without endpoints keeps one placeholder slice, empty and without ports. */
 function keepPlaceholder({ service }: Input, family: AddressType, create: EndpointSlice[], remove: EndpointSlice[]): void {
   const placeholder = newSlice(service, family, []);
   const [only] = remove;
@@ -125,7 +125,7 @@ function keepPlaceholder({ service }: Input, family: AddressType, create: Endpoi
   else create.push(placeholder);
 }
 
-// ---- wanted endpoints ----
+// ---- desired endpoints ----
 
 function wantedEndpoints({ service, pods, nodes }: Input, family: AddressType, problems: string[]): Map<string, Wanted> {
   const wanted = new Map<string, Wanted>();
@@ -158,7 +158,7 @@ interface Known {
 }
 const knownEndpoints = new WeakMap<Pod, Known>();
 
-/** Remembered by pod object: between two syncs of a large service hardly any pod has changed. */
+/** Memoized by pod object, because few pods of a large Service change between syncs. */
 function endpointOf(pod: Pod, zone: string, service: Service, publish: boolean, family: AddressType): Endpoint {
   const { name = '' } = service.metadata;
   const known = knownEndpoints.get(pod);
@@ -185,7 +185,7 @@ function podToEndpoint(pod: Pod, zone: string, serviceName: string, publish: boo
 
 const endpointKeys = new WeakMap<Endpoint, string>();
 
-/** What makes two endpoints the same one: addresses, hostname and the object they stand for. */
+/** Returns an endpoint's identity: its addresses, hostname and targetRef. */
 function keyOfEndpoint(endpoint: Endpoint): string {
   let key = endpointKeys.get(endpoint);
   if (key === undefined) {
@@ -230,7 +230,7 @@ function reconcilePorts(
     else if ((next.endpoints ?? []).length === 0 && (slice.endpoints ?? []).length > 0) remove.push(slice);
     else changed.push(next);
   }
-  // The fullest of the slices that are written anyway are filled up first.
+  // Fill the slices that are being updated anyway, fullest first.
   const update = changed
     .toSorted((a, b) => (b.endpoints?.length ?? 0) - (a.endpoints?.length ?? 0))
     .map((slice) => fill(slice, left, limit));
@@ -245,7 +245,7 @@ function reconcilePorts(
   return { create, update, remove };
 }
 
-/** The slice without endpoints that are not wanted, and with what changed; the same slice if nothing does. */
+/** Removes unwanted endpoints from a slice and updates changed ones. Returns the same slice if nothing changes. */
 function keepWanted(slice: EndpointSlice, service: Service, left: Map<string, Endpoint>): EndpointSlice {
   const endpoints: Endpoint[] = [];
   let changed = false;
@@ -280,7 +280,7 @@ function fill(slice: EndpointSlice, left: Map<string, Endpoint>, limit: number):
   return { ...slice, endpoints: [...endpoints, ...added] };
 }
 
-/** The slice that comes closest to full when it takes all that is left; undefined if none has room. */
+/** Returns the slice that would be closest to full after adding `count` endpoints, or undefined if none has room. */
 function closestToFull(slices: readonly EndpointSlice[], count: number, limit: number): EndpointSlice | undefined {
   let closest = limit;
   let found: EndpointSlice | undefined;
@@ -320,7 +320,7 @@ function unreserved(labels: Labels = {}): Labels {
   return Object.fromEntries(Object.entries(labels).filter(([key]) => !RESERVED.has(key)));
 }
 
-/** Instead of deleting one slice and creating another, the old one takes the new content. */
+/** Replaces each pair of a delete and a create with an update of the old slice. */
 function reuse(service: Service, changes: Changes): Changes {
   const create = changes.create.slice();
   const update = changes.update.slice();

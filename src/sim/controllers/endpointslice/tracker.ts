@@ -1,4 +1,4 @@
-// What the controller has written and its cache must show before it counts again (models EndpointSliceTracker).
+// Tracks the slice generations that the controller has written, to detect a stale cache (models EndpointSliceTracker).
 import type { EndpointSlice } from '../../api/generated/types.ts';
 
 /** Slice uid → generation written, or DELETED. Immutable per service. */
@@ -6,7 +6,7 @@ export type Tracked = ReadonlyMap<string, number>;
 
 export const DELETED = -1;
 
-/** A slice is older than what was written, should be gone, or has not appeared yet. */
+/** Whether the cache is stale: a slice is older than the one written, should be deleted, or has not appeared yet. */
 export function isStale(tracked: Tracked | undefined, slices: readonly EndpointSlice[]): boolean {
   if (!tracked) return false;
   const seen = new Set<string>();
@@ -21,13 +21,13 @@ export function isStale(tracked: Tracked | undefined, slices: readonly EndpointS
   return false;
 }
 
-/** True if a slice that an informer shows is not as this controller wrote it. */
+/** Whether a slice was created or changed by another client. */
 export function isForeign(tracked: Tracked | undefined, { metadata: { uid = '', generation = 0 } }: EndpointSlice): boolean {
   const written = tracked?.get(uid);
   return written === undefined || generation > written;
 }
 
-/** A slice that the controller manages is gone: it is forgotten. True if somebody else has deleted it. */
+/** Stops tracking a deleted slice. Returns true if another client deleted it. */
 export function forgetSlice(tracked: Map<string, Tracked>, service: string, { metadata: { uid = '' } }: EndpointSlice): boolean {
   const ofService = tracked.get(service);
   const written = ofService?.get(uid);

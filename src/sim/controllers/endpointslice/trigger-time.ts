@@ -1,5 +1,5 @@
-// Since when the endpoints of a service are out of date: the annotation endpoints.kubernetes.io/last-change-trigger-time
-// (models endpointslice/util TriggerTimeTracker).
+// Computes the annotation endpoints.kubernetes.io/last-change-trigger-time: the time of the change that made a Service's endpoints out of
+// date (models endpointslice/util TriggerTimeTracker).
 import { parseTime } from '../../../base/time.ts';
 import type { Pod, Service } from '../../api/generated/types.ts';
 import { podCondition } from '../pods.ts';
@@ -12,17 +12,17 @@ export interface TriggerState {
   readonly pods: ReadonlyMap<string, string>;
 }
 
-/** Selecting a pod, making its endpoint and hashing that to compare it with those of the slices: tens of microseconds in Go. */
+/** Simulated time to select a pod, build its endpoint and hash it for comparison: tens of microseconds in Go. */
 const US_PER_POD = 20;
 
-/** How long the endpoints of a service take to work out, by the number of its pods at the last sync. */
+/** Estimates a sync's processing time from the Service's pod count at the last sync. */
 export function effortUs(before: TriggerState | undefined): number {
   return (before?.pods.size ?? 0) * US_PER_POD;
 }
 
 const laterThan = (a: string, b: string): boolean => (parseTime(a) ?? 0) > (parseTime(b) ?? 0);
 
-/** The earliest time that is new since the last sync; undefined if none is. For a service seen first: its creation. */
+/** Returns the earliest change time since the last sync, or undefined if there is none. For a new Service, its creation time. */
 export function triggerTime(
   before: TriggerState | undefined,
   service: Service,
@@ -46,7 +46,7 @@ export function triggerTime(
   return { state: { service: created, pods: times }, time: before ? earliest : created || undefined };
 }
 
-/** Annotations with the trigger time set or, without one, taken away. */
+/** Sets the trigger time annotation, or removes it if `time` is undefined. */
 export function withTriggerTime(
   annotations: Readonly<Record<string, string>> | undefined,
   time: string | undefined,

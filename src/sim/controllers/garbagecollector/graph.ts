@@ -1,4 +1,4 @@
-// The graph of owners and dependents, kept up to date change by change (models garbagecollector/graph_builder.go).
+// The graph of owners and dependents, updated incrementally (models garbagecollector/graph_builder.go).
 import { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import { by } from '../../../base/order.ts';
 import type { OwnerReference } from '../../api/generated/types.ts';
@@ -11,7 +11,7 @@ import type { Resource } from '../discovery.ts';
 export const FOREGROUND_FINALIZER = 'foregroundDeletion';
 export const ORPHAN_FINALIZER = 'orphan';
 
-/** What identifies an object towards its dependents. */
+/** An object's identity, as used in owner references. */
 export interface Identity {
   readonly apiVersion: string;
   readonly kind: string;
@@ -27,7 +27,7 @@ export interface GraphNode {
   readonly beingDeleted: boolean;
   /** Foreground deletion has begun: it waits for its blocking dependents. */
   readonly deletingDependents: boolean;
-  /** Known only because somebody names it as owner; not seen by an informer. */
+  /** Known only from an owner reference; not yet observed by an informer. */
   readonly virtual: boolean;
 }
 
@@ -39,7 +39,7 @@ export interface Graph {
   readonly absent: Map<string, true>;
   /** Dependent uid → owner uid of another namespace, to be reported as an event by the dependent's next sync. */
   readonly invalidOwners: Map<string, string>;
-  /** Custom resources by `apiVersion/kind`, as their definitions tell them. */
+  /** Custom resources by `apiVersion/kind`, taken from their CRDs. */
   readonly customKinds: Map<string, Resource>;
 }
 
@@ -63,7 +63,7 @@ export function cloneGraph(graph: Graph): Graph {
   };
 }
 
-/** Takes over which custom resources a definition makes. */
+/** Updates the known custom kinds from a CRD change. */
 export function learnKinds(graph: Graph, { type, object, old }: Change): void {
   for (const { gvr, kind } of old ? customResources(old) : []) graph.customKinds.delete(`${apiVersionOf(gvr.group, gvr.version)}/${kind}`);
   if (type === 'deleted') return;
@@ -122,7 +122,7 @@ export function addAbsent(graph: Graph, id: Identity): void {
   if (!oldest.done) graph.absent.delete(oldest.value);
 }
 
-/** Whether the owner that an object of `namespace` names is known to be absent, as cluster-scoped or in the namespace. */
+/** Whether an owner is cached as absent, either at cluster scope or in the dependent's namespace. */
 export function knownAbsent(graph: Graph, owner: OwnerReference, namespace: string): boolean {
   if (graph.absent.size === 0) return false;
   return graph.absent.has(formatIdentity(ownerIdentity(owner, ''))) || graph.absent.has(formatIdentity(ownerIdentity(owner, namespace)));
@@ -144,7 +144,7 @@ export function blockingDependentsOf(graph: Graph, uid: string): readonly GraphN
   return dependentsOf(graph, uid).filter((node) => node.owners.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true));
 }
 
-/** Takes one change of an informer into the graph (processGraphChanges). O(owner references). */
+/** Applies one informer change to the graph (processGraphChanges). O(owner references). */
 export function applyChange(graph: Graph, change: Change, add: Add): void {
   const { object } = change;
   const node = graph.nodes.get(object.metadata.uid ?? '');
@@ -158,7 +158,7 @@ export function applyChange(graph: Graph, change: Change, add: Add): void {
   processTransitions(graph, change, add);
 }
 
-/** An object that was only known by name has been seen by an informer. */
+/** Marks a virtual node as observed by an informer. */
 function observe(graph: Graph, node: GraphNode, object: ApiObject, add: Add): GraphNode {
   const identity = identityOf(object);
   if (!sameIdentity(identity, node.identity)) {
@@ -210,7 +210,7 @@ function sameOwners(a: readonly OwnerReference[], b: readonly OwnerReference[]):
   return a.length === b.length && a.every((owner, i) => sameReference(owner, b[i] as OwnerReference));
 }
 
-/** Owners that this object no longer blocks are looked at again. */
+/** Enqueues the owners whose deletion this object no longer blocks. */
 function addUnblockedOwners(graph: Graph, before: readonly OwnerReference[], after: readonly OwnerReference[], add: Add): void {
   for (const old of before) {
     if (old.blockOwnerDeletion !== true || !graph.nodes.has(old.uid)) continue;
@@ -227,7 +227,7 @@ function addToOwners(graph: Graph, node: GraphNode, owners: readonly OwnerRefere
       if (!doubtful) doubtful = isDoubtful(graph, node, owner, known);
       continue;
     }
-    // An owner nobody has seen: the queue finds out whether it exists.
+    // Add a virtual node for the unobserved owner. Its sync checks whether it exists.
     const identity = ownerIdentity(owner, node.identity.namespace);
     graph.nodes.set(owner.uid, { identity, owners: NO_OWNERS, beingDeleted: false, deletingDependents: false, virtual: true });
     add('delete', owner.uid);
@@ -283,7 +283,7 @@ interface Partition {
   readonly nonmatching: readonly GraphNode[];
 }
 
-/** Dependents whose reference agrees with an identity, and those with one that doesn't; some may be both. */
+/** Splits dependents by whether their owner reference matches the identity. One with several references may be in both lists. */
 function partition(dependents: readonly GraphNode[], id: Identity): Partition {
   const matching: GraphNode[] = [];
   const nonmatching: GraphNode[] = [];
@@ -297,8 +297,8 @@ function partition(dependents: readonly GraphNode[], id: Identity): Partition {
 }
 
 /**
- * The API server says that `id` does not exist. A node that its dependents know by other coordinates stays, as one of
- * those; then true is returned and it has to be looked at again (with rate limit).
+ * Removes a node after the API server reports that `id` does not exist. If dependents refer to the same UID by another identity, the node
+ * takes that identity instead and true is returned: the caller must requeue it with rate limiting.
  */
 export function removeAbsent(graph: Graph, id: Identity, add: Add): boolean {
   const node = graph.nodes.get(id.uid);
@@ -321,7 +321,7 @@ function order(id: Identity): string {
   return `${id.kind}\u0000${id.apiVersion}\u0000${id.namespace}\u0000${id.name}\u0000${id.uid}`;
 }
 
-/** The identity by which other dependents know an absent owner: the first after `absent` in order, else the first. */
+/** Returns another identity that dependents use for an absent owner: the next after `absent` in sort order, or else the first. */
 function alternateIdentity(dependents: readonly GraphNode[], absent: Identity): Identity | undefined {
   const found: Identity[] = [];
   for (const { owners, identity } of dependents) {

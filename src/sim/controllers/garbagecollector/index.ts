@@ -1,4 +1,4 @@
-// Deletes what has no owner left, and orphans or waits for dependents as a deletion asks (models pkg/controller/garbagecollector).
+// Deletes objects whose owners are gone, and carries out orphan and foreground deletion (models pkg/controller/garbagecollector).
 import type { OwnerReference } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { keyFor } from '../../api/meta.ts';
@@ -41,7 +41,7 @@ export type Progress =
 
 type Policy = 'Background' | 'Foreground' | 'Orphan';
 
-/** Names whose changes the collector follows: all but events. */
+/** The resources that the collector watches: all except events. */
 const WATCHED = RESOURCES.map((entry) => entry.gvr.resource).filter((name) => name !== 'events');
 
 export const garbageCollector: Controller<Graph, Progress> = {
@@ -98,7 +98,7 @@ function get(graph: Graph, id: Identity): RequestSpec | undefined {
   return resource && getRequest(resource.gvr, resource.namespaced ? id.namespace : '', id.name);
 }
 
-/** A round with one request; without one the kind is unknown to the server (a REST mapping error), which is retried. */
+/** Builds a round with one request. A missing `spec` means that the kind has no REST mapping, an error that is retried. */
 function request(purpose: string, node: GraphNode, spec: RequestSpec | undefined): Round<Progress> {
   if (!spec) return { error: `unable to get REST mapping for ${node.identity.apiVersion}/${node.identity.kind}.` };
   return { writes: [write(purpose, spec)] };
@@ -120,14 +120,14 @@ function invalidOwnerEvents(graph: Graph, node: GraphNode): readonly EventDraft[
   return [{ about, type: 'Warning', reason: 'OwnerRefInvalidNamespace', message }];
 }
 
-/** The object is gone (or another took its name): its dependents and waiting owners are looked at. */
+/** Handles an object that is gone or was recreated with another UID: enqueues its dependents and waiting owners. */
 function virtualDelete(graph: Graph, key: string, id: Identity): Round<Progress> {
   const enqueue: string[] = [];
   const again = removeAbsent(graph, id, (queue, uid) => enqueue.push(queue === 'orphan' ? ORPHAN_PREFIX + uid : uid));
   return again ? { enqueue, error: `${key} is known by another name` } : { enqueue };
 }
 
-/** A node that no informer has confirmed is looked at again, so that it cannot get stuck in the graph. */
+/** Ends a sync. A virtual node is requeued, so that it cannot get stuck in the graph. */
 function done(graph: Graph, key: string, round: Round<Progress> = END): Round<Progress> {
   if (!graph.nodes.get(key)?.virtual) return round;
   return { ...round, error: "item hasn't been observed via informer yet" };
@@ -147,7 +147,7 @@ function onLatest(graph: Graph, key: string, node: GraphNode, results: readonly 
   for (const owner of asked) {
     const resource = mappingOf(graph, owner);
     if (!resource) return { error: `unable to get REST mapping for ${owner.apiVersion}/${owner.kind}.` };
-    // A cluster-scoped object cannot have a namespaced owner; that will not change, so it is not tried again.
+    // A cluster-scoped object cannot have a namespaced owner. The error is permanent, so do not retry.
     if (resource.namespaced && node.identity.namespace === '') return END;
     specs.push(getRequest(resource.gvr, resource.namespaced ? node.identity.namespace : '', owner.name));
   }
@@ -196,14 +196,14 @@ function classified(
 ): Round<Progress> {
   if (solid.length > 0) {
     if (dangling.length === 0 && waiting.length === 0) return done(graph, key);
-    // References to owners that wait for dependents go too, else those owners would wait for ever.
+    // Also remove references to owners that are waiting for their dependents, or they would wait forever.
     const uids = [...dangling, ...waiting].map((owner) => owner.uid);
     return { ...patch(graph, 'removeOwners', node, removeOwners(node.identity.uid, uids)), progress: { step: 'write', node } };
   }
   const dependents = dependentsOf(graph, node.identity.uid);
   if (waiting.length > 0 && dependents.length > 0) {
     if (!dependents.some((dependent) => dependent.deletingDependents)) return remove(graph, node, latest, 'Foreground');
-    // Owner and dependent both wait: to break a possible circle the item stops blocking its owners.
+    // Both the owner and a dependent are waiting. Clear the item's blockOwnerDeletion to break a possible cycle.
     return {
       ...patch(graph, 'unblockOwners', node, unblockOwners(node)),
       progress: { step: 'unblocked', node, latest, policy: 'Foreground' },
@@ -333,7 +333,7 @@ function patch(graph: Graph, purpose: string, node: GraphNode, body: unknown): R
   return request(purpose, node, resource && patchRequest(resource.gvr, namespace, name, 'strategic', body));
 }
 
-/** A strategic merge patch that takes owners away; the uid is a precondition. */
+/** Builds a strategic merge patch that removes owner references, with the UID as a precondition. */
 function removeOwners(uid: string, owners: readonly string[]): unknown {
   return { metadata: { uid, ownerReferences: owners.map((owner) => ({ $patch: 'delete', uid: owner })) } };
 }
@@ -347,7 +347,7 @@ function unblockOwners(node: GraphNode): unknown {
 
 type OwnerEdit = Partial<OwnerReference> & { readonly $patch?: 'delete' };
 
-/** Custom resources know no strategic merge patch: what was refused is tried again as JSON merge patches. */
+/** Retries patches rejected with 415 as JSON merge patches, because custom resources do not support strategic merge patch. */
 function asMergePatches(results: readonly WriteResult[], scope: Scope): readonly Write[] | undefined {
   const refused = results.filter(({ code }) => code === 415);
   if (refused.length === 0 || results.some((result) => !isSuccess(result) && result.code !== 404 && result.code !== 415)) return undefined;
@@ -358,7 +358,7 @@ function asMergePatches(results: readonly WriteResult[], scope: Scope): readonly
   return patches.includes(undefined) ? undefined : (patches as readonly Write[]);
 }
 
-/** All references that a strategic merge patch leaves to the object in the cache, and its version. */
+/** Converts a strategic merge patch to a JSON merge patch with the full resulting owner list and the cached resourceVersion. */
 function asMergePatch(spec: RequestSpec, { metadata }: ApiObject): RequestSpec {
   const edits = (spec.body as { readonly metadata: { readonly ownerReferences: readonly OwnerEdit[] } }).metadata.ownerReferences;
   const left = (metadata.ownerReferences ?? []).flatMap((owner) => {

@@ -14,7 +14,7 @@ export interface BackoffRecord {
 
 export const NO_FAILURES: BackoffRecord = { failures: 0, lastFailureUs: 0 };
 
-/** The record after these pods: a success later than a failure makes up for it. */
+/** Updates the backoff record with newly finished pods. A success resets the failures before it. */
 export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], failed: readonly Pod[]): BackoffRecord {
   if (succeeded.length === 0 && failed.length === 0) return before;
   const failures = failed.map(finishedUs);
@@ -24,13 +24,13 @@ export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], fai
   return { failures: later.length, lastFailureUs: Math.max(0, ...later) };
 }
 
-/** What is left of the wait at `unixUs`, in µs. */
+/** Returns the remaining backoff at `unixUs`, in µs. */
 export function remainingUs({ failures, lastFailureUs }: BackoffRecord, unixUs: number): number {
   if (failures === 0) return 0;
   return Math.max(0, Math.min(FIRST_US * 2 ** Math.min(failures - 1, 30), LONGEST_US) - (unixUs - lastFailureUs));
 }
 
-/** When the pod came to its end, µs since 1970, as well as it can be told. */
+/** Returns the best estimate of when the pod finished, in Unix microseconds. */
 export function finishedUs(pod: Pod): number {
   const { metadata, status } = pod;
   const byContainers = lastFinishUs(pod);
@@ -43,7 +43,7 @@ export function finishedUs(pod: Pod): number {
   return parseTime(metadata.creationTimestamp ?? '') ?? 0;
 }
 
-/** The last end of a container or sidecar; undefined while one of them runs. */
+/** Returns the latest finish time among containers and sidecars, or undefined while one is running. */
 function lastFinishUs({ spec, status }: Pod): number | undefined {
   const sidecars = new Set((spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name));
   const concerned = (statuses: readonly ContainerStatus[] = []): readonly (number | undefined)[] =>

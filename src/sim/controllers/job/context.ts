@@ -1,4 +1,4 @@
-// What a sync of a Job begins with, and what it has found out.
+// The input and working state of a Job sync.
 import type { Job, Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Steps } from '../steps.ts';
@@ -12,17 +12,17 @@ import type { SyncHost } from './sync-host.ts';
 export interface SyncInput {
   readonly key: string;
   readonly job: Job;
-  /** Its own and orphans of the namespace. */
+  /** The Job's pods and the orphans in its namespace. */
   readonly pods: readonly Pod[];
-  /** The cache has seen all pods that were made and deleted. */
+  /** Whether expectations are satisfied: the cache has seen all pod creations and deletions. */
   readonly satisfied: boolean;
-  /** Uids of pods that have been let go, which the cache has not seen yet. */
+  /** UIDs of pods whose tracking finalizer was removed but still shows in the cache. */
   readonly released: ReadonlySet<string>;
   readonly backoff: BackoffRecord;
   readonly unixUs: number;
 }
 
-/** What a sync has found out. */
+/** The working state of a sync. */
 export interface JobContext {
   readonly input: SyncInput;
   readonly job: Job;
@@ -34,15 +34,15 @@ export interface JobContext {
   readonly active: readonly Pod[];
   readonly indexed: boolean;
   readonly backoff: BackoffRecord;
-  /** Counted pods and those that will be. */
+  /** Includes finished pods that are not yet counted in the status. */
   succeeded: number;
   failed: number;
-  /** From the status, and with those that succeeded since. */
+  /** Succeeded indexes: those in the status (`earlierIndexes`), and those plus the newly succeeded (`succeededIndexes`). */
   readonly earlierIndexes: Intervals;
   succeededIndexes: Intervals;
   /** Undefined without backoffLimitPerIndex. */
   readonly failedIndexes: Intervals | undefined;
-  /** Failed pods that stay until their index has a replacement, which takes over their count. */
+  /** Failed pods that are kept until their index has a replacement, which inherits their failure count. */
   readonly keptByIndex: ReadonlyMap<number, Pod>;
   ready: number;
   terminating: number;
@@ -54,7 +54,7 @@ export function uidOf(object: ApiObject): string {
   return object.metadata.uid ?? '';
 }
 
-/** Failures of the index before this pod, counted or not. */
+/** Returns the number of earlier failures of the pod's index, including ignored ones. */
 export function allFailuresOf(pod: Pod): number {
   return failuresOf(pod) + ignoredFailuresOf(pod);
 }

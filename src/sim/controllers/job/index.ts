@@ -23,18 +23,18 @@ import { explainJob, syncJob } from './sync.ts';
 interface State {
   readonly expectations: Expectations;
   readonly consistency: ConsistencyStore;
-  /** Uids of pods that were let go and not seen so yet, by the key of their Job. */
+  /** By Job key, the UIDs of pods whose finalizer removal has not reached the cache yet. */
   readonly released: Map<string, ReadonlySet<string>>;
   readonly backoff: Map<string, BackoffRecord>;
-  /** Uids of Jobs whose end was written and not seen yet. */
+  /** UIDs of Jobs whose terminal condition was written but has not reached the cache yet. */
   readonly finished: Set<string>;
 }
 
-/** Failed keys come back after 1 s doubling to 1 min. */
+/** Failed keys back off exponentially from 1 s to 1 min. */
 export const JOB_RETRIES = { firstUs: 1_000_000, longestUs: 60_000_000 };
 const NONE: ReadonlySet<string> = new Set();
 
-/** Pods that run to their end (models pkg/controller/job). */
+/** Runs pods to completion (models pkg/controller/job). */
 export const jobController: Controller<State, Journal<SyncInput>> = {
   name: 'job-controller',
   watches: ['pods', 'jobs'],
@@ -73,7 +73,7 @@ export const jobController: Controller<State, Journal<SyncInput>> = {
   proceed: (_key, journal, results, state, scope) => run(continueSteps(journal, results), state, scope),
 };
 
-/** Another controller looks after it. */
+/** Whether spec.managedBy names another controller. */
 export function isExternal({ spec }: Job): boolean {
   return spec?.managedBy !== undefined && spec.managedBy !== 'kubernetes.io/job-controller';
 }
@@ -135,7 +135,7 @@ function onJob({ type, object, old }: Change, state: State, scope: Scope, enqueu
   }
   if (type !== 'updated') return enqueue(key);
   if (isFinished(job)) return undefined;
-  // What only touches the status is batched.
+  // Status-only changes are batched.
   if (old?.metadata.generation === job.metadata.generation) enqueue(key, BATCH_PERIOD_US);
   else enqueue(key);
   const { startTime } = job.status ?? {};
@@ -168,7 +168,7 @@ function onPod(change: Change, state: State, scope: Scope, enqueue: Enqueue): vo
     enqueueSelecting(scope.informer('jobs'), pod, enqueue, { delayUs: BATCH_PERIOD_US });
 }
 
-/** Deleted, or marked for it. */
+/** Handles a pod that was deleted or marked for deletion. */
 function onLeaving(pod: Pod, job: Job | undefined, final: boolean, state: State, enqueue: Enqueue): void {
   if (!job || isFinished(job)) return;
   state.expectations.deletionObserved(keyOf(job), keyOf(pod));

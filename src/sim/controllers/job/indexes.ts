@@ -1,4 +1,4 @@
-// Completion indexes of Indexed Jobs, as sets of intervals the way a Job's status writes them (models indexed_job_utils.go).
+// Completion indexes of Indexed Jobs, stored as intervals like in the Job status (models indexed_job_utils.go).
 import type { Job, Pod } from '../../api/generated/types.ts';
 
 export const COMPLETION_INDEX = 'batch.kubernetes.io/job-completion-index';
@@ -9,26 +9,26 @@ export interface Interval {
   readonly last: number;
 }
 
-/** Disjoint, in order, with gaps between them. */
+/** Sorted, disjoint and non-adjacent. */
 export type Intervals = readonly Interval[];
 
 export function isIndexed(job: Job): boolean {
   return job.spec?.completionMode === 'Indexed';
 }
 
-/** The index that a pod works on; -1 if it does not say. */
+/** Returns the pod's completion index, or -1 if it has none. */
 export function indexOf(pod: Pod): number {
   const value = pod.metadata.annotations?.[COMPLETION_INDEX];
   return value !== undefined && /^\+?\d+$/.test(value) ? Number(value) : -1;
 }
 
-/** The index if the Job has it, else -1. */
+/** Returns the pod's completion index if it is below spec.completions, or else -1. */
 export function validIndexOf(pod: Pod, job: Job): number {
   const index = indexOf(pod);
   return index < (job.spec?.completions ?? 0) ? index : -1;
 }
 
-/** Reads `1,3-5,7`; what is no number is skipped, what is beyond `completions` is left out. */
+/** Parses `1,3-5,7`, skipping malformed parts and indexes beyond `completions`. */
 export function parseIndexes(text: string, completions: number): Intervals {
   const found: Interval[] = [];
   for (const part of text.split(',')) {
@@ -44,7 +44,7 @@ export function parseIndexes(text: string, completions: number): Intervals {
   return found;
 }
 
-/** Two neighbours are written `1,2`, more `1-3`. */
+/** Formats two consecutive indexes as `1,2` and longer runs as `1-3`. */
 export function formatIndexes(intervals: Intervals): string {
   return intervals
     .map(({ first, last }) => (last === first ? `${first}` : last === first + 1 ? `${first},${last}` : `${first}-${last}`))

@@ -1,4 +1,4 @@
-// How many pods of a Job should run, and what to do about the difference (models manageJob).
+// Creates or deletes pods to reach a Job's desired number of active pods (models manageJob).
 import type { Pod } from '../../api/generated/types.ts';
 import type { SyncError } from '../steps.ts';
 import { finishedUs, remainingUs } from './backoff.ts';
@@ -10,10 +10,10 @@ import { allFailuresOf, isSuspended, lookAgain } from './context.ts';
 import type { JobContext } from './context.ts';
 
 const MOST_PER_SYNC = 500;
-/** Syncs because of pods come together: not more often than this. */
+/** Syncs triggered by pod changes are batched over this period. */
 export const BATCH_PERIOD_US = 1_000_000;
 
-/** Creates or deletes pods and sets the number of active ones. Returns the first refusal. */
+/** Creates or deletes pods and sets the active count. Returns the first error. */
 export function manageJob(context: JobContext): SyncError | undefined {
   const { job, active, draft } = context;
   draft.active = active.length;
@@ -72,7 +72,7 @@ function add(context: JobContext, missing: number): SyncError | undefined {
   return undefined;
 }
 
-/** While it waits the controller reports no active pods, whatever there is. */
+/** During backoff the controller reports zero active pods, regardless of the actual count. */
 function wait(context: JobContext, delayUs: number): undefined {
   lookAgain(context, Math.max(delayUs, BATCH_PERIOD_US));
   context.draft.active = 0;
@@ -85,7 +85,7 @@ function create({ active, draft, podControl }: JobContext, pods: readonly Pod[])
   return failure;
 }
 
-/** What is left of the wait before the index of this failed pod is tried again. */
+/** Returns the remaining backoff before this failed pod's index is retried. */
 function indexWaitUs(failed: Pod | undefined, unixUs: number): number {
   return failed ? remainingUs({ failures: allFailuresOf(failed) + 1, lastFailureUs: finishedUs(failed) }, unixUs) : 0;
 }

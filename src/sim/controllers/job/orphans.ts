@@ -1,4 +1,4 @@
-// Lets go of pods that no Job counts any more (models the job controller's second queue, job_orphan_pod).
+// Removes the tracking finalizer from pods that no Job counts any more (models the job controller's job_orphan_pod queue).
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { controllerOf, keyOf } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
@@ -13,7 +13,7 @@ import { JOB_RETRIES, isExternal, ownerOf } from './index.ts';
 import { UNTRACK_PATCH, isTracked } from './pods.ts';
 import { isFinished } from './status.ts';
 
-/** The part of the job controller that cleans up after Jobs that are over or gone. */
+/** The part of the job controller that cleans up after finished or deleted Jobs. */
 export const jobOrphanController: Controller<undefined, 'release'> = {
   name: 'job-orphan-controller',
   serviceAccount: 'job-controller',
@@ -35,7 +35,7 @@ export const jobOrphanController: Controller<undefined, 'release'> = {
   proceed: (_key, _progress, results) => endAfter(results, isNotFound),
 };
 
-/** Somebody else sees to its finalizer: a Job that is not over, or a controller of another kind. */
+/** Whether an unfinished Job or a controller of another kind is responsible for the pod's finalizer. */
 function isCounted(pod: Pod, scope: Scope): boolean {
   const owner = controllerOf(pod);
   if (!owner) return false;

@@ -1,4 +1,4 @@
-// Creating and deleting a Job's pods, with the events that tell of it (models RealPodControl as the job controller uses it).
+// Creates and deletes a Job's pods and records the events (models RealPodControl as the job controller uses it).
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { PODS } from '../../api/resources.ts';
@@ -10,7 +10,7 @@ import type { Steps } from '../steps.ts';
 import { UNTRACK_PATCH } from './pods.ts';
 import type { SyncHost } from './sync-host.ts';
 
-/** How many pods of a Job are gone, and the first refusal. */
+/** The number of pods deleted, and the first error. */
 interface Removal {
   readonly deleted: number;
   readonly failure: SyncError | undefined;
@@ -27,7 +27,7 @@ export class JobPods {
     this.host = host;
   }
 
-  /** Slow start: 1, 2, 4 … as long as none is refused. Returns how many of the pods there will be. */
+  /** Slow start: creates batches of 1, 2, 4 … until one fails. Returns the number of pods created. */
   create(pods: readonly Pod[]): { readonly created: number; readonly failure: SyncError | undefined } {
     this.steps.once(() => this.host.expectCreations(pods.length));
     let missing = 0;
@@ -48,7 +48,7 @@ export class JobPods {
     return { created: pods.length - missing, failure };
   }
 
-  /** False: refused, and not because the namespace goes away. */
+  /** Returns false if the create failed for a reason other than a terminating namespace. */
   private onCreated(result: WriteResult): boolean {
     if (isSuccess(result)) {
       this.host.wrote('pods', result.body);
@@ -60,12 +60,12 @@ export class JobPods {
     return false;
   }
 
-  /** Deletes pods of a Job that is over; they keep their finalizer, so that they are counted. */
+  /** Deletes the pods of a finished Job. They keep their finalizer, so they are still counted. */
   deleteAll(pods: readonly Pod[]): Removal {
     return this.removal(pods, this.delete(pods));
   }
 
-  /** Deletes pods that are too many: let go first, they are not counted. */
+  /** Deletes excess pods. Their finalizer is removed first, so they are not counted as failed. */
   removeAll(pods: readonly Pod[]): Removal {
     this.steps.once(() => this.host.expectDeletions(pods.map(keyOf)));
     const released = this.steps.attemptAll(

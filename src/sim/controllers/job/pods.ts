@@ -1,4 +1,4 @@
-// The pods of a Job: what they are made of, and which go first when there are too many (models job_controller.go).
+// Builds a Job's pods and chooses which to delete when there are too many (models job_controller.go).
 import type { Container, Job, Pod } from '../../api/generated/types.ts';
 import { controllerRef } from '../owners.ts';
 import { isReady } from '../pods.ts';
@@ -6,7 +6,7 @@ import { byRemoval } from '../replicaset/ranking.ts';
 import { COMPLETION_INDEX, indexOf, isIndexed } from './indexes.ts';
 import { judgeFailure } from './policy.ts';
 
-/** Keeps a pod until its end has been counted. */
+/** Keeps a finished pod until it has been counted in the Job status. */
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 const FAILURE_COUNT = 'batch.kubernetes.io/job-index-failure-count';
 const IGNORED_FAILURE_COUNT = 'batch.kubernetes.io/job-index-ignored-failure-count';
@@ -17,10 +17,10 @@ export function isTracked(pod: Pod): boolean {
   return pod.metadata.finalizers?.includes(TRACKING_FINALIZER) ?? false;
 }
 
-/** The strategic patch by which a pod is let go. */
+/** The strategic merge patch that removes the tracking finalizer. */
 export const UNTRACK_PATCH = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
 
-/** A pod of the Job; with an index it also says how often that index has failed (`replaced`: the pod that failed last). */
+/** Builds a pod. An indexed pod also carries its index's failure count, derived from `replaced`, the last pod that failed. */
 export function podFor(job: Job, index: number | undefined, replaced: Pod | undefined): Pod {
   const { metadata, spec } = job.spec?.template ?? {};
   const { name = '' } = job.metadata;
@@ -92,7 +92,7 @@ function count(pod: Pod, annotation: string): number {
   return Number.isInteger(value) && value >= 0 && value <= 0x7fff_ffff ? value : 0;
 }
 
-/** At least `count` active pods to remove: those with an index twice, without one or beyond the last, then the youngest in their life. */
+/** Picks at least `count` active pods to delete: those with a duplicate, missing or out-of-range index, then the least far along. */
 export function podsForRemoval(job: Job, active: readonly Pod[], count: number): readonly Pod[] {
   const { removed, left } = isIndexed(job) ? surplusOfIndexes(active, job.spec?.completions ?? 0) : { removed: [], left: active };
   if (removed.length >= count) return removed;

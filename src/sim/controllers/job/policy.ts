@@ -1,5 +1,4 @@
-// What a failed pod means for its Job, and when enough indexes have succeeded (models pod_failure_policy.go and
-// success_policy.go).
+// Evaluates a Job's podFailurePolicy and successPolicy (models pod_failure_policy.go and success_policy.go).
 import type { ContainerStatus, Job, Pod, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule } from '../../api/generated/types.ts';
 import { countIndexes, overlap, parseIndexes } from './indexes.ts';
 import type { Intervals } from './indexes.ts';
@@ -8,7 +7,7 @@ export interface Verdict {
   readonly action?: PodFailurePolicyRule['action'];
   /** Counts against backoffLimit. */
   readonly counts: boolean;
-  /** Why the whole Job fails. */
+  /** The failure message, if the rule fails the whole Job. */
   readonly failJob?: string;
 }
 
@@ -29,7 +28,7 @@ export function judgeFailure(job: Job, pod: Pod): Verdict {
   return COUNTS;
 }
 
-/** What of the pod the rule is about, in words; undefined: it does not match. */
+/** Describes how the pod matches the rule, or returns undefined if it does not. */
 function match({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod): string | undefined {
   const {
     metadata: { namespace, name },
@@ -57,18 +56,18 @@ function terminatedBy(
   });
 }
 
-/** Replacements wait until a pod has really ended. */
+/** Whether replacements wait until a terminating pod has reached the Failed phase. */
 export function replacesFailedOnly(job: Job): boolean {
   return job.spec?.podReplacementPolicy === 'Failed';
 }
 
-/** Failed, or on its way out without having succeeded. */
+/** Whether the pod has failed. A terminating pod that has not succeeded counts too, unless podReplacementPolicy is Failed. */
 export function isFailed(pod: Pod, job: Job): boolean {
   const phase = pod.status?.phase;
   return phase === 'Failed' || (!replacesFailedOnly(job) && pod.metadata.deletionTimestamp !== undefined && phase !== 'Succeeded');
 }
 
-/** Why the Job has succeeded with these indexes; undefined: no rule says so. */
+/** Returns the message for the successPolicy rule that these indexes satisfy, or undefined if none does. */
 export function matchedSuccessRule(job: Job, succeeded: Intervals): string | undefined {
   if (succeeded.length === 0) return undefined;
   const at = (job.spec?.successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {

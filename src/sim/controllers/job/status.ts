@@ -4,7 +4,7 @@ import type { Job, JobCondition, JobStatus } from '../../api/generated/types.ts'
 
 export type Finish = Readonly<Record<'type' | 'reason' | 'message', string>>;
 
-/** What changes in the course of a sync; uids of pods whose end is written down but not counted yet are in `uncounted…`. */
+/** The mutable status during a sync. `uncounted…` holds the UIDs of finished pods that are recorded but not yet counted. */
 export interface Draft {
   active: number;
   ready: number | undefined;
@@ -70,7 +70,7 @@ export function statusOf(draft: Draft): JobStatus {
   };
 }
 
-/** Counts those written down that have been let go: whose uid is not in `tracked`. True if there were any. */
+/** Moves uncounted pods whose finalizer is gone (not in `tracked`) into the counters. Returns true if there were any. */
 export function countReleased(draft: Draft, tracked: ReadonlySet<string>): boolean {
   const succeeded = draft.uncountedSucceeded.filter((uid) => tracked.has(uid));
   const failed = draft.uncountedFailed.filter((uid) => tracked.has(uid));
@@ -86,7 +86,7 @@ export function conditionOf(conditions: readonly JobCondition[] | undefined, typ
   return conditions?.find((condition) => condition.type === type && condition.status === 'True');
 }
 
-/** Complete or Failed: the controller is done with it. */
+/** Whether the Job is Complete or Failed. */
 export function isFinished(job: Job): boolean {
   return conditionOf(job.status?.conditions, 'Complete') !== undefined || conditionOf(job.status?.conditions, 'Failed') !== undefined;
 }
@@ -99,7 +99,7 @@ export function withCondition(conditions: readonly JobCondition[], finish: Finis
   ];
 }
 
-/** Sets a condition; undefined if it says so already. There is none that begins as False. */
+/** Sets a condition. Returns undefined if nothing changes; a missing condition is never added as False. */
 export function changedCondition(
   conditions: readonly JobCondition[],
   status: 'True' | 'False',

@@ -1,7 +1,7 @@
 import type { ApiObject } from '../../api/meta.ts';
 import type { BackoffRecord } from './backoff.ts';
 
-/** What a sync asks of the controller around it. */
+/** A sync's access to controller state. */
 export interface SyncHost {
   expectCreations(count: number): void;
   notCreated(count: number): void;

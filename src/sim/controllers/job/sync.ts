@@ -1,5 +1,5 @@
-// One sync of a Job (models job_controller.go): has it come to its end, which pods are missing or too many, and then the
-// counting, in which every finished pod is written down, let go and only then counted.
+// One sync of a Job (models job_controller.go): checks whether it has finished, creates or deletes pods, then counts finished pods. Each is
+// recorded in the status, has its finalizer removed, and only then is counted.
 import { formatTime, parseTime } from '../../../base/time.ts';
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { controllerOf } from '../../api/meta.ts';
@@ -92,7 +92,7 @@ function examine(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
   };
 }
 
-/** Pods that the Job manages; an adopted one counts as tracked although the cache does not show it yet. */
+/** Returns the Job's pods. A newly adopted pod is treated as having the tracking finalizer, although the cache does not show it yet. */
 function ownPods({ job, pods }: SyncInput, steps: Steps, host: SyncHost): readonly Pod[] {
   const selector = selectorOf(job.spec?.selector);
   const claimed = claim(steps, pods, {
@@ -143,7 +143,7 @@ function keptPods(
   return kept;
 }
 
-/** Sets the start of a Job that is not suspended; returns it in µs since 1970, 0 if there is none. */
+/** Sets startTime if it is unset and the Job is not suspended. Returns it in Unix microseconds, or 0 if there is none. */
 function begin(job: Job, draft: Draft, unixUs: number): number {
   if (draft.startTime !== undefined) return parseTime(draft.startTime) ?? 0;
   if (isSuspended(job)) return 0;
@@ -151,7 +151,7 @@ function begin(job: Job, draft: Draft, unixUs: number): number {
   return unixUs;
 }
 
-/** What an earlier sync has decided, or the failure policy decides now. */
+/** Returns the outcome recorded by an earlier sync, or the one that the pod failure policy now requires. */
 function earlierFinish({ job, draft, pods }: JobContext): Finish | undefined {
   const met = conditionOf(draft.conditions, 'SuccessCriteriaMet');
   if (met) return { type: met.type, reason: met.reason ?? '', message: met.message ?? '' };
@@ -182,7 +182,7 @@ function failureOf(context: JobContext, startUs: number): Finish | undefined {
   return undefined;
 }
 
-/** With restartPolicy OnFailure it is the restarts of containers that count. */
+/** With restartPolicy OnFailure, container restarts count against backoffLimit. */
 function restartsExceed(job: Job, pods: readonly Pod[], backoffLimit: number): boolean {
   if (job.spec?.template?.spec?.restartPolicy !== 'OnFailure') return false;
   const restarts = pods
@@ -212,7 +212,7 @@ function successByPolicy({ job, succeededIndexes }: JobContext): Finish | undefi
   return message === undefined ? undefined : { type: 'SuccessCriteriaMet', reason: 'SuccessPolicy', message };
 }
 
-/** The Job is over: nothing may run on. It is not declared finished before the cache shows all of it. */
+/** Deletes the active pods of a finishing Job. It is not marked finished until the cache reflects the deletions. */
 function removeActive(context: JobContext): SyncError | undefined {
   const {
     active,
@@ -233,7 +233,7 @@ function isComplete({ job, succeeded, draft: { active } }: JobContext): boolean 
   return active === 0 && (completions === undefined ? succeeded > 0 : succeeded >= completions);
 }
 
-/** The condition Suspended and its events; a Job that goes on starts anew. */
+/** Updates the Suspended condition and records its events. Resuming resets startTime. */
 function noteSuspension({ job, draft, steps, input: { unixUs } }: JobContext): boolean {
   const suspended = isSuspended(job);
   const finish = {
@@ -249,7 +249,7 @@ function noteSuspension({ job, draft, steps, input: { unixUs } }: JobContext): b
   return true;
 }
 
-/** What a sync saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainJob({ key, job }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { active = 0, succeeded = 0, failed = 0 } = job.status ?? {};
   const { completions, parallelism = 1 } = job.spec ?? {};

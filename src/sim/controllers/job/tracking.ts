@@ -1,5 +1,5 @@
-// Counting finished pods exactly once (models trackJobStatusAndRemoveFinalizers): their uids go into the status, then
-// their finalizer is taken away, then they are counted.
+// Counts finished pods exactly once (models trackJobStatusAndRemoveFinalizers): records their UIDs in the status, removes their finalizers,
+// then increments the counters.
 import { formatTime } from '../../../base/time.ts';
 import type { Job, Pod } from '../../api/generated/types.ts';
 import { JOBS, PODS } from '../../api/resources.ts';
@@ -14,10 +14,10 @@ import { changedCondition, conditionOf, countReleased, statusOf, withCondition }
 import { uidOf } from './context.ts';
 import type { JobContext } from './context.ts';
 
-/** So many at once, that the status stays small and other Jobs get their turn. */
+/** Limits the pods per sync, so that the status stays small and other Jobs get their turn. */
 const MOST_UNCOUNTED = 500;
 
-/** Throws SyncError if something was refused. `changed`: the status has to be written in any case. */
+/** Throws SyncError if a write fails. `changed` forces a status update. */
 export function track(context: JobContext, changed: boolean): void {
   new Tracking(context, changed).run();
 }
@@ -74,13 +74,13 @@ class Tracking {
     this.release.push(pod);
     const index = validIndexOf(pod, job);
     if (pod.status?.phase === 'Succeeded' && !draft.uncountedFailed.includes(uid)) {
-      // The index alone keeps an indexed pod from being counted twice.
+      // An indexed pod needs no UID record: its index prevents double counting.
       if (indexed ? index < 0 || hasIndex(earlierIndexes, index) : draft.uncountedSucceeded.includes(uid)) return;
       if (indexed) this.newIndexes.push(index);
       else draft.uncountedSucceeded = [...draft.uncountedSucceeded, uid];
       this.changed = true;
     } else if (failed || (finish && finish.type !== 'SuccessCriteriaMet')) {
-      // Whatever has not ended when the Job fails has failed.
+      // Pods that are unfinished when the Job fails count as failed.
       if (draft.uncountedFailed.includes(uid) || (indexed && index < 0) || !judgeFailure(job, pod).counts) return;
       draft.uncountedFailed = [...draft.uncountedFailed, uid];
       this.changed = true;
@@ -106,7 +106,7 @@ class Tracking {
     draft.failedIndexes = failed;
   }
 
-  /** The end is announced before pods are let go, and declared when all are counted. */
+  /** The interim condition is added before finalizers are removed, and the terminal one once all pods are counted. */
   private noteFinish(): void {
     const { context } = this;
     const {

@@ -3,9 +3,9 @@ import type { Namespace, NamespaceCondition } from '../../api/generated/types.ts
 
 /** What one pass over the content found. */
 export interface Content {
-  /** `deployments.apps` → how many are left. */
+  /** The number of remaining objects by resource, such as `deployments.apps`. */
   readonly remaining: Readonly<Record<string, number>>;
-  /** Finalizer → how many objects wait for it. */
+  /** The number of remaining objects by finalizer. */
   readonly finalizers: Readonly<Record<string, number>>;
   readonly errors: readonly string[];
 }
@@ -16,7 +16,7 @@ interface Words {
   readonly message: string;
 }
 
-/** All is well, per condition, in the order in which they are added. */
+/** The success form of each condition, in the order in which they are added. */
 const FINE: readonly Words[] = [
   { type: 'NamespaceDeletionDiscoveryFailure', reason: 'ResourcesDiscovered', message: 'All resources successfully discovered' },
   {

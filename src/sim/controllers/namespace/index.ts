@@ -1,4 +1,4 @@
-// Empties namespaces that are being deleted, pods first, and then lets them go (models pkg/controller/namespace).
+// Deletes the contents of terminating namespaces, pods first, and then finalizes them (models pkg/controller/namespace).
 import { formatTime, parseTime } from '../../../base/time.ts';
 import type { Namespace, Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -12,18 +12,18 @@ import type { Resource } from '../discovery.ts';
 import { END, endAfter, onlyResult, write } from '../writes.ts';
 import { nextConditions } from './conditions.ts';
 
-/** Lets several API servers notice the deletion before content goes (namespaceDeletionGracePeriod). */
+/** Gives all API servers time to observe the deletion before content is deleted (namespaceDeletionGracePeriod). */
 const GRACE_US = 5_000_000;
 const FINALIZER_ESTIMATE_S = 15;
 const FINALIZER = 'kubernetes';
 
-/** Content that is deleted: pods first, the rest when they are gone (OrderedNamespaceDeletion). */
+/** Deletion order: pods first, and the other resources once the pods are gone (OrderedNamespaceDeletion). */
 const BUILT_IN = [
   ...RESOURCES.filter((entry) => entry.gvr === PODS || entry.gvr.resource === 'pods'),
   ...RESOURCES.filter((entry) => entry.namespaced && entry.gvr.resource !== 'pods'),
 ];
 
-/** Everything that a namespace can have: the preferred version of each resource. */
+/** Returns all namespaced resources, each in its preferred version. */
 function contentOf(scope: Scope): readonly Resource[] {
   const custom = [...scope.informer(DEFINITIONS).objects.values()].flatMap((definition) => customResources(definition).slice(0, 1));
   return custom.length === 0 ? BUILT_IN : [...BUILT_IN, ...custom.filter(({ namespaced }) => namespaced)];
@@ -31,13 +31,13 @@ function contentOf(scope: Scope): readonly Resource[] {
 
 interface Pass {
   readonly namespace: Namespace;
-  /** The resources that there were when the pass began. */
+  /** The resources known at the start of the pass. */
   readonly content: readonly Resource[];
-  /** Index of the one being deleted. */
+  /** Index of the resource being deleted. */
   readonly index: number;
-  /** Seconds that what remains may need, over all resources; 0: all gone. */
+  /** Estimated seconds until all remaining content is gone; 0 if nothing remains. */
   readonly estimateS: number;
-  /** The same for the resource being deleted (pods' grace periods). */
+  /** The estimate for the current resource, from the pods' grace periods. */
   readonly resourceEstimateS: number;
   readonly remaining: Readonly<Record<string, number>>;
   readonly finalizers: Readonly<Record<string, number>>;
@@ -130,7 +130,7 @@ function onContent(step: ContentStep, pass: Pass, results: readonly WriteResult[
       return onEach(pass, results, scope);
     case 'list':
       return onListed(pass, results, scope);
-    // A failed status update is only logged: the conditions are not what matters.
+    // A failed status update is only logged, because the conditions are informational.
     case 'conditions':
       return afterConditions(pass);
   }
@@ -140,7 +140,7 @@ function itemsOf(result: WriteResult): readonly ApiObject[] {
   return (result.body as ApiObject & { readonly items?: readonly ApiObject[] }).items ?? [];
 }
 
-/** The longest grace period of running pods counts as long as the namespace has not been deleted for that long. */
+/** The estimate is the longest grace period of the running pods, unless the namespace has been terminating for longer than that. */
 function onEstimate(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const result = onlyResult(results);
   if (!isSuccess(result)) return afterResource({ ...pass, errors: [...pass.errors, errorText(result)] }, scope);
@@ -175,7 +175,7 @@ function list(pass: Pass, step: 'each' | 'list'): Round<Progress> {
 function onDeleted(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const failed = results.find((result) => !isSuccess(result) && result.code !== 404 && result.code !== 405);
   if (failed) return afterResource({ ...pass, errors: [...pass.errors, errorText(failed)] }, scope);
-  // Some resources cannot be deleted as a collection: they go one by one.
+  // Resources that do not support deletecollection are deleted one by one.
   const collection = results.length === 1 && results[0]?.write.spec.verb === 'deletecollection';
   return list(pass, collection && !isSuccess(onlyResult(results)) ? 'each' : 'list');
 }
@@ -225,7 +225,7 @@ function onListed(pass: Pass, results: readonly WriteResult[], scope: Scope): Ro
 function afterResource(pass: Pass, scope: Scope): Round<Progress> {
   const podsRemain = pass.index === 0 && Object.keys(pass.remaining).length > 0;
   if (!podsRemain && pass.index + 1 < pass.content.length) return deleteContent({ ...pass, index: pass.index + 1, resourceEstimateS: 0 });
-  // While pods remain the conditions do not say so: what remains is only counted in a pass over everything.
+  // The conditions do not report remaining pods: remaining content is counted only in a pass over all resources.
   const found = podsRemain ? { remaining: {}, finalizers: {}, errors: pass.errors } : pass;
   const { namespace } = pass;
   const conditions = nextConditions(namespace, found, formatTime(scope.unixUs));

@@ -1,4 +1,4 @@
-// Blocks of equal size cut from one IPv4 range (models nodeipam/ipam/cidrset).
+// Allocates equal-sized blocks from one IPv4 range (models nodeipam/ipam/cidrset).
 import { CowMap } from '../../../base/cow-map.ts';
 
 /** The range that blocks are cut from: `10.244.0.0/16` in blocks of /24. */
@@ -25,7 +25,7 @@ export function blockCidr(range: Range, index: number): string {
   return `${parts.join('.')}/${range.blockBits}`;
 }
 
-/** Which block a CIDR is; undefined if it is none of this range. */
+/** Returns the block index of a CIDR, or undefined if it is not a block of this range. */
 export function blockIndex(range: Range, cidr: string): number | undefined {
   const block = parseRange(cidr, range.blockBits);
   if (!block || block.count !== 1) return undefined;
@@ -41,7 +41,7 @@ function overlap(range: Range, cidr: string): readonly [number, number] | undefi
   return [indexOf(addresses.base), indexOf(addresses.base + addresses.count - 1)];
 }
 
-/** Who has which block. Blocks are handed out in a circle, so that one that was given back is not reused at once. */
+/** The owner of each block. Blocks are allocated round-robin, so a released block is not reused immediately. */
 export interface CidrSet {
   readonly used: CowMap<string>;
   next: number;

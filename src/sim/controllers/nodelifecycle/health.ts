@@ -1,4 +1,4 @@
-// Whether a node still reports: the newest of its status heartbeat and its lease (models tryUpdateNodeHealth).
+// Judges node health by the latest status heartbeat or Lease renewal (models tryUpdateNodeHealth).
 import { formatTime, parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Lease, Node, NodeCondition } from '../../api/generated/types.ts';
@@ -8,18 +8,18 @@ import type { Scope } from '../controller.ts';
 export interface NodeHealth {
   /** The Ready condition as last seen. */
   readonly ready: NodeCondition | undefined;
-  /** When the controller last saw a sign of life, by its own clock. */
+  /** When the controller last observed a heartbeat, by its own clock. */
   readonly probeUs: number;
   readonly lease: Lease | undefined;
 }
 
-/** One look at one node. */
+/** The result of checking one node. */
 export interface Look {
   readonly health: NodeHealth;
   readonly observed: NodeCondition;
-  /** The Ready condition that counts now; undefined while nobody has posted one and the node is still young. */
+  /** The effective Ready condition; undefined for a new node that has not posted one yet. */
   readonly current: NodeCondition | undefined;
-  /** The node with Unknown conditions, if its grace period is over and that has to be written. */
+  /** The node with Unknown conditions, if its grace period has expired and its status must be updated. */
   readonly write: Node | undefined;
 }
 

@@ -1,4 +1,5 @@
-// Watches over nodes: silent ones become Unknown, their pods not ready, and taints say so (models pkg/controller/nodelifecycle).
+// Monitors node health: marks unresponsive nodes Unknown, marks their pods not ready, and taints them (models
+// pkg/controller/nodelifecycle).
 import { formatTime } from '../../../base/time.ts';
 import { CowMap } from '../../../base/cow-map.ts';
 import type { Lease, Node, NodeCondition, Pod, PodCondition } from '../../api/generated/types.ts';
@@ -31,8 +32,8 @@ const TAINT_PERIOD_US = 100_000;
 const HEALTH_ATTEMPTS = 5;
 
 /**
- * Keys: '' the monitor; `node/…` taints by condition and labels; `reachable/…`, `swap/…` NoExecute taints; `taint` the
- * queues of nodes to be tainted; `mark/…` all pods of a node that has fallen silent; `pod/…` one that came to such a node.
+ * Queue keys: '' runs the monitor; `node/…` syncs condition taints and labels; `reachable/…` and `swap/…` change NoExecute taints; `taint`
+ * processes the zones' taint queues; `mark/…` marks all pods of an unresponsive node; `pod/…` marks one pod newly bound to such a node.
  */
 const NODE = 'node/';
 const REACHABLE = 'reachable/';
@@ -45,13 +46,13 @@ export interface State {
   readonly health: CowMap<NodeHealth>;
   readonly known: CowMap<Node>;
   readonly zones: Map<string, Zone>;
-  /** Nodes whose pods could not all be marked. */
+  /** Nodes whose pods could not all be marked not ready. */
   readonly retry: Set<string>;
-  /** When the queues of nodes to be tainted are looked at next; Infinity: nothing waits. */
+  /** When the taint queues are next processed; Infinity if nothing is queued. */
   readonly taintPass: { dueUs: number };
 }
 
-/** A node whose status is being written, and what was seen of it. */
+/** A node whose status is being written, with the result of its health check. */
 interface Pending {
   readonly look: Look;
   readonly node: Node;
@@ -90,7 +91,7 @@ export const nodeLifecycleController: Controller<State, Progress> = {
       if (type === 'deleted') state.retry.delete(object.metadata.name ?? '');
       else enqueue(NODE + (object.metadata.name ?? ''));
     } else if (informer === 'pods' && type !== 'deleted') {
-      // Only a pod that has just come to a node that is not ready needs anything.
+      // Only a pod newly bound to a node that is not ready needs a sync.
       const { nodeName = '' } = (object as Pod).spec ?? {};
       if (nodeName === '' || nodeName === ((old as Pod | undefined)?.spec?.nodeName ?? '')) return;
       const ready = state.health.get(nodeName)?.ready;
@@ -219,7 +220,7 @@ function onHealth(
   return { writes: reads, progress: { ...progress, phase: 'read', pending: again, done } };
 }
 
-/** What follows from the state of every node: taints, events, pods, and last the disruption of zones. */
+/** Acts on the health of all nodes: updates taints, events and pods, and finally the zones' disruption states. */
 function conclude(done: readonly Pending[], state: State, scope: Scope, enqueue: string[], events: EventDraft[]): Round<Progress> {
   const counts = new Map<string, Counts>();
   let tainting = false;
@@ -247,7 +248,7 @@ function count(counts: Map<string, Counts>, zone: string, current: NodeCondition
   else entry.notReady++;
 }
 
-/** Queues a node that is not ready for its NoExecute taint, or takes it away; true if it was queued. */
+/** Queues an unready node for its NoExecute taint, or has the taint removed from a ready one. Returns true if the node was queued. */
 function evict(node: Node, current: NodeCondition, state: State, scope: Scope, enqueue: string[]): boolean {
   const { name = '' } = node.metadata;
   const zone = state.zones.get(zoneKey(node));
@@ -294,7 +295,7 @@ function disruption(
 
 // ---- pods of a node that is not ready ----
 
-/** Marks the first pod that needs it; the others follow one by one. */
+/** Marks the next pod not ready. Pods are updated one at a time. */
 function markNext(pods: readonly Pod[], scope: Scope): Round<Progress> {
   for (const [i, pod] of pods.entries()) {
     const next = notReady(pod, scope);
@@ -341,7 +342,7 @@ function syncPod(key: string, state: State, scope: Scope): Round<Progress> {
   return markNext([pod], scope);
 }
 
-// ---- taints by condition, and labels that old clients know ----
+// ---- condition taints and legacy labels ----
 
 function syncNode(node: Node): Round<Progress> {
   const step = noScheduleStep(node);
@@ -372,7 +373,7 @@ function labels({ metadata }: Node): Round<Progress> {
 
 // ---- NoExecute taints, at the zones' rates ----
 
-/** The real loop looks every 100 ms; this one sleeps until the look that will find something. */
+/** The real loop polls every 100 ms. This one sleeps until the first poll that would find work. */
 function taintPass(state: State, scope: Scope): Round<Progress> {
   const { nowUs } = scope;
   const enqueue: string[] = [];
@@ -389,7 +390,7 @@ function taintPass(state: State, scope: Scope): Round<Progress> {
   return { enqueue, requeueAfterUs: nextUs - nowUs };
 }
 
-/** The NoExecute taint that the Ready condition asks for, instead of its opposite. */
+/** Applies the NoExecute taint that matches the Ready condition (not-ready or unreachable) and removes the other. */
 function swap(node: Node, state: State, scope: Scope): Round<Progress> {
   const ready = readyCondition(node);
   if (!ready) {
@@ -413,7 +414,7 @@ function onTaints(key: string, progress: TaintProgress, results: readonly WriteR
   const round = continueTaints(progress, results, scope);
   if (round.error === undefined) return round;
   const node = scope.informer('nodes').get(progress.nodeName) as Node | undefined;
-  // The monitor tries again to clean a reachable node; a node to be tainted goes back into its queue.
+  // The monitor retries untainting a reachable node. A node that could not be tainted goes back into its queue.
   if (!node || !key.startsWith(SWAP) || isNotFound(onlyResult(results))) return END;
   requeueForTaint(node, state, scope);
   return { enqueue: [TAINT_PASS] };

@@ -1,4 +1,4 @@
-// Evicts pods that do not tolerate a NoExecute taint, or not for longer (models pkg/controller/tainteviction).
+// Evicts pods that do not tolerate a NoExecute taint, or whose tolerationSeconds has expired (models pkg/controller/tainteviction).
 import { formatTime } from '../../../base/time.ts';
 import { CowMap } from '../../../base/cow-map.ts';
 import type { Node, Pod, PodCondition, Taint, Toleration } from '../../api/generated/types.ts';
@@ -20,7 +20,7 @@ const NODE = 'node/';
 const POD = 'pod/';
 const EVICT = 'evict/';
 
-/** A pod that is going to be evicted, or (`fired`) has been and must not be a second time. */
+/** A scheduled eviction. `fired` prevents evicting the pod twice. */
 interface Eviction {
   readonly createdUs: number;
   readonly fireUs: number;
@@ -39,7 +39,7 @@ export interface Progress {
 
 export const taintEvictionController: Controller<State, Progress> = {
   name: NAME,
-  // It shares the account of the node lifecycle controller, out of which it was split.
+  // Shares the service account of the node lifecycle controller, from which it was split.
   serviceAccount: 'node-controller',
   watches: ['nodes', 'pods'],
   workers: 8,
@@ -119,7 +119,7 @@ function syncPod(key: string, state: State, scope: Scope): Round<Progress> {
   return decisions;
 }
 
-/** How long the pod may stay: 0 not at all, Infinity for ever (getMinTolerationTime). */
+/** Returns how long the pod tolerates the taints: 0 for not at all, Infinity for forever (getMinTolerationTime). */
 function tolerationUs(pod: Pod, taints: readonly Taint[]): number {
   const tolerations = pod.spec?.tolerations ?? NO_TOLERATIONS;
   let shortest = Infinity;
@@ -141,7 +141,7 @@ function decide(pod: Pod, taints: readonly Taint[], state: State, scope: Scope, 
     return;
   }
   if (mayStayUs > 0 && scheduled) {
-    // A time that is running must not begin anew, and what is done is done.
+    // Do not restart a running timer or repeat a completed eviction.
     if (scheduled.fired || scheduled.createdUs < nowUs) return;
   }
   cancel(key, state, decisions);
@@ -149,7 +149,7 @@ function decide(pod: Pod, taints: readonly Taint[], state: State, scope: Scope, 
   decisions.enqueue.push(EVICT + key);
 }
 
-/** An event can only name the pod: the real one does not know its uid either. */
+/** References the pod by name only, because the real controller's events have no UID either. */
 function reference(key: string): ApiObject {
   const slash = key.indexOf('/');
   return { apiVersion: 'v1', kind: 'Pod', metadata: { namespace: key.slice(0, slash), name: key.slice(slash + 1) } };

@@ -1,5 +1,5 @@
-// Taints of nodes and how the node controllers write them: read, change, patch with the resourceVersion read, again on
-// conflict (models controller_utils AddOrUpdateTaintOnNode, RemoveTaintOffNode, PatchNodeTaints).
+// Node taints, and how the node controllers update them: read, modify, patch with the resourceVersion read, and retry on conflict (models
+// controller_utils AddOrUpdateTaintOnNode, RemoveTaintOffNode, PatchNodeTaints).
 import { formatTime } from '../../../base/time.ts';
 import type { Node, Taint } from '../../api/generated/types.ts';
 import { NODES } from '../../api/resources.ts';
@@ -12,13 +12,13 @@ export const NOT_READY = 'node.kubernetes.io/not-ready';
 export const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
 const ATTEMPTS = 5;
-/** Before another attempt: 100 ms, and up to as much more (UpdateTaintBackoff). */
+/** The retry delay: 100 ms plus up to 100 ms of jitter (UpdateTaintBackoff). */
 const RETRY_US = 100_000;
 
 export const NOT_READY_NO_EXECUTE: Taint = { key: NOT_READY, effect: 'NoExecute' };
 export const UNREACHABLE_NO_EXECUTE: Taint = { key: UNREACHABLE, effect: 'NoExecute' };
 
-/** Condition → status → key of the NoSchedule taint that says so. */
+/** The NoSchedule taint key by condition type and status. */
 const CONDITION_TAINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Ready: { False: NOT_READY, Unknown: UNREACHABLE },
   MemoryPressure: { True: 'node.kubernetes.io/memory-pressure' },
@@ -36,13 +36,13 @@ export function hasTaint(node: Node, taint: Taint): boolean {
   return node.spec?.taints?.some((other) => sameTaint(other, taint)) ?? false;
 }
 
-/** Taints to put on and to take off, one after the other: both are a read and a write of their own. */
+/** Taints to add and then to remove. Each of the two is a separate read and write. */
 export interface TaintStep {
   readonly add: readonly Taint[];
   readonly remove: readonly Taint[];
 }
 
-/** What the conditions and spec.unschedulable of a node ask for; undefined if the node already has just that. */
+/** Returns the NoSchedule taint changes that the node's conditions and spec.unschedulable require, or undefined if there are none. */
 export function noScheduleStep(node: Node): TaintStep | undefined {
   const wanted: Taint[] = [];
   for (const { type, status } of node.status?.conditions ?? []) {
@@ -63,7 +63,7 @@ export function reachableSteps(node: Node): readonly TaintStep[] {
     .map((taint) => ({ add: [], remove: [taint] }));
 }
 
-/** Where a sequence of taint changes of one node stands. */
+/** The progress of a sequence of taint changes on one node. */
 export interface TaintProgress {
   readonly kind: 'taints';
   readonly nodeName: string;

@@ -1,11 +1,11 @@
-// Zones of nodes: how disrupted each is, and the rate at which its nodes may get NoExecute taints (models
-// node_lifecycle_controller's zone states and scheduler.RateLimitedTimedQueue).
+// Tracks each zone's disruption state and rate-limits the NoExecute tainting of its nodes (models node_lifecycle_controller's zone states
+// and scheduler.RateLimitedTimedQueue).
 import type { Node } from '../../api/generated/types.ts';
 import type { Scope } from '../controller.ts';
 
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';
 
-/** A token bucket of one token; qps 0 never gives any. */
+/** A token bucket with a burst of one. With qps 0 it never grants a token. */
 interface Limiter {
   qps: number;
   tokens: number;
@@ -15,7 +15,7 @@ interface Limiter {
 export interface Zone {
   state: ZoneState;
   readonly limiter: Limiter;
-  /** Nodes to be tainted in order, each from a time on. */
+  /** Nodes waiting to be tainted, in order, each with its earliest processing time. */
   readonly queue: Map<string, number>;
   /** Nodes that are queued or were tainted, until they are reachable again. */
   readonly known: Set<string>;
@@ -62,13 +62,13 @@ function refill(limiter: Limiter, nowUs: number): void {
 function tryAccept(limiter: Limiter, nowUs: number): boolean {
   if (limiter.qps <= 0) return false;
   refill(limiter, nowUs);
-  // Half a microsecond of slack: the caller waits for whole ones.
+  // Allow half a microsecond of slack, because the caller waits in whole microseconds.
   if (limiter.tokens < 1 - limiter.qps / 2_000_000) return false;
   limiter.tokens = Math.max(0, limiter.tokens - 1);
   return true;
 }
 
-/** A new rate; if the old one had no token left, the new one starts without. */
+/** Changes the rate. If the old limiter had no token, the new one starts empty. */
 function setRate(zone: Zone, qps: number, nowUs: number): void {
   const { limiter } = zone;
   if (limiter.qps === qps) return;
@@ -78,7 +78,7 @@ function setRate(zone: Zone, qps: number, nowUs: number): void {
   limiter.filledUs = nowUs;
 }
 
-/** Takes the nodes whose turn it is (RateLimitedTimedQueue.Try). */
+/** Dequeues the nodes that are due and within the rate limit (RateLimitedTimedQueue.Try). */
 export function dueNodes(zone: Zone, nowUs: number): readonly string[] {
   const due: string[] = [];
   for (;;) {
@@ -92,14 +92,14 @@ export function dueNodes(zone: Zone, nowUs: number): readonly string[] {
   }
 }
 
-/** Microseconds until a queued node may be looked at; undefined when none waits or none may go. */
+/** Returns the µs until the next node may be processed, or undefined if the queue is empty or the rate is 0. */
 export function waitUs({ queue, limiter }: Zone, nowUs: number): number | undefined {
   if (queue.size === 0 || limiter.qps <= 0) return undefined;
   refill(limiter, nowUs);
   return Math.max(0, Math.ceil(((1 - limiter.tokens) / limiter.qps) * 1_000_000));
 }
 
-/** No ready node: full; more than two and at least --unhealthy-zone-threshold not ready: partial. */
+/** FullDisruption if no node is ready. PartialDisruption if more than two, and at least --unhealthy-zone-threshold, are not ready. */
 export function zoneState({ ready, notReady }: Counts, scope: Scope): ZoneState {
   if (ready === 0 && notReady > 0) return 'FullDisruption';
   if (notReady > 2 && notReady / (notReady + ready) >= scope.option('unhealthy-zone-threshold')) return 'PartialDisruption';
@@ -111,12 +111,12 @@ function rateOf(state: ZoneState, size: number, scope: Scope): number {
   return size > scope.option('large-cluster-size-threshold') ? scope.option('secondary-node-eviction-rate') : 0;
 }
 
-/** What a change of the zones' states asks of the nodes. */
+/** Whether the cluster entered or left full disruption of all zones. */
 export type Disruption = 'unchanged' | 'entered' | 'left';
 
 /**
- * Takes over the new states and sets the rates. When every zone is fully disrupted the trouble is likely here and not
- * there: nothing is evicted any more ('entered': nodes lose their NoExecute taints); 'left' gives all nodes a new chance.
+ * Updates the zones' states and eviction rates. If every zone is fully disrupted, the fault is probably in the control plane, so evictions
+ * stop. On 'entered' the nodes' NoExecute taints are removed; on 'left' their grace periods restart.
  */
 export function handleDisruption(zones: Map<string, Zone>, counts: ReadonlyMap<string, Counts>, scope: Scope): Disruption {
   const states = new Map([...counts].map(([key, count]) => [key, zoneState(count, scope)]));

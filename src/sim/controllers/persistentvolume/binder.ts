@@ -1,5 +1,5 @@
-// The writes that tie a claim and a volume together, one by one (models pv_controller.go). Each step is taken only if it
-// is not done yet, so that a sync that failed half way is finished by the next.
+// The sequence of writes that binds a claim and a volume (models pv_controller.go). Each step is idempotent, so the next sync completes one
+// that failed halfway.
 import type { CowMap } from '../../../base/cow-map.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -17,23 +17,23 @@ import { BOUND_BY_CONTROLLER, hasAnnotation, withAnnotations } from './claims.ts
 export interface State {
   readonly volumes: CowMap<PersistentVolume>;
   readonly claims: CowMap<PersistentVolumeClaim>;
-  /** Volumes that are being emptied, by name: as they were when that began, and by which pod. */
+  /** Volumes being recycled, by name: the volume when recycling began, and the recycler pod's UID. */
   readonly recycling: CowMap<{ readonly volume: PersistentVolume; readonly podUid: string }>;
 }
 
-/** What one sync works with. */
+/** The context of one sync. */
 export interface Work {
   readonly state: State;
   readonly scope: Scope;
   readonly steps: Steps;
-  /** Keys to look at afterwards. */
+  /** Keys to enqueue after the sync. */
   readonly enqueue: string[];
 }
 
 type VolumePhase = 'Available' | 'Bound' | 'Failed' | 'Released';
 type ClaimPhase = 'Bound' | 'Lost' | 'Pending';
 
-/** Keeps the newer one; false if the object is older than what is known. */
+/** Caches the object unless a newer version is cached, in which case it returns false. */
 export function store<T extends ApiObject>(map: CowMap<T>, object: T): boolean {
   const known = map.get(keyOf(object));
   if (known && Number(known.metadata.resourceVersion) > Number(object.metadata.resourceVersion)) return false;
@@ -60,7 +60,7 @@ export function setVolumePhase(work: Work, volume: PersistentVolume, phase: Volu
   return saveVolume(work, { ...volume, status: { ...status, phase, ...(message === '' ? {} : { message }) } }, 'setVolumePhase', 'status');
 }
 
-/** The same, with an event if the phase is new. */
+/** Sets the volume's phase to Failed and records an event, unless it has already failed. */
 export function failVolume(work: Work, volume: PersistentVolume, reason: string, message: string): void {
   if (volume.status?.phase === 'Failed') return;
   const failed = setVolumePhase(work, volume, 'Failed', message);
@@ -92,7 +92,7 @@ function claimStatus(
   const modes = volume.spec?.accessModes;
   const sameModes = JSON.stringify(accessModes) === JSON.stringify(modes);
   if (status.phase === phase) return sameModes ? status : { ...status, accessModes: modes };
-  // Only a claim that becomes bound takes the volume's size: later the two may differ on purpose.
+  // Copy the volume's capacity only when the claim becomes bound. Later the two may differ on purpose.
   const sameSize = capacity !== undefined && compareQuantities(storageOf(capacity), storageOf(volume.spec?.capacity)) === 0;
   const attributes = status.phase === 'Pending' ? volume.spec?.volumeAttributesClassName : currentVolumeAttributesClassName;
   return {
@@ -110,7 +110,7 @@ export function loseClaim(work: Work, claim: PersistentVolumeClaim, reason: stri
   if (before !== 'Lost') work.steps.event({ about: lost, type: 'Warning', reason, message });
 }
 
-/** Volume to claim, volume Bound, claim to volume, claim Bound: four writes. */
+/** Binds in four writes: the volume's claimRef, the volume's phase, the claim's volumeName, the claim's phase. */
 export function bind(work: Work, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
   const bound = setVolumePhase(work, bindVolume(work, volume, claim), 'Bound');
   setClaimPhase(work, bindClaim(work, claim, bound), 'Bound', bound);
@@ -139,7 +139,7 @@ function bindClaim(work: Work, claim: PersistentVolumeClaim, volume: PersistentV
   return saveClaim(work, withAnnotations({ ...claim, spec: { ...claim.spec, volumeName: name } }, annotations), 'bindClaim');
 }
 
-/** Takes the claim away from a volume; one that a user reserved stays reserved. */
+/** Unbinds a volume from its claim. A volume that a user pre-bound stays reserved for that claim name. */
 export function unbind(work: Work, volume: PersistentVolume): void {
   work.steps.action('unbindVolume', { volume: volume.metadata.name ?? '' });
   const { claimRef, ...spec } = volume.spec ?? {};

@@ -29,12 +29,12 @@ export function withAnnotations<T extends ApiObject>(object: T, annotations: Rea
   return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...annotations } } };
 }
 
-/** The claim's class says that volumes are bound when a pod is scheduled. */
+/** Whether the claim's StorageClass uses WaitForFirstConsumer. */
 export function delaysBinding(claim: PersistentVolumeClaim, classes: Informer): boolean {
   return (classes.get(storageClassOf(claim)) as StorageClass | undefined)?.volumeBindingMode === 'WaitForFirstConsumer';
 }
 
-/** The scheduler has chosen a node, and a volume shall be made for it. */
+/** Whether the scheduler has selected a node to provision the volume for. */
 export function hasSelectedNode(claim: PersistentVolumeClaim): boolean {
   return hasAnnotation(claim, SELECTED_NODE);
 }
@@ -58,7 +58,7 @@ export function defaultClass(classes: Informer): StorageClass | undefined {
   return newest;
 }
 
-/** Why a volume that the claim asks for by name cannot be its volume; undefined if it can. */
+/** Returns the reason that the volume named by a claim cannot satisfy it, or undefined if it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (compareQuantities(storageOf(volume.spec?.capacity), storageOf(claim.spec?.resources?.requests)) < 0)
     return 'requested PV is too small';
@@ -68,8 +68,8 @@ export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim)
 }
 
 /**
- * The volume for a claim that names none: one that is reserved for it, else the smallest of those with the fewest
- * access modes (persistentVolumeOrderedIndex.findByClaim). With delayed binding only a reserved one: the scheduler chooses.
+ * Finds a volume for a claim without volumeName: a pre-bound one, or else the smallest of those with the fewest access modes
+ * (persistentVolumeOrderedIndex.findByClaim). With delayed binding only a pre-bound one matches, because the scheduler chooses.
  */
 export function findVolume(
   claim: PersistentVolumeClaim,

@@ -1,4 +1,4 @@
-// Binds claims to volumes and gives volumes back when their claims go (models volume/persistentvolume pv_controller).
+// Binds claims to volumes and reclaims volumes when their claims are deleted (models volume/persistentvolume pv_controller).
 import { CowMap } from '../../../base/cow-map.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
@@ -50,7 +50,7 @@ export const persistentVolumeController: Controller<State, Progress> = {
   proceed: (_key, progress, results, state, scope) => run(continueSteps(progress, results), state, scope),
 };
 
-/** Looks at everything again: what nobody tells this controller about is found out so, such as a volume that suits a waiting claim. */
+/** Enqueues all claims and volumes. This catches changes that trigger no sync, such as a new volume that fits a pending claim. */
 function resync(scope: Scope): Round<Progress> {
   const enqueue: string[] = [];
   scope.informer('persistentvolumeclaims').objects.forEach((_, key) => enqueue.push(CLAIM + key));
@@ -84,7 +84,7 @@ function beginRecycler(name: string, state: State, scope: Scope): Round<Progress
   return entry ? run(beginSteps({ kind: 'recycler', volume: entry.volume }), state, scope) : END;
 }
 
-/** A sync that fails is not repeated: the next look at everything repeats it. */
+/** A failed sync is not requeued. The next periodic resync retries it. */
 function run(journal: Progress, state: State, scope: Scope): Round<Progress> {
   const enqueue: string[] = [];
   const { error: _forgiven, ...round } = runSteps(

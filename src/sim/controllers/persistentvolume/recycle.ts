@@ -1,4 +1,4 @@
-// The reclaim policy Recycle: a pod empties a released volume, which is free again afterwards (models pv_controller.go
+// The Recycle reclaim policy: a pod scrubs a released volume, which then becomes available again (models pv_controller.go
 // recycleVolumeOperation and volume/util/recyclerclient).
 import type { PersistentVolume, Pod, Volume } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -17,12 +17,12 @@ const PREFIX = 'recycler-for-';
 const GIB = 2 ** 30;
 const SECONDS_PER_GIB = 30;
 
-/** The volume that a pod empties; undefined for all other pods. */
+/** Returns the name of the volume that a recycler pod scrubs, or undefined for any other pod. */
 export function recycledBy({ metadata: { namespace, name = '' } }: ApiObject): string | undefined {
   return namespace === NAMESPACE && name.startsWith(PREFIX) ? name.slice(PREFIX.length) : undefined;
 }
 
-/** Only these two plugins can do it. */
+/** Only the NFS and hostPath plugins support recycling. */
 function sourceOf({ spec }: PersistentVolume): { readonly source: Omit<Volume, 'name'>; readonly minimumSeconds: number } | undefined {
   const { nfs, hostPath } = spec ?? {};
   if (nfs) return { source: { nfs: { server: nfs.server, path: nfs.path } }, minimumSeconds: 300 };
@@ -52,7 +52,7 @@ function recyclerPod({ metadata, spec }: PersistentVolume, { source, minimumSeco
   };
 }
 
-/** Starts the pod, unless it is at work already. `volume`: as the API server has it now. */
+/** Starts the recycler pod unless it is already running. `volume` must be freshly read from the API server. */
 export function beginRecycling(work: Work, volume: PersistentVolume): void {
   const { steps, state } = work;
   const { name = '' } = volume.metadata;
@@ -73,7 +73,7 @@ export function beginRecycling(work: Work, volume: PersistentVolume): void {
   else fail(work, volume, `unexpected error creating recycler pod:  ${errorText(created)}`);
 }
 
-/** Pods that still have the claim of a released volume, if it is not there again. */
+/** Returns the pods that still reference a released volume's claim, unless the claim has been recreated. */
 function usersOf({ state, scope }: Work, { spec }: PersistentVolume): readonly string[] {
   const key = keyFor(spec?.claimRef?.namespace, spec?.claimRef?.name ?? '');
   if (state.claims.has(key)) return [];
@@ -84,14 +84,14 @@ function usersOf({ state, scope }: Work, { spec }: PersistentVolume): readonly s
     .toSorted();
 }
 
-/** A pod of that name is there: from an earlier life of this program, or somebody's own. */
+/** Deletes a pod that has the recycler's name, left from before a controller restart or created by a user. */
 function clearTheWay({ steps }: Work, volume: string): string {
   const deleted = steps.attempt(write('deleteRecycler', deleteRequest(PODS, NAMESPACE, PREFIX + volume)));
   if (isSuccess(deleted)) return 'old recycler pod found, will retry later';
   return `failed to delete old recycler pod ${NAMESPACE}/${PREFIX}${volume}: ${errorText(deleted)}`;
 }
 
-/** Its pod has changed: if it is done, the volume is free, or has failed. */
+/** Handles a change of the recycler pod. Once it has finished, the volume becomes available or fails. */
 export function goOnRecycling(work: Work, volume: PersistentVolume): void {
   const { steps, state, scope } = work;
   const { name = '' } = volume.metadata;
@@ -109,7 +109,7 @@ export function goOnRecycling(work: Work, volume: PersistentVolume): void {
   }
 }
 
-/** The next look at the volume tries again. */
+/** Marks the volume as failed. Its next sync retries. */
 function fail(work: Work, volume: PersistentVolume, problem: string): void {
   failVolume(work, volume, 'VolumeFailedRecycle', `Recycle failed: ${problem}`);
 }

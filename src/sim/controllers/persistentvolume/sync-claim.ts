@@ -1,4 +1,4 @@
-// One claim: find it a volume, have one made, or say what it waits for (models pv_controller.go syncClaim).
+// Syncs one claim: binds it to a volume, requests provisioning, or reports why it is pending (models pv_controller.go syncClaim).
 import type { PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { BIND_COMPLETED, isBoundTo, storageClassOf } from '../../api/volumes.ts';
@@ -78,14 +78,14 @@ function waitForPod({ steps, scope }: Work, claim: PersistentVolumeClaim): void 
     });
 }
 
-/** Leaves the work to an external provisioner: the annotation tells it that this claim is for it. */
+/** Hands the claim to an external provisioner by setting the storage-provisioner annotation. */
 function provision(work: Work, claim: PersistentVolumeClaim): void {
   const { steps, scope } = work;
   if (scope.option('enable-dynamic-provisioning') === 0) return;
   const name = storageClassOf(claim);
   const storageClass = steps.remember(() => scope.informer('storageclasses').get(name) as StorageClass | undefined);
   const provisioner = storageClass?.provisioner ?? '';
-  // In-tree provisioners are gone: what calls itself one cannot provision.
+  // In-tree provisioners have been removed, so a `kubernetes.io/` name cannot provision.
   if (!storageClass || provisioner.startsWith('kubernetes.io/')) {
     const message = storageClass ? `no volume plugin matched name: ${provisioner}` : `storageclass.storage.k8s.io "${name}" not found`;
     steps.event({ about: claim, type: 'Warning', reason: 'ProvisioningFailed', message });
@@ -106,7 +106,7 @@ function provision(work: Work, claim: PersistentVolumeClaim): void {
   steps.event({ about: asked, type: 'Normal', reason: 'ExternalProvisioning', message });
 }
 
-/** The user asks for one particular volume. */
+/** Syncs a claim that requests a specific volume by name. */
 function syncNamedVolume(work: Work, claim: PersistentVolumeClaim, name: string): void {
   const { steps, state } = work;
   const volume = steps.remember(() => state.volumes.get(name));

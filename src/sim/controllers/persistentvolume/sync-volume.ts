@@ -1,4 +1,4 @@
-// One volume: is its claim still there, and what becomes of it if not (models pv_controller.go syncVolume).
+// Syncs one volume: checks that its claim exists, and reclaims it if not (models pv_controller.go syncVolume).
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/resources.ts';
@@ -27,7 +27,7 @@ export function syncVolume(work: Work, volume: PersistentVolume): void {
   else unbind(work, volume);
 }
 
-/** The claim that the volume belongs to. A cache may be behind, so a claim that seems gone is asked for before a volume is given up. */
+/** Returns the volume's claim. The cache may be stale, so a missing claim is checked with the API server before the volume is released. */
 function claimOf({ steps, state, scope }: Work, volume: PersistentVolume): PersistentVolumeClaim | undefined {
   const { namespace = '', name = '', uid } = volume.spec?.claimRef ?? {};
   const key = keyFor(namespace, name);
@@ -43,7 +43,7 @@ function claimOf({ steps, state, scope }: Work, volume: PersistentVolume): Persi
   return isSuccess(result) && result.body.metadata.uid === uid ? (result.body as PersistentVolumeClaim) : undefined;
 }
 
-/** The claim has not got its volume yet: the claim's sync does that. */
+/** The claim is not bound to the volume yet. The claim's own sync completes the binding. */
 function waitForClaim({ steps, enqueue }: Work, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
   if (!modesDiffer(volume, claim)) {
     enqueue.push(`claim/${keyOf(claim)}`);
@@ -79,14 +79,14 @@ function release(work: Work, volume: PersistentVolume): void {
   }
 }
 
-/** What deletes the data behind a volume: an external provisioner (undefined), this program, or nothing: why. */
+/** Returns the reason that the in-tree deleter cannot delete the volume, or undefined if it can. */
 function deletionProblem({ metadata, spec }: PersistentVolume): string | undefined {
   if (!spec?.hostPath) return `error getting deleter volume plugin for volume "${metadata.name}": no deletable volume plugin matched`;
   const { path } = spec.hostPath;
   return /^\/tmp\/.+/.test(path) ? undefined : `host_path deleter only supports /tmp/.+ but received provided ${path}`;
 }
 
-/** A volume as the API server has it; undefined if it is gone, or no longer what was released. */
+/** Rereads a volume from the API server. Returns undefined if it is gone or its claimRef has changed. */
 function latestOf({ steps }: Work, { metadata, spec }: PersistentVolume): PersistentVolume | undefined {
   const latest = steps.attempt(write('getVolume', getRequest(PERSISTENT_VOLUMES, '', metadata.name ?? '')));
   if (!isSuccess(latest)) return undefined;
@@ -106,7 +106,7 @@ function deleteVolume(work: Work, volume: PersistentVolume): void {
   const current = latestOf(work, volume);
   if (!current || current.metadata.deletionTimestamp !== undefined) return;
   const provisioner = annotations?.[PROVISIONED_BY];
-  // What a driver outside provisioned, or holds, a program outside deletes.
+  // Externally provisioned and CSI volumes are deleted by their external provisioner.
   if (provisioner === undefined ? current.spec?.csi !== undefined : !provisioner.startsWith('kubernetes.io/')) return;
   const problem = deletionProblem(current);
   if (problem !== undefined) {

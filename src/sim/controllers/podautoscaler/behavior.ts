@@ -1,4 +1,4 @@
-// How fast an autoscaler may follow its metrics (models the normalisation in horizontal.go). Times are µs.
+// Stabilization and rate limits of an autoscaler (models the normalisation in horizontal.go). Times are µs.
 import type { HorizontalPodAutoscaler, HPAScalingRules } from '../../api/generated/types.ts';
 
 interface Recommendation {
@@ -10,7 +10,7 @@ interface ScaleEvent {
   readonly atUs: number;
 }
 
-/** What is remembered of one autoscaler; replaced, not changed. */
+/** The recommendation and scaling history of one autoscaler. Immutable. */
 export interface Memory {
   readonly recommendations: readonly Recommendation[];
   readonly ups: readonly ScaleEvent[];
@@ -56,12 +56,12 @@ interface Limited {
   readonly message: string;
 }
 
-/** The first recommendation of an autoscaler is what it finds. */
+/** Seeds an empty history with the current replica count as the first recommendation. */
 export function begun(memory: Memory, replicas: number, nowUs: number): Memory {
   return memory.recommendations.length > 0 ? memory : { ...memory, recommendations: [{ replicas, atUs: nowUs }] };
 }
 
-/** What is left of a wish after stabilization and limits. */
+/** Applies stabilization and scaling limits to the desired replica count. */
 export function normalise(spec: HorizontalPodAutoscaler['spec'], wish: Wish, memory: Memory): Normalised {
   const { scaleUp, scaleDown } = spec.behavior ?? {};
   if (!spec.behavior) return plain(wish, memory);
@@ -89,7 +89,7 @@ function told(
   return { replicas: limited.replicas, conditions, memory };
 }
 
-/** One slot that is too old is used again; without one the list grows. */
+/** Records a recommendation, overwriting an expired entry if there is one. */
 function remember(memory: Memory, { desired, nowUs }: Wish, oldBeforeUs: number): Memory {
   const at = memory.recommendations.findLastIndex(({ atUs }) => atUs < oldBeforeUs);
   const entry: Recommendation = { replicas: desired, atUs: nowUs };
@@ -147,7 +147,7 @@ function limitRate(wish: Wish, memory: Memory, up: Rules, down: Rules): Limited 
   return { replicas: desired, ...IN_RANGE };
 }
 
-/** How far the policies let it go; `direction` is 1 or -1. */
+/** Returns the replica limit that the scaling policies allow. `direction` is 1 for up and -1 for down. */
 function rateLimit({ selectPolicy, policies }: Rules, direction: 1 | -1, current: number, { ups, downs }: Memory, nowUs: number): number {
   if (selectPolicy === 'Disabled') return current;
   const limits = policies.map(({ type, value, periodSeconds }) => {
@@ -161,7 +161,7 @@ function rateLimit({ selectPolicy, policies }: Rules, direction: 1 | -1, current
   return (selectPolicy === 'Min') === direction > 0 ? Math.min(...limits) : Math.max(...limits);
 }
 
-/** Remembers a change of size that was made. */
+/** Records a scaling event. */
 export function scaled(spec: HorizontalPodAutoscaler['spec'], memory: Memory, from: number, to: number, nowUs: number): Memory {
   if (!spec.behavior) return memory;
   const isUp = to > from;

@@ -1,4 +1,4 @@
-// The replicas that each metric of an autoscaler asks for, the largest of which counts (models computeReplicasForMetrics).
+// Computes a replica count for each metric of an autoscaler and takes the largest (models computeReplicasForMetrics).
 import { byKey } from '../../../base/order.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus, Pod } from '../../api/generated/types.ts';
 import { formatQuantity, milliValue, quantityFromMilli } from '../../api/quantity.ts';
@@ -11,7 +11,7 @@ import type { Settings } from './replicas.ts';
 
 export interface Target {
   readonly hpa: HorizontalPodAutoscaler;
-  /** As the scale subresource writes it. */
+  /** The selector string from the scale subresource. */
   readonly selector: string;
   readonly pods: readonly Pod[];
   readonly replicas: number;
@@ -25,7 +25,7 @@ interface Answer {
 }
 
 export interface Computed {
-  /** Undefined: nothing can be said, or too little to scale down. */
+  /** Undefined if no metric is usable, or if some failed and the rest would scale down. */
   readonly replicas: number | undefined;
   readonly metric: string;
   readonly statuses: readonly MetricStatus[];
@@ -34,7 +34,7 @@ export interface Computed {
   readonly error: string | undefined;
 }
 
-/** Without a metric's value there is nothing to say of it. */
+/** The placeholder status of a metric that could not be read. */
 const UNKNOWN: MetricStatus = { type: '' };
 
 export function computeReplicas(target: Target, steps: Steps): Computed {
@@ -82,7 +82,7 @@ function answerOf(target: Target, spec: MetricSpec, steps: Steps): Answer | Fail
 }
 
 interface Source {
-  /** Of the condition and the event when it fails, and how the error goes on. */
+  /** The reason for the condition and event on failure. `failed` is the text for the error message. */
   readonly reason: string;
   readonly failed: string;
   ask(steps: Steps): Answer;

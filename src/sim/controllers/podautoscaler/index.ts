@@ -14,13 +14,15 @@ import type { SyncHost, SyncInput } from './sync.ts';
 
 interface State {
   readonly memories: Map<string, Memory>;
-  /** What the targets select, by the autoscaler's key. */
+  /** The selector of each autoscaler's target, by autoscaler key. */
   readonly selectors: Map<string, string>;
 }
 
 const PERIOD = 'horizontal-pod-autoscaler-sync-period';
 
-/** Changes the size of workloads by what their pods use (models pkg/controller/podautoscaler). Each is looked at once a period, not when something changes. */
+/**
+ * Scales workloads by their pods' metrics (models pkg/controller/podautoscaler). Each autoscaler is synced once per period, not on changes.
+ */
 export const horizontalPodAutoscalerController: Controller<State, Journal<SyncInput>> = {
   name: 'horizontal-pod-autoscaler-controller',
   serviceAccount: 'horizontal-pod-autoscaler',

@@ -1,4 +1,4 @@
-// What the metrics APIs say about pods (models podautoscaler/metrics).
+// Reads pod metrics from the metrics APIs (models podautoscaler/metrics).
 import { parseTime } from '../../../base/time.ts';
 import { parseGoDuration } from '../../../go/duration.ts';
 import type { GroupVersionResource } from '../../api/meta.ts';
@@ -10,7 +10,7 @@ import type { Steps } from '../steps.ts';
 
 const POD_METRICS: GroupVersionResource = { group: 'metrics.k8s.io', version: 'v1beta1', resource: 'pods' };
 
-/** A pod's use in thousandths, when it was measured (µs since 1970), and over how long. */
+/** A pod's usage in milli-units, with the measurement's time (Unix microseconds) and window. */
 export interface PodMetric {
   readonly milli: number;
   readonly unixUs: number;
@@ -26,8 +26,8 @@ interface PodMetricsItem {
 }
 
 /**
- * The use of a resource by pod name; of one container if named. Throws SyncError when there is no metrics API or it knows
- * nothing of these pods.
+ * Returns a resource's usage by pod name, for one container if given. Throws SyncError if the metrics API is missing or has no data for
+ * these pods.
  */
 export function resourceMetrics(steps: Steps, resource: string, namespace: string, labelSelector: string, container: string): PodMetrics {
   const result = steps.attempt({ purpose: 'getMetrics', spec: listRequest(POD_METRICS, namespace, { labelSelector }) });
@@ -52,7 +52,7 @@ export function resourceMetrics(steps: Steps, resource: string, namespace: strin
   return metrics;
 }
 
-/** A cluster without an adapter for custom metrics says this. */
+/** The error in a cluster without a custom metrics adapter. */
 export const NO_CUSTOM_METRICS =
   'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
 

@@ -1,4 +1,4 @@
-// How many replicas a metric asks for (models replica_calculator.go).
+// Computes the replica count for one metric (models replica_calculator.go).
 import { parseTime } from '../../../base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';
 import { milliValue } from '../../api/quantity.ts';
@@ -6,7 +6,7 @@ import { podCondition } from '../pods.ts';
 import { SyncError } from '../steps.ts';
 import type { PodMetric, PodMetrics } from './metrics.ts';
 
-/** How far the use may be off before anything is done, as parts of the target. */
+/** How far usage may deviate from the target without scaling, as a fraction of the target. */
 export interface Tolerances {
   readonly down: number;
   readonly up: number;
@@ -15,16 +15,16 @@ export interface Tolerances {
 export interface Settings {
   readonly tolerances: Tolerances;
   readonly unixUs: number;
-  /** A pod's processor use does not count while it starts: this long, or as long as it was never ready. */
+  /** A starting pod's CPU usage is ignored: during this period, or for as long as it has never been ready. */
   readonly cpuInitializationUs: number;
   readonly initialReadinessUs: number;
 }
 
 export interface Proposal {
   readonly replicas: number;
-  /** Average use in thousandths. */
+  /** Average usage in milli-units. */
   readonly averageMilli: number;
-  /** Percent of what is requested; undefined for targets that are amounts. */
+  /** Usage as a percentage of requests; undefined for absolute targets. */
   readonly utilization: number | undefined;
 }
 
@@ -72,7 +72,7 @@ export function replicasForUtilization(question: Question, target: number, conta
   return propose(question, usageOf, (name) => Math.trunc(((requests.get(name) ?? 0) * Math.max(100, target)) / 100), learnRequests);
 }
 
-/** For a target per pod, in thousandths. Throws SyncError. */
+/** For an average value target per pod, in milli-units. Throws SyncError. */
 export function replicasForAverage(question: Question, targetMilli: number): Proposal {
   const usageOf = (metrics: PodMetrics): Use => {
     const averageMilli = Math.trunc([...metrics.values()].reduce((sum, { milli }) => sum + milli, 0) / metrics.size);
@@ -86,7 +86,7 @@ export function replicasForAverage(question: Question, targetMilli: number): Pro
   );
 }
 
-/** `assumed`: what a pod without metrics is taken to use before anything is scaled down. */
+/** `assumed` gives the usage to assume for a pod without metrics when scaling down. */
 function propose(
   question: Question,
   usageOf: (metrics: PodMetrics) => Use,
@@ -108,7 +108,7 @@ function propose(
   const answer = (replicas: number): Proposal => ({ replicas, averageMilli, utilization });
   const growsWithUnready = unready.length > 0 && ratio > 1;
   if (!growsWithUnready && missing.length === 0) return answer(isWithin(ratio, tolerances) ? current : Math.ceil(ratio * ready));
-  // Pods that say nothing dampen the change, whichever way it goes.
+  // Pods without metrics dampen the change in either direction.
   const using = (milli: number): PodMetric => ({ milli, unixUs: 0, windowUs: 0 });
   if (ratio !== 1) for (const name of missing) metrics.set(name, using(ratio < 1 ? assumed(name) : 0));
   if (growsWithUnready) for (const name of unready) metrics.set(name, using(0));
@@ -152,7 +152,7 @@ function isStarting(pod: Pod, metric: PodMetric, { unixUs, cpuInitializationUs, 
   return isUnready && startUs + initialReadinessUs > changedUs;
 }
 
-/** What the pod, or one of its containers, asks for in thousandths. */
+/** Returns the resource request of the pod, or of one container, in milli-units. */
 function requestMilli({ metadata: { name }, spec }: Pod, container: string, resource: string): number {
   const ofPod = spec?.resources?.requests;
   if (container === '' && ofPod && Object.keys(ofPod).length > 0) {

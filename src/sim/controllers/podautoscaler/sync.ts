@@ -1,4 +1,4 @@
-// One look at a HorizontalPodAutoscaler (models reconcileAutoscaler in horizontal.go).
+// One sync of a HorizontalPodAutoscaler (models reconcileAutoscaler in horizontal.go).
 import { formatTime } from '../../../base/time.ts';
 import type {
   HorizontalPodAutoscaler,
@@ -32,14 +32,14 @@ export interface SyncInput {
   readonly hpa: HorizontalPodAutoscaler;
 }
 
-/** What a look asks of the controller around it; values may differ between rounds, effects happen once. */
+/** A sync's access to controller state. Values may differ between rounds; effects happen once. */
 export interface SyncHost {
   unixUs(): number;
   nowUs(): number;
   /** The custom resource of a kind. */
   customResource(group: string, kind: string): Resource | undefined;
   pods(selector: Selector): readonly Pod[];
-  /** Keys of all autoscalers whose targets have one of these pods. */
+  /** Returns the keys of all autoscalers whose targets select any of these pods. */
   rivals(pods: readonly Pod[]): readonly string[];
   noteSelector(text: string): void;
   begin(replicas: number): void;
@@ -280,7 +280,7 @@ class Look {
   }
 }
 
-/** What a look saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainAutoscaler({ key, hpa }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { minReplicas = 1, maxReplicas } = hpa.spec;
   const { currentReplicas = 0, desiredReplicas = 0 } = hpa.status ?? {};

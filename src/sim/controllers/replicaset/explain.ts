@@ -4,7 +4,7 @@ import type { Counts } from './status.ts';
 
 export type Action = PlanExplanation['actions'][number];
 
-/** What a sync saw, what the object asks for, and what is done about the difference. */
+/** Describes a sync's observed state, desired state and actions for the UI. */
 export function explain(kind: PodSetKind, key: string, set: PodSet, counts: Counts, actions: readonly Action[]): PlanExplanation {
   const { replicas, ready, available, terminating } = counts;
   return {

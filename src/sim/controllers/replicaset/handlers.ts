@@ -1,4 +1,4 @@
-// Which ReplicaSets to look at when something changes (models the event handlers of replica_set.go).
+// Maps changes to the ReplicaSets to enqueue (models the event handlers of replica_set.go).
 import type { Pod } from '../../api/generated/types.ts';
 import { controllerOf, keyOf } from '../../api/meta.ts';
 import { sameLabels } from '../../api/selectors.ts';
@@ -81,7 +81,7 @@ class PodHandler {
       enqueueSelecting(this.sets, pod, this.enqueue, { selector: this.kind.selector });
   }
 
-  /** Deleted, or marked for it: from then on it is no replica. */
+  /** Handles a pod that was deleted or marked for deletion, which no longer counts as a replica. */
   private leaving(pod: Pod): void {
     const set = this.ownerOf(pod);
     if (!set) return;

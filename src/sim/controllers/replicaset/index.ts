@@ -21,7 +21,7 @@ function controllerFor(kind: PodSetKind): Controller<PodSetState, PodSetProgress
   };
 }
 
-/** Keeps a ReplicaSet's number of pods (models pkg/controller/replicaset). */
+/** Maintains a ReplicaSet's number of pods (models pkg/controller/replicaset). */
 export const replicaSetController = controllerFor(REPLICA_SET);
 /** The same for ReplicationControllers (models pkg/controller/replication). */
 export const replicationController = controllerFor(REPLICATION_CONTROLLER);

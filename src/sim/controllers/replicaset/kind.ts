@@ -1,5 +1,5 @@
-// A ReplicationController is an older ReplicaSet: one controller serves both (models pkg/controller/replication, which
-// wraps ReplicaSetController). This is where the two differ.
+// The differences between ReplicaSets and ReplicationControllers. One implementation serves both (models pkg/controller/replication, which
+// wraps ReplicaSetController).
 import type { PodTemplateSpec, ReplicaSet, ReplicaSetStatus, ReplicationController } from '../../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../../api/meta.ts';
 import { REPLICATION_CONTROLLERS, REPLICA_SETS } from '../../api/resources.ts';

@@ -5,7 +5,7 @@ import type { PodSet } from './kind.ts';
 const MAX_NAME = 253;
 const bodies = new WeakMap<PodSet, ApiObject>();
 
-/** The pod that a set creates, the same object every time: the server names it (models GetPodFromTemplate). */
+/** Builds the pod that a set creates (models GetPodFromTemplate). Memoized, since the server generates each name. */
 export function podBody(set: PodSet): ApiObject {
   let body = bodies.get(set);
   if (!body) bodies.set(set, (body = makeBody(set)));

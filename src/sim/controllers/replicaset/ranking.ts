@@ -1,4 +1,4 @@
-// Which pods go first when there are too many (models controller.ActivePodsWithRanks and getPodsToDelete).
+// Ranks pods for deletion on scale-down (models controller.ActivePodsWithRanks and getPodsToDelete).
 import { by } from '../../../base/order.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { Pod } from '../../api/generated/types.ts';
@@ -7,7 +7,7 @@ import { isActive, isReady, readySinceUs } from '../pods.ts';
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
-/** What the ranking looks at. Times in µs since 1970, 0 when unknown. */
+/** The pod properties used for ranking. Times are Unix microseconds, 0 when unknown. */
 interface Facts {
   readonly assigned: boolean;
   readonly phase: number;
@@ -27,7 +27,7 @@ interface Candidate {
   readonly colocated: number;
 }
 
-/** A rule, named for the explanation; negative: `a` goes first, positive: `b`, 0: the next rule decides. */
+/** A ranking rule, named for the explanation. Negative: delete `a` first; positive: `b` first; 0: the next rule decides. */
 interface Rule {
   readonly code: string;
   compare(a: Candidate, b: Candidate, nowUs: number): number;
@@ -35,7 +35,7 @@ interface Rule {
 
 export interface Choice {
   readonly pod: Pod;
-  /** The rule by which it comes before the first pod that stays: `unassigned`, `phase`, `notReady`, … */
+  /** The rule that ranks it ahead of the first surviving pod: `unassigned`, `phase`, `notReady`, … */
   readonly rule: string;
 }
 
@@ -59,7 +59,7 @@ function factsOf(pod: Pod): Facts {
   return facts;
 }
 
-/** The annotation as a 32-bit integer; what is not one counts as 0. */
+/** Parses the pod-deletion-cost annotation as a 32-bit integer. Invalid values count as 0. */
 function deletionCost(pod: Pod): number {
   const value = pod.metadata.annotations?.[DELETION_COST];
   if (value === undefined || !/^(0|-?[1-9]\d*|-0\d*)$/.test(value)) return 0;
@@ -81,7 +81,7 @@ function restartsOf(pod: Pod): { readonly restarts: number; readonly sidecarRest
   return { restarts, sidecarRestarts };
 }
 
-/** Ages are compared by their binary logarithm in nanoseconds (LogarithmicScaleDown); alike ones are ordered by uid. */
+/** Compares ages by their base-2 logarithm in nanoseconds (LogarithmicScaleDown). Ties are ordered by UID. */
 function compareAges(a: Candidate, b: Candidate, aUs: number, bUs: number, nowUs: number): number {
   if (aUs === bUs) return 0;
   if (aUs === 0 || bUs === 0) return aUs === 0 ? -1 : 1;
@@ -110,7 +110,7 @@ const RULES: readonly Rule[] = [
 
 const WITHOUT_RANK = new Set(['unassigned', 'phase', 'notReady', 'restarts', 'sidecarRestarts']);
 
-/** Which of two pods a controller without ranks takes first: newer ones before older ones (models controller.ActivePods). */
+/** The deletion order for controllers that do not rank by co-location: newer pods first (models controller.ActivePods). */
 export function byRemoval(a: Pod, b: Pod): number {
   const [left, right] = [a, b].map((pod): Candidate => ({ pod, facts: factsOf(pod), colocated: 0 })) as [Candidate, Candidate];
   for (const rule of RULES) {
@@ -157,7 +157,7 @@ export function podsToDelete(active: readonly Pod[], related: Iterable<Pod>, cou
 
 const FEW = 32;
 
-/** The `count` smallest in order. For a few of many, one pass with a short sorted list; else sorts all. */
+/** Returns the `count` smallest items in order. A small count uses one pass with a short sorted list instead of a full sort. */
 function smallest<T>(items: readonly T[], count: number, order: (a: T, b: T) => number): T[] {
   if (count > FEW) return items.toSorted(order).slice(0, count);
   const best: T[] = [];

@@ -14,7 +14,7 @@ export interface Counts {
 
 const FAILURE = 'ReplicaFailure';
 
-/** The status that a sync finds. `failure`: what creating or deleting pods was refused with. */
+/** Computes the new status. `failure` is the error from creating or deleting pods, if any. */
 export function newStatus(set: PodSet, kind: PodSetKind, counts: Counts, failure: string | undefined, unixUs: number): ReplicaSetStatus {
   const conditions = newConditions(set, counts.replicas, failure, unixUs);
   const status: { -readonly [field in keyof ReplicaSetStatus]: ReplicaSetStatus[field] } = { replicas: counts.replicas };
@@ -27,7 +27,7 @@ export function newStatus(set: PodSet, kind: PodSetKind, counts: Counts, failure
   return status;
 }
 
-/** The first failure stays until a sync succeeds, with the time and words of its first occurrence. */
+/** The ReplicaFailure condition keeps its first time and message until a sync succeeds. */
 function newConditions(set: PodSet, replicas: number, failure: string | undefined, unixUs: number): readonly ReplicaSetCondition[] {
   const before = set.status?.conditions ?? [];
   const failed = before.some((condition) => condition.type === FAILURE);
@@ -38,7 +38,7 @@ function newConditions(set: PodSet, replicas: number, failure: string | undefine
   return [...before, { type: FAILURE, status: 'True', lastTransitionTime: formatTime(unixUs), reason, message: failure }];
 }
 
-/** Whether writing `next` would tell nothing new. */
+/** Whether the set's status already equals `next`. */
 export function statusIsCurrent(set: PodSet, next: ReplicaSetStatus): boolean {
   const { status } = set;
   return (

@@ -19,19 +19,19 @@ import type { PodSetState } from './state.ts';
 import { newStatus, statusIsCurrent } from './status.ts';
 import type { Counts } from './status.ts';
 
-/** At most so many pods are created or deleted in one sync. */
+/** The maximum number of pods created or deleted in one sync. */
 const BURST = 500;
 /** Slow start: 1 pod, then 2, 4, 8 … as long as all succeed, so that a full quota is not hammered. */
 const FIRST_BATCH = 1;
 
-/** What all phases of one sync know. */
+/** The state shared by all phases of one sync. */
 interface Base {
   readonly set: PodSet;
   /** Counted when the sync began. */
   readonly counts: Counts;
-  /** When the first pod will have been ready for minReadySeconds (µs since 1970); 0: none is waiting for that. */
+  /** When the next pod will have been ready for minReadySeconds, in Unix microseconds; 0 if none is waiting. */
   readonly ripeUs: number;
-  /** False while pods that it created or deleted have not shown up: then it only writes the status. */
+  /** False while expectations are unsatisfied, in which case the sync only writes the status. */
   readonly mayManage: boolean;
   readonly adopted: readonly Pod[];
 }
@@ -56,7 +56,7 @@ export type PodSetProgress =
 
 type PodSetRound = Round<PodSetProgress>;
 
-/** The sync of one key of one kind of set; made for one call, it holds nothing. */
+/** Syncs one key. Created per call, and keeps no state between calls. */
 export class PodSetSync {
   private readonly kind: PodSetKind;
   private readonly key: string;
@@ -206,7 +206,7 @@ export class PodSetSync {
     return { replicas, fullyLabeled, ready, available, terminating: base.counts.terminating };
   }
 
-  // ---- manage: as many pods as wanted ----
+  // ---- manage: create or delete pods ----
 
   private manage(base: Base): PodSetRound {
     if (!base.mayManage || base.set.metadata.deletionTimestamp !== undefined) return this.writeStatus(base, undefined);
@@ -244,7 +244,7 @@ export class PodSetSync {
     this.notePods(base.set, results);
     const left = progress.left - batch;
     if (failure === undefined && left > 0) return { ...this.createBatch(base, total, Math.min(2 * batch, left), left), events };
-    // What was refused or not tried at all will not show up.
+    // Failed and skipped creations will never be observed, so lower the expectations.
     this.state.expectations.creationObserved(this.key, left + failures);
     return { ...this.writeStatus(base, failure), events };
   }
@@ -326,7 +326,7 @@ export class PodSetSync {
     };
   }
 
-  /** One retry on top of the newest version, with the status as it was found. */
+  /** Retries the status update once, applying the computed status to the latest version of the set. */
   private onRefetched(progress: PodSetProgress & { readonly phase: 'status' | 'refetch' }, answer: WriteResult): PodSetRound {
     if (!isSuccess(answer)) return { error: errorText(answer) };
     const write: Write = {

@@ -1,5 +1,5 @@
-// How many pods of which state a ReplicaSet has, kept up to date with every change of a pod. The real controller counts
-// all its pods in every sync; with 10,000 pods that would be most of the simulator's work.
+// Per-ReplicaSet pod counts, updated incrementally on each pod change. The real controller recounts in every sync, which with 10,000 pods
+// would dominate the simulator's run time.
 import { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import type { Pod } from '../../api/generated/types.ts';
 import { controllerOf, keyOf } from '../../api/meta.ts';
@@ -10,7 +10,7 @@ import { ownedIndexValue } from '../owners.ts';
 import { isActive, isReady, isTerminating, readySinceUs } from '../pods.ts';
 import type { PodSet, PodSetKind } from './kind.ts';
 
-/** Counts of the pods that a set owns, under the selector and template labels that it had. Immutable. */
+/** The counts of a set's pods, with the selector and template labels that they were computed for. Immutable. */
 export interface Tally {
   readonly selector: Selector;
   readonly templateLabels: Labels;
@@ -23,7 +23,7 @@ export interface Tally {
   readonly strays: number;
 }
 
-/** What one pod contributes, as bits. */
+/** Bit flags for the counts that a pod contributes to. */
 const ACTIVE = 1;
 const LABELED = 2;
 const READY = 4;
@@ -37,7 +37,7 @@ export class Tallies {
   /** Ready pods that may not be available yet: set uid → pod key → ready since (µs since 1970). */
   private maturing = new CowMultiMap<number>();
 
-  /** The counts of a set; counts anew when there are none yet or when the set selects differently than before. */
+  /** Returns a set's counts, recounting if there are none yet or its selection criteria have changed. */
   of(set: PodSet, kind: PodSetKind, pods: Informer): Tally {
     const uid = set.metadata.uid ?? '';
     const before = this.tallies.get(uid);
@@ -58,7 +58,7 @@ export class Tallies {
     return tally;
   }
 
-  /** Follows a change of a pod: `old` as it was in the cache, `pod` as it is; undefined where it was or is not there. */
+  /** Updates the counts for a pod change. `old` is undefined for an add, and `pod` for a delete. */
   follow(old: Pod | undefined, pod: Pod | undefined): void {
     const before = old && controllerOf(old)?.uid;
     const after = pod && controllerOf(pod)?.uid;
@@ -75,8 +75,8 @@ export class Tallies {
   }
 
   /**
-   * Of the ready pods, how many have not been so for minReadySeconds at `unixUs`, and when the first of them will have
-   * been (µs since 1970; 0: none will by itself).
+   * Returns how many ready pods have not yet reached minReadySeconds at `unixUs`, and when the next one will (Unix microseconds; 0 if none
+   * will without another change).
    */
   unripe(uid: string, minReadySeconds: number, unixUs: number): { readonly count: number; readonly nextUs: number } {
     const bucket = minReadySeconds > 0 ? this.maturing.bucket(uid) : undefined;

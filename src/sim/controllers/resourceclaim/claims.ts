@@ -1,4 +1,4 @@
-// What becomes of a claim when the pods that used it have ended: nobody holds it, so its devices are free again.
+// Releases a ResourceClaim and its devices once the pods that used it have finished.
 import type { Pod, ResourceClaimConsumerReference, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyFor } from '../../api/meta.ts';
 import { CLAIM_FINALIZER } from '../../api/resource-claims.ts';
@@ -26,7 +26,7 @@ export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Sco
   if (valid.length === 0) deleteUnneeded(claim, steps, scope);
 }
 
-/** A pod that is not in the cache may not be there yet: only the API server knows. */
+/** Whether a consumer pod still needs the claim. A pod missing from the cache may be new, so it is checked with the API server. */
 function isValid(claim: ResourceResourceClaim, { name, uid }: ResourceClaimConsumerReference, steps: Steps, scope: Scope): boolean {
   const { namespace = '' } = claim.metadata;
   const known = steps.remember((): boolean | 'unknown' => {
@@ -40,7 +40,7 @@ function isValid(claim: ResourceResourceClaim, { name, uid }: ResourceClaimConsu
   return result.body.metadata.uid === uid;
 }
 
-/** Takes away who no longer uses the claim; with the last one go its devices. */
+/** Removes stale consumers from reservedFor, and clears the allocation when none remain. */
 function released(claim: ResourceResourceClaim, valid: readonly ResourceClaimConsumerReference[], steps: Steps): ResourceResourceClaim {
   const { allocation, reservedFor: _consumers, ...rest } = claim.status ?? {};
   const status = valid.length === 0 ? rest : { ...rest, allocation, reservedFor: valid };
@@ -53,7 +53,7 @@ function free(claim: ResourceResourceClaim, steps: Steps): void {
   if (without) steps.write(write('removeFinalizer', updateRequest(RESOURCE_CLAIMS, without)));
 }
 
-/** A claim that was made for a pod goes with it, even if the ended pod itself stays for a while. */
+/** Deletes a claim generated for a pod once that pod has finished, even if the pod object still exists. */
 function deleteUnneeded({ metadata }: ResourceResourceClaim, steps: Steps, scope: Scope): void {
   const { namespace = '', name = '', deletionTimestamp } = metadata;
   const owner = controllerOf({ metadata } as ResourceResourceClaim);

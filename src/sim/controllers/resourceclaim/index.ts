@@ -1,5 +1,4 @@
-// Claims to devices: made from templates for pods, and set free when their pods have ended (models
-// pkg/controller/resourceclaim).
+// Creates ResourceClaims from templates for pods, and releases them when the pods finish (models pkg/controller/resourceclaim).
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyOf } from '../../api/meta.ts';
 import { claimKeysOf } from '../../api/resource-claims.ts';
@@ -10,7 +9,7 @@ import { END } from '../writes.ts';
 import { isDone, syncClaim } from './claims.ts';
 import { missingClaims, syncPod, unreserved } from './pods.ts';
 
-/** Keys say what they are of: `pod:default/a`, `claim:default/a-gpu-x7k2p`. */
+/** Queue keys are prefixed by kind: `pod:default/a`, `claim:default/a-gpu-x7k2p`. */
 const POD = 'pod:';
 const CLAIM = 'claim:';
 
@@ -55,7 +54,7 @@ function onPod(pod: Pod, isDeleted: boolean, scope: Scope, enqueue: Enqueue): vo
   if (!isDeleted && needsWork(pod, scope)) enqueue(POD + keyOf(pod));
 }
 
-/** Claims are to be made, or to be reserved for a pod that came to its node without the scheduler. */
+/** Whether the pod needs claims created, or reserved because it was bound without the scheduler. */
 function needsWork(pod: Pod, scope: Scope): boolean {
   if (pod.metadata.deletionTimestamp !== undefined || isDone(pod)) return false;
   return missingClaims(pod, scope).length > 0 || unreserved(pod, scope).length > 0;

@@ -1,4 +1,4 @@
-// A pod's claims: those that its templates stand for are made, and their names told in its status.
+// Creates a pod's claims from their templates and records their names in the pod status.
 import type { Pod, PodResourceClaim, ResourceClaimTemplate, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyFor, keyOf } from '../../api/meta.ts';
 import { canBeReserved, claimKeysOf, claimOf, foreignResourceClaim, isReservedFor, reservedFor } from '../../api/resource-claims.ts';
@@ -11,9 +11,9 @@ import { SyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { write } from '../writes.ts';
 
-/** Ties a generated claim to the entry of the pod's list that it is for. */
+/** Annotation linking a generated claim to its entry in the pod's spec.resourceClaims. */
 const POD_CLAIM_NAME = 'resource.kubernetes.io/pod-claim-name';
-/** Of the 63 characters of a name, a hyphen and five random ones are added by the API server. */
+/** Leaves room within 63 characters for a hyphen and the five random characters that the API server appends. */
 const MAX_BASE_LENGTH = 57;
 
 /** Entries with a template whose claim is not known in the pod's status, or is gone. */
@@ -28,7 +28,7 @@ export function missingClaims(pod: Pod, scope: Scope): readonly PodResourceClaim
   });
 }
 
-/** Claims that a pod needs which came to its node without the scheduler, or before they were allocated. */
+/** Returns the allocated claims not yet reserved for a pod that was bound without the scheduler, or before they were allocated. */
 export function unreserved(pod: Pod, scope: Scope): readonly ResourceResourceClaim[] {
   if (!pod.spec?.nodeName) return [];
   return claimKeysOf(pod).flatMap((key) => {
@@ -51,7 +51,7 @@ export function syncPod(pod: Pod, steps: Steps, scope: Scope): void {
     steps.write(write('reserveClaim', updateRequest(RESOURCE_CLAIMS, reservedFor(claim, pod), 'status')));
 }
 
-/** The name of the claim for an entry: of one that was made before its name could be told, or of a new one. */
+/** Returns the claim name for an entry. Reuses a claim that was created but never recorded in the pod status, or creates one. */
 function generatedClaim(pod: Pod, entry: PodResourceClaim, steps: Steps, scope: Scope): string {
   const orphan = steps.remember(() => madeBefore(pod, entry, scope)?.metadata.name ?? '');
   if (orphan !== '') return orphan;
@@ -94,7 +94,7 @@ function claimFrom({ spec }: ResourceClaimTemplate, pod: Pod, { name }: PodResou
   };
 }
 
-/** Both parts are cut in proportion, so that something is left of each. */
+/** Truncates both parts proportionally, so that some of each remains. */
 function generateName(pod: string, claim: string): string {
   const whole = `${pod}-${claim}-`;
   if (whole.length <= MAX_BASE_LENGTH) return whole;

@@ -6,7 +6,7 @@ import { encodeUtf8 } from '../../api/utf8.ts';
 
 const SIGNATURE_BYTES = 256;
 
-/** Header, claims and a signature that nobody can check: the bytes are random. */
+/** Builds the JWT. The signature is random bytes and cannot be verified. */
 export function legacyToken(account: ServiceAccount, secret: Secret, random: Prng): string {
   const { namespace, name } = account.metadata;
   const claims = {

@@ -24,7 +24,7 @@ export type Progress =
 
 export const tokensController: Controller<undefined, Progress> = {
   name: 'tokens-controller',
-  // Without it no service account could prove who it is: it cannot use one itself.
+  // Uses the manager's own credentials, because service account authentication depends on this controller.
   serviceAccount: '',
   watches: ['serviceaccounts', 'secrets'],
   workers: 5,
@@ -63,7 +63,7 @@ function matches(account: ServiceAccount | undefined, secret: Secret): account i
   return account !== undefined && (uid === '' || uid === account.metadata.uid);
 }
 
-/** All token secrets of an account that is gone. */
+/** Deletes all token Secrets of a deleted service account. */
 function deleteTokens(key: string, scope: Scope): Round<Progress> {
   if (scope.informer('serviceaccounts').get(key)) return END;
   const namespace = key.slice(0, key.indexOf('/'));
@@ -85,7 +85,7 @@ function syncSecret(secret: Secret, scope: Scope): Round<Progress> {
   const { namespace = '' } = secret.metadata;
   const account = scope.informer('serviceaccounts').get(keyFor(namespace, name)) as ServiceAccount | undefined;
   if (matches(account, secret)) return generate(account, secret);
-  // The cache may be behind: before a token is deleted the API server is asked.
+  // The cache may be stale, so check with the API server before deleting the token.
   return { writes: [write('getAccount', getRequest(SERVICE_ACCOUNTS, namespace, name))], progress: { step: 'account', secret } };
 }
 
@@ -117,7 +117,7 @@ function onSecret(account: ServiceAccount, resourceVersion: string, results: rea
   if (isNotFound(result)) return END;
   if (!isSuccess(result)) return { error: errorText(result) };
   const secret = result.body as Secret;
-  // Our cache is behind: its update will bring the key back.
+  // The cache is stale. The pending update event will requeue the key.
   if (secret.metadata.resourceVersion !== resourceVersion) return END;
   const { data = {}, metadata } = secret;
   const { name = '', uid = '', namespace = '' } = account.metadata;

@@ -1,4 +1,4 @@
-// Names, ordinals and volumes by which a StatefulSet knows its pods (models stateful_set_utils.go).
+// The stable identity of StatefulSet pods: names, ordinals and volumes (models stateful_set_utils.go).
 import type { PersistentVolumeClaim, Pod, StatefulSet, Volume } from '../../api/generated/types.ts';
 import { controllerRef } from '../owners.ts';
 import { isAvailable, isReady } from '../pods.ts';

@@ -13,15 +13,15 @@ import type { Journal } from '../steps.ts';
 import { explainStatefulSet, syncStatefulSet } from './sync.ts';
 import type { SyncInput } from './sync.ts';
 
-/** What has been written for each StatefulSet and not seen yet. */
+/** Tracks each StatefulSet's writes until the cache has observed them. */
 interface State {
   readonly consistency: ConsistencyStore;
 }
 
-/** Comparing a pod's identity, storage and claims with what they should be. */
+/** Simulated time to check one pod's identity, storage and claims. */
 const US_PER_POD = 10;
 
-/** Pods with a name, a place in an order and claims of their own (models pkg/controller/statefulset). */
+/** Manages ordered pods with stable names and their own PVCs (models pkg/controller/statefulset). */
 export const statefulSetController: Controller<State, Journal<SyncInput>> = {
   name: 'statefulset-controller',
   watches: ['pods', 'statefulsets', 'persistentvolumeclaims', 'controllerrevisions'],

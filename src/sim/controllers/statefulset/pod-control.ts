@@ -1,4 +1,4 @@
-// Creating, correcting and deleting the pods of a StatefulSet with their claims (models stateful_pod_control.go).
+// Creates, updates and deletes the pods of a StatefulSet and their claims (models stateful_pod_control.go).
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -18,7 +18,7 @@ export interface PodControlContext {
   readonly steps: Steps;
   claim(key: string): PersistentVolumeClaim | undefined;
   pod(key: string): Pod | undefined;
-  /** Told of what was written, for the reading of own writes; `informer` is the plural. */
+  /** Records a write for read-your-writes consistency. `informer` is the resource's plural. */
   wrote(informer: string, object: ApiObject): void;
 }
 
@@ -64,7 +64,7 @@ export class PodControl {
     return false;
   }
 
-  /** A claim that belongs to an earlier pod of that name must go before a new pod comes. */
+  /** Whether a claim is still owned by an earlier pod of the same name. It must be deleted before the new pod is created. */
   hasStaleClaim(set: StatefulSet, pod: Pod): boolean {
     if (!deletesWhenScaled(set)) return false;
     return claimsFor(set, ordinalOf(pod)).some((wanted) => {
@@ -101,7 +101,7 @@ export class PodControl {
     return this.claimsOf(set, pod).every((claim) => ownersAreRight(claim, set, pod));
   }
 
-  /** Writes the owners of the pod's claims as the retention policy wants them. */
+  /** Updates the owner references of the pod's claims to match the retention policy. */
   keepRetention(set: StatefulSet, pod: Pod): SyncError | undefined {
     for (const claim of this.claimsOf(set, pod)) {
       const { name = '' } = claim.metadata;
@@ -120,7 +120,7 @@ export class PodControl {
     return undefined;
   }
 
-  /** Puts a pod's identity, volumes and claims right. */
+  /** Repairs a pod's identity, volumes and claims. */
   update(set: StatefulSet, first: Pod): void {
     let pod = first;
     for (let attempt = 0; ; attempt++) {

@@ -1,5 +1,5 @@
-// Who owns the claims of a StatefulSet's pods, so that the garbage collector deletes them when the policy says so
-// (models the claim functions of stateful_set_utils.go).
+// Sets the owners of a StatefulSet's claims, so that the garbage collector deletes them according to the retention policy (models the claim
+// functions of stateful_set_utils.go).
 import type { OwnerReference, PersistentVolumeClaim, Pod, StatefulSet } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { controllerRef } from '../owners.ts';
@@ -31,13 +31,13 @@ function isOwnedBy(claim: PersistentVolumeClaim, owner: ApiObject): boolean {
   return ownersOf(claim).some(({ uid }) => uid === owner.metadata.uid);
 }
 
-/** It names an earlier object of the same name. */
+/** Whether the claim's owner reference has this owner's name but another UID. */
 export function isStale(claim: PersistentVolumeClaim, owner: ApiObject): boolean {
   const reference = ownersOf(claim).find((candidate) => refersTo(candidate, owner));
   return reference !== undefined && reference.uid !== owner.metadata.uid;
 }
 
-/** Something else manages the claim while the policy would have the set or pod do it. */
+/** Whether the claim has an unexpected controller although the retention policy needs the set or pod to own it. */
 export function hasStrangeController(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): boolean {
   const { deletesScaled, deletesAll } = policyOf(set);
   if (!deletesScaled && !deletesAll) return false;
@@ -47,7 +47,7 @@ export function hasStrangeController(claim: PersistentVolumeClaim, set: Stateful
   });
 }
 
-/** Whether set and pod shall own the claim. */
+/** Whether the set or the pod should own the claim. */
 function wantedOwners(set: StatefulSet, pod: Pod): { readonly bySet: boolean; readonly byPod: boolean } {
   const { deletesScaled, deletesAll } = policyOf(set);
   const scaledDown = deletesScaled && !inRange(set, pod);

@@ -60,7 +60,7 @@ export function statusDiffers({ status: before }: StatefulSet, status: StatefulS
   );
 }
 
-/** As Go writes it: counts of 0 are left out but for those without omitempty. */
+/** Omits zero counts as Go does, except for fields without omitempty. */
 export function encoded(status: StatefulSetStatus): StatefulSetStatus {
   const kept = new Set(['replicas', 'availableReplicas', 'collisionCount']);
   return Object.fromEntries(

@@ -90,7 +90,7 @@ class Sync {
     return this.nextLook(status, pods);
   }
 
-  /** The revision that pods have now and the one that they are to have. */
+  /** Returns the current revision and the update revision. */
   private generations(revisions: readonly ControllerRevision[]): Generations {
     const { set, steps } = this;
     const latest = revisions.at(-1);
@@ -189,7 +189,7 @@ class Sync {
     return this.set.spec?.podManagementPolicy === 'Parallel';
   }
 
-  /** In order: true when the ones after this pod have to wait. */
+  /** Processes one replica in OrderedReady mode. Returns true if later ordinals must wait. */
   private replicaBlocks(plan: Plan, pod: Pod): boolean {
     const { set, control, steps } = this;
     if (isTerminal(pod)) {
@@ -213,7 +213,7 @@ class Sync {
     return false;
   }
 
-  /** All at once, in growing batches. */
+  /** Processes all replicas in Parallel mode, in slow-start batches. */
   private allReplicas(plan: Plan): boolean {
     const { set, control } = this;
     this.inBatches(plan.replicas, (batch) => {
@@ -244,7 +244,7 @@ class Sync {
     for (let at = 0; at < pods.length; at += size, size = Math.min(2 * size, 500)) handle(pods.slice(at, at + size));
   }
 
-  /** Scaling down in order: true when there is still one to wait for, or one has been deleted now. */
+  /** Scales down one pod in OrderedReady mode. Returns true if it was deleted now or the sync must wait. */
   private condemn(plan: Plan, pod: Pod): boolean {
     if (isTerminating(pod)) return true;
     const healthy = isRunningAndReady(pod) && isAvailable(pod, this.set.spec?.minReadySeconds ?? 0, this.input.unixUs);
@@ -268,7 +268,7 @@ class Sync {
     return false;
   }
 
-  /** Returns why it could not be written. */
+  /** Writes the status and returns the error, if any. */
   private writeStatus(status: StatefulSetStatus): SyncError | undefined {
     let set = this.set;
     for (let tries = 1; ; tries++) {
@@ -283,7 +283,7 @@ class Sync {
     }
   }
 
-  /** Deletes revisions beyond the limit that no pod has. */
+  /** Deletes unused revisions beyond the history limit. */
   private truncate(revisions: readonly ControllerRevision[], { current, update }: Generations, pods: readonly Pod[]): void {
     const live = new Set([current.metadata.name, update.metadata.name, ...pods.map(revisionOf)]);
     const history = revisions.filter((revision) => !live.has(revision.metadata.name));
@@ -324,7 +324,7 @@ function withStatus(set: StatefulSet, status: StatefulSetStatus): StatefulSet {
   return { ...set, status: encoded(status) };
 }
 
-/** What a sync saw and wants, for the page. */
+/** Describes the observed and desired state for the UI. */
 export function explainStatefulSet({ key, set }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const { replicas = 0, readyReplicas: ready = 0, updatedReplicas: updated = 0, currentReplicas: current = 0 } = set.status ?? {};
   return {

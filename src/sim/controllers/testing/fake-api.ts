@@ -1,5 +1,5 @@
-// A small API server for tests of controllers: it stores what it gets, keeps versions and generations, and tells its
-// watchers. It validates nothing. Pods start and stop by themselves like those of the recordings' fake kubelet.
+// A minimal API server for controller tests: it stores objects, maintains resourceVersions and generations, and notifies watchers. It
+// validates nothing. Pods start and stop automatically, as with the recordings' fake kubelet.
 import { formatTime } from '../../../base/time.ts';
 import type { JsonObject, Pod } from '../../api/generated/types.ts';
 import { generateName } from '../../api/names.ts';
@@ -13,7 +13,7 @@ const START_US = 400_000;
 const STOP_US = 300_000;
 const GAP_US = 250_000;
 
-/** Something done from outside: a user's request without all of its frame. */
+/** A test input: a simplified user request. */
 export interface Do {
   readonly type: 'do';
   readonly verb: 'create' | 'update' | 'delete' | 'patch-spec';

@@ -1,4 +1,4 @@
-// Runs one controller in a unit test: informers filled by hand, and a small store that answers its requests.
+// Runs one controller in a unit test, with manually filled informers and a small store that answers its requests.
 import { Prng } from '../../../base/prng.ts';
 import { canonicalJson } from '../../api/hash.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -16,7 +16,7 @@ interface Timer {
 }
 type Patch = Readonly<Record<string, unknown>>;
 
-/** One controller, its informers and the objects of a pretended cluster. Writes reach the informers at once. */
+/** One controller, its informers and the objects of a fake cluster. Writes reach the informers immediately. */
 export class TestKit<S, P> {
   readonly events: EventDraft[] = [];
   /** `create pods/default/a`, `update nodes/n/status`, in order. */
@@ -83,7 +83,7 @@ export class TestKit<S, P> {
     return [...this.objects].filter(([key]) => key.startsWith(`${resource}/`)).map(([, object]) => object as T);
   }
 
-  /** Works until nothing is due up to `untilUs`. */
+  /** Runs all syncs that are due up to `untilUs`. */
   run(untilUs = this.nowUs): void {
     for (let steps = 0; steps < 10_000; steps++) {
       const key = this.queue.shift();
@@ -215,7 +215,7 @@ export class TestKit<S, P> {
     return this.store(resource, { ...old, metadata: { ...old.metadata, finalizers, deletionTimestamp: '2026-01-01T00:00:00Z' } });
   }
 
-  /** Stores; what is being deleted and has no finalizer left disappears, except pods with their grace period. */
+  /** Stores an object. One that is being deleted and has no finalizers is removed, except for pods and namespaces. */
   private store(resource: string, object: ApiObject): ApiObject {
     const { deletionTimestamp, finalizers = [] } = object.metadata;
     if (deletionTimestamp === undefined || finalizers.length > 0 || resource === 'pods' || resource === 'namespaces')

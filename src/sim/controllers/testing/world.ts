@@ -7,7 +7,7 @@ import type { Controller } from '../controller.ts';
 import { fakeApi } from './fake-api.ts';
 import type { Do, FakeApiArgs, FakeApiState } from './fake-api.ts';
 
-/** kube-controller-manager with some controllers before the fake API server, for tests. */
+/** Test fixture: kube-controller-manager with the given controllers, running against the fake API server. */
 export class FakeWorld {
   readonly kernel: Kernel;
 
