@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { parseManifest } from '../kubectl/manifest.ts';
+import { withField, withTag } from './scheduling/fields.ts';
 import { objectText, yamlText } from './yaml-text.ts';
 
 test('shared parts are written out at each place', () => {
@@ -7,6 +9,18 @@ test('shared parts are written out at each place', () => {
     'spec:\n  requests:\n    cpu: 100m\nstatus:\n  requests:\n    cpu: 100m\n',
   );
 });
+
+test.each(['yes', 'No', 'on', 'OFF', 'y', 'n', 'true', 'null', '010', '0o14', '0b1', '1_000', '1e3', '2026-01-01'])(
+  'the string %s is still a string when kubectl reads it',
+  (word) => {
+    const node = (labels: object): object => ({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'a', labels } });
+    const read = (text = ''): unknown => parseManifest({ name: 'node.yaml', text }).documents[0]?.object;
+    const [before, after] = [yamlText(node({ a: 'b' })), node({ a: 'b', [word]: word })];
+    expect(read(yamlText(after))).toEqual(after);
+    expect(read(withTag(before, 'labels', `${word}=${word}`))).toEqual(after);
+    expect(read(withField(before, ['metadata', 'labels', word], word))).toEqual(after);
+  },
+);
 
 test('long lines stay in one piece', () => {
   const text = 'word '.repeat(40).trim();

@@ -1,8 +1,8 @@
 import { stringify } from 'yaml';
 
-/** An object as YAML. What several places of it share is written out at each: objects of the simulator share much, and aliases would show it. */
+/** An object as YAML, without aliases. Strings that Kubernetes' YAML 1.1 would read as another type, such as `yes`, are quoted. */
 export function yamlText(object: unknown): string {
-  return stringify(object, { lineWidth: 0, aliasDuplicateObjects: false });
+  return stringify(object, { lineWidth: 0, aliasDuplicateObjects: false, compat: 'yaml-1.1' });
 }
 
 /** An object as `kubectl get -o yaml` shows it: without the records of who manages which field, which would be most of it. */

@@ -2,6 +2,9 @@
 import type { Node, Pod, Taint } from '../../sim/api/generated/types.ts';
 import type { Collision } from '../../sim/scheduler/framework/attempt.ts';
 import { parsePath } from './excerpt.ts';
+import { isBytes, MEBI, quantity, withRequest } from './requests.ts';
+
+export { quantity };
 
 export type Fix =
   | { readonly kind: 'tolerate'; readonly key: string; readonly value: string; readonly effect: Taint['effect'] }
@@ -16,7 +19,6 @@ export type Fix =
 
 const text = ({ params }: Collision, name: string): string => String(params[name] ?? '');
 const amount = ({ params }: Collision, name: string): number => Number(params[name] ?? 0);
-const MEBI = 2 ** 20;
 /** The taint that a cordoned node has. */
 export const CORDONED = 'node.kubernetes.io/unschedulable';
 
@@ -88,17 +90,9 @@ const dropped = ({ pod: path }: Collision, field: string): readonly Fix[] => (pa
 function resourceFixes(collision: Collision, node: string): readonly Fix[] {
   const resource = text(collision, 'resource');
   const free = amount(collision, 'capacity') - amount(collision, 'used');
-  const rounded = resource === 'cpu' ? Math.floor(free / 100) * 100 : Math.floor(free / MEBI) * MEBI;
+  const rounded = isBytes(resource) ? Math.floor(free / MEBI) * MEBI : free;
   const grow: Fix = { kind: 'grow', node, resource, to: amount(collision, 'used') + amount(collision, 'wanted') };
   return rounded > 0 ? [{ kind: 'request', resource, to: rounded }, grow] : [grow];
-}
-
-/** An amount as a quantity: cpu from millicores, other resources from whole units. */
-export function quantity(resource: string, value: number): string {
-  if (resource === 'cpu') return value % 1000 === 0 ? String(value / 1000) : `${value}m`;
-  const isBytes = resource === 'memory' || resource === 'ephemeral-storage';
-  if (!isBytes || value % MEBI !== 0) return String(value);
-  return value % 2 ** 30 === 0 ? `${value / 2 ** 30}Gi` : `${value / MEBI}Mi`;
 }
 
 /** A core in millicores, and a gibibyte in bytes. */
@@ -131,14 +125,8 @@ export function fixedPod(pod: Pod, fix: Fix): Pod {
     }
     case 'drop':
       return without(pod, parsePath(fix.path)) as Pod;
-    case 'request': {
-      const share = Math.max(1, Math.floor(fix.to / Math.max(1, spec.containers.length)));
-      const containers = spec.containers.map((container) => {
-        const requests = { ...container.resources?.requests, [fix.resource]: quantity(fix.resource, share) };
-        return { ...container, resources: { ...container.resources, requests } };
-      });
-      return { ...pod, spec: { ...spec, containers } };
-    }
+    case 'request':
+      return { ...pod, spec: withRequest(spec, fix.resource, fix.to) };
     case 'relax': {
       const constraints = (spec.topologySpreadConstraints ?? []).map((each, i) =>
         i === fix.index ? { ...each, whenUnsatisfiable: 'ScheduleAnyway' as const } : each,

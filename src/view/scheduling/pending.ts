@@ -12,9 +12,10 @@ export interface Obstacle {
   readonly fixes: readonly Fix[];
 }
 
-/** Nodes with the same obstacles; `fixes` are those for the first of them. */
+/** Nodes with the same kinds of obstacles. The figures and fixes are those of `example`, the node with the most room. */
 export interface PendingGroup {
   readonly nodes: readonly string[];
+  readonly example: string;
   readonly obstacles: readonly Obstacle[];
   readonly permanent: boolean;
 }
@@ -49,14 +50,23 @@ function obstaclesOn(row: FilterRow): readonly Obstacle[] {
   });
 }
 
-/** What makes two nodes alike here: the same plugins for the same reasons. */
+/** Nodes are alike if they differ only in how much room they have. */
 function likeness(obstacles: readonly Obstacle[]): string {
-  return obstacles
-    .map(
-      ({ plugin, reasons, collision }) =>
-        `${plugin} ${reasons.join()} ${collision?.code ?? ''} ${String(collision?.params['resource'] ?? collision?.params['key'] ?? '')}`,
-    )
-    .join('|');
+  return JSON.stringify(
+    obstacles.map(({ plugin, reasons, collision }) => {
+      const { resource, key, value, effect } = collision?.params ?? {};
+      return [plugin, reasons, collision?.code, collision?.pod, resource, key, value, effect];
+    }),
+  );
+}
+
+/** Whether a node has more of the first resource in which two alike nodes differ. */
+function hasMoreRoom(obstacles: readonly Obstacle[], others: readonly Obstacle[]): boolean {
+  const free = (obstacle: Obstacle | undefined): number => {
+    const { capacity = 0, used = 0 } = obstacle?.collision?.params ?? {};
+    return Number(capacity) - Number(used);
+  };
+  return (obstacles.map((each, i) => free(each) - free(others[i])).find((lead) => lead !== 0) ?? 0) > 0;
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
@@ -76,14 +86,14 @@ export function pendingOf({ outcome, message = '', detail }: Attempt): Pending |
   if (!rows || rows.length === 0) {
     return { kind: 'whole', message, refusal: refusalOfAll(detail?.preFilter), groups: [] };
   }
-  const groups = new Map<string, { readonly nodes: string[]; readonly obstacles: readonly Obstacle[]; readonly permanent: boolean }>();
+  const groups = new Map<string, PendingGroup>();
   for (const row of rows) {
     if (row.first === undefined) continue;
     const obstacles = obstaclesOn(row);
     const key = likeness(obstacles);
     const known = groups.get(key);
-    if (known) known.nodes.push(row.node);
-    else groups.set(key, { nodes: [row.node], obstacles, permanent: isPermanent(row) });
+    const best = known && !hasMoreRoom(obstacles, known.obstacles) ? known : { example: row.node, obstacles, permanent: isPermanent(row) };
+    groups.set(key, { ...best, nodes: [...(known?.nodes ?? []), row.node] });
   }
   const kind = rows.every(isPermanent) ? 'never' : 'waits';
   // The fewest obstacles first: the shortest way to a node.

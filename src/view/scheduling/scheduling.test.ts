@@ -243,7 +243,7 @@ describe('why pending', () => {
     });
     const [request, grow] = fixesFor(cpu, 'b');
     if (!request || !grow) throw new Error('no suggestions');
-    expect(fixedPod(pod, request).spec?.containers[0]?.resources?.requests).toEqual({ cpu: '1700m' });
+    expect(fixedPod(pod, request).spec?.containers[0]?.resources?.requests).toEqual({ cpu: '1750m' });
     expect(fixedNode(node, grow).status?.allocatable).toEqual({ cpu: '5250m' });
   });
   test("a node's name is no label, and other labels may have to go", () => {

@@ -1,36 +1,39 @@
 import { useTranslation } from 'react-i18next';
 import type { Fix } from '../../../view/scheduling/fixes.ts';
+import type { Remedy } from '../../../view/scheduling/remedies.ts';
 import { showSchedulingTab } from '../../../state/scheduling.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
 import { Button } from '../../shared/Button.tsx';
-import { tryFix } from './edits.ts';
+import { tryRemedy } from './edits.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** What could be changed so that the node takes the pod, each with a button that decides again with it. */
-export function Fixes({
-  fixes,
-  found,
-  messageId,
-}: {
-  readonly fixes: readonly Fix[];
+interface Props {
   readonly found: FoundAttempt;
   readonly messageId: number;
-}): React.JSX.Element {
+}
+
+/** A list of remedies, each with a button that opens it in What if. */
+export function Remedies({ remedies, found, messageId }: Props & { readonly remedies: readonly Remedy[] }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const words = useWords();
-  const onTry = (fix: Fix): void => void tryFix(messageId, found, fix).then(() => showSchedulingTab('whatIf'));
+  const onTry = (remedy: Remedy): void => void tryRemedy(messageId, found, remedy).then(() => showSchedulingTab('whatIf'));
   return (
     <ul className={styles['fixes']}>
-      {fixes.map((fix) => (
-        <li key={fix.kind}>
-          <span>{words.fix(fix)}</span>
-          <Button small look="outlined" data-testid={`try-${fix.kind}`} onClick={() => onTry(fix)}>
+      {remedies.map((remedy, i) => (
+        <li key={i}>
+          <span>{remedy.map((fix) => words.fix(fix)).join(' + ')}</span>
+          <Button small look="outlined" data-testid={`try-${remedy[0]?.kind}`} onClick={() => onTry(remedy)}>
             {t('pending.try')}
           </Button>
         </li>
       ))}
-      {fixes.length === 0 && <li className={styles['quiet']}>{t('fix.other')}</li>}
+      {remedies.length === 0 && <li className={styles['quiet']}>{t('fix.other')}</li>}
     </ul>
   );
+}
+
+/** Single changes that each address one plugin's objection to one node. */
+export function Fixes({ fixes, ...props }: Props & { readonly fixes: readonly Fix[] }): React.JSX.Element {
+  return <Remedies remedies={fixes.map((fix) => [fix])} {...props} />;
 }

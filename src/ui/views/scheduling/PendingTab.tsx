@@ -1,17 +1,39 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pendingOf } from '../../../view/scheduling/pending.ts';
 import type { Obstacle, Pending, PendingGroup } from '../../../view/scheduling/pending.ts';
+import { remediesOf } from '../../../view/scheduling/remedies.ts';
+import type { Remedy } from '../../../view/scheduling/remedies.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary, FoundAttempt } from '../../../protocol/index.ts';
 import { formatVirtualTime } from '../../frame/virtualTime.ts';
 import { AddNode } from './AddNode.tsx';
 import { useAttempts } from './data.ts';
-import { Fixes } from './Fixes.tsx';
+import { trialOf } from './edits.ts';
+import { Remedies } from './Fixes.tsx';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
 const NODES_NAMED = 6;
+
+type GroupRemedies = readonly (readonly Remedy[])[];
+
+/** The remedies of each group; undefined until the scheduler has tried them. */
+function useRemedies(pending: Pending | undefined, found: FoundAttempt, messageId: number): GroupRemedies | undefined {
+  const [tried, setTried] = useState<{ readonly pending: Pending; readonly remedies: GroupRemedies }>();
+  useEffect(() => {
+    if (!pending) return undefined;
+    let current = true;
+    remediesOf(pending.groups, trialOf(messageId, found)).then(
+      (remedies) => current && setTried({ pending, remedies }),
+      () => undefined,
+    );
+    return () => {
+      current = false;
+    };
+  }, [pending, found, messageId]);
+  return tried?.pending === pending ? tried?.remedies : undefined;
+}
 
 /** Why the pod has no node: group by group what is in the way, what would have to change, and a way to try it. */
 export function PendingTab({
@@ -25,6 +47,7 @@ export function PendingTab({
 }): React.JSX.Element | null {
   const { t } = useTranslation('scheduling');
   const pending = useMemo(() => pendingOf(found.attempt), [found.attempt]);
+  const remedies = useRemedies(pending, found, messageId);
   const nominated = found.attempt.preemption?.nominated;
   if (!pending) return null;
   return (
@@ -45,8 +68,10 @@ export function PendingTab({
       {pending.refusal && <Whole {...pending.refusal} />}
       {pending.groups.length > 0 && <h3 className={styles['detailTitle']}>{t('pending.change')}</h3>}
       <ul className={styles['obstacles']}>
-        {pending.groups.map((group) => (
-          <Group key={group.nodes[0]} group={group} messageId={messageId} found={found} />
+        {pending.groups.map((group, i) => (
+          <Group key={group.example} group={group}>
+            {remedies && <Remedies remedies={remedies[i] ?? []} found={found} messageId={messageId} />}
+          </Group>
         ))}
       </ul>
     </section>
@@ -85,48 +110,35 @@ function Waiting({ pod, newest }: { readonly pod: string; readonly newest: boole
   return <p className={styles['prose']}>{t(`pending.waiting.${place.place}`, { time: formatVirtualTime(place.endUs ?? 0) })}</p>;
 }
 
-function Group({
-  group,
-  messageId,
-  found,
-}: {
-  readonly group: PendingGroup;
-  readonly messageId: number;
-  readonly found: FoundAttempt;
-}): React.JSX.Element {
+function Group({ group, children }: { readonly group: PendingGroup; readonly children: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const { nodes, obstacles, permanent } = group;
+  const { nodes, example, obstacles, permanent } = group;
   return (
     <li data-testid="obstacle">
       <p className={styles['obstacleNodes']} title={nodes.slice(0, 50).join(', ')}>
         <b>{nodes.length > NODES_NAMED ? t('rows.count', { count: nodes.length }) : nodes.join(', ')}</b>
         {permanent && <small>{t('pending.permanent')}</small>}
       </p>
-      {obstacles.map((obstacle, i) => (
-        <Obstruction key={i} obstacle={obstacle} found={found} messageId={messageId} />
-      ))}
+      <div className={styles['obstacle']}>
+        <div>
+          {obstacles.map((obstacle, i) => (
+            <Obstruction key={i} obstacle={obstacle} node={nodes.length > 1 ? example : undefined} />
+          ))}
+        </div>
+        {children}
+      </div>
     </li>
   );
 }
 
-function Obstruction({
-  obstacle,
-  found,
-  messageId,
-}: {
-  readonly obstacle: Obstacle;
-  readonly found: FoundAttempt;
-  readonly messageId: number;
-}): React.JSX.Element {
+/** `node` names the node that the figures belong to, in a group of several. */
+function Obstruction({ obstacle, node }: { readonly obstacle: Obstacle; readonly node: string | undefined }): React.JSX.Element {
   const words = useWords();
-  const { plugin, reasons, collision, fixes } = obstacle;
-  const said = collision ? words.collision(collision) : '';
+  const { plugin, reasons, collision } = obstacle;
   return (
-    <div className={styles['obstacle']}>
-      <p>
-        {said || reasons.join(', ')} <small>{plugin}</small>
-      </p>
-      <Fixes fixes={fixes} found={found} messageId={messageId} />
-    </div>
+    <p>
+      {node !== undefined && `${node}: `}
+      {(collision && words.collision(collision)) || reasons.join(', ')} <small>{plugin}</small>
+    </p>
   );
 }

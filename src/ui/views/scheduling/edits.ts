@@ -1,7 +1,8 @@
 // The edits of a what-if: kept while the view is open, one set for each attempt.
 import { create } from 'zustand';
-import { changesPod, editableNode, editablePod, fixedNode, fixedPod } from '../../../view/scheduling/fixes.ts';
-import type { Fix } from '../../../view/scheduling/fixes.ts';
+import { editableNode, editablePod } from '../../../view/scheduling/fixes.ts';
+import { remedyEdits } from '../../../view/scheduling/remedies.ts';
+import type { Remedy, Trial } from '../../../view/scheduling/remedies.ts';
 import { world } from '../../../state/store.ts';
 import { yamlText } from '../../../view/yaml-text.ts';
 import type { FoundAttempt, WhatIfEdits } from '../../../protocol/index.ts';
@@ -55,18 +56,17 @@ export async function nodeText(messageId: number, node: string): Promise<string>
   return object ? yamlText(editableNode(object)) : '';
 }
 
-/** Begins anew with one suggestion carried out, ready to be decided. */
-export async function tryFix(messageId: number, found: FoundAttempt, fix: Fix): Promise<void> {
-  if (changesPod(fix)) {
-    useEdits.setState({ messageId, edits: { ...NO_EDITS, pod: yamlText(editablePod(fixedPod(found.pod, fix))) }, node: '' });
-    return;
-  }
-  const node = 'node' in fix ? fix.node : '';
-  const { object } = await world.query({ type: 'nodeObject', messageId, node });
-  if (object)
-    useEdits.setState({
-      messageId,
-      edits: { ...NO_EDITS, nodes: [{ name: node, text: yamlText(editableNode(fixedNode(object, fix))) }] },
-      node,
-    });
+/** Lets remedies be tried on the scheduler as it was at that attempt. */
+export function trialOf(messageId: number, { pod }: FoundAttempt): Trial {
+  return {
+    pod,
+    node: async (node) => (await world.query({ type: 'nodeObject', messageId, node })).object,
+    schedules: async (edits) => (await world.query({ type: 'whatIf', messageId, edits })).attempt?.outcome === 'scheduled',
+  };
+}
+
+/** Replaces the edits with those of a remedy. */
+export async function tryRemedy(messageId: number, found: FoundAttempt, remedy: Remedy): Promise<void> {
+  const edits = await remedyEdits(remedy, trialOf(messageId, found));
+  useEdits.setState({ messageId, edits, node: edits.nodes[0]?.name ?? '' });
 }

@@ -1,0 +1,59 @@
+// Remedies for a pending pod: sets of changes that together let a node take it.
+import type { Node, Pod } from '../../sim/api/generated/types.ts';
+import type { WhatIfEdits } from '../../protocol/index.ts';
+import { yamlText } from '../yaml-text.ts';
+import { changesPod, editableNode, editablePod, fixedNode, fixedPod } from './fixes.ts';
+import type { Fix } from './fixes.ts';
+import type { PendingGroup } from './pending.ts';
+import { isBytes, MEBI } from './requests.ts';
+
+/** Changes to the pod and to one node. */
+export type Remedy = readonly Fix[];
+
+/** The scheduler at the moment of the attempt. */
+export interface Trial {
+  readonly pod: Pod;
+  node(name: string): Promise<Node | undefined>;
+  schedules(edits: WhatIfEdits): Promise<boolean>;
+}
+
+/** The what-if edits that carry out a remedy. */
+export async function remedyEdits(remedy: Remedy, trial: Pick<Trial, 'pod' | 'node'>): Promise<WhatIfEdits> {
+  const [name] = remedy.flatMap((fix) => ('node' in fix ? fix.node : []));
+  const node = name === undefined ? undefined : await trial.node(name);
+  return {
+    // Last first: removing a list entry shifts the paths of those after it.
+    pod: remedy.some(changesPod) ? yamlText(editablePod(remedy.reduceRight(fixedPod, trial.pod))) : undefined,
+    nodes: name !== undefined && node ? [{ name, text: yamlText(editableNode(remedy.reduce(fixedNode, node))) }] : [],
+    configuration: undefined,
+    weights: {},
+    disabled: [],
+  };
+}
+
+const distinct = <T>(items: readonly T[]): readonly T[] => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+
+/** One remedy that changes the pod wherever it can, and one that changes the node. Each addresses every obstacle. */
+function candidatesOf({ obstacles }: PendingGroup): readonly Remedy[] {
+  if (obstacles.some(({ fixes }) => fixes.length === 0)) return [];
+  const preferring = (pod: boolean): Remedy =>
+    distinct(obstacles.flatMap(({ fixes }) => fixes.find((fix) => changesPod(fix) === pod) ?? fixes.slice(0, 1)));
+  return distinct([preferring(true), preferring(false)]);
+}
+
+/** The remedy with each of its requests in turn one millicore, mebibyte or device larger. */
+function withLargerRequests(remedy: Remedy): readonly Remedy[] {
+  return remedy.flatMap((fix, i) =>
+    fix.kind === 'request' ? [remedy.with(i, { ...fix, to: fix.to + (isBytes(fix.resource) ? MEBI : 1) })] : [],
+  );
+}
+
+/** For each group, the remedies with which the scheduler does place the pod. A request is left out if a larger one fits on another node. */
+export function remediesOf(groups: readonly PendingGroup[], trial: Trial): Promise<readonly (readonly Remedy[])[]> {
+  const schedules = async (remedy: Remedy): Promise<boolean> => trial.schedules(await remedyEdits(remedy, trial));
+  const verified = async (remedy: Remedy): Promise<readonly Remedy[]> => {
+    const [works, ...larger] = await Promise.all([remedy, ...withLargerRequests(remedy)].map(schedules));
+    return works && !larger.includes(true) ? [remedy] : [];
+  };
+  return Promise.all(groups.map(async (group) => (await Promise.all(candidatesOf(group).map(verified))).flat()));
+}
