@@ -1,4 +1,4 @@
-// kubectl as an actor of the world: it takes command lines as inputs and talks to the API server like the real one.
+// kubectl as a simulation actor: it takes command lines as inputs and talks to the API server like the real one.
 import type { ApiRequest, WatchEnd, WatchStop } from '../sim/wire/api.ts';
 import { ApiClient } from '../sim/client/client.ts';
 import type { ClientMessage, Identity } from '../sim/client/client.ts';
@@ -16,7 +16,7 @@ import { Run } from './run.ts';
 import type { End } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
 
-/** Whose answer it is: the run's number. */
+/** Identifies the run that a response belongs to. */
 interface Tag {
   readonly run: number;
 }
@@ -29,13 +29,13 @@ export interface KubectlState {
 /** client-go's limits as kubectl sets them. */
 const IDENTITY: Identity = { userAgent: 'kubectl/v1.36.2', qps: 50, burst: 300, credentials: ADMINISTRATOR };
 
-/** A sleep or the patience with a stream is over. */
+/** A sleep has ended, or a wait on a stream has timed out. */
 interface Timer {
   readonly type: 'kubectl-timer';
   readonly run: number;
   readonly step: number;
 }
-/** A program of this machine connects to a port at which a command listens. */
+/** A local program connects to a port that a command listens on. */
 interface Connected {
   readonly type: 'kubectl-connected';
   readonly run: number;
@@ -104,17 +104,17 @@ export const kubectlActor: Actor<KubectlState, Message> = {
   clone: ({ client, runs, config }) => ({ client: client.clone(), runs: new Map([...runs].map(([id, run]) => [id, run.clone()])), config }),
 };
 
-/** What the command given by that input message has said so far. */
+/** The output so far of the command started by this input message. */
 export function outputOf(state: KubectlState, messageId: number): RunOutput | undefined {
   return state.runs.get(messageId)?.output;
 }
 
-/** Whether it has opened ports of this machine, and waits for who comes. */
+/** Whether the command is listening on local ports. */
 export function isListening(state: KubectlState, messageId: number): boolean {
   return state.runs.get(messageId)?.listenerAt() !== undefined;
 }
 
-/** Does what a command asks for, until it has to wait or has ended. */
+/** Performs a command's requests until it blocks or ends. */
 function carryOut(state: KubectlState, run: Run, asked: Ask | undefined, ctx: Context): void {
   let ask = asked;
   while (ask) {
@@ -126,7 +126,7 @@ function carryOut(state: KubectlState, run: Run, asked: Ask | undefined, ctx: Co
   state.config = run.config ?? state.config;
 }
 
-/** Starts what is asked for; an answer that is there already comes back. */
+/** Starts a requested operation. Returns the result if it is available immediately. */
 function begin(state: KubectlState, run: Run, ask: Ask, ctx: Context): Happening | undefined {
   const timer: Timer = { type: 'kubectl-timer', run: run.id, step: run.step };
   switch (ask.type) {
@@ -168,14 +168,14 @@ function begin(state: KubectlState, run: Run, ask: Ask, ctx: Context): Happening
   }
 }
 
-/** From another network than the cluster's: the gateway of the one that the nodes are in. */
+/** The source address of kubectl's connections, which come from outside the cluster: the gateway of the node network. */
 const OWN_ADDRESS = '172.18.0.1';
 const NOBODY = { addresses: [], missing: '', secure: false, text: '' };
 
-/** The way from one program to another on the same machine. */
+/** Latency between two programs on the same machine. */
 const LOOPBACK_US = 50;
 
-/** Only addresses lead anywhere: the cluster's names are known inside of it alone, and on this machine nothing listens but kubectl. */
+/** Only IP addresses are reachable: cluster DNS names do not resolve outside the cluster, and only kubectl listens on localhost. */
 function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Context): Happening | undefined {
   const { host, port, asked } = wanted;
   if (LOOPBACK.test(host))
@@ -219,7 +219,7 @@ function onNetwork(state: KubectlState, { requestId, ...dialled }: NetDialRespon
 
 const identityOf = (credentials: User): Identity => (credentials === ADMINISTRATOR ? IDENTITY : { ...IDENTITY, credentials });
 
-/** Streams are numbered below zero, so that they are told apart from the client's own requests. */
+/** Streams have negative ids, to distinguish them from the client's ordinary requests. */
 function streamRequest(requestId: number, { gvr, ...spec }: RequestSpec, credentials: User): ApiRequest {
   return { type: 'api-request', requestId, ...gvr, ...spec, credentials, userAgent: IDENTITY.userAgent };
 }
@@ -237,7 +237,7 @@ function closeAll(run: Run, ctx: Context): void {
   for (const stream of run.openStreams()) close(run, stream, ctx);
 }
 
-/** Control-C. */
+/** Handles Ctrl-C. */
 function stop(state: KubectlState, id: number, ctx: Context): void {
   const run = state.runs.get(id);
   if (!run || run.output.exitCode !== undefined) return;
@@ -245,7 +245,7 @@ function stop(state: KubectlState, id: number, ctx: Context): void {
   closeAll(run, ctx);
 }
 
-/** What somebody types into a command goes to the stream that it has open. */
+/** Sends typed input to the command's open stream. */
 function type(state: KubectlState, { run: id, sent }: TypeInto, ctx: Context): void {
   sendInto(state.runs.get(id)?.typedInto(), sent, ctx);
 }

@@ -1,5 +1,4 @@
-// Programs beside kubectl on somebody's own machine. They find what that machine finds: nodes and load balancers by their
-// addresses, and neither the names nor the addresses inside of the cluster.
+// Other programs on the user's machine. They can reach nodes and load balancers by IP address, but not cluster-internal names or addresses.
 import { isStream } from '../sim/rest/query-options.ts';
 import { writeHttp } from '../sim/net/http-text.ts';
 import { answered, identityOf, notTls, refused, specOf, translated } from '../sim/node/network/api-calls.ts';
@@ -21,7 +20,7 @@ function* connect(dial: Dial): Work<Dialled | undefined> {
   return answer.type === 'dialled' ? answer.dialled : undefined;
 }
 
-/** The API server answers whoever comes to it, by the token that they show. */
+/** Sends an HTTP request to the API server, authenticated by its bearer token. */
 function* askApi({ unixUs }: Shell, { host, asked, secure }: Dial): Work<Dialled> {
   const said = (text: string): Dialled => ({ outcome: 'answered', name: host, addresses: [], missing: '', secure: secure === true, text });
   if (!asked) return said('');
@@ -33,7 +32,7 @@ function* askApi({ unixUs }: Shell, { host, asked, secure }: Dial): Work<Dialled
   return said(answer.type === 'response' ? answered(answer.response, api.presentation, asked, unixUs) : '');
 }
 
-/** Works the program out anew with every answer that it gets, as the runtimes of nodes do. */
+/** Runs a program by replaying it from the start after each response, as the nodes' container runtimes do. */
 export function* runBeside(program: NonNullable<RunCommand['program']>, args: readonly string[], shell: Shell): Work {
   const startedUnixUs = shell.unixUs;
   const heard = new Map<number, Heard>();
@@ -47,7 +46,7 @@ export function* runBeside(program: NonNullable<RunCommand['program']>, args: re
       record: { untilUs: Infinity },
     });
     if (!run.wanted) {
-      // Others take no longer than they wait for answers.
+      // Only sleep takes time of its own; other programs only wait for responses.
       if (program === 'sleep' && run.end) yield { type: 'sleep', us: run.end.atUs };
       for (const { to, text } of run.parts) shell[to === 'out' ? 'stdout' : 'stderr'] += text;
       if (run.end && run.end.exitCode !== 0) throw new KubectlError('', { exitCode: run.end.exitCode });

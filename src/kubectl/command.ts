@@ -1,4 +1,4 @@
-// How a command line finds its command (models cobra as kubectl uses it).
+// Resolves a command line to a command (models cobra as kubectl uses it).
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';
 import type { Flag } from './flags.ts';
@@ -6,12 +6,12 @@ import type { Work } from './program.ts';
 import { alikeCommands } from './root-commands.ts';
 import type { Shell } from './shell.ts';
 
-/** A verb of kubectl: a file below commands/ and a line in its index. */
+/** A kubectl command. Each has a file in commands/ and an entry in its index. */
 export interface Command {
-  /** `get`, `rollout status`; other names that it answers to are `aliases` of its last word. */
+  /** The full name: `get`, `rollout status`. `aliases` are alternatives for the last word. */
   readonly name: string;
   readonly aliases?: readonly string[];
-  /** What the help says first. */
+  /** The summary at the top of the help. */
   readonly about: string;
   readonly flags: readonly Flag[];
   /** Returns nothing if it never waits. */
@@ -63,7 +63,7 @@ export interface FoundCommand {
   /** What follows its words. */ readonly args: readonly string[];
 }
 
-/** The command that the first words name; flags may stand before and between them. */
+/** Finds the command that the leading words name. Flags may appear before and between them. */
 export function findCommand(all: readonly Command[], args: readonly string[]): FoundCommand {
   const rest = [...args];
   for (let path = ''; ;) {
@@ -87,7 +87,7 @@ function unknownCommand(word: string): KubectlError {
   );
 }
 
-/** `rollout status` for `status` after `rollout`; undefined if the command is not meant. */
+/** Extends `path` by `word` (`rollout` and `status` give `rollout status`); undefined if this command does not match. */
 function pathBelow({ name, aliases = [] }: Command, path: string, word: string): string | undefined {
   const above = path === '' ? [] : path.split(' ');
   const names = name.split(' ');
@@ -96,7 +96,7 @@ function pathBelow({ name, aliases = [] }: Command, path: string, word: string):
   return names[above.length] === word || (isLast && aliases.includes(word)) ? names.slice(0, above.length + 1).join(' ') : undefined;
 }
 
-/** Where the first word stands that is no flag and no flag's value; -1 if there is none. */
+/** The index of the first argument that is neither a flag nor a flag's value; -1 if there is none. */
 function firstWord(args: readonly string[], known: readonly Flag[]): number {
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? '';

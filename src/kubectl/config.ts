@@ -1,11 +1,11 @@
-// The kubeconfig: which cluster is asked, as whom, and in which namespace (models client-go's tools/clientcmd).
+// The kubeconfig: the cluster, user and namespace to use (models client-go's tools/clientcmd).
 import type { Credentials } from '../sim/wire/api.ts';
 import { klogLine } from '../base/klog.ts';
 import { parseGoDuration } from '../go/duration.ts';
 import { KubectlError } from './errors.ts';
 import type { Flags } from './flags.ts';
 
-/** Who asks; with `token`, whoever the API server takes it for. */
+/** The requesting user. With `token`, the API server determines the identity. */
 export type User = Credentials;
 
 export interface ClusterEntry {
@@ -28,14 +28,14 @@ export interface KubeConfig {
   readonly users: Readonly<Record<string, UserEntry>>;
   readonly contexts: Readonly<Record<string, ContextEntry>>;
   readonly currentContext: string;
-  /** Others that were written with --kubeconfig, by their paths. */
+  /** Other kubeconfig files written with --kubeconfig, by path. */
   readonly files?: Readonly<Record<string, KubeConfig>>;
 }
 
-/** Where kubectl says that its settings are. */
+/** The kubeconfig path that kubectl reports. */
 export const CONFIG_FILE = '/home/student/.kube/config';
 
-/** The person at the keyboard: a member of system:masters, as kubeadm sets one up. */
+/** The default user: a member of system:masters, as kubeadm sets one up. */
 export const ADMINISTRATOR: User = { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 export const DEFAULT_CONFIG: KubeConfig = {
@@ -45,7 +45,7 @@ export const DEFAULT_CONFIG: KubeConfig = {
   currentContext: 'kubernetes-admin@kubernetes',
 };
 
-/** The API server takes a token's word for who somebody is; an entry without one is the administrator's. */
+/** An entry with a token is authenticated by the API server; one without is the administrator. */
 export function userOf({ token }: UserEntry): User {
   return typeof token === 'string' ? { user: '', groups: [], token } : ADMINISTRATOR;
 }
@@ -56,7 +56,7 @@ export interface Context {
   readonly server: string;
 }
 
-/** What the flags and the context that they name say (models clientcmd's overrides). */
+/** Resolves the context, with flag overrides (models clientcmd's overrides). */
 export function contextOf(config: KubeConfig, flags: Flags): Context {
   const name = flags.text('context') || config.currentContext;
   const context = config.contexts[name];
@@ -100,7 +100,7 @@ export function requestTimeoutUs(flags: Flags): number {
   return duration.us === 0 ? Infinity : duration.us;
 }
 
-/** Only the servers of the kubeconfig's clusters are there. Throws KubectlError as the real one does whose calls nobody answers. */
+/** Only the servers of the kubeconfig's clusters are reachable. For any other, throws the real kubectl's connection error. */
 export function checkConnection(config: KubeConfig, { server }: Context, flags: Flags, unixUs: number): void {
   requestTimeoutUs(flags);
   if (Object.values(config.clusters).some((cluster) => cluster.server === server)) return;
@@ -126,7 +126,7 @@ interface File {
   readonly 'current-context'?: string;
 }
 
-/** Reads what a kubeconfig file says. */
+/** Parses the content of a kubeconfig file. */
 export function configOf(content: unknown): KubeConfig {
   const { clusters, users, contexts, 'current-context': currentContext = '' } = (content ?? {}) as File;
   return {

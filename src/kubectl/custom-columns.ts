@@ -13,7 +13,7 @@ export interface PathColumn {
 
 export const RELAXED = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/;
 
-/** A path in any of its forms, `metadata.name` to `{.metadata.name}`, as the last. Throws KubectlError. */
+/** Normalizes a JSONPath such as `metadata.name` to `{.metadata.name}`. Throws KubectlError. */
 export function relaxedPath(text: string): string {
   const match = RELAXED.exec(text);
   if (!match && text !== '')
@@ -21,7 +21,7 @@ export function relaxedPath(text: string): string {
   return match ? `{.${match[1] ?? match[2] ?? ''}}` : '';
 }
 
-/** What a relaxed path leads through. Throws KubectlError. */
+/** Parses a normalized JSONPath. Throws KubectlError. */
 export function pathOf(relaxed: string): Path {
   try {
     return parseJsonTemplate(relaxed)[0] ?? [];
@@ -59,7 +59,7 @@ export function columnsInFile(text: string): readonly PathColumn[] {
   return headers.map((name, i) => columnOf(name, specs[i] ?? ''));
 }
 
-/** The table of an object or a list; a second call goes on below it. */
+/** Returns a printer for objects and lists. Later calls append rows without repeating the header. */
 export function customColumns(columns: readonly PathColumn[], headers: boolean): (object: unknown) => string {
   let needsHeaders = headers;
   return (object) => {

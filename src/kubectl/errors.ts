@@ -1,4 +1,4 @@
-// Errors as kubectl has them, and how it words them at the end (models cmd/util's CheckErr).
+// kubectl's errors and how they are printed on exit (models cmd/util's CheckErr).
 import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import { statusOf } from '../sim/client/errors.ts';
@@ -14,16 +14,16 @@ export interface Status {
   readonly details?: { readonly kind?: string; readonly group?: string; readonly name?: string; readonly causes?: readonly Cause[] };
 }
 
-/** What ends a command, or what it says at its end of one object among several. */
+/** An error that ends a command, or a per-object error that is reported at the end. */
 export class KubectlError extends Error {
-  /** What the API server answered, if it was that. */
+  /** The API server's Status, if the error came from the server. */
   readonly status: Status | undefined;
   readonly exitCode: number;
-  /** Where it stands in a file. */
+  /** The error's locations in input files. */
   readonly problems: readonly FieldProblem[];
   /** Printed without `error: ` before it. */
   readonly isPlain: boolean;
-  /** Where the help of the command goes before the message. */
+  /** The stream on which to print the command's help before the message. */
   readonly help: 'stdout' | 'stderr' | undefined;
 
   constructor(
@@ -45,14 +45,14 @@ export class KubectlError extends Error {
     this.problems = problems;
   }
 
-  /** The same error, but for this. */
+  /** Copies the error with some fields changed. */
   but(changes: Partial<Pick<KubectlError, 'exitCode' | 'problems'>>): KubectlError {
     const { message, status, exitCode, problems, isPlain } = this;
     return new KubectlError(message, { status, exitCode, problems, isPlain, ...changes });
   }
 }
 
-/** An error of the command line itself: kubectl says where the help is. */
+/** A command-line error, followed by a pointer to the help. */
 export function usageError(command: string, message: string): KubectlError {
   return new KubectlError(`${message}\nSee 'kubectl ${command} -h' for help and examples`);
 }
@@ -61,7 +61,7 @@ export function isRefused({ code }: ApiResponse): boolean {
   return code < 200 || code >= 300;
 }
 
-/** What the API server refused. `context` stands before its message: `error when creating "shop.yaml": `. */
+/** An error from the API server. `context` prefixes its message: `error when creating "shop.yaml": `. */
 export function refusal(response: ApiResponse, context = '', problems: readonly FieldProblem[] = []): KubectlError {
   const { code } = response;
   const status = statusOf(response) as Status;
@@ -69,7 +69,7 @@ export function refusal(response: ApiResponse, context = '', problems: readonly 
   return new KubectlError(message, { status: { ...status, message, code }, problems });
 }
 
-/** `Error from server (Reason): …`; what did not come from a server has no such beginning. */
+/** `Error from server (Reason): …`. Errors that did not come from the server have no such prefix. */
 function standardText({ message, status }: KubectlError): string | undefined {
   if (!status) return undefined;
   if (status.reason === CONNECTION_REFUSED) return message;
@@ -78,7 +78,7 @@ function standardText({ message, status }: KubectlError): string | undefined {
   return `Error from server${status.reason ? ` (${status.reason})` : ''}: ${message}`;
 }
 
-/** An invalid object has its causes in a list. */
+/** Formats an Invalid error with its list of causes. */
 function invalidText({ status }: KubectlError): string | undefined {
   if (status?.reason !== 'Invalid' || status.details === undefined) return undefined;
   const { kind = '', name = '', causes = [] } = status.details;
@@ -90,7 +90,7 @@ function invalidText({ status }: KubectlError): string | undefined {
   return errors.length === 1 ? `${subject}: ${errors[0] ?? ''}` : `${subject}: \n${errors.map((error) => `* ${error}`).join('\n')}`;
 }
 
-/** The last lines on stderr: a single error is told at length, several each in a line. */
+/** The final stderr output: a single error in full, or several errors on one line each. */
 export function finalText(errors: readonly KubectlError[]): string {
   const [only] = errors;
   if (!only) return '';

@@ -33,7 +33,7 @@ export function requireFiles(shell: Shell): void {
   if (!hasFiles(shell)) throw new KubectlError('must specify one of -f and -k');
 }
 
-/** A problem that stands at a place in a file. */
+/** A problem at a position in a file. */
 function problemAt(
   { file, document, item }: Pick<Item, 'file' | 'document' | 'item'>,
   message: string,
@@ -42,11 +42,11 @@ function problemAt(
   return { file, document, ...(item !== undefined && { item }), object: '', field: '', message, line: 0, column: 0, ...rest };
 }
 
-/** Where in an item's file the fields stand that a refusal names. */
+/** Maps the fields named in a server error to positions in the item's file. */
 export function problemsOf(item: Item, error: KubectlError): readonly FieldProblem[] {
   const at = { object: printedName(item) };
   const { message = '', details, code } = error.status ?? {};
-  // Nobody has answered.
+  // The server did not respond.
   if (code === 0) return [problemAt({ file: item.file, document: -1 }, message, at)];
   const causes = (details?.causes ?? []).map((cause) => problemAt(item, cause.message ?? message, { ...at, field: cause.field ?? '' }));
   const strict = [...message.matchAll(/(unknown|duplicate) field "([^"]+)"/g)].map((match) =>
@@ -58,7 +58,7 @@ export function problemsOf(item: Item, error: KubectlError): readonly FieldProbl
     : [problemAt(item, message === '' ? error.message : message, { ...at, field: fieldToBlame(item, details) })];
 }
 
-/** What a refusal is about that names no field: a value that cannot be read, the namespace, or the name that is missing. */
+/** Picks a field for an error that names none: an undecodable value, the namespace or a missing name. */
 function fieldToBlame({ kind, name, object }: Item, details: NonNullable<KubectlError['status']>['details']): string {
   if (name === '') return 'metadata.name';
   if (details?.kind === 'namespaces') return 'metadata.namespace';
@@ -68,10 +68,10 @@ function fieldToBlame({ kind, name, object }: Item, details: NonNullable<Kubectl
 
 const EXTENSIONS = ['.json', '.yaml', '.yml'];
 const isManifest = ({ name }: FileText): boolean => EXTENSIONS.some((extension) => name.endsWith(extension));
-/** How messages name what comes from standard input. */
+/** The file name used in messages; STDIN for standard input. */
 const sourceOf = (name: string): string => (name === STDIN ? 'STDIN' : name);
 
-/** The files that -f means: themselves, those of a directory, or all that a pattern fits. */
+/** Expands a -f value: a file, the files of a directory, or the matches of a glob. */
 function filesNamed(shell: Shell, path: string): readonly FileText[] {
   const missing = (message: string, isPlain = false): KubectlError =>
     new KubectlError(message, { isPlain, problems: [problemAt({ file: path, document: 0 }, message)] });
@@ -95,7 +95,7 @@ function filesNamed(shell: Shell, path: string): readonly FileText[] {
   return found;
 }
 
-/** All that is missing is told. */
+/** Expands all paths, reporting every missing one. */
 function allFiles(shell: Shell, paths: readonly string[]): readonly FileText[] {
   const missing: KubectlError[] = [];
   const found = paths.flatMap((path) => {
@@ -116,16 +116,15 @@ function allFiles(shell: Shell, paths: readonly string[]): readonly FileText[] {
 export interface Reading {
   /** An object without a name but with generateName is fine. */
   readonly canBeUnnamed?: boolean;
-  /** Its kind is looked at before anything else, as create, apply and replace do unless told not to. */
+  /** Validate the kind first, as create, apply and replace do unless validation is turned off. */
   readonly validates?: boolean;
-  /** The command gathers what goes wrong, and so puts nothing before it. */
+  /** The command aggregates its errors, so they get no prefix. */
   readonly gathersErrors?: boolean;
 }
 
 /**
- * The objects of the files, with the namespaces that they get. Kinds are resolved for all of them before anything is done, so
- * an object below its own new definition is not found yet, as with the real kubectl. What cannot be read is told at the end;
- * what stands before it in its file is kept.
+ * Reads the objects in the files and assigns their namespaces. All kinds are resolved up front, so a custom resource that follows its own
+ * new CRD is not found, as with the real kubectl. Read errors are reported at the end, and the documents before an error are kept.
  */
 export function* fileItems(shell: Shell, reading: Reading = {}): Work<readonly Item[]> {
   const [paths, directory] = [shell.flags.all('filename'), shell.flags.text('kustomize')];
@@ -160,7 +159,7 @@ export function* fileItems(shell: Shell, reading: Reading = {}): Work<readonly I
   return items;
 }
 
-/** Why a document cannot be checked against a schema; it ends the reading of its file. */
+/** An error in apiVersion or kind that prevents schema validation. It stops the reading of the file. */
 function kindProblem({ object, ...place }: ManifestDocument): KubectlError | undefined {
   const of = (name: 'apiVersion' | 'kind'): string | undefined =>
     object[name] === undefined || object[name] === null
@@ -174,13 +173,13 @@ function kindProblem({ object, ...place }: ManifestDocument): KubectlError | und
   return new KubectlError(message, { problems: [problemAt(place, `error: ${message}`, { field: 'kind' })] });
 }
 
-/** Without an apiVersion a kind is looked for in the core group, and then in no version, of which the server knows nothing. */
+/** Without an apiVersion, the kind is looked up in the core group and gets an empty version, which the server does not serve. */
 function versionless(kindName: string): Mapping | undefined {
   const kind = mappingFor('v1', kindName, []);
   return kind && { ...kind, version: '' };
 }
 
-/** What a kind is, kubectl leaves to the server; but all have the same metadata. */
+/** kubectl leaves kind-specific validation to the server, but checks the metadata, which is common to all kinds. */
 function metadataProblem({ metadata = null }: JsonObject): { readonly message: string; readonly field: string } | undefined {
   const decoded = decodeValue({ metadata }, schemaOf(schemaName('core.v1', 'ConfigMap')), false);
   if (decoded.ok) return undefined;

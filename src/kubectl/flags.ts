@@ -8,9 +8,9 @@ export type FlagType =
   | 'int'
   | 'int32'
   | 'duration'
-  /** Several values, separated by commas or given again. */
+  /** Multiple values, comma-separated or from repeating the flag. */
   | 'strings'
-  /** Given again for each further value; commas belong to it. */
+  /** Multiple values from repeating the flag; commas are part of a value. */
   | 'array';
 
 /** One flag of a command. */
@@ -21,18 +21,18 @@ export interface Flag {
   readonly initial?: string;
   /** The value of `--name` without one, where that is allowed. */
   readonly bare?: string;
-  /** The command does not begin without it. */
+  /** The command fails without this flag. */
   readonly required?: boolean;
-  /** What to use instead; who gives it is told. */
+  /** The deprecation hint, printed when the flag is used. */
   readonly deprecated?: string;
-  /** One of those that all commands have. */
+  /** Available on all commands. */
   readonly isGlobal?: boolean;
 }
 
 export const flag = (name: string, type: FlagType = 'string', rest: Omit<Flag, 'name' | 'type'> = {}): Flag => ({ name, type, ...rest });
 export const bool = (name: string, short?: string): Flag => ({ name, type: 'bool', ...(short !== undefined && { short }) });
 
-/** The flags that a command line gave. A name that its command does not have is a mistake of ours. */
+/** The parsed flags of a command line. Using a name that the command does not define is a programming error. */
 export class Flags {
   private readonly known: ReadonlyMap<string, Flag>;
   private readonly given: ReadonlyMap<string, readonly string[]>;
@@ -42,22 +42,22 @@ export class Flags {
     this.given = given;
   }
 
-  /** Whether the command line names it. */
+  /** Whether the flag was given explicitly. */
   has(name: string): boolean {
     return this.given.has(name);
   }
 
-  /** Its last value, or what it is without one; '' if the command has no such flag. */
+  /** The flag's last value or its default; '' if the command has no such flag. */
   text(name: string): string {
     return this.given.get(name)?.at(-1) ?? this.known.get(name)?.initial ?? '';
   }
 
-  /** The value of a flag that all commands have; '' where the command has one of its own by that name. */
+  /** The value of a global flag; '' if one of the command's own flags shadows it. */
   global(name: string): string {
     return this.known.get(name)?.isGlobal ? this.text(name) : '';
   }
 
-  /** What cobra says of required flags that are not there. */
+  /** cobra's error for missing required flags. */
   missing(): KubectlError | undefined {
     const names = [...this.known.values()]
       .filter((each) => each.required && !this.has(each.name))
@@ -66,7 +66,7 @@ export class Flags {
     return names.length === 0 ? undefined : new KubectlError(`required flag(s) ${names.join(', ')} not set`);
   }
 
-  /** What is said of given flags that nobody should use any more. */
+  /** Warnings for the deprecated flags that were given. */
   get deprecations(): readonly string[] {
     return [...this.given.keys()].flatMap((name) => {
       const deprecated = this.known.get(name)?.deprecated;
@@ -74,7 +74,7 @@ export class Flags {
     });
   }
 
-  /** Whether it is also known by that letter. */
+  /** Whether the flag has this shorthand. */
   isCalled(name: string, short: string): boolean {
     return this.known.get(name)?.short === short;
   }
@@ -87,7 +87,7 @@ export class Flags {
     return Number(this.text(name));
   }
 
-  /** Microseconds; 0 where nothing is said. */
+  /** In microseconds; 0 if unset. */
   durationUs(name: string): number {
     const duration = parseGoDuration(this.text(name));
     return duration.ok ? duration.us : 0;
@@ -105,12 +105,12 @@ export interface ParsedLine {
   /** All of it with every value, the flags last. */ readonly written: string;
 }
 
-/** Takes a command line apart. `command` is named in errors: `rollout status`. */
+/** Parses a command line. `command` is the name used in errors: `rollout status`. */
 export function parseFlags(args: readonly string[], known: readonly Flag[], command: string): ParsedLine {
   const words: string[] = [];
   let written = '';
   const given = new Map<string, readonly string[]>();
-  // To diff, 1 means that there is a difference.
+  // For diff, exit code 1 means that there is a difference, so usage errors use 2.
   const complain = (message: string): KubectlError =>
     command === 'diff'
       ? usageError(command, message).but({ exitCode: 2 })
@@ -173,10 +173,9 @@ const shownName = ({ name, short }: Flag): string => (short === undefined ? `--$
 
 const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 const BOOLEANS = new Set([...TRUE, '0', 'f', 'F', 'false', 'FALSE', 'False']);
-/** Above it a value does not fit. */
 const INT32_MAX = 2 ** 31 - 1;
 
-/** Why a value does not fit the flag, in Go's words. */
+/** Go's error message for a value that is invalid for the flag's type. */
 function problemOf({ type }: Flag, value: string): string | undefined {
   if (type === 'bool' && !BOOLEANS.has(value)) return `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
   if ((type === 'int' || type === 'int32') && !/^[+-]?\d+$/.test(value))

@@ -1,4 +1,4 @@
-// What `--help` prints (models kubectl's pkg/util/templates): what a command is for, those below it, the flags that it knows here.
+// The `--help` output (models kubectl's pkg/util/templates): a command's summary, subcommands and supported flags.
 import { GLOBAL_FLAGS } from './command.ts';
 import type { Command } from './command.ts';
 import type { Flag } from './flags.ts';

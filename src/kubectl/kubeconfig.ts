@@ -1,5 +1,5 @@
-// Which kubeconfig a command works with: that of the person at the keyboard, or the files that --kubeconfig names. Who asks with several
-// (`KUBECONFIG=a:b`) finds what stands in any of them, and writes into the first.
+// Selects the kubeconfig for a command: the user's default, or the files named by --kubeconfig. With several files (`KUBECONFIG=a:b`),
+// reads merge all of them and writes go to the first.
 import { CONFIG_FILE, configOf } from './config.ts';
 import type { KubeConfig } from './config.ts';
 import { parseManifest } from './manifest.ts';
@@ -7,7 +7,7 @@ import type { FileText } from './messages.ts';
 import { fileNamed } from './paths.ts';
 
 const EMPTY = configOf({});
-/** `~/.kube/config`, wherever somebody thinks that his home is. */
+/** Matches `.kube/config` under any home directory. */
 const OWN = CONFIG_FILE.slice(CONFIG_FILE.indexOf('.kube'));
 const isOwn = (path: string): boolean => path.endsWith(OWN);
 
@@ -29,7 +29,7 @@ export function kubeconfigAt(own: KubeConfig, named: string, files: readonly Fil
     }));
 }
 
-/** The person's own settings after a command has written some. */
+/** The user's kubeconfig state after a command has written to it or to the named file. */
 export function withWritten(own: KubeConfig, named: string, written: KubeConfig): KubeConfig {
   const [path = ''] = named.split(':').filter((each) => each !== '');
   return path === '' || isOwn(path) ? written : { ...own, files: { ...own.files, [path]: written } };

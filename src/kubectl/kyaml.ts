@@ -1,4 +1,4 @@
-// KYAML: YAML with braces, quoted texts and bare keys (models sigs.k8s.io/yaml/kyaml).
+// KYAML: YAML with braces, quoted strings and unquoted keys (models sigs.k8s.io/yaml/kyaml).
 
 const INDENT = '  ';
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -16,12 +16,12 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\u2028': '\\L',
   '\u2029': '\\P',
 };
-/** What a reader of YAML could take for something else than a text. */
+/** Strings that a YAML parser could read as another type. */
 const AMBIGUOUS =
   /^(?:null|true|false|y|yes|on|n|no|off|t|f|[+-]?inf(?:inity)?|nan|[+-]?(?:\d[\d_]*(?:\.[\d_]*)?|\.\d[\d_]*)(?:e[+-]?\d+)?|0[xob][\da-f_]+|\d{4}-\d\d?-\d\d?(?:[t ].*)?)$/i;
 const BARE = /^[\p{L}\p{N}_](?:[\p{L}\p{N}_./-]*[\p{L}\p{N}_])?$/u;
 
-/** Members stand in the order in which the value has them. */
+/** Keeps the value's key order. */
 export function kyamlText(value: unknown): string {
   return `---\n${nodeText(value, 0)}\n`;
 }
@@ -40,7 +40,7 @@ function nodeText(value: unknown, depth: number): string {
   return `{\n${lines.join('')}${INDENT.repeat(depth)}}`;
 }
 
-/** Items that have braces of their own stand beside those of the list. */
+/** Object and list items open on the same line as the list's bracket. */
 function sequence(items: readonly unknown[], depth: number): string {
   if (items.length === 0) return '[]';
   if (items.every((item) => typeof item === 'object' && item !== null)) return `[${items.map((item) => nodeText(item, depth)).join(', ')}]`;
@@ -56,13 +56,13 @@ const escaped = (text: string): string =>
     );
   }).join('');
 
-/** Texts of several lines are shown as such, folded. */
+/** Multi-line strings are folded over several lines. */
 function quoted(text: string, depth: number): string {
   if (!text.includes('\n')) return `"${escaped(text)}"`;
   const indent = INDENT.repeat(depth);
   const lines = escaped(text).split('\n');
   const last = lines.pop() ?? '';
-  // White space at a line's beginning counts only after a backslash.
+  // Leading whitespace is only preserved after a backslash.
   const begin = (line: string): string => `${indent}${/^\s/.test(line) ? '\\' : ' '}${line}`;
   return `"\\\n${lines.map((line) => `${begin(line)}\\n\\\n`).join('')}${last === '' ? '' : `${begin(last)}\\\n`}${indent}"`;
 }

@@ -1,4 +1,4 @@
-// A selector of a command line as one that objects have (models metav1.ParseToLabelSelector).
+// Parses a command-line selector into a LabelSelector (models metav1.ParseToLabelSelector).
 import type { LabelSelector } from '../sim/api/generated/types.ts';
 import { parseSelector } from '../sim/api/selector-parser.ts';
 import { SelectorError } from '../sim/api/selectors.ts';

@@ -1,4 +1,4 @@
-// The annotation in which apply keeps what it applied last (models kubectl's pkg/util/apply.go).
+// The last-applied-configuration annotation (models kubectl's pkg/util/apply.go).
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { goJson } from '../go/format.ts';
 import { sortedKeys } from './templates.ts';
@@ -12,14 +12,14 @@ export function lastApplied(object: JsonObject): string | undefined {
   return typeof text === 'string' ? text : undefined;
 }
 
-/** The object as the annotation has it: without the annotation itself, as compact JSON that ends its line. */
+/** The annotation's value: the object without the annotation itself, as compact JSON with a trailing newline. */
 export function configurationText(object: JsonObject): string {
   const metadata = (object['metadata'] ?? {}) as JsonObject;
   const { [LAST_APPLIED]: _, ...annotations } = (metadata['annotations'] ?? {}) as JsonObject;
   return `${goJson(sortedKeys({ ...object, metadata: { ...metadata, annotations } }))}\n`;
 }
 
-/** --save-config of an object that a command has made, which it writes in the way of its type. */
+/** --save-config for a generated object, serialized as its Go type would be. */
 export function withTypedLastApplied(object: JsonObject): JsonObject {
   const metadata = object['metadata'] as JsonObject;
   return {
@@ -31,7 +31,7 @@ export function withTypedLastApplied(object: JsonObject): JsonObject {
   };
 }
 
-/** The object with itself in the annotation that the next apply compares with. */
+/** Stores the object in its own last-applied annotation, for the next apply to compare with. */
 export function withLastApplied(object: JsonObject): JsonObject {
   const metadata = (object['metadata'] ?? {}) as JsonObject;
   return {

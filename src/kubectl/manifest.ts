@@ -23,9 +23,9 @@ const MAX_ALIASES = 100;
 const MAX_NESTING = 200;
 
 /**
- * Reads a file as kubectl does (`validates`: it looks at the kinds before it decodes): documents up to the first broken one are kept (kubectl applies them), and the broken
- * one becomes a problem with line and column. YAML 1.1 as in sigs.k8s.io/yaml: `y`, `on` and `0777` are not strings; for kustomize
- * the first two are `words`.
+ * Parses a file as kubectl does. With `validates`, kinds are checked before decoding. Documents before the first broken one are kept, since
+ * kubectl applies them, and the broken one becomes a problem with a line and column. Follows YAML 1.1 as in sigs.k8s.io/yaml, where `y`,
+ * `on` and `0777` are not strings. kustomize passes `words`, which keeps the first two as strings.
  */
 export function parseManifest(file: FileText, validates = true, answers: 'booleans' | 'words' = 'booleans'): Manifest {
   const refuse = (message: string, line = 0, column = 0, document = 0): Manifest => ({
@@ -74,7 +74,7 @@ function collect(file: FileText, parsed: readonly Document.Parsed[], lines: Line
   return { documents, problems: [] };
 }
 
-/** A list stands for its items; those of a `ConfigMapList` need not say that they are ConfigMaps. */
+/** Expands a list into its items. Items of a typed list such as `ConfigMapList` may omit their kind. */
 function itemsOf(file: string, document: number, object: JsonObject): readonly ManifestDocument[] {
   const { kind, apiVersion, items } = object;
   if (typeof kind !== 'string' || !kind.endsWith('List') || !Array.isArray(items)) return [{ file, document, object }];
@@ -114,14 +114,14 @@ function problemOf(
 
 const IN_YAML = 'error converting YAML to JSON: yaml: ';
 
-/** What kubectl has against a text: what begins as JSON is read as that first, and each document of a file on its own. */
+/** kubectl's syntax error for a text, if any. Text that starts like JSON is parsed as JSON first, and each document separately. */
 function syntaxProblem(text: string): string | undefined {
   const json = /^\s*\{/.test(text) ? parseGoJson(text) : undefined;
   if (json?.ok === false)
     return json.offset === undefined
       ? json.message.replace('unexpected end of JSON input', 'unexpected EOF')
       : `json: offset ${json.offset}: ${json.message}`;
-  // Every other part is what stands behind a separator.
+  // The odd-numbered parts are the rest of a `---` separator line.
   for (const [i, part] of text.split(/(?<=\n)---([^\n]*\n?)/).entries()) {
     const isSeparator = i % 2 === 1;
     if (isSeparator && /^\s*[^\s#]/.test(part)) return `invalid Yaml document separator: ${part.trim()}`;
@@ -131,7 +131,7 @@ function syntaxProblem(text: string): string | undefined {
   return undefined;
 }
 
-/** Offset of an alias where expanding all of them would make too much; toJS would otherwise throw without a position. */
+/** The offset of an alias if expanding the aliases would exceed the limit. toJS would otherwise throw without a position. */
 function aliasBomb(doc: Document.Parsed): number | undefined {
   let first: number | undefined;
   let aliases = 0;
@@ -151,7 +151,7 @@ function aliasBomb(doc: Document.Parsed): number | undefined {
 }
 
 function controlCharacter(text: string): { readonly line: number; readonly column: number } | undefined {
-  // Everything below space but tab, line feed and carriage return, and U+FFFD from undecodable bytes.
+  // Finds control characters other than tab, line feed and carriage return, and U+FFFD from undecodable bytes.
   for (let i = 0, line = 1, start = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
     if (code === 10) {

@@ -1,4 +1,4 @@
-// How kubectl finds the resource behind a kind or a word (models apimachinery's RESTMapper and cli-runtime's discovery).
+// Maps kinds and resource names to API resources (models apimachinery's RESTMapper and cli-runtime's discovery).
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { allKinds, byKind } from '../sim/api/kinds/index.ts';
 import type { Kind, SubresourceName } from '../sim/api/kind.ts';
@@ -15,7 +15,7 @@ export interface Mapping extends Pick<
   readonly schema: string | undefined;
 }
 
-/** GET /apis as one document. Custom resources are never in the core group, so /api is not asked for. */
+/** Aggregated discovery of /apis. /api is not needed, because custom resources are never in the core group. */
 export const DISCOVERY: RequestSpec = {
   ...getRequest({ group: '', version: '', resource: '' }, '', '/apis'),
   options: { discovery: 'v2' },
@@ -99,14 +99,14 @@ export function mappingFor(apiVersion: string, kind: string, custom: readonly Ma
   return byKind(apiVersion, kind) ?? custom.find((each) => each.kind === kind && apiVersionOf(each.group, each.version) === apiVersion);
 }
 
-/** The built-in kind of an object, by what it says itself. */
+/** The built-in mapping for an object's apiVersion and kind. */
 export function ownMapping({ apiVersion, kind }: JsonObject): Mapping | undefined {
   return typeof apiVersion === 'string' && typeof kind === 'string' ? byKind(apiVersion, kind) : undefined;
 }
 
 /**
- * By plural, singular or short name, with or without the group or the version before it: `deploy`, `deployments.apps`,
- * `deployments.v1.apps`. The beginning of a group is enough, and short names stand for any version.
+ * Finds a resource by plural, singular or short name, optionally with a group and version: `deploy`, `deployments.apps`,
+ * `deployments.v1.apps`. A prefix of the group is enough, and short names match any version.
  */
 export function mappingNamed(text: string, custom: readonly Mapping[]): Mapping | undefined {
   const [word = '', ...rest] = text.toLowerCase().split('.');
@@ -122,7 +122,7 @@ export function mappingNamed(text: string, custom: readonly Mapping[]): Mapping 
   );
 }
 
-/** Other resources with the short name by which one was found. */
+/** Other resources that share the short name that matched. */
 export function hiddenBy(found: Mapping, word: string, custom: readonly Mapping[]): readonly Mapping[] {
   const alike = found.shortNames.includes(word)
     ? [...allKinds, ...custom].filter(
@@ -139,7 +139,7 @@ export function mappingsIn(category: string, custom: readonly Mapping[]): readon
   return distinct.sort((a, b) => (a.group === b.group ? (a.plural < b.plural ? -1 : 1) : a.group < b.group ? -1 : 1));
 }
 
-/** Some commands convert objects to types of their own, and have none for custom resources. */
+/** Rejects custom resources, for commands that convert objects to built-in Go types. */
 export function requireKnown({ group, version, kind, schema }: Mapping): void {
   if (schema === undefined)
     throw new KubectlError(

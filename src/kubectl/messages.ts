@@ -22,18 +22,18 @@ export interface RunCommand extends CommandLine {
   readonly type: 'kubectl-run';
 }
 
-/** Control-C for the command that the message of this number gave. */
+/** Ctrl-C for the command started by the message with this id. */
 export interface StopCommand {
   readonly type: 'kubectl-stop';
   readonly run: number;
 }
-/** Somebody types into a command that reads: a shell in a container. */
+/** Keyboard input for an interactive command, such as a shell in a container. */
 export interface TypeInto {
   readonly type: 'kubectl-type';
   readonly run: number;
   readonly sent: Sent;
 }
-/** Puts another kubeconfig in place. */
+/** Replaces the kubeconfig. */
 export interface Configure {
   readonly type: 'kubectl-configure';
   readonly config: KubeConfig;
@@ -46,7 +46,7 @@ export interface ObjectDiff {
   readonly merged: ApiObject | undefined;
 }
 
-/** How many of the objects that a command was given are dealt with. */
+/** How many of a command's objects have been processed. */
 export interface Progress {
   readonly done: number;
   readonly total: number;
@@ -59,6 +59,6 @@ export interface RunOutput {
   readonly exitCode: number | undefined;
   readonly problems: readonly FieldProblem[];
   readonly diffs: readonly ObjectDiff[];
-  /** While a command works on one object after the other. */
+  /** Set while a command processes objects one by one. */
   readonly progress?: Progress;
 }

@@ -1,4 +1,4 @@
-// --overrides: a last word about an object that a command has made (models cmdutil.OverrideOptions).
+// --overrides: a final patch to a generated object (models cmdutil.OverrideOptions).
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
 import { parseGoJson } from '../go/json.ts';
 import { PatchError, applyJsonPatch, applyMergePatch, applyStrategicMergePatch } from '../sim/api/patch/patch.ts';

@@ -1,4 +1,4 @@
-// `a=b c-` after the names of objects: what is to be set and what is to be taken away (models cmdutil.GetResourcesAndPairs).
+// Parses the `a=b c-` arguments after object names into keys to set and to remove (models cmdutil.GetResourcesAndPairs).
 import { KubectlError } from './errors.ts';
 
 const isSetting = (word: string): boolean => word.includes('=') && !word.startsWith('=');

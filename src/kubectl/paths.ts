@@ -1,4 +1,4 @@
-// The working directory of a command: the files that it was given, by their names.
+// A command's virtual working directory: the files passed to it, by name.
 import { KubectlError } from './errors.ts';
 import type { CommandLine, FileText } from './messages.ts';
 
@@ -13,10 +13,10 @@ export function fileNamed({ files }: Pick<CommandLine, 'files'>, path: string): 
   return files.find(({ name }) => name === path) ?? files.find(({ name }) => name !== STDIN && name === clean(path));
 }
 
-/** What a command reads from its standard input has this name among the files. */
+/** The file name that represents standard input. */
 export const STDIN = '-';
 
-/** The files of a directory in the order of their names; undefined if there is no such directory. `deep`: with those below it. */
+/** A directory's files sorted by name; undefined if there is no such directory. `deep` includes subdirectories. */
 export function filesIn({ files }: Pick<CommandLine, 'files'>, path: string, deep = false): readonly FileText[] | undefined {
   const directory = clean(path);
   const below = files.filter(({ name }) => name !== STDIN && (directory === '' || name.startsWith(`${directory}/`)));

@@ -20,7 +20,7 @@ function changed(value: unknown, [key, ...rest]: readonly string[], change: (spe
   return { ...object, [key]: changed(object[key], rest, change) };
 }
 
-/** The object with another pod spec. */
+/** Applies a change to the object's pod spec. */
 export function withPodSpec({ kind, schema, version }: Mapping, object: JsonObject, change: (spec: PodSpec) => PodSpec): JsonObject {
   const path = schema === undefined ? undefined : PATHS[kind];
   if (!path) throw new KubectlError(`the object is not a pod or does not have a pod template: *${version}.${kind}`);

@@ -1,4 +1,4 @@
-// Pods and containers that a command means (models kubectl's podcmd, podutils and polymorphichelpers).
+// Selects the pods and containers that a command targets (models kubectl's podcmd, podutils and polymorphichelpers).
 import { goSort } from '../base/go-sort.ts';
 import { parseTime } from '../base/time.ts';
 import type { Container, EphemeralContainer, LabelSelector, Pod } from '../sim/api/generated/types.ts';
@@ -30,7 +30,7 @@ const allNames = ({ spec }: Pod): string =>
     ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),
   ].join(', ');
 
-/** The named container, else the pod's own choice, else the first, which is said unless `isQuiet`. Throws KubectlError. */
+/** The named container, else the pod's default container, else the first, with a notice unless `isQuiet`. Throws KubectlError. */
 export function containerOf(shell: Shell, pod: Pod, wanted: string, isQuiet: boolean, context = ''): AnyContainer {
   const name = wanted || (pod.metadata.annotations?.[DEFAULT_CONTAINER] ?? '');
   const found = name === '' ? pod.spec?.containers[0] : containersOf(pod).find((each) => each.name === name);
@@ -46,7 +46,7 @@ export interface NamedObject {
   readonly object: Pod;
 }
 
-/** What `POD` or `TYPE/NAME` means, as the API server has it. Throws KubectlError. */
+/** Fetches the object named by `POD` or `TYPE/NAME`. Throws KubectlError. */
 export function* objectNamed(shell: Shell, words: readonly string[], namespace = ''): Work<NamedObject> {
   const [first = '', ...rest] = words;
   const [named] = yield* targets(shell, rest.length > 0 ? words : [first.includes('/') ? first : `pods/${first}`], false);
@@ -60,7 +60,7 @@ export function* objectNamed(shell: Shell, words: readonly string[], namespace =
 
 const SELECTING = new Set(['ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Deployment', 'Job', 'Service']);
 
-/** What selects the pods of an object. Throws KubectlError. */
+/** The selector for an object's pods. Throws KubectlError. */
 export function podSelector({ target: { kind, name }, object }: NamedObject, refused: string): string {
   const type = `*${kind.version}.${kind.kind}`;
   const wrong = (problem: string): KubectlError => new KubectlError(`${refused} ${type}: ${problem}`);
@@ -89,7 +89,7 @@ export function* podsBehind(shell: Shell, selector: string, comesFirst: (a: Pod,
   return [next.event.object as Pod];
 }
 
-/** The pod to talk to: the one that is named, or the best behind what is named. */
+/** The named pod, or the best pod of the named object. */
 export function* podToTalkTo(shell: Shell, words: readonly string[], namespace = ''): Work<Pod> {
   const found = yield* objectNamed(shell, words, namespace);
   if (found.target.kind.kind === 'Pod') return found.object;
@@ -98,14 +98,14 @@ export function* podToTalkTo(shell: Shell, words: readonly string[], namespace =
   return pod;
 }
 
-// ---- which of several ----
+// ---- ranking pods ----
 
 const PHASES: Readonly<Record<string, number | undefined>> = { Running: 0, Unknown: 1, Pending: 2 };
 const readySince = ({ status }: Pod): number =>
   parseTime(status?.conditions?.find(({ type, status: is }) => type === 'Ready' && is === 'True')?.lastTransitionTime ?? '') ?? Infinity;
 const restartsOf = ({ status }: Pod): number => Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 
-/** Assigned, running, ready, ready for longer, restarted more or (`likesCalm`) less often, older. */
+/** Prefers pods that are assigned, running, ready, ready for longer, restarted more often (less often with `likesCalm`), then older. */
 export function comesFirst(a: Pod, b: Pod, likesCalm = false): boolean {
   const rank = (pod: Pod): readonly number[] => [
     Number(!pod.spec?.nodeName),

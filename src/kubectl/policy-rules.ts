@@ -1,4 +1,4 @@
-// What roles allow, as tables show it (models kubectl's util/rbac).
+// Formats RBAC rules as table rows (models kubectl's util/rbac).
 import type { PolicyRule } from '../sim/api/generated/types.ts';
 
 /** A rule for one resource, or for one verb on one URL. */
@@ -14,7 +14,7 @@ const listed = (words: readonly string[]): string => `[${words.join(' ')}]`;
 
 export const RULE_COLUMNS = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
 
-/** Rules taken apart and put together again by what they are for, in the order of their text in Go. */
+/** Splits rules and regroups them by resource or URL, sorted by their Go string form. */
 export function ruleRows(rules: readonly Partial<PolicyRule>[]): readonly (readonly string[])[] {
   const lines = new Map<string, Line>();
   for (const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs = [] } of rules) {

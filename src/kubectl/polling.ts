@@ -1,8 +1,8 @@
-// Looking again and again (models apimachinery's wait.PollUntilContextTimeout, which looks at once and then in steps).
+// Polling (models apimachinery's wait.PollUntilContextTimeout, which checks immediately and then at intervals).
 import type { Work } from './program.ts';
 import type { Shell } from './shell.ts';
 
-/** Looks until there is something to return, or until the time is over: undefined. */
+/** Polls until `look` returns a value. Returns undefined on timeout. */
 export function* poll<T>(shell: Shell, everyUs: number, forUs: number, look: () => Work<T | undefined>): Work<T | undefined> {
   const untilUs = shell.unixUs + forUs;
   for (;;) {

@@ -1,4 +1,4 @@
-// What a command says of an object: in words, or as -o wants it (models cli-runtime's PrintFlags).
+// Prints a command's result for an object, as a message or in the -o format (models cli-runtime's PrintFlags).
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';
@@ -21,7 +21,7 @@ export type DryRun = 'none' | 'server' | 'client';
 export function dryRunOf({ flags }: Shell): DryRun {
   const value = flags.text('dry-run');
   if (value === 'none' || value === 'server' || value === 'client') return value;
-  // The flag was once a boolean; a command without it does what it says.
+  // The flag used to be a boolean. Commands without the flag never do a dry run.
   if (value === 'true' || value === 'unchanged') return 'client';
   if (value === 'false' || value === '') return 'none';
   throw new KubectlError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
@@ -36,19 +36,19 @@ interface Named {
   readonly metadata?: { readonly name?: string };
 }
 
-/** `deployment.apps/web`, from what the object itself says. */
+/** `deployment.apps/web`, from the object's own apiVersion, kind and name. */
 function ownName(object: unknown): string {
   const { apiVersion = '', kind = '<unknown>', metadata } = object as Named;
   const group = apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   return `${printedKind({ kind, group })}/${metadata?.name || '<unknown>'}`;
 }
 
-/** Says what became of an object: `deployment.apps/web created`, or as -o wants it; and that it was only tried. */
+/** Prints the result for an object, such as `deployment.apps/web created` with any dry-run suffix, or the -o format. */
 export function report(shell: Shell, word: string, object: unknown, isTyped = false): void {
   say(shell, `${word}${dryRunSuffix(shell)}`, object, isTyped);
 }
 
-/** As `report`, for the commands that do not tell a dry run from the real thing. `isTyped`: kubectl has it as one of its own types. */
+/** Like `report`, without the dry-run suffix. `isTyped` prints the object as its Go type. */
 export function say(shell: Shell, word: string, object: unknown, isTyped = false): void {
   const printer = printerOf(shell, { isTyped });
   if (!printer) return shell.print(`${ownName(object)} ${word}`.trimEnd());
@@ -57,13 +57,13 @@ export function say(shell: Shell, word: string, object: unknown, isTyped = false
   shell.hasPrinted = true;
 }
 
-/** For commands that take a new printer for every object, which puts nothing between them. */
+/** Resets the printer, for commands that create one per object and so print no separators. */
 export function afresh(shell: Shell): Shell {
   shell.hasPrinted = false;
   return shell;
 }
 
-/** Most commands look for their printer before they do anything. */
+/** Validates -o. Most commands do this before anything else. */
 export function requirePrinter(shell: Shell): void {
   printerOf(shell);
 }

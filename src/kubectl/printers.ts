@@ -1,4 +1,4 @@
-// What -o stands for (models cli-runtime's printers and PrintFlags, and kubectl's custom columns).
+// The -o output formats (models cli-runtime's printers and PrintFlags, and kubectl's custom columns).
 import { goYaml } from '../go/yaml.ts';
 import type { Json } from '../sim/api/generated/types.ts';
 import { goQuote, goSyntax, goValue, goJson } from '../go/format.ts';
@@ -27,7 +27,7 @@ const FORMATS = [
   'yaml',
 ];
 
-/** Members as they stand; those of objects from the API server are to be sorted. */
+/** Keeps the key order. Callers must sort the keys of objects from the API server. */
 const jsonText = (object: unknown): string => `${goJson(object, 4)}\n`;
 const yamlText = (object: unknown): string => goYaml(object);
 
@@ -40,13 +40,13 @@ const FORMATTERS: Readonly<Record<string, ((object: unknown) => string) | undefi
 interface Printing {
   /** Formats that only this command has. */
   readonly also?: readonly string[];
-  /** All formats that it has, where it lacks some. */
+  /** The complete list of formats, for a command that lacks some of the standard ones. */
   readonly only?: readonly string[];
-  /** Members are printed in the order in which they stand, as Go does with types that it knows. */
+  /** Keeps the key order, as Go does for typed objects. */
   readonly isTyped?: boolean;
 }
 
-/** What `-o` and `--template` ask for; undefined: words or a table. */
+/** The printer for `-o` and `--template`; undefined for the default message or table. */
 export function printerOf(shell: Shell, { also = [], only, isTyped = false }: Printing = {}): Printer | undefined {
   const { flags } = shell;
   const output = flags.text('output') || (flags.text('template') === '' ? '' : 'go-template');
@@ -70,7 +70,7 @@ export function printerOf(shell: Shell, { also = [], only, isTyped = false }: Pr
   return printer;
 }
 
-/** Go's types begin with these two. */
+/** Go types serialize kind and apiVersion first. */
 function typed(object: unknown): object {
   const { kind, apiVersion, ...rest } = object as Named;
   return { kind, apiVersion, ...rest };
@@ -129,7 +129,7 @@ function goTemplatePrinter(shell: Shell, template: string, allowsMissing: boolea
       return fill(object as Json);
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
-      // All that helps to find the mistake goes to stdout, after what the template had written.
+      // The debugging information goes to stdout, after the template's partial output.
       shell.stdout += `${error.written}Error executing template: ${error.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${goJson(sortedKeys(object))}\n\tobject given to template engine was:\n\t\t${goValue(object as Json)}\n\n`;
       throw new KubectlError(`error executing template ${goQuote(template)}: ${error.message}`);
     }
@@ -152,7 +152,7 @@ interface Named {
   readonly items?: readonly Named[];
 }
 
-/** `deployment.apps/web`, of a list one a line. */
+/** `deployment.apps/web`; one line per item for a list. */
 function namesOf(object: unknown): string {
   const { apiVersion = '', kind = '', metadata, items } = object as Named;
   if (items) return items.map(namesOf).join('');
@@ -160,7 +160,7 @@ function namesOf(object: unknown): string {
   return `${kind.toLowerCase()}${group}/${metadata?.name ?? '<unknown>'}\n`;
 }
 
-/** An object, or a list of them, as it is printed unless somebody asks for more. */
+/** Removes managedFields from an object or a list's items, as kubectl does by default. */
 export function withoutManagedFields(object: unknown): unknown {
   const { metadata, items } = object as Named;
   if (items) return { ...(object as object), items: items.map(withoutManagedFields) };

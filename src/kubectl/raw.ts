@@ -1,4 +1,4 @@
-// Paths of the API as they are, and the bytes of the answer (models kubectl's pkg/rawhttp).
+// --raw: requests an API path and prints the response body unchanged (models kubectl's pkg/rawhttp).
 import { goYaml } from '../go/yaml.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
@@ -10,7 +10,7 @@ import { send } from './shell.ts';
 import type { ListOf, Shell } from './shell.ts';
 import { typed } from './typed.ts';
 
-/** Members as the API server writes them. */
+/** Orders keys as the API server writes them. */
 function inOrder(body: JsonObject): JsonObject {
   const { kind, apiVersion, items, ...rest } = body as JsonObject & Partial<ListOf<JsonObject>>;
   return items ? { kind, apiVersion, ...rest, items: items.map(typed) } : typed(body);

@@ -1,4 +1,4 @@
-// What -v=6 and more show of requests, in client-go's words (models its transport/round_trippers.go, and logBody of its rest).
+// Request logging for -v=6 and above, in client-go's format (models its transport/round_trippers.go and the rest package's logBody).
 import { klogLine } from '../base/klog.ts';
 import { goJson, goQuote } from '../go/format.ts';
 import type { ApiResponse, Credentials } from '../sim/wire/api.ts';
@@ -7,7 +7,7 @@ import type { RequestSpec } from '../sim/client/requests.ts';
 import { httpDate, reasonOf } from '../sim/net/http-text.ts';
 
 const USER_AGENT = 'kubectl/v1.36.2 (linux/amd64) kubernetes/bb826b1';
-/** How much of a body is shown. */
+/** The maximum logged body length, by verbosity. */
 const BODY_MAX: Readonly<Record<number, number>> = { 8: 1024, 9: 10_240 };
 
 export interface Exchange {
@@ -19,7 +19,7 @@ export interface Exchange {
   readonly endedUs: number;
 }
 
-/** klog's way to write a text: in quotes, or below each other if there are several lines. */
+/** Formats a string as klog does: quoted, or as an indented block if it has several lines. */
 const valueOf = (text: string): string =>
   text.includes('\n') ? `<\n\t${text.replace(/\n$/, '').replaceAll('\n', '\n\t')}\n >` : goQuote(text);
 const headersOf = (headers: readonly string[]): string => valueOf(headers.map((header) => `${header}\n`).join(''));

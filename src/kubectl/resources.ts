@@ -1,4 +1,4 @@
-// Which objects a command line means (models cli-runtime's resource.Builder): by type and name, by labels, or in files.
+// Resolves the objects that a command line refers to (models cli-runtime's resource.Builder): by type and name, by labels, or in files.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { goQuote } from '../go/format.ts';
 import { gvrOf } from '../sim/api/kind.ts';
@@ -16,7 +16,7 @@ import type { Work } from './program.ts';
 import { send } from './shell.ts';
 import type { Shell } from './shell.ts';
 
-/** What one request is for: an object, or all of a kind when the name is ''. */
+/** The target of one request: an object, or all objects of a kind if the name is ''. */
 export interface Target {
   readonly kind: Mapping;
   readonly namespace: string;
@@ -36,7 +36,7 @@ export const ALL_NAMESPACES: Flag = bool('all-namespaces', 'A');
 export const printedKind = ({ kind, group }: Pick<Mapping, 'kind' | 'group'>): string => `${kind.toLowerCase()}${group ? `.${group}` : ''}`;
 export const printedName = ({ kind, name }: Target): string => `${printedKind(kind)}/${name}`;
 
-/** Custom kinds; the API server is asked once a command, and only when a name is not one of the built-in ones. */
+/** The custom kinds. Discovery runs at most once per command, and only for a name that is not built in. */
 export function* customKinds(shell: Shell): Work<readonly Mapping[]> {
   if (shell.custom) return shell.custom;
   const response = yield* send(shell, DISCOVERY);
@@ -44,7 +44,7 @@ export function* customKinds(shell: Shell): Work<readonly Mapping[]> {
   return (shell.custom = customMappings(response.body));
 }
 
-/** The kind that a word means. Of several with one short name the others are told. */
+/** Resolves a resource name. Warns if other resources share the short name. */
 function* lookUp(shell: Shell, word: string): Work<Mapping | undefined> {
   const kind = mappingNamed(word, shell.custom ?? []) ?? mappingNamed(word, yield* customKinds(shell));
   if (kind)
@@ -59,7 +59,7 @@ export function* kindNamed(shell: Shell, word: string): Work<Mapping> {
   return kind;
 }
 
-/** The same for commands that do not ask cli-runtime's builder: their error has other words. */
+/** Like `lookUp`, for commands that do not use cli-runtime's builder and so have a different error message. */
 export function* resourceNamed(shell: Shell, word: string): Work<Mapping> {
   const kind = yield* lookUp(shell, word);
   if (kind) return kind;
@@ -70,7 +70,7 @@ export function* resourceNamed(shell: Shell, word: string): Work<Mapping> {
   );
 }
 
-/** All kinds that a word means: a category such as `all` has several, and custom ones may be among them. */
+/** All kinds that a word refers to. A category such as `all` has several, possibly including custom ones. */
 function* kindsNamed(shell: Shell, word: string): Work<readonly Mapping[]> {
   if (!mappingNamed(word, shell.custom ?? []) && !mappingNamed(word, yield* customKinds(shell))) {
     const all = mappingsIn(word, yield* customKinds(shell));
@@ -82,10 +82,10 @@ function* kindsNamed(shell: Shell, word: string): Work<readonly Mapping[]> {
 const isEverywhere = ({ flags }: Shell): boolean => flags.on('all-namespaces');
 export const namespaceFor = (shell: Shell, kind: Mapping): string => (kind.namespaced && !isEverywhere(shell) ? shell.namespace : '');
 
-/** What -l says. A --selector without that letter is for what a command makes, and not for what it works on. */
+/** The value of -l. A --selector flag without that shorthand applies to the created object and does not select anything. */
 export const labelsWanted = ({ flags }: Shell): string => (flags.isCalled('selector', 'l') ? flags.text('selector') : '');
 
-/** What a command line selects by its labels and fields. */
+/** The label and field selectors of the command line. */
 export function selectors(shell: Shell): RequestOptions {
   const { flags } = shell;
   return {
@@ -104,7 +104,7 @@ Example resource specifications include:
 const TYPE_TWICE =
   "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
 
-/** `pods`, `pods,svc`, `pod a b` or `pod/a svc/b`. `everything`: a type alone stands for all that there is of it. */
+/** Parses `pods`, `pods,svc`, `pod a b` or `pod/a svc/b`. With `everything`, a bare type selects all its objects. */
 export function* targets(shell: Shell, given: readonly string[], everything: boolean): Work<readonly Target[]> {
   const words = withEachType(given);
   if (words.some((word) => word.includes('/'))) return yield* pairs(shell, words);
@@ -152,7 +152,7 @@ function* pairs(shell: Shell, words: readonly string[]): Work<readonly Target[]>
   return found;
 }
 
-/** GET of one object. Where its namespace is not there either, that is what the answer says (models resource.Info.Get). */
+/** Gets one object. If its namespace is also missing, returns that error instead (models resource.Info.Get). */
 export function* getObject(shell: Shell, { kind, namespace, name }: Target, subresource = ''): Work<ApiResponse> {
   const response = yield* send(shell, { ...getRequest(gvrOf(kind), namespace, name), subresource });
   if (response.code !== 404 || namespace === '' || namespace === 'default') return response;
@@ -160,7 +160,7 @@ export function* getObject(shell: Shell, { kind, namespace, name }: Target, subr
   return parent.code === 404 ? parent : response;
 }
 
-/** The objects that targets stand for, as the API server has them. What is refused is told at the end. */
+/** Fetches the targets from the API server. Errors are reported at the end. */
 export function* liveItems(shell: Shell, wanted: readonly Target[]): Work<readonly Item[]> {
   const items: Item[] = [];
   for (const target of wanted) items.push(...(yield* liveItem(shell, target)));
@@ -185,7 +185,7 @@ function* liveItem(shell: Shell, target: Target): Work<readonly Item[]> {
   }));
 }
 
-/** A list in parts of so many objects, put together; 0: as a whole. */
+/** Lists in pages of `chunkSize` and joins them; 0 disables paging. */
 export function* listObjects(shell: Shell, { kind, namespace }: Target, chunkSize: number): Work<ApiResponse> {
   const options = { ...selectors(shell), ...(chunkSize > 0 && { limit: chunkSize }) };
   const items: ApiObject[] = [];
@@ -200,7 +200,7 @@ export function* listObjects(shell: Shell, { kind, namespace }: Target, chunkSiz
   }
 }
 
-/** A list that the server takes for a bad request is told with what was asked for. */
+/** The error prefix for a rejected list request, which names the resource and selectors. */
 export function refusalContext(shell: Shell, { kind: { group, version, plural }, name }: Target, code: number): string {
   if (name !== '' || (code !== 400 && code !== 404)) return '';
   const { labelSelector = '', fieldSelector = '' } = selectors(shell);
@@ -208,7 +208,7 @@ export function refusalContext(shell: Shell, { kind: { group, version, plural },
   return `Unable to find "${group}/${version}, Resource=${plural}" that match label selector ${JSON.stringify(labelSelector)}, field selector ${JSON.stringify(fieldSelector)}: `;
 }
 
-/** Items of a list come without what the list says of all of them. */
+/** Adds apiVersion and kind, which list items omit. */
 export function objectsIn(body: unknown, { group, version, kind }: Mapping): readonly ApiObject[] {
   const { items } = body as { readonly items?: readonly ApiObject[] };
   return (items ?? [body as ApiObject]).map((object) => ({ ...object, apiVersion: apiVersionOf(group, version), kind }));

@@ -1,4 +1,4 @@
-// kubectl's commands as its own help lists them: names with what they are for.
+// The command names and summaries in kubectl's top-level help.
 import { editDistance } from '../base/edit-distance.ts';
 
 type Listed = readonly (readonly [name: string, short: string])[];
@@ -89,7 +89,7 @@ export const ROOT_GROUPS: readonly { readonly title: string; readonly commands: 
   },
 ];
 
-/** Words that people try, with the command that they want. */
+/** Common wrong guesses, mapped to the intended command. */
 const MEANT: Readonly<Record<string, string>> = {
   list: 'get',
   ls: 'get',
@@ -99,10 +99,10 @@ const MEANT: Readonly<Record<string, string>> = {
   stats: 'top',
 };
 const CLOSE = 2;
-/** Those of no group, in the order in which they are thought of. */
+/** Commands without a help group, in suggestion order. */
 const OTHERS = ['config', 'plugin', 'version', 'api-versions', 'api-resources', 'options', 'kuberc', 'help'];
 
-/** What somebody may have meant who typed an unknown command, as cobra finds it. */
+/** Suggestions for an unknown command, as cobra computes them. */
 export function alikeCommands(word: string): readonly string[] {
   const typed = word.toLowerCase();
   const names = ROOT_GROUPS.slice(0, -1).flatMap(({ commands }) => commands.map(([name]) => name));

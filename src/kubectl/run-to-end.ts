@@ -4,7 +4,7 @@ import type { KubectlState } from './actor.ts';
 import { KUBECTL } from './messages.ts';
 import type { FileText, RunCommand, RunOutput } from './messages.ts';
 
-/** kubectl itself gives a request 34 s; a file of many documents may take as many requests. */
+/** The overall time limit. One request may take 34 s, and a file with many documents needs many requests. */
 const PATIENCE_US = 600_000_000;
 const NO_ANSWER: RunOutput = {
   stdout: '',
@@ -14,13 +14,13 @@ const NO_ANSWER: RunOutput = {
   diffs: [],
 };
 
-/** Where one command runs after the other, none finds the ports of another. */
+/** Commands run one at a time here, so nothing could connect to a listening port. */
 const NOBODY_COMES: RunOutput = {
   ...NO_ANSWER,
   stderr: 'error: unable to listen: a simulated cluster cannot open ports on your machine\n',
 };
 
-/** Gives a world a command line and lets it go on until the command has ended. */
+/** Submits a command line and runs the simulation until the command ends. */
 export function runToEnd(kernel: Kernel, args: readonly string[], files: readonly FileText[]): RunOutput {
   const command: RunCommand = { type: 'kubectl-run', args, files };
   const messageId = kernel.input(KUBECTL, command);

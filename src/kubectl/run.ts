@@ -13,7 +13,7 @@ import { Shell } from './shell.ts';
 import { ssh } from './ssh.ts';
 
 const NOTHING: RunOutput = { stdout: '', stderr: '', exitCode: undefined, problems: [], diffs: [] };
-/** What a shell gives for a program that Control-C has ended. */
+/** The shell's exit code for a program ended by Ctrl-C. */
 const INTERRUPTED = 130;
 
 /** The other end of a stream. */
@@ -22,25 +22,25 @@ interface Stream {
   readonly requestId: number;
   /** The machine at its other end; '' where that is the API server. */
   readonly machine: string;
-  /** It has no other end: these ports of the own machine are listened at. */
+  /** Set for a listener, which has no peer: the local ports that it listens on. */
   readonly ports?: readonly number[];
   readonly waiting: readonly Brought[];
   readonly isOpen: boolean;
 }
 
 /**
- * A command line under way. Its program is a generator, which nobody can copy; so a run keeps the answers that it got, and a
- * copy of it works the program out anew with them when it has to go on.
+ * A running command. Its generator cannot be cloned, so a run records the responses that it received, and a clone replays them to rebuild
+ * the generator when it has to continue.
  */
 export class Run {
   readonly id: number;
   output = NOTHING;
-  /** The kubeconfig as the ended command wrote it; undefined if it only read it, for another may have written it meanwhile. */
+  /** The kubeconfig that the finished command wrote. Undefined if it only read it, so that another command's write is not overwritten. */
   config: KubeConfig | undefined;
   private readonly command: RunCommand;
   private readonly before: KubeConfig;
   private readonly startUs: number;
-  /** Where the command has its kubeconfig from, and what stood there. */
+  /** The --kubeconfig value, and the configuration that was read from it. */
   private kubeconfig = '';
   private read: KubeConfig | undefined;
   private answers: Answer[] = [];
@@ -57,12 +57,12 @@ export class Run {
     this.startUs = startUs;
   }
 
-  /** Counts what the command has waited for. */
+  /** The number of responses received so far. */
   get step(): number {
     return this.answers.length;
   }
 
-  /** Goes up to the first thing that the command waits for; undefined if it has ended. */
+  /** Runs until the first wait; undefined if the command has ended. */
   begin(): Ask | undefined {
     try {
       const { program: beside } = this.command;
@@ -89,7 +89,7 @@ export class Run {
     return this.proceed(undefined);
   }
 
-  /** Goes on with an answer. */
+  /** Resumes the command with a response. */
   go(happening: Happening | Brought, unixUs: number): Ask | undefined {
     if (!this.program) this.resume();
     const answer = { ...happening, unixUs };
@@ -114,7 +114,7 @@ export class Run {
 
   // ---- streams ----
 
-  /** Returns the number that the other end knows it by. */
+  /** Opens a stream; returns its request id. */
   open(stream: number, machine = ''): number {
     const requestId = -(this.id * STREAMS_OF_A_RUN + stream);
     this.streams = new Map(this.streams).set(stream, { requestId, machine, waiting: [], isOpen: true });
@@ -125,7 +125,7 @@ export class Run {
     this.streams = new Map(this.streams).set(stream, { requestId: 0, machine: '', ports, waiting: [], isOpen: true });
   }
 
-  /** The stream on which connections to a port come; undefined where the command does not listen, and without a port if it does so nowhere. */
+  /** The stream that accepts connections on `port`, or on any port if it is omitted. Undefined if there is none. */
   listenerAt(port?: number): number | undefined {
     if (this.output.exitCode !== undefined) return undefined;
     for (const [stream, { ports, isOpen }] of this.streams)
@@ -159,7 +159,7 @@ export class Run {
     return this.streams.get(stream);
   }
 
-  /** What its patience has brought. */
+  /** The result to deliver when the current wait times out. */
   timedOut(): Happening {
     const { asked } = this;
     if (asked?.type !== 'dial') return { type: 'time' };
@@ -167,7 +167,7 @@ export class Run {
     return { type: 'dialled', dialled: { outcome: 'timeout', name, addresses: [], missing: '', secure: false, text: '' } };
   }
 
-  /** It goes on by itself when its time comes, whatever happens in the cluster. */
+  /** Whether the command will resume on a timer, regardless of what happens in the cluster. */
   get hasDeadline(): boolean {
     const { asked } = this;
     return this.output.exitCode === undefined && (asked?.type === 'sleep' || (asked?.type === 'next' && Number.isFinite(asked.withinUs)));
@@ -192,7 +192,7 @@ export class Run {
 
   // ---- the program ----
 
-  /** Works a copied program out up to where it was. */
+  /** Replays the recorded responses to rebuild a cloned run's generator. */
   private resume(): void {
     const answers = this.answers;
     this.answers = [];
@@ -246,7 +246,7 @@ export class Run {
 
 const STREAMS_OF_A_RUN = 1000;
 
-/** Only a command that has gone well fails by what the server has warned of. */
+/** --warnings-as-errors only affects a command that otherwise succeeded. */
 function warningsAsErrors({ flags, errors, warnings }: Shell): readonly KubectlError[] {
   if (!flags.on('warnings-as-errors') || errors.length > 0 || warnings === 0) return [];
   return [new KubectlError(`${warnings} warning${warnings === 1 ? '' : 's'} received`)];
@@ -267,7 +267,7 @@ function commandOf(args: readonly string[]): FoundCommand {
   }
 }
 
-/** Whatever else is thrown is a fault of ours and must be seen. */
+/** Any other exception is a bug, so it is rethrown. */
 function asError(error: unknown): KubectlError {
   if (error instanceof KubectlError) return error;
   throw error;

@@ -1,4 +1,4 @@
-// What a command works on, one object after the other (models cli-runtime's resource.Visitor).
+// Iterates over the objects that a command works on (models cli-runtime's resource.Visitor).
 import { parseSelector } from '../sim/api/selector-parser.ts';
 import { matchesSelector } from '../sim/api/selectors.ts';
 import type { Labels } from '../sim/api/selectors.ts';
@@ -12,15 +12,15 @@ import type { Item, Target } from './resources.ts';
 import type { Shell } from './shell.ts';
 
 export interface Selecting extends Reading {
-  /** A type alone stands for all that there is of it. */
+  /** A bare type selects all its objects. */
   readonly everything?: boolean;
-  /** Objects of files are taken as the API server has them. */
+  /** Fetch the live version of objects that are given in files. */
   readonly latest?: boolean;
-  /** The command has types of its own for what it works on, and so none for custom resources. */
+  /** The command needs built-in Go types, so it does not support custom resources. */
   readonly isTyped?: boolean;
 }
 
-/** What the files or the words of a command line name, before anything is asked for. */
+/** The targets named by the files or arguments, before they are fetched. */
 export function* named(shell: Shell, words: readonly string[], how: Selecting): Work<readonly (Target | Item)[]> {
   if (!hasFiles(shell)) return yield* targets(shell, words, how.everything ?? false);
   const items = yield* fileItems(shell, how);
@@ -34,7 +34,7 @@ export function* named(shell: Shell, words: readonly string[], how: Selecting): 
   return labelled(shell, items);
 }
 
-/** Of the objects in files, -l takes those that have such labels there. */
+/** Filters objects from files by -l, using the labels in the files. */
 export function labelled(shell: Shell, items: readonly Item[]): readonly Item[] {
   const selector = labelsWanted(shell);
   if (selector === '') return items;
@@ -57,14 +57,14 @@ function* loadAny(shell: Shell, source: Target | Item, latest: boolean): Work<re
   return [];
 }
 
-/** All objects at once, as commands take them that look at everything before they change anything. */
+/** Loads all objects up front, for commands that read everything before they change anything. */
 export function* selectedItems(shell: Shell, words: readonly string[], how: Selecting = {}): Work<readonly Item[]> {
   const items: Item[] = [];
   for (const source of yield* named(shell, words, how)) items.push(...(yield* load(shell, source, how)));
   return items;
 }
 
-/** Looks at one object, works on it, and goes on with the next. Returns how many there were. */
+/** Loads and processes one object at a time. Returns the number of objects. */
 export function* visit(shell: Shell, words: readonly string[], how: Selecting, work: (item: Item) => Work | void): Work<number> {
   let count = 0;
   for (const source of yield* named(shell, words, how)) {
@@ -76,7 +76,7 @@ export function* visit(shell: Shell, words: readonly string[], how: Selecting, w
   return count;
 }
 
-/** What is refused is told at the end, with its place in the file; the others go on. */
+/** Processes one item. An error is reported at the end, with its position in the file, and does not stop the others. */
 export function* attempt(shell: Shell, item: Item, work: (item: Item) => Work | void): Work {
   try {
     const steps = work(item);

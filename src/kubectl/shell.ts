@@ -1,4 +1,4 @@
-// What a command has in its hands: its line, its files, the kubeconfig, and where it prints.
+// A command's environment: its arguments, files, kubeconfig and output.
 import type { ApiResponse } from '../sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
@@ -14,31 +14,31 @@ import type { Work } from './program.ts';
 import { exchangeLines } from './request-log.ts';
 
 export class Shell {
-  /** What stands without a dash after the command's own words. */
+  /** The positional arguments after the command name. */
   readonly words: readonly string[];
   readonly flags: Flags;
-  /** How many of the words stood before `--`; -1 without one. */
+  /** The number of arguments before `--`; -1 if there is none. */
   readonly dash: number;
   readonly files: readonly FileText[];
   /** The command line, as --record notes it. */
   readonly written: string;
-  /** True if -n says it, and not the context. */
+  /** True if the namespace comes from -n rather than the context. */
   readonly isNamespaceGiven: boolean;
-  /** What the command leaves behind of the kubeconfig when it ends. */
+  /** The kubeconfig to keep when the command ends. */
   config: KubeConfig;
   /** -v */
   readonly verbosity: number;
   /** Microseconds since 1970. */
   unixUs: number;
-  /** Custom kinds, once the API server was asked for them. */
+  /** Custom kinds, cached after discovery. */
   custom: readonly Mapping[] | undefined;
   stdout = '';
   stderr = '';
-  /** What went wrong with single objects; told at the end. */
+  /** Per-object errors, reported at the end. */
   readonly errors: KubectlError[] = [];
   diffs: readonly ObjectDiff[] = [];
   progress: Progress | undefined;
-  /** How many things the API server has warned of. */
+  /** The number of warnings from the API server. */
   warnings = 0;
   /** Whether the printer of -o yaml has printed an object: the next is then separated from it. */
   hasPrinted = false;
@@ -59,7 +59,7 @@ export class Shell {
     for (const line of flags.deprecations) this.note(line);
   }
 
-  /** The context that the command line and the kubeconfig mean: looked up by who asks the API server, and not before. */
+  /** The effective context. Resolved lazily, when the command first needs the API server. */
   private get context(): Context {
     const file = this.flags.text('kubeconfig');
     if (file !== '' && !/[:]|\.kube\/config$/.test(file) && !fileNamed(this, file) && Object.keys(this.config.contexts).length === 0)
@@ -67,14 +67,14 @@ export class Shell {
     return (this.known ??= contextOf(this.config, this.flags));
   }
 
-  /** Who asks. Throws KubectlError if the server cannot be reached. */
+  /** The requesting user. Throws KubectlError if the server cannot be reached. */
   get user(): User {
     if (!this.isConnected) checkConnection(this.config, this.context, this.flags, this.unixUs);
     this.isConnected = true;
     return this.context.user;
   }
 
-  /** What the context or -n names. */
+  /** The namespace from -n or the context. */
   get namespace(): string {
     return this.context.namespace;
   }
@@ -100,14 +100,14 @@ export class Shell {
     return ++this.streams;
   }
 
-  /** What a command that has not ended has said; what was wrong is told at its end. */
+  /** The output so far of a running command. Errors are only reported when it ends. */
   soFar(): RunOutput {
     const { stdout, stderr, progress } = this;
     return { stdout, stderr, exitCode: undefined, problems: [], diffs: [], ...(progress && { progress }) };
   }
 }
 
-/** Asks the API server; what it warns of is printed, each once. */
+/** Sends a request to the API server and prints each distinct warning. */
 export function* send(shell: Shell, request: RequestSpec): Work<ApiResponse> {
   const { unixUs: beganUs } = shell;
   const answer = yield { type: 'request', request, user: shell.user };
@@ -129,13 +129,13 @@ export function* send(shell: Shell, request: RequestSpec): Work<ApiResponse> {
   return answer.response;
 }
 
-/** Asks for something that may be refused: then the error is what it gives back. */
+/** Sends a request and returns the body, or the error if it is rejected. */
 export function* attempt<T>(shell: Shell, request: RequestSpec): Work<T | KubectlError> {
   const response = yield* send(shell, request);
   return isRefused(response) ? refusal(response) : (response.body as T);
 }
 
-/** Asks for something that has to be there: a refusal ends the command. */
+/** Sends a request and returns the body. Throws if it is rejected. */
 export function* fetch<T>(shell: Shell, request: RequestSpec): Work<T> {
   const found = yield* attempt<T>(shell, request);
   if (found instanceof KubectlError) throw found;

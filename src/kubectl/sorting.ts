@@ -29,7 +29,7 @@ export function sortedRows<T>(shell: Shell, rows: readonly T[], field: string): 
 
 class MissingField extends KubectlError {}
 
-/** What is also said of several tables, whatever their rows have: kubectl then looks for the field in the tables themselves. */
+/** Also the error for several tables, whatever their rows contain, because kubectl then looks for the field in the tables themselves. */
 export const fieldMissing = (field: string): KubectlError => missing(relaxedPath(field));
 
 const missing = (relaxed: string): MissingField =>
@@ -58,7 +58,7 @@ function keyOf(object: Json, path: Path): Json | undefined {
   }
 }
 
-/** Or why that cannot be said. */
+/** Compares two values. Returns an error message if they are not comparable. */
 function isLess(a: Json, b: Json): boolean | string {
   if (a === null || b === null) return a === null && b !== null;
   if (typeof a === 'string' && typeof b === 'string')

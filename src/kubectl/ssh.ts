@@ -1,4 +1,4 @@
-// ssh on somebody's own machine: a session on a node, or one command there (models OpenSSH's client). Its keys are root's.
+// ssh from the user's machine to a node, for a session or a single command (models OpenSSH's client). The user has root's keys.
 import { SYN_TIMEOUT_US } from '../sim/node/network/reach.ts';
 import { DENIED, UNKNOWN_NAME } from '../sim/wire/streams.ts';
 import { KubectlError } from './errors.ts';
@@ -15,18 +15,18 @@ const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYyZ] [-B bind_interface] [-b bi
            [-S ctl_path] [-W host:port] [-w local_tun[:remote_tun]]
            destination [command [argument ...]]
        ssh [-Q query_option]`;
-/** Options whose value is the next word, if it does not follow at once. */
+/** Options that take the next argument as their value, unless it is attached. */
 const VALUED = /^-[a-zA-Z0-9]*[BDEFIJLOPQRSWbceilmopw]$/;
 
 interface Line {
   readonly user: string;
   readonly host: string;
   readonly command: string | undefined;
-  /** What stands for the letters of all options. */
+  /** The letters of all given options. */
   readonly options: string;
 }
 
-/** Options may stand behind the destination too, up to the first word of the command. */
+/** Options may also follow the destination, up to the first word of the command. */
 function readLine(args: readonly string[]): Line {
   let [options, user, destination] = ['', 'root', ''];
   for (let i = 0; i < args.length; i++) {
@@ -46,7 +46,7 @@ function placeOf(destination: string, user: string): Pick<Line, 'user' | 'host'>
   return { user: at < 0 ? user : destination.slice(0, at), host: destination.slice(at + 1) };
 }
 
-/** Somebody logs in, and does not only run a command. */
+/** Whether this is an interactive login rather than a single command. */
 export const isSession = (args: readonly string[]): boolean => readLine(args).command === undefined;
 
 const failed = (message: string): KubectlError => new KubectlError(message, { exitCode: FAILED, isPlain: true });
@@ -67,12 +67,12 @@ export function* ssh(args: readonly string[], shell: Shell): Work {
   if (done) throw failed(`ssh: connect to host ${host} port 22: ${why}`);
   if (input !== undefined) yield { type: 'send', stream, sent: { connection: 0, port: 0, text: input, end: true } };
   const exitCode = yield* follow(shell, stream, host);
-  // On a terminal both streams are one; whoever shows them apart has notes first, and errors last.
+  // A terminal merges stdout and stderr. Displays that separate them show stderr first on success and last on failure.
   if (tty) shell[exitCode === 0 ? 'print' : 'note'](`Connection to ${host} closed.`);
   if (exitCode !== 0) throw new KubectlError('', { exitCode });
 }
 
-/** Shows what comes until the end; its exit code. */
+/** Prints the stream's output until it ends; returns the exit code. */
 function* follow(shell: Shell, stream: number, host: string): Work<number> {
   for (;;) {
     const next = yield { type: 'next', stream, withinUs: Infinity };

@@ -3,23 +3,22 @@ import type { Cell, Kind } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import { alignCells, lengthOf } from '../go/tab-writer.ts';
 
-/** Lines with their cells under each other, as cli-runtime's printers set them. */
+/** Aligns rows in columns, as cli-runtime's printers do. */
 export const alignedLines = (rows: readonly (readonly string[])[]): readonly string[] => alignCells(rows, { minWidth: 6, padding: 3 });
 
 export interface TableLook {
   readonly wide: boolean;
   readonly headers: boolean;
   readonly withNamespace: boolean;
-  /** `deployment.apps` where names stand with their kind. */
+  /** The kind prefix for names, such as `deployment.apps`, if one is shown. */
   readonly prefix: string;
   /** Labels that are columns of their own. */
   readonly labelColumns: readonly string[];
   readonly allLabels: boolean;
-  /** What a watch tells of the objects. */
+  /** The watch event type, for the EVENT column. */
   readonly event?: string;
 }
 
-/** What stands above the rows. */
 export function tableHeader({ columns }: Pick<Kind, 'columns'>, look: TableLook): readonly string[] {
   return [
     ...(look.event === undefined ? [] : ['EVENT']),
@@ -37,7 +36,7 @@ export function tableRows(
   look: TableLook,
   nowMs: number,
 ): readonly (readonly string[])[] {
-  // Labels follow all cells that a row has, and some kinds have more cells than columns.
+  // Label columns follow all of a row's cells, and some kinds have more cells than columns.
   const columns = [...table.columns, ...look.labelColumns.map(() => LABEL_COLUMN), ...(look.allLabels ? [LABEL_COLUMN] : [])];
   const shown = columns
     .map(({ name, priority }, index) => ({ name, priority, index }))
@@ -61,7 +60,7 @@ const LABEL_COLUMN = { name: '', priority: 0 };
 /** `MODIFIED`, the longest. */
 const EVENT_WIDTH = 8;
 
-/** Lines under lines that were printed before: a column never gets narrower. */
+/** A table that is printed incrementally. Its columns never get narrower. */
 export class GrowingTable {
   private widest: readonly string[] = [];
 
@@ -73,7 +72,7 @@ export class GrowingTable {
   }
 }
 
-/** What is beyond the first line of a cell is left out. */
+/** A cell is truncated after its first line. */
 function cellText(cell: Cell): string {
   if (cell === null) return '';
   if (typeof cell !== 'string') return String(cell);

@@ -1,4 +1,4 @@
-// How objects stand in tables, each kind in its own (models the API server's tables and kubectl's TablePrinter).
+// The table format of each kind (models the API server's tables and kubectl's TablePrinter).
 import { metricsTable } from '../sim/rest/metrics-table.ts';
 import { METRICS_GROUP } from '../sim/api/metrics.ts';
 import type { CustomResourceDefinition } from '../sim/api/generated/types.ts';
@@ -18,7 +18,7 @@ import { send } from './shell.ts';
 import type { Shell } from './shell.ts';
 import type { TableLook } from './table-text.ts';
 
-/** What -o takes besides what it takes everywhere. */
+/** The output formats that `get` supports in addition to the common ones. */
 export const GET_FORMATS = ['custom-columns', 'custom-columns-file', 'wide'];
 
 export type Table = Pick<Kind, 'columns' | 'row' | 'rowOrder'>;
@@ -43,14 +43,14 @@ const componentStatusTable: Table = {
   },
 };
 
-/** What kubectl shows of objects without asking how: --server-print=false. */
+/** The client-side table for --server-print=false. */
 const [nameColumn, createdColumn] = columnsOf('');
 const plainTable: Table = {
   columns: nameColumn && createdColumn ? [nameColumn, { ...createdColumn, name: 'Age' }] : [],
   row: ({ metadata }, nowMs) => [metadata.name ?? '', age(metadata.creationTimestamp, nowMs)],
 };
 
-/** The table of a kind, or that of what a subresource answers. That of a custom resource is in its definition. */
+/** The table for a kind or for a subresource's response. A custom resource's columns come from its CRD. */
 export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping, answered: string): Work<Table> {
   if (shell.flags.text('server-print') === 'false') return plainTable;
   if (answered === 'Scale') return scalePrinter;
@@ -63,7 +63,7 @@ export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping
   return tableOfKind(definition?.spec.versions.find(({ name }) => name === version)?.additionalPrinterColumns);
 }
 
-/** As the flags of `get` want it. */
+/** The table options from the flags of `get`. */
 export function lookOf({ flags }: Shell, kind: Mapping, withKind: boolean): TableLook {
   return {
     wide: flags.text('output') === 'wide',

@@ -1,4 +1,4 @@
-// Streams to a process in a container: what it prints comes out at once, what is typed goes in.
+// Streams to a process in a container: relays its output and the user's input.
 import type { Container, Pod } from '../sim/api/generated/types.ts';
 import type { RequestOptions } from '../sim/wire/api.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
@@ -17,7 +17,7 @@ export const podRequest = (
   options: RequestOptions,
 ): RequestSpec => ({ ...getRequest(PODS, namespace, name), subresource, options });
 
-/** Opens a stream and hands on its parts until it ends; `input`: what is sent once it is open, and nothing after it. Returns the exit code. */
+/** Opens a stream and passes on its chunks until it ends. `input` is sent once it opens, then stdin is closed. Returns the exit code. */
 export function* talk(shell: Shell, request: RequestSpec, hear: (chunk: StreamChunk) => void, input?: string): Work<number> {
   const stream = shell.nextStream();
   yield { type: 'open', stream, request, user: shell.user };
@@ -31,17 +31,17 @@ export function* talk(shell: Shell, request: RequestSpec, hear: (chunk: StreamCh
   }
 }
 
-/** Of a connection that was to become a stream, kubectl knows no more than the text. What went wrong beyond the API server comes through the stream. */
+/** For a failed upgrade, kubectl only has the error text. Errors from beyond the API server arrive through the stream. */
 function notUpgraded({ message, status }: KubectlError): KubectlError {
   return new KubectlError(status?.reason === 'InternalError' ? message : `unable to upgrade connection: ${message}`);
 }
 
-/** Shows what a process printed, each on its own side. */
+/** Writes a chunk of process output to stdout or stderr. */
 export function show(shell: Shell, { text, to }: StreamChunk): void {
   shell[to === 'err' ? 'stderr' : 'stdout'] += text;
 }
 
-/** A session at a process: its own, or that of a command. A command that fails ends kubectl with its exit code. */
+/** An attach or exec session. If an exec'd command fails, kubectl exits with its code. */
 export function* session(
   shell: Shell,
   pod: Pod,
@@ -61,14 +61,14 @@ export function* session(
     },
     stdin ? piped : undefined,
   );
-  // Who is attached hears nothing of how the process has ended.
+  // Attach does not receive the process's exit code.
   if (command && exitCode !== 0) throw new KubectlError(`command terminated with exit code ${exitCode}`, { exitCode, isPlain: true });
 }
 
-/** What stands before kubectl in a pipe; undefined where somebody sits at a terminal. */
+/** The input piped to kubectl; undefined if stdin is a terminal. */
 export const pipedInput = ({ files }: Shell): string | undefined => files.find(({ name }) => name === '-')?.text;
 
-/** What is said before a session, to whoever wants to hear it. */
+/** Prints the notice before a session, unless --quiet is set. */
 export function announce(shell: Shell): void {
   if (shell.flags.on('quiet')) return;
   shell.note(
@@ -77,7 +77,7 @@ export function announce(shell: Shell): void {
   shell.note("If you don't see a command prompt, try pressing enter.");
 }
 
-/** Whether there can be a terminal, where one is asked for. */
+/** Whether a TTY was requested and can be used. */
 export function canBeTerminal(shell: Shell): boolean {
   if (!shell.flags.on('stdin') || !shell.flags.on('tty')) return false;
   if (pipedInput(shell) === undefined) return true;

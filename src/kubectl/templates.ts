@@ -1,4 +1,4 @@
-// -o jsonpath: texts and paths, and ranges of them (models client-go/util/jsonpath's Execute).
+// -o jsonpath: literal text, paths and ranges (models client-go/util/jsonpath's Execute).
 import type { Json } from '../sim/api/generated/types.ts';
 import { goJson, goValue } from '../go/format.ts';
 import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
@@ -6,7 +6,7 @@ import type { Path } from '../sim/api/json-path.ts';
 
 type Part = { readonly path: Path; /** Undefined but for a range. */ readonly parts: readonly Part[] | undefined };
 
-/** Reads a template; what comes back fills it. Both throw JsonPathError. `asJson`: every part as a list in JSON. */
+/** Parses a template and returns a function that executes it. Both throw JsonPathError. `asJson` prints each result as a JSON array. */
 export function jsonPathTemplate(template: string, allowsMissing: boolean, asJson: boolean): (value: Json) => string {
   const paths = parseJsonTemplate(template);
   const fill = (all: readonly Part[], value: Json): string =>
@@ -45,7 +45,7 @@ function partsFrom(paths: readonly Path[], from: number, isInRange: boolean): { 
 export const shown = (value: Json): string =>
   value === null ? 'null' : typeof value === 'object' ? goJson(sortedKeys(value)) : goValue(value);
 
-/** Members in the order of their names, as Go writes maps. */
+/** Sorts keys recursively, as Go does when it serializes maps. */
 export function sortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedKeys);
   if (typeof value !== 'object' || value === null) return value;

@@ -1,25 +1,25 @@
-// A kubectl outside of the page, in somebody's terminal: its requests come over the bridge of the development server and are
-// requests of a client like any other. What comes back is read from the trace, so the actor remembers nothing.
+// A real kubectl in the user's terminal. Its requests arrive over the development server's bridge and are sent like those of any other
+// client. Responses are read from the trace, so the actor has no state.
 import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiRequest, WatchStop } from '../sim/wire/api.ts';
 import type { Sent, StreamSent } from '../sim/wire/streams.ts';
 import type { Body, Context } from '../sim/kernel/actor.ts';
 
-/** A client beside the page's own kubectl. */
+/** A separate client from the page's own kubectl. */
 export const TERMINAL = 'kubectl/terminal';
 
-/** The number of the request is that of the message that brings it. */
+/** The request's id is the id of the message that carries it. */
 export interface TerminalRequest {
   readonly type: 'terminal-request';
   readonly request: Omit<ApiRequest, 'requestId'>;
 }
-/** The client is gone; `requestId` is the number of its request. */
+/** The client has disconnected from the request with this id. */
 export interface TerminalStop {
   readonly type: 'terminal-stop';
   readonly requestId: number;
 }
 
-/** It sends something on a stream that its request has opened. */
+/** Client data for the stream that a request opened. */
 export interface TerminalSent {
   readonly type: 'terminal-sent';
   readonly requestId: number;

@@ -1,5 +1,5 @@
-// Objects of types that kubectl knows, as its encoder writes them: unknown members left out, what Go always writes put in, and
-// all in the order in which the types declare their fields.
+// Serializes built-in objects as kubectl's typed encoder does: drops unknown fields, adds those that Go always writes, and uses struct
+// field order.
 import { decodeValue } from '../sim/api/decode.ts';
 import type { Json, JsonObject } from '../sim/api/generated/types.ts';
 import { schemaOf } from '../sim/api/schema.ts';

@@ -1,15 +1,15 @@
-// What `diff -u` prints of two texts. Where a change could stand in several places it stands where GNU diff puts it.
+// The output of `diff -u` for two texts. An ambiguous change is placed where GNU diff puts it.
 import { diffArrays } from 'diff';
 
 const CONTEXT = 3;
 
-/** For each line whether it is in one of the texts alone; with an unchanged line at the end, so that nobody has to look beyond. */
+/** One text's lines, with a flag for each changed line. A trailing unchanged sentinel avoids bounds checks. */
 interface Side {
   readonly lines: readonly string[];
   readonly changed: boolean[];
 }
 
-/** The hunks with their heads; '' for equal texts. */
+/** The hunks with their headers; '' for equal texts. */
 export function unifiedDiff(before: string, after: string): string {
   const [old, fresh] = [sideOf(before), sideOf(after)];
   let [i, j] = [0, 0];
@@ -29,7 +29,7 @@ function sideOf(text: string): Side {
   return { lines, changed: lines.map(() => false) };
 }
 
-/** Moves every run of changed lines as far down as equal lines allow, unless a change of the other text stands further up. */
+/** Slides each run of changed lines as far down as equal lines allow, unless it can line up with an earlier change in the other text. */
 function settle({ lines, changed }: Side, other: Side): void {
   let beside = 0;
   for (let at = 0; at < lines.length; at++, beside++) {
@@ -88,7 +88,7 @@ function changesIn(old: Side, fresh: Side): readonly Change[] {
   return found;
 }
 
-/** Changes with few lines between them stand in one hunk. */
+/** Changes that are close together share a hunk. */
 function hunks(old: Side, fresh: Side): string {
   const groups: Change[][] = [];
   for (const change of changesIn(old, fresh)) {

@@ -1,4 +1,4 @@
-// Waiting for something to become of an object (models client-go's watchtools.UntilWithSync).
+// Waits for an object to reach a state (models client-go's watchtools.UntilWithSync).
 import { gvrOf } from '../sim/api/kind.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { WatchEvent, WatchEventType } from '../sim/wire/api.ts';
@@ -11,8 +11,8 @@ import type { Target } from './resources.ts';
 import type { Shell } from './shell.ts';
 
 /**
- * Watches one object, beginning with what there is, until `look` returns something. A BOOKMARK says that what there was at the
- * beginning has been told. Returns undefined when the time is over.
+ * Watches one object, starting with its current state, until `look` returns a value. A BOOKMARK marks the end of the initial state. Returns
+ * undefined on timeout.
  */
 export function* follow<T>(
   shell: Shell,
@@ -42,7 +42,7 @@ export function* follow<T>(
   }
 }
 
-/** Tells of all changes until the API server ends the watch, or --request-timeout does. */
+/** Reports all events until the API server or --request-timeout ends the watch. */
 export function* watch(shell: Shell, request: RequestSpec, see: (event: WatchEvent) => void): Work {
   const stream = shell.nextStream();
   const untilUs = shell.unixUs + requestTimeoutUs(shell.flags);

@@ -1,4 +1,4 @@
-// What all commands that write have in common.
+// Shared code for commands that write objects.
 import { formatMicroTime } from '../base/time.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { RequestOptions } from '../sim/wire/api.ts';
@@ -12,12 +12,12 @@ import type { Shell } from './shell.ts';
 export const VALIDATE: Flag = flag('validate', 'string', { initial: 'strict', bare: 'strict' });
 export const managerFlag = (initial: string): Flag => flag('field-manager', 'string', { initial });
 
-/** What it takes to change objects and to say so; `manager` is who then manages the fields. */
+/** The output, dry-run and field manager flags. `manager` is the default field manager. */
 export const writeFlags = (manager: string): readonly Flag[] => [...OUTPUT_FLAGS, DRY_RUN, managerFlag(manager)];
 
 export const RECORD: Flag = { ...bool('record'), deprecated: '--record will be removed in the future' };
 
-/** With --record an object, or a patch of it, notes which command has changed it last. */
+/** With --record, adds the change-cause annotation to an object or a patch. */
 export function recorded({ flags, written }: Shell, object: JsonObject): JsonObject {
   if (!flags.on('record')) return object;
   const metadata = object['metadata'] as JsonObject | undefined;
@@ -38,7 +38,7 @@ export function checkWriteFlags(shell: Shell): void {
   validationOf(shell);
 }
 
-/** A line of kubectl's log, in klog's form; `place`: where in kubectl. There is no process to number. */
+/** A log line in klog format. `place` is the source location in kubectl. The PID is fixed, since there is no real process. */
 export function logLine({ unixUs }: Shell, severity: 'W' | 'F', place: string, text: string): string {
   return `${severity}${formatMicroTime(unixUs).replace(/^\d+-(\d+)-(\d+)T(.*)Z$/, '$1$2 $3')}       1 ${place}] ${text}`;
 }
@@ -68,7 +68,7 @@ const VALIDATION: Readonly<Record<string, 'Strict' | 'Warn' | 'Ignore'>> = {
   ignore: 'Ignore',
 };
 
-/** What --validate says; commands without that flag leave the server's default in place. */
+/** The value of --validate. Commands without that flag use the server's default. */
 export function validationOf({ flags }: Shell): 'Strict' | 'Warn' | 'Ignore' {
   const value = flags.text('validate');
   const validation = VALIDATION[value];
@@ -77,7 +77,7 @@ export function validationOf({ flags }: Shell): 'Strict' | 'Warn' | 'Ignore' {
   return validation;
 }
 
-/** The options of a write: who manages the fields, how unknown ones are taken, and whether it is only tried. */
+/** Adds the write options to a request: field manager, field validation and dry run. */
 export function writing(shell: Shell, request: RequestSpec, options: RequestOptions = {}): RequestSpec {
   const { flags } = shell;
   const fieldManager = flags.text('field-manager');

@@ -1,4 +1,4 @@
-// The way into a container that a command has just made (models handleAttachPod of kubectl's pkg/cmd/run and pkg/cmd/debug).
+// Attaches to a container that the command has just created (models handleAttachPod of kubectl's pkg/cmd/run and pkg/cmd/debug).
 import type { ContainerState, Pod } from '../../sim/api/generated/types.ts';
 import type { WatchEventType } from '../../sim/wire/api.ts';
 import { KubectlError, isRefused } from '../errors.ts';
@@ -13,7 +13,7 @@ import { podRequest } from '../talking.ts';
 import { follow } from '../watching.ts';
 import { attachTo } from './exec.ts';
 
-/** Watches a pod until it `isSo`; `untilUs` is Infinity where nobody gives up. Throws KubectlError. */
+/** Watches a pod until `isSo` holds. `untilUs` is Infinity for no timeout. Throws KubectlError. */
 export function* podWhen(
   shell: Shell,
   { namespace = '', name = '' }: Pod['metadata'],
@@ -30,13 +30,13 @@ export function* podWhen(
   return found;
 }
 
-/** What a container had printed before anybody listened. */
+/** Prints what the container logged before the attach. */
 export function* tellLog(shell: Shell, pod: Pod, container: string): Work {
   const response = yield* send(shell, podRequest(pod, 'log', { container, log: WHOLE_LOG }));
   if (!isRefused(response)) shell.stdout += (response.body as { readonly plainText?: string }).plainText ?? '';
 }
 
-/** `work` talks to a container; if it cannot, the log is shown instead. */
+/** Runs `work`, falling back to printing the container's log if it fails. */
 export function* orLog(shell: Shell, pod: Pod, container: string, work: Work): Work {
   try {
     yield* work;
@@ -52,7 +52,7 @@ function stateOf({ status }: Pod, container: string): ContainerState | undefined
   return [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses].find(({ name }) => name === container)?.state;
 }
 
-/** Waits for the container, says what it waits for, and then goes in; of one that has ended already the log is shown. */
+/** Waits for the container, reporting why, then attaches. If it has already terminated, prints its log instead. */
 export function* attachWhenRunning(shell: Shell, { metadata }: Pod, name: string): Work {
   const pod = yield* podWhen(shell, metadata, Infinity, (each) => {
     const { running, terminated, waiting } = stateOf(each, name) ?? {};

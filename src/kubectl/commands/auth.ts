@@ -1,4 +1,4 @@
-// kubectl auth: who one is and what one may do (models kubectl's pkg/cmd/auth).
+// kubectl auth: identity and permission checks (models kubectl's pkg/cmd/auth).
 import type { PolicyRule } from '../../sim/api/generated/types.ts';
 import { createRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
@@ -59,7 +59,7 @@ const RESOURCE_VERBS = new Set([
   'attest',
 ]);
 const URL_VERBS = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
-/** Nobody can discover these, and yet they can be impersonated. */
+/** These resources are not in discovery, but can be impersonated. */
 const UNDISCOVERED = new Set(['users', 'groups']);
 
 const canI: Command = {

@@ -57,7 +57,7 @@ export const autoscale: Command = {
   },
 };
 
-/** `70%` of what is requested, or so much a pod; without a unit in millicores or mebibytes. */
+/** Parses a target: a percentage of the request (`70%`) or an average value per pod. Bare numbers are millicores or mebibytes. */
 function metric(name: 'cpu' | 'memory', given: string): JsonObject {
   const text = given.trim();
   if (text.endsWith('%') && !/^\d+%$/.test(text)) throw new KubectlError(`invalid percentage value: ${text.slice(0, -1)}`);
@@ -85,7 +85,7 @@ function* autoscaleItem(shell: Shell, { kind, name }: Item, spec: JsonObject): W
   report(afresh(shell), dryRunOf(shell) === 'client' ? 'created' : 'autoscaled', yield* createAny(shell, scaler), true);
 }
 
-/** What the server refuses is tried again as the older version, if that can say it at all. */
+/** If the server rejects the object, retries with the older API version, provided that it can express the spec. */
 function* createAny(shell: Shell, scaler: JsonObject): Work<JsonObject> {
   try {
     return yield* createMade(shell, scaler);

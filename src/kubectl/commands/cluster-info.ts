@@ -37,7 +37,7 @@ const clusterInfo: Command = {
   },
 };
 
-/** Through a load balancer, or through the API server's proxy. */
+/** A Service's URL, through its load balancer or else the API server's proxy. */
 function linkTo({ metadata: { name = '', namespace = '' }, spec, status }: Service, server: string): string {
   const ports = spec?.ports ?? [];
   const ingress = status?.loadBalancer?.ingress?.[0];
@@ -48,7 +48,7 @@ function linkTo({ metadata: { name = '', namespace = '' }, spec, status }: Servi
   return `${server}/api/v1/namespaces/${namespace}/services/${target}/proxy`;
 }
 
-/** What a namespace has that is worth a look. */
+/** The resources that are dumped for each namespace. */
 const DUMPED = [
   ['', 'events'],
   ['', 'replicationcontrollers'],
@@ -108,7 +108,7 @@ function* dumpLog(shell: Shell, pod: Pod, container: string): Work {
   shell.stdout += `==== START logs for ${of}\n${text}==== END logs for ${of}\n`;
 }
 
-/** The release that this kubectl is made after. */
+/** The kubectl release that this one models. */
 const CLIENT_VERSION = {
   major: '1',
   minor: '36',

@@ -1,4 +1,4 @@
-// kubectl cp (models kubectl's pkg/cmd/cp): an archive that tar unpacks in the container.
+// kubectl cp (models kubectl's pkg/cmd/cp): sends an archive that tar unpacks in the container.
 import type { Pod } from '../../sim/api/generated/types.ts';
 import { packTar } from '../../sim/node/shell/tar.ts';
 import type { TarEntry } from '../../sim/node/shell/tar.ts';

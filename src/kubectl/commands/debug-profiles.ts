@@ -1,14 +1,14 @@
-// What the profiles of kubectl debug allow a debugging container, and change around it (models kubectl's pkg/cmd/debug/profiles.go).
+// The profiles of kubectl debug: the debug container's privileges and the changes to its pod (models kubectl's pkg/cmd/debug/profiles.go).
 import type { Capabilities, Container, Pod, PodSpec, SecurityContext } from '../../sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
 
-/** A container that is added to a pod, one in a copy of a pod, or one in a pod of its own on a node. */
+/** Where the debug container runs: as an ephemeral container, in a copy of the pod, or in a new pod on a node. */
 export type Style = 'ephemeral' | 'copy' | 'node';
 
 interface Profile {
   readonly security: (before: SecurityContext | undefined, style: Style) => SecurityContext | undefined;
-  /** On a node: sees the node's files below /host, and its processes and network. */
+  /** For node debugging: mounts the node's file system at /host, and shares its process and network namespaces. */
   readonly seesFiles: boolean;
   readonly sharesHost: boolean;
 }
@@ -56,7 +56,7 @@ export function secured<C extends Pick<Container, 'securityContext'>>(container:
 
 const HOST_FILES = 'host-root';
 
-/** A pod on a node, with what its one container may see of the node. */
+/** Gives a node debugging pod the host access that the profile allows. */
 export function onHost(spec: PodSpec, { seesFiles, sharesHost }: Profile): PodSpec {
   const containers = seesFiles
     ? spec.containers.map((container) => ({ ...container, volumeMounts: [{ name: HOST_FILES, mountPath: '/host' }] }))
@@ -69,7 +69,7 @@ export function onHost(spec: PodSpec, { seesFiles, sharesHost }: Profile): PodSp
   };
 }
 
-/** A copy of a pod without what would have others take it for the first: labels, probes and the like, as far as no flag keeps them. */
+/** Strips labels, probes and similar fields from a pod copy, unless a flag keeps them, so that it is not treated as the original. */
 export function withoutTies({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
   const { labels, annotations, ...named } = metadata;
   const isLegacy = flags.text('profile') === 'legacy';

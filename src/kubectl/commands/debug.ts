@@ -1,4 +1,4 @@
-// kubectl debug: a container to look around from, in a running pod, in a copy of it, or on a node (models kubectl's pkg/cmd/debug).
+// kubectl debug: starts a debug container in a running pod, in a copy of it, or on a node (models kubectl's pkg/cmd/debug).
 import { parse } from 'yaml';
 import type { Container, EphemeralContainer, JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import { safeEncodeString } from '../../sim/api/hash.ts';
@@ -78,7 +78,7 @@ export const debug: Command = {
 
 const argumentsOf = ({ words, dash }: Shell): readonly string[] => (dash < 0 ? [] : words.slice(dash));
 
-/** What is wrong with the command line is said before anything is asked. Throws KubectlError. */
+/** Validates the command line before any request is sent. Throws KubectlError. */
 function check(shell: Shell, names: readonly string[]): void {
   const { flags } = shell;
   const [image, copy, hasArguments] = [flags.text('image'), flags.text('copy-to'), argumentsOf(shell).length > 0];
@@ -131,7 +131,7 @@ const pairsOf = (texts: readonly string[]): readonly (readonly [string, string])
   texts.flatMap((text) => text.split(',')).map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]);
 const imagesOf = ({ flags }: Shell): ReadonlyMap<string, string> => new Map(pairsOf(flags.all('set-image')));
 
-/** Five letters and digits that no container of the pod has behind `debugger-`. */
+/** A five-character suffix for `debugger-` that no container of the pod uses. */
 function suffix({ unixUs }: Shell, pod?: Pod): string {
   for (let number = unixUs; ; number++) {
     const text = safeEncodeString(String(number).slice(-5));
@@ -147,7 +147,7 @@ function nameFor(shell: Shell, pod: Pod): string {
   return name;
 }
 
-/** What the command line says of the container, over what there was. */
+/** Overrides a container's fields from the command line. */
 function filled(shell: Shell, before: Container): Container {
   const { flags } = shell;
   const [args, image, pull] = [argumentsOf(shell), flags.text('image'), flags.text('image-pull-policy')];
@@ -166,7 +166,7 @@ function filled(shell: Shell, before: Container): Container {
   };
 }
 
-/** With the security of the profile, and the last word of --custom. */
+/** Applies the profile's security settings, then the --custom overrides. */
 function finished<C extends Container | EphemeralContainer>(shell: Shell, container: C, style: Style): C {
   const made = secured(container, profileOf(shell.flags), style);
   const file = shell.flags.text('custom');
@@ -225,7 +225,7 @@ function* inCopy(shell: Shell, pod: Pod): Work<Made> {
   return { pod: created, container: made.container };
 }
 
-/** The copy with another container in it, or with the one that is named changed. Throws KubectlError. */
+/** Adds a debug container to the pod copy, or modifies the named container. Throws KubectlError. */
 function withDebugger(shell: Shell, copied: Pod): Made {
   const { containers } = copied.spec ?? { containers: [] };
   const wanted = shell.flags.text('container');

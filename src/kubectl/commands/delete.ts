@@ -20,7 +20,7 @@ import { follow } from '../watching.ts';
 const IMMEDIATE =
   'Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
 
-/** How long and how thoroughly things are deleted; `apply` and `replace` have them for their --force. */
+/** Deletion flags, also used by `apply` and `replace` for --force. */
 export const deletionFlags = (wait: boolean): readonly Flag[] => [
   flag('cascade', 'string', { initial: 'background', bare: 'background' }),
   flag('grace-period', 'int', { initial: '-1' }),
@@ -64,7 +64,7 @@ interface Deleted extends Target {
   /** The file that names it. */ readonly file?: string;
 }
 
-/** Names need not be looked up; what is selected will be listed. */
+/** The objects to delete. Named objects need no lookup; selectors need a list request. */
 function* named(shell: Shell): Work<readonly Deleted[]> {
   const { flags } = shell;
   if (flags.on('all') && (flags.text('selector') !== '' || flags.text('field-selector') !== ''))
@@ -82,7 +82,7 @@ function* named(shell: Shell): Work<readonly Deleted[]> {
   return found;
 }
 
-/** Asks before it deletes; only a `y` on its input lets it go on. */
+/** Prompts for confirmation, and only accepts `y` on stdin. */
 function isConfirmed(shell: Shell, all: readonly Target[]): boolean {
   shell.print(`You are about to delete the following ${all.length} resource(s):`);
   for (const target of all) shell.print(printedName(target));
@@ -95,7 +95,7 @@ function isConfirmed(shell: Shell, all: readonly Target[]): boolean {
   );
 }
 
-/** Deletes one after the other and then, unless told not to, waits until they are gone. */
+/** Deletes the objects in order, then waits until they are gone unless --wait=false. */
 export function* deleteAll(shell: Shell, all: readonly Deleted[], options: DeleteOptions, canBeMissing = false): Work {
   const { flags } = shell;
   const deleted = new Map<Target, string | undefined>();
@@ -133,12 +133,12 @@ const WEEK_US = 7 * 24 * 3600 * 1_000_000;
 
 function* untilGone(shell: Shell, deleted: ReadonlyMap<Target, string | undefined>): Work {
   const timeoutUs = shell.flags.durationUs('timeout');
-  // A negative one waits for a week, as none does.
+  // A negative or zero timeout means one week.
   const untilUs = shell.unixUs + (timeoutUs > 0 ? timeoutUs : WEEK_US);
   for (const [target, uid] of deleted) {
     const response = yield* send(shell, getRequest(gvrOf(target.kind), target.namespace, target.name));
     if (response.code === 404) continue;
-    // Without the right to look there is nothing to wait for.
+    // Without permission to get the object, skip waiting.
     if (response.code === 403) return;
     if (isRefused(response)) throw refusal(response);
     if (uid !== undefined && (response.body as ApiObject).metadata.uid !== uid) continue;
@@ -186,7 +186,7 @@ export function deleteOptions(shell: Shell): DeleteOptions {
     );
   const given = flags.number('grace-period');
   if (flags.on('now') && given !== -1) throw new KubectlError('--now and --grace-period cannot be specified together');
-  // Zero is for --force alone.
+  // A grace period of zero requires --force.
   const gracePeriodSeconds = flags.on('now') || (given === 0 && !flags.on('force')) ? 1 : flags.on('force') && given < 0 ? 0 : given;
   return { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy, ...(gracePeriodSeconds >= 0 && { gracePeriodSeconds }) };
 }

@@ -47,7 +47,7 @@ export const describe: Command = {
   },
 };
 
-/** What is not found by its name may be the beginning of others. */
+/** If no object has the exact name, treats it as a name prefix. */
 function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boolean): Work {
   const [type = '', prefix = ''] = shell.words;
   shell.errors.splice(shell.errors.indexOf(notFound), 1);
@@ -58,7 +58,7 @@ function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boo
   for (const item of matching) shell.print(yield* pageOf(shell, item, withEvents));
 }
 
-/** '' if it cannot be described; why is told at the end, once. */
+/** Returns '' if the object cannot be described. The error is reported once, at the end. */
 function* pageOf(shell: Shell, target: Target, withEvents: boolean): Work<string> {
   try {
     return yield* describeOne(shell, target, withEvents);

@@ -11,7 +11,7 @@ import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { alignedLines } from '../table-text.ts';
 
-/** GET /api: what is older than groups. */
+/** GET /api: discovery of the core group. */
 const LEGACY = { ...DISCOVERY, ...getRequest({ group: '', version: '', resource: '' }, '', '/api'), options: DISCOVERY.options };
 
 interface Served extends DiscoveredResource {

@@ -1,4 +1,4 @@
-// kubectl edit needs an editor beside it, which neither the page's terminal nor the command line has.
+// kubectl edit needs a text editor, which is not available in the page's terminal or the CLI.
 import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
@@ -7,7 +7,7 @@ import { OUTPUT_FLAGS } from '../print.ts';
 import { selectedItems } from '../selection.ts';
 import { VALIDATE, managerFlag } from '../writes.ts';
 
-/** Made when it is thrown: an error made while modules load has V8 read the whole script a second time, for the lines of its stack. */
+/** Created lazily: capturing an error's stack trace during module load makes V8 scan the whole script again. */
 export const noEditor = (): KubectlError =>
   new KubectlError(
     'there is no text editor here: get the object with -o yaml, change it in a file, and apply that file; or use kubectl patch, set, label, annotate or scale',

@@ -82,7 +82,7 @@ function showing(shell: Shell): (events: readonly Event[], asList: boolean) => v
   const printer = printerOf(shell, { isTyped: true });
   if (printer) {
     return (found, asList) => {
-      // The real one fails to print the names of a list, and says nothing of it.
+      // The real kubectl silently prints nothing for a list with -o name.
       if (asList && flags.text('output') === 'name') return;
       const separator = shell.stdout !== '' && flags.text('output') === 'yaml' ? '---\n' : '';
       shell.stdout +=

@@ -59,7 +59,7 @@ export const attach: Command = {
   },
 };
 
-/** The streams of a container's own process; then it is said how to come back. */
+/** Attaches to the container's main process, then prints how to reattach. */
 export function* attachTo(shell: Shell, pod: Pod, container: Container | EphemeralContainer): Work {
   const isQuiet = shell.flags.on('quiet');
   const hasTerminal = container.tty ?? false;
@@ -71,7 +71,7 @@ export function* attachTo(shell: Shell, pod: Pod, container: Container | Ephemer
   if (isTerminal) tellTheWayBack(shell, pod, container.name);
 }
 
-/** After a session at the terminal of a container's own process. */
+/** Prints how to resume after a TTY session with the container's main process. */
 export function tellTheWayBack(shell: Shell, pod: Pod, container: string): void {
   if (shell.flags.on('quiet')) return;
   const { name = '', namespace = '' } = pod.metadata;

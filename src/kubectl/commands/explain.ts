@@ -1,4 +1,4 @@
-// kubectl explain (models kubectl's pkg/cmd/explain): what the API server's OpenAPI documents say of a kind and its fields.
+// kubectl explain (models kubectl's pkg/cmd/explain): documents a kind and its fields from the server's OpenAPI schemas.
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
 import { getRequest } from '../../sim/client/requests.ts';
@@ -48,7 +48,7 @@ export const explain: Command = {
 
 const documentAt = (path: string): RequestSpec => getRequest({ group: '', version: '', resource: '' }, '', path);
 
-/** `pods.spec.containers`, `deploy.spec`, `deployments.apps.spec`: a plural may have its group behind it. */
+/** Parses `pods.spec.containers`, `deploy.spec` or `deployments.apps.spec`. A plural may be followed by its group. */
 function* wantedBy(shell: Shell, text: string): Work<Wanted> {
   if (/[^\w.-]|^\.|\.\./.test(text)) throw new KubectlError('invalid jsonpath syntax, first node must be field node');
   const [word = '', ...path] = text.split('.');

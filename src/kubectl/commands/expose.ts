@@ -84,7 +84,7 @@ export function parseLabels(text: string): Labels {
   );
 }
 
-/** The labels by which a service finds the pods of an object. */
+/** The Service selector for an object's pods. */
 function selectorOf({ kind: { kind }, object }: Item): Labels {
   const none = (why: string): KubectlError => new KubectlError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   const spec = (object['spec'] ?? {}) as { readonly selector?: unknown };
@@ -120,7 +120,7 @@ function portsOf({ kind, object }: Item): readonly Port[] {
   return containers.flatMap(({ ports = [] }) => ports.map(({ containerPort, protocol = 'TCP' }) => ({ port: containerPort, protocol })));
 }
 
-/** Several ports need names; one that is there for two protocols becomes two. */
+/** Multiple ports need names. A port exposed over two protocols becomes two ports. */
 function portList(texts: readonly string[], protocol: string, present: readonly Port[]): readonly JsonObject[] {
   return texts
     .filter((text) => text !== '')

@@ -1,4 +1,4 @@
-// kubectl get --watch: what there is, and then what becomes of it.
+// kubectl get --watch: prints the current objects, then their changes.
 import { goJson } from '../../go/format.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
@@ -36,7 +36,7 @@ export function* watchTarget(shell: Shell, wanted: readonly Target[]): Work {
   const sortBy = shell.flags.text('sort-by');
   if (!shell.flags.on('watch-only'))
     show('ADDED', sortBy === '' || objects.length === 0 ? inRowOrder(table, objects) : sortedRows(shell, objects, sortBy));
-  // A list is watched from where it was made; of a single object its state comes first once more, and is not shown again.
+  // A list is watched from its resourceVersion. A watch on a single object first repeats its current state, which is not printed.
   const { resourceVersion = '0' } = (response.body as { readonly metadata: { readonly resourceVersion?: string } }).metadata;
   const options = name === '' ? { ...selectors(shell), resourceVersion } : { fieldSelector: `metadata.name=${name}`, resourceVersion: '0' };
   let isKnown = name !== '';
@@ -46,7 +46,7 @@ export function* watchTarget(shell: Shell, wanted: readonly Target[]): Work {
   });
 }
 
-/** How objects are printed, be it a first list or what a watch brings. */
+/** The printer for both the initial list and the watch events. */
 function showing(shell: Shell, kind: Mapping, table: Table): Show {
   const { flags } = shell;
   const withEvents = flags.on('output-watch-events');

@@ -1,4 +1,4 @@
-// kubectl get: lists and single objects as tables, names, YAML, JSON or whatever a template makes of them (models kubectl's pkg/cmd/get).
+// kubectl get: prints objects as tables, names, YAML, JSON or through a template (models kubectl's pkg/cmd/get).
 import { goQuote } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { Command } from '../command.ts';
@@ -21,7 +21,7 @@ import { GET_FORMATS, inRowOrder, lookOf, tableOf } from '../tables.ts';
 import type { Table } from '../tables.ts';
 import { watchTarget } from './get-watch.ts';
 
-/** What one request found. */
+/** The result of one request. */
 interface Found {
   readonly kind: Mapping;
   readonly table: Table;
@@ -92,7 +92,7 @@ function check(shell: Shell): void {
     throw new KubectlError('--output-watch-events option can only be used with --watch or --watch-only');
 }
 
-/** What is refused is told at the end. */
+/** Fetches a target. Errors are reported at the end. */
 function* ask(shell: Shell, target: Target): Work<readonly ApiObject[] | undefined> {
   const { flags } = shell;
   const subresource = flags.text('subresource');
@@ -108,7 +108,7 @@ function* ask(shell: Shell, target: Target): Work<readonly ApiObject[] | undefin
   return undefined;
 }
 
-/** One object that was asked for by its name stands alone, everything else is a list. */
+/** A single object requested by name is printed alone; anything else is printed as a List. */
 function printObjects(shell: Shell, wanted: readonly Target[], found: readonly Found[]): void {
   const { flags } = shell;
   const objects = found.flatMap((each) => each.objects);
@@ -136,7 +136,7 @@ function printTables(shell: Shell, wanted: readonly Target[], all: readonly Foun
     const objects = sortBy === '' ? inRowOrder(found.table, found.objects) : sortedRows(shell, found.objects, sortBy);
     if (objects.length === 0) continue;
     const last = groups.at(-1);
-    // Objects of one kind that were asked for one by one stand in one table.
+    // Consecutive objects of the same kind share a table.
     if (last && last.kind === found.kind) groups[groups.length - 1] = { ...last, objects: [...last.objects, ...objects] };
     else groups.push({ ...found, objects });
   }

@@ -1,8 +1,8 @@
-// Commands that only have others below them (models cmdutil.DefaultSubCommandRun).
+// Commands that only group subcommands (models cmdutil.DefaultSubCommandRun).
 import type { Command } from '../command.ts';
 import { KubectlError, usageError } from '../errors.ts';
 
-/** `to`: where its help goes when nothing follows it. That is a mistake all the same, unless the command is `lenient`: then nothing is one. */
+/** `to` is the stream for the help when no subcommand follows. That is still an error, unless the command is `lenient` and never fails. */
 export function group(
   name: string,
   about: string,

@@ -20,7 +20,7 @@ const options: Command = {
 
 const names = ROOT_GROUPS.flatMap(({ commands }) => commands.map(([name]) => name)).join(' ');
 
-/** They complete the commands' names. */
+/** These scripts only complete command names. */
 const SCRIPTS: Readonly<Record<string, string>> = {
   bash: `complete -W '${names}' kubectl`,
   zsh: `#compdef kubectl\n_kubectl() { compadd ${names}; }\ncompdef _kubectl kubectl`,

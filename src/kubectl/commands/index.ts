@@ -41,7 +41,7 @@ import { setResources } from './set/resources.ts';
 import { TOP_COMMANDS } from './top/index.ts';
 import { wait } from './wait.ts';
 
-/** Every command of kubectl, in the order in which the help lists them; a new one is a file and a line here. */
+/** All kubectl commands, in help order. Register new commands here. */
 export const COMMANDS: readonly Command[] = [
   ...CREATE,
   expose,

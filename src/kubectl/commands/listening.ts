@@ -1,5 +1,5 @@
-// kubectl port-forward and proxy (model kubectl's pkg/cmd/portforward and proxy). The ports that they open are those of the
-// machine that kubectl runs on: curl beside it finds them, and no browser.
+// kubectl port-forward and proxy (models kubectl's pkg/cmd/portforward and proxy). They open ports on kubectl's simulated machine, which
+// the simulated curl can reach but a browser cannot.
 import type { Pod, Service } from '../../sim/api/generated/types.ts';
 import { isStream } from '../../sim/rest/query-options.ts';
 import type { StreamChunk } from '../../sim/wire/streams.ts';
@@ -28,7 +28,7 @@ function containerPort({ metadata, spec }: Pod, name: string | number): number {
   return port.containerPort;
 }
 
-/** Where a service's port leads in its pod. Throws KubectlError. */
+/** Resolves a Service port to the pod's container port. Throws KubectlError. */
 function targetPort({ metadata: { name = '' }, spec }: Service, pod: Pod, wanted: string): number {
   const ports = spec?.ports ?? [];
   const port = ports.find((each) => (isNumber(wanted) ? each.port === Number(wanted) : each.name === wanted));
@@ -54,7 +54,7 @@ function checkPorts(local: string, remote: number): void {
   if (remote === 0) throw new KubectlError('remote port must be > 0');
 }
 
-/** Who names no port of the own machine gets one that is free. */
+/** The port assigned when no local port is given. */
 const FREE_PORT = 40_001;
 const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
@@ -63,7 +63,7 @@ interface Forwarded {
   readonly remote: number;
 }
 
-/** Hands on what comes to the ports, until the pod is gone or somebody presses Control-C. */
+/** Forwards connections until the pod is gone or the user presses Ctrl-C. */
 function* forward(shell: Shell, pod: Pod, ports: readonly Forwarded[]): Work {
   const bytes = shell.nextStream();
   yield { type: 'open', stream: bytes, request: podRequest(pod, 'portforward', {}), user: shell.user };
@@ -90,7 +90,7 @@ function* forward(shell: Shell, pod: Pod, ports: readonly Forwarded[]): Work {
   }
 }
 
-/** What a pod sends back on one of the connections. */
+/** Handles data from the pod on one connection. */
 function* hear(
   shell: Shell,
   { connection, text, to: side, closes }: StreamChunk,
@@ -173,7 +173,7 @@ export const proxy: Command = {
   },
 };
 
-/** The API server is asked as whoever runs the proxy. */
+/** Proxies a request to the API server with the credentials of the user who runs the proxy. */
 function* answerOfApi(shell: Shell, { asked }: Connection): Work<string> {
   if (!asked) return '';
   const api = translated(asked);

@@ -16,7 +16,7 @@ import type { ListOf, Shell } from '../shell.ts';
 import { podRequest } from '../talking.ts';
 
 const USAGE = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";
-/** Lines of each log where several are selected. */
+/** The default number of lines per log when a selector is used. */
 const SELECTED_LINES = 10;
 
 /** The log of one container. */
@@ -121,7 +121,7 @@ function* named(shell: Shell): Work<NamedObject> {
   }
 }
 
-/** The named pod, or those behind what is named. */
+/** The named pod, or the pods of the named object. */
 function* podsOf(shell: Shell): Work<readonly Pod[]> {
   const found = yield* named(shell);
   if (found.target.kind.kind === 'Pod') return [found.object];
@@ -137,7 +137,7 @@ function logsOf(shell: Shell, pod: Pod): readonly Log[] {
   return [{ pod, container: containerOf(shell, pod, flags.text('container') || (words[1] ?? ''), flags.on('all-pods')).name }];
 }
 
-/** Whole lines with where they come from, if somebody wants to know; what has no end yet is kept back. */
+/** Prefixes each line with its source if requested, buffering incomplete lines. */
 function prefixed({ flags }: Shell, { pod, container }: Log): (text: string, isLast: boolean) => string {
   if (!flags.on('prefix') && !flags.on('all-pods')) return (text) => text;
   const prefix = `[pod/${pod.metadata.name ?? ''}/${container}] `;
@@ -162,7 +162,7 @@ function* printLog(shell: Shell, log: Log, options: LogOptions): Work {
   shell.print(`error: ${refusal(response).message}`);
 }
 
-/** All at once, line by line as they come. What the API server refuses is asked for again every second: the container may begin to run. */
+/** Follows all logs concurrently. A rejected request is retried every second, since the container may be about to start. */
 function* followAll(shell: Shell, all: readonly Log[], options: LogOptions): Work {
   const followed = new Map<number, { readonly log: Log; readonly show: (text: string, isLast: boolean) => string }>();
   function* open(log: Log): Work {
@@ -189,7 +189,7 @@ function* followAll(shell: Shell, all: readonly Log[], options: LogOptions): Wor
   }
 }
 
-/** Tries are a second apart, until --pod-running-timeout is over. */
+/** Waits for the next one-second retry, failing after --pod-running-timeout. */
 function* untilNextTry(shell: Shell, beganUs: number): Work {
   const sinceUs = (Math.floor((shell.unixUs - beganUs) / SECOND_US) + 1) * SECOND_US;
   if (sinceUs > shell.flags.durationUs('pod-running-timeout')) throw new KubectlError('context deadline exceeded');

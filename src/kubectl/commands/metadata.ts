@@ -26,11 +26,11 @@ interface Field {
   readonly what: 'label' | 'annotation';
   readonly about: string;
   parse(pairs: readonly string[]): Changes;
-  /** Why the pairs can't be set over what is there. */
+  /** Errors for keys that cannot be overwritten. */
   readonly taken: (present: Texts, set: Texts) => readonly string[];
-  /** What is said of an object whose texts were those and are to be these. */
+  /** The result message for a change from `present` to `next`. */
   said(present: Texts, next: Texts): string;
-  /** Whether an object that has it all is patched all the same. */
+  /** Whether to send the patch even if nothing changes. */
   readonly isAlwaysSent: boolean;
 }
 
@@ -136,7 +136,7 @@ function* change(shell: Shell, item: Item, changes: Changes, of: Field): Work {
     recorded(shell, Object.keys(metadata).length > 0 ? { metadata } : {}),
   );
   const patched = yield* fetch<JsonObject>(shell, writing(shell, patch));
-  // Of labels the object is shown as kubectl has changed it, not as the server has.
+  // `label` prints the locally modified object, not the server's response.
   if (of.field === 'labels') report(afresh(shell), of.said(present, next), object);
   else report(shell, of.said(present, next), patched);
 }

@@ -66,7 +66,7 @@ export const patch: Command = {
   },
 };
 
-/** What begins as JSON is read only where it is applied, after the object was found; anything else is YAML, and read first. */
+/** A JSON patch text is parsed only when applied, after the object is fetched. Anything else is YAML and is parsed up front. */
 function readerOf(shown: string, text: string, type: PatchType): (isHere: boolean) => Json {
   if (/^\s*\{/.test(text)) {
     const parsed = parseGoJson(text);
@@ -85,7 +85,7 @@ function readerOf(shown: string, text: string, type: PatchType): (isHere: boolea
     const body = parse(text, { version: '1.1', customTags: jsonTags, uniqueKeys: false, logLevel: 'silent' }) as Json;
     return () => body;
   } catch (error) {
-    // Aliases are all that is left to go wrong.
+    // At this point only an alias can fail.
     throw unreadable((error as Error).message);
   }
 }
@@ -112,7 +112,7 @@ function* patchItem(shell: Shell, item: Item, type: PatchType, read: (isHere: bo
   }
 }
 
-/** --record of commands that note it afterwards; what the server refuses of that is left out. */
+/** Implements --record as a separate patch afterwards, ignoring server errors. */
 export function* record(shell: Shell, { kind, namespace, name }: Item): Work<JsonObject | undefined> {
   if (!shell.flags.on('record')) return undefined;
   const response = yield* send(shell, patchRequest(gvrOf(kind), namespace, name, 'merge', recorded(shell, {})));

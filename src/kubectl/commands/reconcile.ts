@@ -15,7 +15,7 @@ import { attempt } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 
-/** What an object lacks and has too much, as it is told, and what becomes of it. */
+/** The missing and extra items to report, and the resulting change to the object. */
 interface Difference {
   readonly change: 'create' | 'update' | 'recreate' | undefined;
   readonly object: JsonObject;
@@ -66,7 +66,7 @@ const listed = (words: readonly string[] = []): string => `[${words.join(' ')}]`
 const ruleText = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string =>
   `{Verbs:${listed(verbs)} APIGroups:${listed(apiGroups)} Resources:${listed(resources)} ResourceNames:${listed(resourceNames)} NonResourceURLs:${listed(nonResourceURLs)}}`;
 
-/** What the first rules allow and the others do not, taken apart. */
+/** The individual permissions in `rules` that `by` does not cover. */
 const uncovered = (rules: readonly PolicyRule[], by: readonly PolicyRule[]): readonly PolicyRule[] =>
   rules.flatMap(breakdown).filter((rule) => !by.some((each) => covers(each, rule)));
 
@@ -88,7 +88,7 @@ function roleDifference(wanted: JsonObject, live: JsonObject | undefined, remove
 const subjectText = ({ kind, apiGroup = '', name, namespace = '' }: Subject): string =>
   `{Kind:${kind} APIGroup:${apiGroup} Name:${name} Namespace:${namespace}}`;
 
-/** A binding to another role cannot be changed, only made anew. */
+/** roleRef is immutable, so a binding to a different role must be recreated. */
 function bindingDifference(wanted: JsonObject, live: JsonObject | undefined, removes: boolean): Difference {
   const { subjects = [], roleRef } = wanted as unknown as RoleBinding;
   const before = live as unknown as RoleBinding | undefined;

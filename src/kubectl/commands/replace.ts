@@ -38,7 +38,7 @@ export const replace: Command = {
 
 const noted = ({ flags }: Shell, { object }: Item): JsonObject => (flags.on('save-config') ? withLastApplied(object) : object);
 
-/** Over whatever is there: the object takes the live one's version unless it has its own. */
+/** Replaces unconditionally: the object takes the live resourceVersion unless it specifies one. */
 function* replaceItem(shell: Shell, item: Item): Work {
   const object = noted(shell, item);
   if (dryRunOf(shell) === 'client') return report(shell, 'replaced', object);

@@ -1,5 +1,5 @@
-// kubectl run --attach: waits for the pod, shows what it prints and lets it read, and ends with it (models handleAttachPod and
-// what follows it in kubectl's pkg/cmd/run).
+// kubectl run --attach: waits for the pod, connects its output and input, and exits with it (models handleAttachPod and what follows it in
+// kubectl's pkg/cmd/run).
 import type { JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { KubectlError } from '../errors.ts';
@@ -51,7 +51,7 @@ function* attach(shell: Shell, target: Target): Work {
 
 const hasEnded = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
-/** Until the process ends or closes its streams; how it ended is told by the pod. */
+/** Streams until the process exits or closes its streams. The exit status is read from the pod. */
 function* converse(shell: Shell, pod: Pod): Work {
   const stdin = shell.flags.on('stdin');
   const request = podRequest(pod, 'attach', { container: pod.metadata.name ?? '', streams: { stdin, tty: canBeTerminal(shell) } });

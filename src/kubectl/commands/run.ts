@@ -117,7 +117,7 @@ function podOf(shell: Shell, name: string, args: readonly string[]): JsonObject 
   };
 }
 
-/** A service of the pod's name and port; it is told before the pod. */
+/** Creates a Service with the pod's name and port. It is reported before the pod. */
 function* exposePod(shell: Shell, name: string): Work<JsonObject | undefined> {
   const text = shell.flags.text('labels');
   const port = portOf(shell) ?? 0;

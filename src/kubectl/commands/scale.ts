@@ -42,7 +42,7 @@ export const scale: Command = {
     if (flags.text('resource-version') !== '' && items.length > 1)
       throw new KubectlError('cannot use --resource-version with multiple resources');
     if (items.length === 0 && shell.errors.length === 0) throw new KubectlError('no objects passed to scale');
-    // The first that fails ends it, and hides what could not be read.
+    // The first scaling failure ends the command and hides any read errors.
     const unread = shell.errors.splice(0);
     for (const item of items) yield* scaleItem(shell, item);
     shell.errors.push(...unread);
@@ -68,7 +68,7 @@ const scaleOf = ({ kind, namespace, name }: Item): ReturnType<typeof getRequest>
   subresource: 'scale',
 });
 
-/** What the server has made of it; undefined if somebody else was faster, and it has to be tried again. */
+/** Returns the resulting replica count, or undefined after a conflict, which needs a retry. */
 function* resize(shell: Shell, item: Item, replicas: number): Work<number | undefined> {
   const { flags } = shell;
   const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];
@@ -91,7 +91,7 @@ function* resize(shell: Shell, item: Item, replicas: number): Work<number | unde
   return (response.body as unknown as Scale).spec?.replicas ?? 0;
 }
 
-/** --timeout: until as many are there as were asked for. */
+/** --timeout: waits until the requested number of replicas exist. */
 function* untilSized(shell: Shell, item: Item, replicas: number): Work {
   const forUs = shell.flags.durationUs('timeout');
   if (forUs === 0) return;

@@ -16,7 +16,7 @@ import { selectedItems } from '../selection.ts';
 import type { Shell } from '../shell.ts';
 import { follow } from '../watching.ts';
 
-/** Whether an object is as wanted. Throws KubectlError where that makes no sense. */
+/** Whether an object meets the condition. Throws KubectlError if the condition cannot be evaluated. */
 type Check = (object: JsonObject) => boolean;
 type Condition = 'create' | 'delete' | Check;
 
@@ -55,7 +55,7 @@ export const wait: Command = {
 const found = (shell: Shell): Work<readonly Item[]> =>
   selectedItems(shell, shell.words, { everything: shell.flags.on('all'), latest: true });
 
-/** What is not there needs no waiting until it is gone. */
+/** Drops NotFound errors, since a missing object is already deleted. */
 function forgetMissing({ errors }: Shell): void {
   errors.splice(0, errors.length, ...errors.filter(({ status }) => status?.code !== 404));
 }
@@ -71,7 +71,7 @@ function* created(shell: Shell, untilUs: number): Work<readonly Item[]> {
   }
 }
 
-/** One condition after the other; what does not come is told at the end, and the other objects are waited for all the same. */
+/** Waits for each condition in turn. Failures are reported at the end and do not stop the wait for other objects. */
 function* waitFor(shell: Shell, item: Item, conditions: readonly Condition[], untilUs: number): Work {
   try {
     for (const condition of conditions)
@@ -82,7 +82,7 @@ function* waitFor(shell: Shell, item: Item, conditions: readonly Condition[], un
   }
 }
 
-/** The object as it was when it was as wanted. `untilUs` 0: it is looked at once. */
+/** Returns the object once it meets the condition. If `untilUs` is 0, checks only once. */
 function* met(shell: Shell, item: Target & { readonly object: JsonObject }, condition: 'delete' | Check, untilUs: number): Work<unknown> {
   const {
     kind: { plural },
@@ -106,7 +106,7 @@ function* met(shell: Shell, item: Target & { readonly object: JsonObject }, cond
   return { apiVersion: item.object['apiVersion'], kind: item.object['kind'], ...(object as object) };
 }
 
-/** Gone between two looks. */
+/** Handles an object that was deleted between two checks. */
 function missing(
   { kind: { plural, group }, name, object }: Target & { readonly object: JsonObject },
   condition: 'delete' | Check,
@@ -135,7 +135,7 @@ interface Conditioned {
   };
 }
 
-/** A condition counts only if the controller has seen the object as it is now. */
+/** A condition only counts if the controller has observed the current generation. */
 function statusCondition(name: string, value: string): Check {
   return (object) => {
     const { metadata, status } = object as Conditioned;

@@ -1,4 +1,4 @@
-// PersistentVolumeClaims, and what pods and StatefulSets say of claims that will be made for them.
+// Describes PersistentVolumeClaims, and the claim templates of pods and StatefulSets.
 import type { ObjectMeta, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus } from '../../sim/api/generated/types.ts';
 import { CLASS_ANNOTATION as classAnnotation } from '../../sim/api/volumes.ts';
 import { accessModes, age } from '../../sim/api/printing.ts';
@@ -19,7 +19,7 @@ export const classOf = ({
   readonly spec?: { readonly storageClassName?: string };
 }): string => metadata?.annotations?.[classAnnotation] ?? spec?.storageClassName ?? '';
 
-/** `nowMs` is given for a claim that exists; one that will be made has no name and status yet. */
+/** `nowMs` is given for an existing claim. A claim template has no name or status. */
 export function claimLines(claim: ClaimLike, nowMs?: number): Lines {
   const { metadata = {}, spec, status } = claim;
   const isBound = (spec?.volumeName ?? '') !== '';
@@ -47,13 +47,13 @@ export function claimLines(claim: ClaimLike, nowMs?: number): Lines {
   ];
 }
 
-/** Inside of a volume the real kubectl indents these values once more, except for further lines of an annotation. */
+/** Inside a volume, the real kubectl indents these values further, except for an annotation's continuation lines. */
 function metaLines({ labels, annotations }: ObjectMeta, exists: boolean): readonly string[] {
   const lines = [...labelLines('Labels', labels), ...annotationLines('Annotations', annotations)];
   return exists ? lines : lines.map((line) => line.replace(/\t(?! {2})/, '\t    '));
 }
 
-/** What is being deleted is told as that. */
+/** Shows Terminating instead of the phase for an object that is being deleted. */
 export function leavingOr({ deletionTimestamp }: ObjectMeta, phase: string | undefined, nowMs: number): string {
   return deletionTimestamp ? `Terminating (lasts ${age(deletionTimestamp, nowMs)})` : (phase ?? '');
 }

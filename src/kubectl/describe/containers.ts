@@ -16,7 +16,7 @@ import { milliValue, value } from '../../sim/api/quantity.ts';
 import { amountLines, date, yesOrNo } from './page.ts';
 import type { Lines } from './page.ts';
 
-/** Whose containers they are: a pod's have states, and variables from its fields have values; before a template's stands `space`. */
+/** The containers' owner. A pod supplies statuses and fieldRef values; a template's lines are prefixed with `space`. */
 export interface Of {
   readonly pod?: Pod;
   readonly statuses?: readonly ContainerStatus[] | undefined;
@@ -137,7 +137,7 @@ function probeText(probe: Probe): string {
   return grpc ? `grpc <pod>:${grpc.port} ${grpc.service ?? ''} ${rhythm}` : `unknown ${rhythm}`;
 }
 
-/** As Go writes an address: a query in the path is escaped, for it is none. */
+/** Formats the URL as Go does: a `?` in the path is escaped rather than treated as a query. */
 function urlOf({ scheme, host = '', port, path = '' }: NonNullable<Probe['httpGet']>): string {
   const escapedPath = path === '*' ? path : encodeURI(path).replace(/[?#!'()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`);
   return `${(scheme ?? '').toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${path === '' || path.startsWith('/') ? '' : '/'}${escapedPath}`;
@@ -178,7 +178,7 @@ function variableLine({ name, value: text = '', valueFrom }: EnvVar, container: 
     : [];
 }
 
-/** kubectl itself knows two fields; the kubelet knows more. */
+/** kubectl resolves only these two fields; the kubelet supports more. */
 function fieldValue(path: string, pod: Pod | undefined): string {
   return path === 'metadata.name' ? (pod?.metadata.name ?? '') : path === 'metadata.namespace' ? (pod?.metadata.namespace ?? '') : '';
 }

@@ -24,7 +24,7 @@ export const configMap: Describer<ConfigMap> = {
   ],
 };
 
-/** Only tokens of service accounts are shown. */
+/** Values are only shown for service account tokens. */
 export const secret: Describer<Secret> = {
   kind: 'Secret',
   lines: (object) => [

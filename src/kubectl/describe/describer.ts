@@ -4,16 +4,16 @@ import type { Shell } from '../shell.ts';
 import type { Reference } from './events.ts';
 import type { Lines } from './page.ts';
 
-/** How a kind is described: a file below describe/ and a line in its index. */
+/** Describes one kind. Each describer has a file in describe/ and an entry in its index. */
 export interface Describer<T = ApiObject, More = unknown> {
   /** `Pod`, `Deployment.apps`. */
   readonly kind: string;
-  /** The version that is asked for, whichever one was named; v1 if absent. */
+  /** The API version to fetch, regardless of the one named; defaults to v1. */
   readonly version?: string;
-  /** What else it takes, asked of the API server. */
+  /** Fetches related data from the API server. */
   more?(shell: Shell, object: T): Work<More>;
   lines(object: T, more: More, nowMs: number): Lines;
-  /** Whose events are shown below; absent: the object's own. Some kinds have none. */
+  /** The objects whose events are shown; defaults to the object itself. Some kinds show none. */
   events?(object: T): readonly Reference[];
 }
 

@@ -12,7 +12,7 @@ import { attempt } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 import type { Lines } from './page.ts';
 
-/** What events say they are about. Without a kind, those about any kind count. */
+/** Matches an event's involvedObject. Without a kind, any kind matches. */
 export interface Reference {
   readonly name: string;
   readonly namespace: string;
@@ -24,7 +24,7 @@ export function referenceTo({ kind, metadata: { name = '', namespace = '', uid =
   return { kind, name, namespace, uid };
 }
 
-/** Events that may not be seen are none. */
+/** Returns no events if listing them is forbidden. */
 export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Reference): Work<readonly Event[]> {
   const fields = Object.entries({ kind, name, namespace, uid }).filter(
     ([field, value]) => value !== undefined && (field !== 'uid' || value !== ''),
@@ -36,7 +36,7 @@ export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Refer
   return events instanceof KubectlError ? [] : events.items;
 }
 
-/** When it happened; of several alike: when last, how often, and since when. */
+/** The age of an event. For a repeated event: the last occurrence, the count and the first occurrence. */
 export function intervalOf({ eventTime, firstTimestamp, lastTimestamp, series, count = 0 }: Event, nowMs: number): string {
   const first = age(eventTime ?? firstTimestamp, nowMs);
   if (series) return `${age(series.lastObservedTime, nowMs)} (x${series.count ?? 0} over ${first})`;

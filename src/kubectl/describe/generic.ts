@@ -1,4 +1,4 @@
-// How kinds are described that kubectl does not know (models its genericDescriber): all that they have, with fields as titles.
+// Describes kinds that kubectl does not know (models its genericDescriber): prints every field, with its name as the title.
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
 import type { Describer } from './describer.ts';

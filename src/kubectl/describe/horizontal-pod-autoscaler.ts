@@ -70,7 +70,7 @@ function valuePair(isAverage: boolean, target: MetricTarget, current: MetricValu
   return `${current ? (current[part] ?? (isAverage ? UNKNOWN : '0')) : UNKNOWN} / ${target[part] ?? '<nil>'}`;
 }
 
-/** A value for each pod, or a share of what they request. */
+/** An average value per pod, or a percentage of the pods' requests. */
 function resourcePair(target: MetricTarget, current: MetricValueStatus | undefined): string {
   if (target.averageValue !== undefined) return `:\t${valuePair(true, target, current)}`;
   const share = current?.averageUtilization === undefined ? UNKNOWN : `${current.averageUtilization}% (${current.averageValue ?? '<nil>'})`;

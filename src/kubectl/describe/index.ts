@@ -19,7 +19,7 @@ import { service } from './service.ts';
 import { csiNode, persistentVolume, persistentVolumeClaim, storageClass, volumeAttributesClass } from './storage.ts';
 import { daemonSet, replicaSet, replicationController, statefulSet } from './workloads.ts';
 
-/** Kinds that kubectl describes in words of its own; a new one is a file, or a part of one, and a line here. */
+/** The kinds with their own describer. Register new ones here. */
 const DESCRIBERS: readonly Describer[] = [
   pod,
   replicationController,

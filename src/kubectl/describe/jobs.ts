@@ -8,7 +8,7 @@ import { controllerLines } from './pod.ts';
 import { templateLines } from './pod-template.ts';
 import { metaLines, nameLines } from './workloads.ts';
 
-/** Where a list of indexes is cut, at the next comma. */
+/** A list of indexes is truncated at the first comma after this length. */
 const INDEXES_LENGTH = 50;
 
 const orUnset = (title: string, value: string | number | undefined, unit = ''): string =>

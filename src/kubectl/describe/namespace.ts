@@ -1,4 +1,4 @@
-// Namespaces with their quotas and limits, and these by themselves.
+// Namespaces, ResourceQuotas and LimitRanges.
 import type { LimitRange, Namespace, ResourceQuota } from '../../sim/api/generated/types.ts';
 import { formatQuantity, parseQuantity, quantityFromValue, quantityValue } from '../../sim/api/quantity.ts';
 import type { QuantityText } from '../../sim/api/quantity.ts';
@@ -125,7 +125,7 @@ export const resourceQuota: Describer<ResourceQuota> = {
   ...NO_EVENTS,
 };
 
-/** What is used is shown in the units of what is allowed. */
+/** Formats the used amount in the same units as the hard limit. */
 function inFormOf(hard: QuantityText, used: QuantityText): string {
   const { format } = parseQuantity(hard);
   const amount = parseQuantity(used);
@@ -146,7 +146,7 @@ function limitsIn(ranges: readonly LimitRange[]): Lines {
     : ['Resource Limits', ...table(LIMIT_TABLE, ranges.flatMap(limitRows)).map((line) => ` ${line}`)];
 }
 
-/** The real kubectl has the resources of an item in random order. */
+/** The real kubectl prints an item's resources in random order. */
 function limitRows({ spec }: LimitRange): readonly (readonly unknown[])[] {
   return (spec?.limits ?? []).flatMap(
     ({ type, min = {}, max = {}, defaultRequest = {}, default: defaultLimit = {}, maxLimitRequestRatio = {} }) => {

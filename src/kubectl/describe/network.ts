@@ -48,7 +48,7 @@ export const networkPolicy: Describer<NetworkPolicy> = {
   ...NO_EVENTS,
 };
 
-/** Without rules because the policy is not about this direction, or because it lets nothing through. */
+/** Having no rules means either that the policy does not cover this direction or that it denies all traffic. */
 function directionLines(direction: Direction, rules: readonly Rule[] | undefined): Lines {
   if (!rules) return [`Not affecting ${direction.name} traffic`];
   const lines =

@@ -1,4 +1,4 @@
-// What the pods of a node ask for (models kubectl's describeNodeResource).
+// The resource requests and limits of a node's pods (models kubectl's describeNodeResource).
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
 import { age } from '../../sim/api/printing.ts';
 import { ZERO_QUANTITY, formatQuantity, milliValue, value } from '../../sim/api/quantity.ts';

@@ -12,7 +12,7 @@ import { amountLines, column, date, table } from './page.ts';
 import type { Lines } from './page.ts';
 import { metaLines } from './workloads.ts';
 
-/** What others know of a node. Pods are undefined for who may not see them. */
+/** Objects related to a node. `pods` is undefined if the user may not list them. */
 interface Known {
   readonly pods: readonly Pod[] | undefined;
   readonly lease: Lease | KubectlError;
@@ -44,7 +44,7 @@ export const node: Describer<Node, Known> = {
     ...statusLines(object, slices),
     ...(pods ? allocationLines(object, pods, nowMs) : ['Pods:\tnot authorized']),
   ],
-  /** Controllers name a node by its uid, others by its name. */
+  /** Controllers refer to a node by its UID; other components use its name as the UID. */
   events(object) {
     const reference = referenceTo(object);
     return [reference, { ...reference, uid: reference.name }];

@@ -1,4 +1,4 @@
-// What describe prints, as data: lines with tabs between their cells, and lists of lines that stand two spaces further in.
+// The output of describe as data: lines with tab-separated cells, and nested lists that are indented by two spaces.
 import { formatLongDate, parseTime } from '../../base/time.ts';
 import { bytesOfText } from '../../base/byte-text.ts';
 import { utf8Text } from '../../sim/api/utf8.ts';
@@ -7,7 +7,7 @@ import { alignTabs } from '../../go/tab-writer.ts';
 export type Lines = readonly (string | Lines)[];
 
 const INDENT = '  ';
-/** An annotation that is longer in bytes gets lines of its own, cut to that. */
+/** An annotation longer than this many bytes is printed on separate lines, truncated to this length. */
 const MAX_ANNOTATION_LENGTH = 140;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -18,7 +18,7 @@ export function pageText(lines: Lines): string {
   return alignTabs(rawText(lines), { minWidth: 0, padding: 2 });
 }
 
-/** The lines with their tabs. */
+/** Renders the lines without expanding their tabs. */
 export const rawText = (lines: Lines): string => escaped(indented(lines, ''));
 
 function indented(lines: Lines, indent: string): string {
@@ -30,7 +30,7 @@ export function column(title: string, values: readonly string[]): readonly strin
   return values.length === 0 ? [`${title}:\t<none>`] : values.map((value, i) => `${i === 0 ? `${title}:` : ''}\t${value}`);
 }
 
-/** A line that is there only if there is something to say. */
+/** A line that is omitted if the value is empty. */
 export function ifAny(title: string, value: string | number | boolean | undefined, unit = ''): readonly string[] {
   return value === undefined || value === '' ? [] : [`${title}:\t${value}${unit}`];
 }
@@ -67,7 +67,7 @@ export function shortened(text: string, maxBytes: number): string {
   return bytes.length > maxBytes ? `${utf8Text(bytes.slice(0, maxBytes))}...` : text;
 }
 
-/** `Mon, 02 Nov 2026 15:04:05 +0000`; of no time the year 1. */
+/** `Mon, 02 Nov 2026 15:04:05 +0000`. A missing time prints as Go's zero time, in year 1. */
 export const date = (time: string | null | undefined): string => formatLongDate(parseTime(time ?? '') ?? ZERO_TIME_US);
 const ZERO_TIME_US = -62_135_596_800_000_000;
 
@@ -78,7 +78,7 @@ export function table(heading: readonly string[], rows: readonly (readonly unkno
   return [heading.join('\t'), heading.map((title) => '-'.repeat(title.length)).join('\t'), ...rows.map((row) => row.join('\t'))];
 }
 
-/** Resources by their name. */
+/** Resource quantities, sorted by name. */
 export function amountLines(title: string, amounts: Readonly<Record<string, string | number>> = {}): Lines {
   const lines = sortedEntries(amounts).map(([name, amount]) => `${name}:\t${amount}`);
   return lines.length === 0 ? [] : [`${title}:`, lines];

@@ -1,4 +1,4 @@
-// Pod templates, and what they and pods say alike of where a pod may run.
+// Pod templates, and the scheduling constraints that they share with pods.
 import { goSort } from '../../base/go-sort.ts';
 import type { PodSpec, PodTemplateSpec, Toleration } from '../../sim/api/generated/types.ts';
 import { formatLabelSelector } from '../../sim/api/selectors.ts';

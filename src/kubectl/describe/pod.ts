@@ -16,7 +16,7 @@ const MIRROR = 'kubernetes.io/config.mirror';
 export const pod: Describer<Pod> = {
   kind: 'Pod',
   lines: (object, _, nowMs) => [...headLines(object, nowMs), ...addressLines(object), ...partLines(object), ...placeLines(object)],
-  /** Events of a static pod are about the kubelet's own copy. */
+  /** Events of a static pod use the UID of the kubelet's copy, not that of the mirror pod. */
   events(object) {
     const { kind: _, uid, ...rest } = referenceTo(object);
     return [{ ...rest, uid: object.metadata.annotations?.[MIRROR] ?? uid }];

@@ -1,4 +1,4 @@
-// Services, and where their traffic goes as EndpointSlices say it.
+// Services, with their endpoints from EndpointSlices.
 import type { EndpointSlice, Service, ServicePort } from '../../sim/api/generated/types.ts';
 import { formatLabels } from '../../sim/api/printing.ts';
 import { ENDPOINT_SLICES } from '../../sim/api/resources.ts';
@@ -12,7 +12,7 @@ import { ifAny } from './page.ts';
 import type { Lines } from './page.ts';
 import { metaLines, nameLines } from './workloads.ts';
 
-/** How many endpoints are named. */
+/** The maximum number of endpoints to list. */
 const MAX_SHOWN = 3;
 
 export const slicesRequest = (namespace: string, service: string): RequestSpec =>
@@ -68,7 +68,7 @@ function portLines(
   ];
 }
 
-/** The first ready endpoints of a port by its name, and how many there are more. */
+/** The first ready endpoints of a named port, and the count of the remaining ones. */
 export function endpointsText(slices: readonly EndpointSlice[], portName: string): string {
   if (slices.length === 0) return '<none>';
   const shown: string[] = [];
@@ -82,7 +82,7 @@ export function endpointsText(slices: readonly EndpointSlice[], portName: string
         addresses: [address = ''],
         conditions,
       } of endpoints ?? []) {
-        // Also one that is not ready makes the real kubectl say that there are more.
+        // Even an endpoint that is not ready makes the real kubectl report that there are more.
         isMore ||= shown.length === MAX_SHOWN;
         if (conditions?.ready === false) continue;
         ready++;

@@ -1,4 +1,4 @@
-// Volumes of pods and sources of PersistentVolumes: one line of SOURCES a kind of volume.
+// Pod volumes and PersistentVolume sources. SOURCES has one entry per volume type.
 import type { Json, JsonObject, PersistentVolumeSpec, ProjectedVolumeSource, Volume } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
 import { milliValue } from '../../sim/api/quantity.ts';
@@ -6,14 +6,14 @@ import { claimLines } from './claim-lines.ts';
 import { column, shortened, sortedEntries } from './page.ts';
 import type { Lines } from './page.ts';
 
-/** Title, member, and what is shown where the member is absent: Go's zero value, or words. Or lines of another form. */
+/** A title, a field name and the value to show if it is absent (Go's zero value or a placeholder); or a function for custom lines. */
 type Field = readonly [title: string, member: string, absent: Json] | ((source: JsonObject) => Lines);
 interface Source {
   readonly type: string;
   readonly fields: readonly Field[];
 }
 
-/** How a reference is shown that is not there. */
+/** The text for a missing reference. */
 const NO_REFERENCE = 'nil';
 const text = (title: string, member: string): Field => [title, member, ''];
 const readOnly: Field = ['ReadOnly', 'readOnly', false];
@@ -55,7 +55,7 @@ const scaleIO: Source = {
   ],
 };
 
-/** In the order in which kubectl looks for them. */
+/** In the order in which kubectl checks them. */
 const SOURCES: Readonly<Record<string, Source>> = {
   hostPath: { type: 'HostPath (bare host directory volume)', fields: [text('Path', 'path'), ['HostPathType', 'type', '<none>']] },
   emptyDir: {
@@ -189,7 +189,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   image: { type: 'Image (a container image or OCI artifact)', fields: [text('Reference', 'reference'), text('PullPolicy', 'pullPolicy')] },
 };
 
-/** What a PersistentVolume says more of than a pod. */
+/** Adds the sources that are specific to PersistentVolumes or show more detail for them. */
 const PERSISTENT_SOURCES: Readonly<Record<string, Source>> = {
   ...SOURCES,
   local: { type: 'LocalVolume (a persistent volume backed by local storage on a node)', fields: [text('Path', 'path')] },
@@ -251,7 +251,7 @@ function projectedLines({ sources = [] }: ProjectedVolumeSource): Lines {
   });
 }
 
-/** `space` stands before what is said of a pod template. */
+/** `space` is the line prefix for a pod template. */
 export function volumeLines(volumes: readonly Volume[] | undefined, space: string): Lines {
   if (!volumes || volumes.length === 0) return [`${space}Volumes:\t<none>`];
   return [

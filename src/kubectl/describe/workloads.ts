@@ -1,4 +1,4 @@
-// ReplicaSets and ReplicationControllers, StatefulSets and DaemonSets: pods by the number.
+// ReplicaSets, ReplicationControllers, StatefulSets and DaemonSets.
 import type { DaemonSet, PersistentVolumeClaim, ReplicaSet, ReplicationController, StatefulSet } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { formatLabels } from '../../sim/api/printing.ts';

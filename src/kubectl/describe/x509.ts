@@ -1,10 +1,10 @@
-// What a certificate request asks for (PKCS #10 in PEM): the names in it and nothing else.
+// Reads the subject and alternative names of a PEM certificate request (PKCS #10), and nothing else.
 import { bytesOf, latin1Text } from '../../base/base64.ts';
 import { utf8Text } from '../../sim/api/utf8.ts';
 import { formatIp } from '../../sim/api/validation/ip.ts';
 import { KubectlError } from '../errors.ts';
 
-/** One value of ASN.1 as DER writes it. */
+/** A DER-encoded ASN.1 value. */
 interface Value {
   readonly tag: number;
   readonly bytes: Uint8Array;
@@ -69,7 +69,7 @@ function valuesIn(bytes: Uint8Array): readonly Value[] {
   for (let at = 0; at + 1 < bytes.length;) {
     const tag = bytes[at] ?? 0;
     const first = bytes[at + 1] ?? 0;
-    // From 0x80 on the length stands in that many further bytes.
+    // From 0x80 on, the low bits give the number of length bytes that follow.
     const more = first < 0x80 ? 0 : first - 0x80;
     const start = at + 2 + more;
     const length = more === 0 ? first : bytes.slice(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);

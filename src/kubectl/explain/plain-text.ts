@@ -1,4 +1,4 @@
-// What explain prints of an OpenAPI v3 document (models the template plaintext of kubectl's explain/v2).
+// Renders explain's output from an OpenAPI v3 document (models the template plaintext of kubectl's explain/v2).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
 import { KubectlError } from '../errors.ts';
@@ -6,9 +6,9 @@ import { fieldsOf, referred, valuesOf } from './schema.ts';
 import type { GroupVersionKind, Schema } from './schema.ts';
 import { indented, wrapped } from './wrap.ts';
 
-/** How many values of an enumeration stand beside its field. */
+/** The maximum number of enum values shown next to a field. */
 const MAX_VALUES = 4;
-/** References on the way to a schema: what comes again is not told again. */
+/** The references already visited, to stop at recursive schemas. */
 type Seen = ReadonlySet<string>;
 const NOTHING_SEEN: Seen = new Set();
 
@@ -21,7 +21,7 @@ export class Explainer {
     this.isRecursive = isRecursive;
   }
 
-  /** `write` gets the head even if the field turns out not to exist. */
+  /** `write` receives the header even if the field does not exist. */
   explain(kind: GroupVersionKind, path: readonly string[], write: (text: string) => void): void {
     write(`${kind.group === '' ? '' : `GROUP:      ${kind.group}\n`}KIND:       ${kind.kind}\nVERSION:    ${kind.version}\n\n`);
     const { schemas = {} } = this.document['components'] as { readonly schemas?: Readonly<Record<string, Schema>> };
@@ -35,7 +35,7 @@ export class Explainer {
     write(`${text}\n`);
   }
 
-  /** '' if the path leads nowhere. */
+  /** Returns '' if the path does not exist. */
   private textAt(schema: Schema, path: readonly string[], seen: Seen): string {
     const resolved = referred(this.document, schema) ?? schema;
     const [first, ...rest] = path;
@@ -63,7 +63,7 @@ export class Explainer {
     return `DESCRIPTION:\n${indented(wrapped(this.descriptionOf(schema) || '<empty>', 76), 4)}\n${documentation === '' ? '' : `\n${documentation}`}${fields === '' ? '' : `FIELDS:\n${fields}`}`;
   }
 
-  /** Its own, and those of all that it consists of. */
+  /** The schema's description, followed by those of its component schemas. */
   private descriptionOf(schema: Schema): string {
     const resolved = referred(this.document, schema) ?? schema;
     const parts = [...(resolved.allOf ?? []), resolved.items, valuesOf(resolved)].filter((part) => part !== undefined);

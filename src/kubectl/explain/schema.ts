@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 
-/** What a schema of an OpenAPI document says, of version 2 or 3. */
+/** An OpenAPI v2 or v3 schema. */
 export interface Schema {
   readonly $ref?: string;
   readonly type?: string;
@@ -21,7 +21,7 @@ export interface GroupVersionKind {
   readonly kind: string;
 }
 
-/** Where a reference leads; undefined without one, or if there is nothing. */
+/** Resolves $ref; undefined if there is none or its target is missing. */
 export function referred(document: JsonObject, { $ref }: Schema): Schema | undefined {
   if ($ref === undefined) return undefined;
   let found: Json | undefined = document;
@@ -33,6 +33,6 @@ export function referred(document: JsonObject, { $ref }: Schema): Schema | undef
 export const fieldsOf = ({ properties = {} }: Schema): readonly (readonly [string, Schema])[] =>
   Object.entries(properties).sort(([a], [b]) => (a < b ? -1 : 1));
 
-/** Of what a map consists, if the schema says more than that it is one. */
+/** The schema of a map's values, if it has one. */
 export const valuesOf = ({ additionalProperties }: Schema): Schema | undefined =>
   typeof additionalProperties === 'object' ? additionalProperties : undefined;

@@ -7,7 +7,7 @@ import type { GroupVersionKind, Schema } from './schema.ts';
 
 const WIDTH = 80;
 
-/** What a schema leads on to: a reference, items, values of a map. */
+/** The inner schema: a reference's target, an array's items or a map's values. */
 const innerOf = (document: JsonObject, schema: Schema): Schema | undefined =>
   schema.$ref === undefined ? (schema.items ?? (schema.properties ? undefined : valuesOf(schema))) : referred(document, schema);
 
@@ -25,7 +25,7 @@ export function explainVersionTwo(document: JsonObject, kind: GroupVersionKind, 
     schema = inner;
   }
   const own = schema.description ?? '';
-  // A map of anything is told twice: as the map, and as what is in it.
+  // A free-form map's description is printed twice: for the map and for its values.
   const all = [...descriptions, own, ...(schema.type === 'object' && !schema.properties ? [own] : [])];
   const texts = all.flatMap((text, i) => (text === '' ? [] : [...(i === 0 ? [] : ['']), ...lines(text, 5)]));
   const name = path.at(-1);
@@ -83,7 +83,7 @@ function fields(document: JsonObject, schema: Schema): readonly string[] {
   ]);
 }
 
-/** A reference inside of itself is not followed again. */
+/** Recursive references are not followed again. */
 function deepFields(document: JsonObject, schema: Schema, indent: number, seen: ReadonlySet<string>): readonly string[] {
   if (schema.$ref !== undefined && seen.has(schema.$ref)) return [];
   const inner = innerOf(document, schema);
@@ -94,7 +94,7 @@ function deepFields(document: JsonObject, schema: Schema, indent: number, seen: 
   ]);
 }
 
-/** Paragraphs are filled again; what looks like a list, a heading or code keeps its lines. */
+/** Rewraps paragraphs. Lines that look like lists, headings or code are kept as they are. */
 function lines(text: string, indent: number): readonly string[] {
   const width = WIDTH - indent;
   const out: string[] = [];

@@ -1,4 +1,4 @@
-/** A text with its lines broken between words (models go-wordwrap): blanks at a break are dropped, lines that were there stay. */
+/** Wraps text between words (models go-wordwrap). Drops whitespace at the breaks and keeps existing line breaks. */
 export function wrapped(text: string, width: number): string {
   return text
     .split('\n')

@@ -12,7 +12,7 @@ import { groupVersionOf, idOf, kindOf, metaOf, newResource } from './resource.ts
 import type { Resource } from './resource.ts';
 import { transform } from './transformers.ts';
 
-/** What others need comes first. */
+/** Kinds that others depend on come first. */
 const FIRST = [
   'Namespace',
   'ResourceQuota',

@@ -1,11 +1,11 @@
-// Changes deep inside of objects: each makes new objects along its way, and leaves the rest as it was.
+// Immutable updates of nested fields. Only the objects along the path are copied.
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 
 export const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * Changes what stands at a path, such as `spec/template/spec/containers[]/image`. A way that is not there is made only where
- * `creates` says so, and never through a list.
+ * Updates the value at a path such as `spec/template/spec/containers[]/image`. A missing path is only created if `creates` allows it, and
+ * never through a list.
  */
 export function changeAt(
   value: JsonObject,
@@ -30,10 +30,10 @@ export function changeAt(
   return now === old || now === undefined ? value : { ...value, [key]: now };
 }
 
-/** Where pods stand in the objects that make them. */
+/** The paths of pod specs in pods and workloads. */
 const POD_SPECS = ['spec', 'spec/template/spec', 'spec/jobTemplate/spec/template/spec'];
 
-/** The same path below every pod. */
+/** Prefixes the paths with each pod spec path. */
 export const inPods = (...paths: readonly string[]): readonly string[] => POD_SPECS.flatMap((pod) => paths.map((path) => `${pod}/${path}`));
 
 export const CONTAINERS = ['containers[]', 'initContainers[]'];

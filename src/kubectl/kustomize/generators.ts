@@ -69,7 +69,7 @@ function generated(kind: Kind, data: Data, generator: Generator, shared: Generat
   return newResource(object, !options.disableNameSuffixHash);
 }
 
-/** Adds what is made, or puts it into what a base has made under the same name. */
+/** Adds the generated objects, or merges them into those that a base generated under the same name. */
 export function generate(
   shell: Shell,
   directory: string,

@@ -1,4 +1,4 @@
-// What stands in a kustomization.yaml, as far as it is built here, and how it is found (models kustomize's api/types and loader).
+// The supported fields of kustomization.yaml, and how it is loaded (models kustomize's api/types and loader).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { parseManifest } from '../manifest.ts';
@@ -49,7 +49,7 @@ export interface PatchRule {
   readonly target?: Target;
 }
 export interface FieldOptions {
-  /** The field is taken for a list: only the part at `index` is meant. */
+  /** Splits the field on this delimiter and uses only the part at `index`. */
   readonly delimiter?: string;
   readonly index?: number;
   readonly create?: boolean;
@@ -85,7 +85,7 @@ export interface Kustomization {
 }
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-/** Fields that are built, and those that kustomize knows besides. */
+/** The supported fields, followed by the other fields that kustomize accepts. */
 const BUILT = new Set([
   'apiVersion',
   'kind',
@@ -129,7 +129,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   patchesStrategicMerge: 'patches',
 };
 
-/** `a/../b`, as a path from the working directory. */
+/** Resolves a path such as `a/../b` in a directory. The result is relative to the working directory. */
 export function joined(directory: string, path: string): string {
   const parts: string[] = [];
   for (const part of `${path.startsWith('/') ? '' : `${directory}/`}${path}`.split('/')) {
@@ -142,7 +142,7 @@ export function joined(directory: string, path: string): string {
 const missingPath = (asked: string, path: string): string =>
   `evalsymlink failure on '${asked}' : lstat /${path}: no such file or directory`;
 
-/** The kustomization of a directory; what of it is out of date is said on the error stream. */
+/** Reads a directory's kustomization, warning on stderr about deprecated fields. */
 export function readKustomization(shell: Shell, directory: string, asked = directory): Kustomization {
   if (directory !== '' && !filesIn(shell, directory))
     throw new KubectlError(`must build at directory: not a valid directory: ${missingPath(asked, directory)}`);

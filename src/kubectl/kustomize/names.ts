@@ -1,17 +1,17 @@
-// Names that change, and those who refer to them (models kustomize's prefix, suffix and hash transformers and its name references).
+// Renames resources and updates references to them (models kustomize's prefix, suffix and hash transformers and its name references).
 import type { Json } from '../../sim/api/generated/types.ts';
 import { contentHash } from '../commands/create/data.ts';
 import { CONTAINERS, changeAt, inPods } from './fields.ts';
 import { kindOf, metaOf, withObject } from './resource.ts';
 import type { Resource } from './resource.ts';
 
-/** These keep their names. */
+/** Kinds that are never renamed. */
 const FIXED = /^(?:Namespace|CustomResourceDefinition|APIService)$/;
 
 const inContainers = (...paths: readonly string[]): readonly string[] =>
   inPods(...CONTAINERS.flatMap((container) => paths.map((path) => `${container}/${path}`)));
 
-/** Where the name of an object of a kind stands in others. */
+/** For each kind, the fields of other objects that refer to it by name. */
 const REFERENCES: Readonly<Record<string, readonly string[]>> = {
   ConfigMap: [
     ...inContainers('envFrom[]/configMapRef/name', 'env[]/valueFrom/configMapKeyRef/name'),
@@ -31,7 +31,7 @@ const REFERENCES: Readonly<Record<string, readonly string[]>> = {
   PriorityClass: inPods('priorityClassName'),
 };
 
-/** Follows renamed resources: `fresh` are the same ones in the same order, with their new names. */
+/** Updates references to renamed resources. `fresh` holds the same resources as `before`, in the same order, with their new names. */
 function follow(before: readonly Resource[], fresh: readonly Resource[]): readonly Resource[] {
   const changes = fresh.flatMap((resource, i) => {
     const [old, now] = [metaOf(before[i] ?? resource).name, metaOf(resource).name];
@@ -79,14 +79,14 @@ export function withAffixes(resources: readonly Resource[], prefix: string, suff
   });
 }
 
-/** At the very end generated objects get the hash of what is in them behind their names, so that pods notice a change. */
+/** The last step: appends a content hash to the names of generated objects, so that a change rolls out new pods. */
 export function withHashes(resources: readonly Resource[]): readonly Resource[] {
   return renameAll(resources, (resource) => {
     const { name = '' } = metaOf(resource);
     if (!resource.isHashed) return name;
     const { data = '', binaryData, type = '' } = resource.object;
     const kind = kindOf(resource);
-    // kustomize means to hash the name too, and looks for it where it is not.
+    // kustomize intends to hash the name too, but reads it from the wrong place, so it is empty.
     return `${name}-${contentHash({ kind, name: '', data, ...(kind === 'Secret' && { type }), ...(binaryData !== undefined && { binaryData }) })}`;
   });
 }

@@ -1,4 +1,4 @@
-// Patches of a kustomization: strategic merge patches, and JSON patches for what a target names (models its PatchTransformer).
+// Patches of a kustomization: strategic merge patches, and JSON patches with a target (models its PatchTransformer).
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { applyJsonPatch } from '../../sim/api/patch/json.ts';
 import { applyMergePatch } from '../../sim/api/patch/merge.ts';
@@ -18,7 +18,7 @@ function merged({ object }: Resource, patch: JsonObject): JsonObject {
   const schema = ownMapping(object)?.schema;
   const { name, namespace } = metaOf({ object });
   const changed = schema === undefined ? applyMergePatch(object, patch) : applyStrategicMergePatch(object, patch, schemaOf(schema));
-  // What a patch is called only says whom it means.
+  // A patch's name only selects its target; it does not rename it.
   const metadata = { ...((changed as JsonObject)['metadata'] as JsonObject), ...(name && { name }), ...(namespace && { namespace }) };
   return { ...(changed as JsonObject), kind: object['kind'] ?? '', metadata };
 }
@@ -47,7 +47,7 @@ function apply(resources: readonly Resource[], patch: Json, target: PatchRule['t
   return resources.map((resource) => (isMeant(resource) ? withObject(resource, merged(resource, patch as JsonObject)) : resource));
 }
 
-/** A list is a JSON patch; a manifest reader wants an object. */
+/** A list is a JSON patch. It is wrapped in an object, which the manifest parser requires. */
 function readPatch(name: string, text: string): readonly Json[] {
   const isList = /^\s*(?:#[^\n]*\n\s*)*(?:-(?!--)|\[)/.test(text);
   const { documents, problems } = parseManifest({ name, text: isList ? `patch:\n${text.replaceAll(/^/gm, '  ')}` : text }, false, 'words');

@@ -8,11 +8,11 @@ import type { Resource } from './resource.ts';
 
 const NAME = 'metadata.name';
 const asText = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
-/** `a.b.[name=c].0`; a dot that belongs to a name has a backslash before it. */
+/** Splits a path such as `a.b.[name=c].0`. A dot within a name is escaped with a backslash. */
 const stepsOf = (path: string): readonly string[] =>
   (path.match(/\[[^\]]*\]|(?:\\.|[^.\\])+/g) ?? []).map((step) => step.replaceAll('\\.', '.'));
 
-/** Which items of a list a step means. */
+/** Whether a path step selects this list item. */
 function isMeant(step: string, item: Json, index: number): boolean {
   const [, key = '', value] = /^\[([^=]*)=(.*)\]$/.exec(step) ?? [];
   return step === '*' || step === String(index) || (value !== undefined && asText(isObject(item) ? (item[key] ?? '') : item) === value);
@@ -26,7 +26,7 @@ function valuesAt(value: Json | undefined, [step, ...rest]: readonly string[]): 
   return isObject(value) ? valuesAt(value[step], rest) : [];
 }
 
-/** Undefined where nothing stands and nothing may be made. */
+/** Returns undefined if the path does not exist and may not be created. */
 function replaced(
   value: Json | undefined,
   [step, ...rest]: readonly string[],
@@ -57,7 +57,7 @@ function sourceValue(
   return options.delimiter ? (asText(value).split(options.delimiter)[options.index ?? 0] ?? '') : value;
 }
 
-/** A part of the old text, or a part beside it, where a delimiter is given. */
+/** With a delimiter, replaces one part of the old string, or adds a part at either end. */
 function changed(old: Json | undefined, value: Json, { delimiter, index = 0 }: FieldOptions): Json {
   if (!delimiter) return value;
   const parts = asText(old ?? '').split(delimiter);
@@ -65,7 +65,7 @@ function changed(old: Json | undefined, value: Json, { delimiter, index = 0 }: F
   return (index >= parts.length ? [...parts, asText(value)] : parts.with(index, asText(value))).join(delimiter);
 }
 
-/** Carries out all replacements, one after the other. Throws KubectlError. */
+/** Applies the replacements in order. Throws KubectlError. */
 export function withReplacements(resources: readonly Resource[], replacements: readonly Replacement[] = []): readonly Resource[] {
   let all = resources;
   for (const { source, targets = [] } of replacements) {

@@ -2,12 +2,12 @@ import type { JsonObject } from '../../sim/api/generated/types.ts';
 import type { Target } from './kustomization.ts';
 import { ownMapping } from '../mapping.ts';
 
-/** An object on its way through the layers. */
+/** An object being transformed by the kustomization layers. */
 export interface Resource {
   readonly object: JsonObject;
-  /** All names that it has had: those who refer to it may use any of them. */
+  /** Every name that it has had, since references may use any of them. */
   readonly names: readonly string[];
-  /** A generated one, whose name ends with a hash of what is in it. */
+  /** A generated object whose name gets a content hash. */
   readonly isHashed: boolean;
 }
 
@@ -37,24 +37,24 @@ export function newResource(object: JsonObject, isHashed = false): Resource {
   return { object, isHashed, names: [metaOf({ object }).name ?? ''] };
 }
 
-/** A name that changes is remembered. */
+/** Replaces the object, recording its name if that changed. */
 export function withObject(resource: Resource, object: JsonObject): Resource {
   if (object === resource.object) return resource;
   const { name = '' } = metaOf({ object });
   return { ...resource, object, names: resource.names.includes(name) ? resource.names : [...resource.names, name] };
 }
 
-/** What is not known is taken to be in a namespace. */
+/** Unknown kinds are assumed to be namespaced. */
 export const isNamespaced = ({ object }: Pick<Resource, 'object'>): boolean => ownMapping(object)?.namespaced !== false;
 
-/** Labels or annotations as `a=b,c`, which is all that people write here. */
+/** Matches labels or annotations against a selector of the form `a=b,c`. Other syntax is not supported. */
 const hasPairs = (pairs: Readonly<Record<string, string>> = {}, selector: string): boolean =>
   selector
     .split(',')
     .map((part) => part.split(/==?/))
     .every(([key = '', value]) => (value === undefined ? pairs[key.trim()] !== undefined : pairs[key.trim()] === value.trim()));
 
-/** Names and kinds are whole regular expressions. */
+/** Names and kinds are matched as anchored regular expressions. */
 export function isTarget(resource: Resource, target: Target): boolean {
   const fits = (pattern: string | undefined, ...texts: readonly string[]): boolean =>
     pattern === undefined || pattern === '' || texts.some((text) => new RegExp(`^(?:${pattern})$`).test(text));

@@ -16,7 +16,7 @@ const adding =
   (pairs: Pairs) =>
   (old: Json | undefined): Json => ({ ...(isObject(old) ? old : {}), ...pairs });
 
-/** Where the labels of pods stand. */
+/** The paths of a kind's template metadata. */
 function templatesOf(kind: string): readonly string[] {
   if (TEMPLATED.test(kind)) return ['spec/template/metadata'];
   return kind === 'CronJob' ? ['spec/jobTemplate/metadata', 'spec/jobTemplate/spec/template/metadata'] : [];
@@ -27,7 +27,7 @@ function selectorsOf(kind: string): readonly string[] {
   return kind === 'Service' || kind === 'ReplicationController' ? ['spec/selector'] : [];
 }
 
-/** Selectors of others, which say nothing where they have no labels. */
+/** Selectors that only get the labels if they already exist. */
 const FOUND_SELECTORS: Readonly<Record<string, readonly string[]>> = {
   Job: ['spec/selector/matchLabels'],
   PodDisruptionBudget: ['spec/selector/matchLabels'],
@@ -57,7 +57,7 @@ const annotated =
       resource.object,
     );
 
-/** A Namespace is the one that the others come into. */
+/** Sets the namespace. A Namespace object is renamed to it. */
 const placed =
   (namespace: string): Change =>
   (resource) => {
@@ -67,7 +67,7 @@ const placed =
     return object;
   };
 
-/** Service accounts of bindings are found in the namespace that they come into. */
+/** Moves the ServiceAccount subjects of bindings to the new namespace. */
 function withSubjects(resources: readonly Resource[], namespace: string): readonly Resource[] {
   const accounts = new Set(['default', ...resources.filter((each) => kindOf(each) === 'ServiceAccount').flatMap(({ names }) => names)]);
   return resources.map((resource) =>
@@ -84,7 +84,7 @@ function withSubjects(resources: readonly Resource[], namespace: string): readon
   );
 }
 
-/** An image whose name is the wanted one, whatever its tag. */
+/** Rewrites an image if its name matches the rule, regardless of its tag. */
 function renamed(image: string, { name = '', newName, newTag, digest }: ImageRule): string {
   const [, repository = image, tag = ''] = /^(.*?)((?::[^:/@]+)?(?:@.+)?)$/.exec(image) ?? [];
   if (repository !== name) return image;
@@ -101,7 +101,7 @@ const withImage =
       object,
     );
 
-/** In kustomize's own order; names are changed elsewhere. */
+/** Applies the transformers in kustomize's order. Renaming is in names.ts. */
 export function transform(resources: readonly Resource[], kustomization: Kustomization): readonly Resource[] {
   const { namespace, labels = [], commonLabels, commonAnnotations, replicas = [], images = [] } = kustomization;
   const changes: readonly Change[] = [

@@ -1,4 +1,4 @@
-// What templates can call (models text/template's builtins, and exists and base64decode of cli-runtime).
+// Template functions (models text/template's builtins, and exists and base64decode of cli-runtime).
 import { decodeBytes } from '../../base/base64.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
@@ -7,7 +7,7 @@ import { decodeUtf8 } from '../../sim/api/utf8.ts';
 import { goSprintf, goType } from './printf.ts';
 import type { Value } from './printf.ts';
 
-/** Why a call failed. */
+/** A failed template function call. */
 export class CallError extends Error {}
 
 interface TemplateFunction {
@@ -73,7 +73,7 @@ function isLess(a: Value, b: Value): boolean {
 
 const comparing = (compare: (a: Value, b: Value) => boolean): TemplateFunction => ({ least: 2, most: 2, run: ([a, b]) => compare(a, b) });
 
-/** fmt.Sprint puts blanks only between what are no strings. */
+/** fmt.Sprint only adds a space between operands when neither is a string. */
 const printed = (values: readonly Value[]): string =>
   values.map((value, i) => (i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string' ? ' ' : '') + goValue(value)).join('');
 const escaped = (values: readonly Value[], pattern: RegExp, escape: (character: string) => string): string =>

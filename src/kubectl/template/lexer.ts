@@ -1,4 +1,4 @@
-// Takes a Go template apart (models text/template/parse's lexer).
+// Tokenizes a Go template (models text/template/parse's lexer).
 
 export type TokenType =
   | 'text'
@@ -20,9 +20,9 @@ export interface Token {
   readonly at: number;
 }
 
-/** What is wrong with a template, with its place, in the words of Go's template package. */
+/** A template error with its position, worded as in Go's template package. */
 export class TemplateError extends Error {
-  /** What it had written before. */
+  /** The output written before the error. */
   readonly written: string;
   constructor(message: string, written = '') {
     super(message);

@@ -4,7 +4,7 @@ import { goQuote, goUnquote } from '../../go/format.ts';
 import { parseError, tokensOf } from './lexer.ts';
 import type { TemplateError, Token } from './lexer.ts';
 
-/** Where an operand stands, for what goes wrong there. */
+/** An operand's position and text, for error messages. */
 interface Placed {
   readonly at: number;
   readonly text: string;
@@ -21,7 +21,7 @@ export type Operand = Placed &
 
 export interface Pipe extends Placed {
   readonly variables: readonly string[];
-  /** `=` changes variables that are there, `:=` makes new ones. */
+  /** True for `=`, which assigns to existing variables; `:=` declares new ones. */
   readonly assigns: boolean;
   readonly commands: readonly (readonly Operand[])[];
 }

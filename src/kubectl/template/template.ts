@@ -1,4 +1,4 @@
-// Fills Go templates with JSON (models text/template as cli-runtime's GoTemplatePrinter uses it).
+// Executes Go templates on JSON values (models text/template as cli-runtime's GoTemplatePrinter uses it).
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { goQuote, goValue } from '../../go/format.ts';
 import { CallError, FUNCTIONS, isTrue } from './functions.ts';
@@ -14,7 +14,7 @@ export type GoTemplate = (value: Value) => string;
 const NAMES = new Set(['and', 'or', ...Object.keys(FUNCTIONS)]);
 const MAX_DEPTH = 1000;
 
-/** Reads a template. Throws TemplateError, as does what it returns. */
+/** Parses a template. Both this and the returned function throw TemplateError. */
 export function goTemplate(source: string, allowsMissing: boolean): GoTemplate {
   const template = parseTemplate(source, NAMES);
   return (value) => new Execution(template, allowsMissing, value).run();
@@ -143,7 +143,7 @@ class Execution {
     return value;
   }
 
-  /** `last` holds what the command before it gave, if there was one. */
+  /** `last` holds the result of the previous command in the pipeline, if any. */
   private command([first, ...rest]: readonly Operand[], dot: Value, last: readonly Value[]): Value {
     if (!first) return undefined;
     if (first.kind === 'function') return this.apply(first, rest, dot, last);
@@ -177,7 +177,7 @@ class Execution {
     }
   }
 
-  /** What comes after the value that decides is not worked out. */
+  /** Short-circuit evaluation for `and` and `or`. */
   private firstThat(truth: boolean, at: Operand, operands: readonly Operand[], dot: Value, last: readonly Value[]): Value {
     if (operands.length + last.length === 0) throw this.fail(at, `wrong number of args for ${at.text}: want at least 1 got 0`);
     let value: Value;

@@ -20,7 +20,7 @@ import { createLive, liveObject, patchFor, patchLive, patchedHere } from './patc
 import { prune, prunedKinds } from './prune.ts';
 import { applyOnServer } from './server-side.ts';
 
-/** Flags that diff has too. */
+/** Flags shared with diff. */
 export const APPLY_FLAGS: readonly Flag[] = [
   ...FILE_FLAGS,
   flag('selector', 'string', { short: 'l' }),
@@ -78,7 +78,7 @@ export const apply: Command = {
   },
 };
 
-/** What does not go together, in the order in which kubectl finds it. */
+/** Rejects incompatible flags, in the order in which kubectl checks them. */
 function checkFlags(shell: Shell): void {
   const { flags } = shell;
   const [dryRun, isOnServer, force, prunes] = [dryRunOf(shell), flags.on('server-side'), flags.on('force'), flags.on('prune')];
@@ -103,7 +103,7 @@ function checkFlags(shell: Shell): void {
 
 const isShown = ({ flags }: Shell): boolean => flags.text('output') !== '' && flags.text('output') !== 'name';
 
-/** -o yaml and its like show all objects together at the end. */
+/** Output formats such as -o yaml print all objects together at the end. */
 function showAll(shell: Shell, all: readonly JsonObject[]): void {
   if (all.length === 1) report(shell, '', all[0]);
   else

@@ -1,4 +1,4 @@
-// kubectl diff: the same requests as apply's, as a dry run, and both objects beside each other (models kubectl's pkg/cmd/diff).
+// kubectl diff: sends apply's requests as a dry run and compares the live and merged objects (models kubectl's pkg/cmd/diff).
 import { goYaml } from '../../../go/yaml.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
@@ -22,14 +22,14 @@ import { createLive, liveObject, patchFor, patchLive } from './patcher.ts';
 import { leftOver, prunedKinds } from './prune.ts';
 import { applyRequest } from './server-side.ts';
 
-/** Two texts that `diff` would find as files of one name. */
+/** The live and merged text of one object, under the file name that `diff` would show. */
 interface Pair {
   readonly name: string;
   readonly live: string;
   readonly merged: string | undefined;
 }
 
-/** What diff(1) returns for texts that are not equal; whatever else fails returns more. */
+/** diff(1) exits with 1 if the texts differ, and with a higher code on errors. */
 const DIFFERENT = 1;
 const FAILED = 2;
 
@@ -70,7 +70,7 @@ function* compare(shell: Shell): Work<boolean> {
     });
   const [first] = shell.errors;
   if (first) {
-    // The first failure is all that is told; the page shows the places of the others too.
+    // Only the first error is printed, but the page also marks the locations of the others.
     const problems = shell.errors.flatMap((error) => error.problems);
     shell.errors.length = 0;
     throw first.but({ problems });
@@ -96,7 +96,7 @@ function* pairOf(shell: Shell, item: Item, seen: Set<string>): Work<Pair> {
   return { name: fileName(item.kind, merged), live: from === undefined ? '' : textOf(shell, from), merged: textOf(shell, to) };
 }
 
-/** Without the annotation of apply, which would differ each time. */
+/** The merged object, without updating the last-applied annotation, which would always differ. */
 function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): Work<JsonObject> {
   if (shell.flags.on('server-side')) {
     const request = applyRequest(shell, item);
@@ -117,7 +117,7 @@ function fileName({ group, version, kind }: Mapping, object: JsonObject): string
   return `${group === '' ? '' : `${group}.`}${version}.${kind}.${namespace}.${name}`;
 }
 
-/** What a secret holds is not shown, only whether it changes. */
+/** Masks Secret values, showing only whether they change. */
 function masked(
   shell: Shell,
   { kind, group }: Mapping,
@@ -139,7 +139,7 @@ function masked(
   return [live && hide(live, before, after, '*** (before)'), hide(merged, after, before, '*** (after)')];
 }
 
-/** As `diff -u -N` tells of two directories: file by file in the order of their names. Returns whether there is a difference. */
+/** Prints the diffs like `diff -u -N` on two directories, sorted by file name. Returns whether anything differs. */
 function tell(shell: Shell, pairs: readonly Pair[]): boolean {
   const time = (unixUs: number): string => formatMicroTime(unixUs).replace('T', ' ').replace('Z', '000 +0000');
   const [from, to] = [`/tmp/LIVE-${shell.unixUs % 2 ** 32}`, `/tmp/MERGED-${(shell.unixUs + 1) % 2 ** 32}`];

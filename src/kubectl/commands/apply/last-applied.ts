@@ -28,10 +28,10 @@ export const viewLastApplied: Command = {
   ],
   *run(shell) {
     const texts: string[] = [];
-    // With -n a type alone stands for all of it already.
+    // With -n, a bare resource type already selects all objects.
     if (shell.flags.on('all') && shell.isNamespaceGiven) throw new KubectlError("setting 'all' parameter but found a non empty selector. ");
     yield* visit(shell, shell.words, { everything: shell.isNamespaceGiven || shell.flags.on('all'), latest: true }, ({ object }) => {
-      // Objects that were never applied are left out without a word.
+      // Objects that were never applied are silently skipped.
       texts.push(...[lastApplied(object)].filter((text) => text !== undefined));
     });
     if (shell.errors.length > 0) return;

@@ -1,4 +1,4 @@
-// What apply and diff send for one object: GET it, then POST what is missing or PATCH what differs (models kubectl's
+// The requests of apply and diff for one object: GET, then POST if it is missing or PATCH if it differs (models kubectl's
 // pkg/cmd/apply/patcher.go).
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { goJson } from '../../../go/format.ts';
@@ -38,7 +38,7 @@ export function* createLive(shell: Shell, item: Item, object: JsonObject, option
   return response.body as JsonObject;
 }
 
-/** What makes the live object the wanted one: a three-way merge with what was applied last. `noted`: what is applied now is to be remembered. */
+/** The three-way merge patch from the last-applied, desired and live objects. With `noted`, it also updates the annotation. */
 export function patchFor(item: Item, live: JsonObject, noted = true): JsonObject {
   const text = lastApplied(live);
   return threeWayMergePatch(
@@ -49,7 +49,7 @@ export function patchFor(item: Item, live: JsonObject, noted = true): JsonObject
   );
 }
 
-/** What the server would make of it, as far as kubectl can tell by itself. */
+/** Applies the patch locally, approximating the server's result. */
 export const patchedHere = (item: Item, live: JsonObject, patch: JsonObject): JsonObject => {
   const schema = schemaFor(item);
   return schema ? applyStrategicMergePatch(live, patch, schema) : applyMergePatch(live, patch);
@@ -57,7 +57,7 @@ export const patchedHere = (item: Item, live: JsonObject, patch: JsonObject): Js
 
 const TRIES_AFTER_CONFLICT = 5;
 
-/** Sends the patch; after a conflict it is made anew for the object as it is then. */
+/** Sends the patch. After a conflict, it is recomputed against the current object. */
 export function* patchLive(shell: Shell, item: Item, live: JsonObject, first: JsonObject, options?: RequestOptions): Work<JsonObject> {
   const type = item.kind.schema === undefined ? 'merge' : 'strategic';
   const patching = (body: JsonObject): Work<ApiResponse> =>
@@ -77,7 +77,7 @@ export function* patchLive(shell: Shell, item: Item, live: JsonObject, first: Js
   );
 }
 
-/** --force: away with it, and a new one; the old one comes back if that fails. */
+/** --force: deletes and recreates the object, restoring the old one if the create fails. */
 function* replaceLive(shell: Shell, item: Item, live: JsonObject): Work<JsonObject> {
   const modified = withLastApplied(item.object);
   const failed = `error when applying patch:\n${goJson(sortedKeys(modified))}\n\nto:\n${resourceLines(item)}\nfor: "${item.file}": `;

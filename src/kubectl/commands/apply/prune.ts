@@ -1,4 +1,4 @@
-// apply --prune: what was applied once and is no longer in the files (models kubectl's pkg/cmd/apply/prune.go).
+// apply --prune: deletes previously applied objects that are no longer in the files (models kubectl's pkg/cmd/apply/prune.go).
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { deleteRequest, listRequest } from '../../../sim/client/requests.ts';
@@ -14,7 +14,7 @@ import type { Shell } from '../../shell.ts';
 import { logWarning } from '../../writes.ts';
 import { deleteOptions } from '../delete.ts';
 
-/** In this order; those without a namespace come last. */
+/** The default kinds to prune, in order. Cluster-scoped kinds come last. */
 const KINDS = [
   'core/v1/ConfigMap',
   'core/v1/Endpoints',
@@ -34,7 +34,7 @@ const KINDS = [
   'core/v1/PersistentVolume',
 ];
 
-/** The kinds that --prune-allowlist names, or those that are pruned by themselves. */
+/** The kinds in --prune-allowlist, or else the default kinds. */
 export function* prunedKinds(shell: Shell): Work<readonly Mapping[]> {
   const given = shell.flags.all('prune-allowlist');
   const found: Mapping[] = [];
@@ -50,7 +50,7 @@ export function* prunedKinds(shell: Shell): Work<readonly Mapping[]> {
   return found;
 }
 
-/** What of these kinds was applied once and has not been seen now. */
+/** Previously applied objects of these kinds that this apply did not include. */
 export function* leftOver(
   shell: Shell,
   kinds: readonly Mapping[],

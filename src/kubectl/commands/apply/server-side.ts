@@ -62,7 +62,7 @@ const entriesOf = (object: JsonObject): readonly Entry[] =>
   (object['metadata'] as { readonly managedFields?: readonly Entry[] }).managedFields ?? [];
 const hasAnnotation = ({ fieldsV1 }: Entry): boolean => fieldsV1?.['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`] !== undefined;
 
-/** The annotation of client-side apply gets a manager of its own, so that it is not lost when the others are moved. */
+/** Gives the last-applied annotation its own manager, so that it survives the migration of the other fields. */
 function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Work<JsonObject> {
   const text = lastApplied(applied);
   if (
@@ -84,7 +84,7 @@ function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Work<Js
   return isRefused(response) ? applied : (response.body as JsonObject);
 }
 
-/** What client-side apply managed belongs to the new manager from now on; undefined if there is nothing to move. */
+/** Transfers the fields of client-side apply to the new manager; undefined if there is nothing to transfer. */
 function movedFields(object: JsonObject, manager: string): readonly Entry[] | undefined {
   const entries = entriesOf(object);
   const isOld = (entry: Entry): boolean => entry.operation === 'Update' && (entry.subresource ?? '') === '' && names.has(entry.manager);

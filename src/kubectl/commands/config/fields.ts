@@ -1,5 +1,5 @@
-// What a kubeconfig holds, field by field, in the order in which kubectl writes it (models client-go's clientcmd/api/v1), and how
-// `set` and `unset` find their way through it.
+// The fields of a kubeconfig in the order in which kubectl writes them (models client-go's clientcmd/api/v1), and property path lookup for
+// `set` and `unset`.
 import { decodeBytes } from '../../../base/base64.ts';
 import { goQuote, goValue } from '../../../go/format.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
@@ -46,7 +46,7 @@ const isMap = (name: string): name is MapName => name in MAPS;
 
 type Entry = ClusterEntry | ContextEntry | UserEntry;
 
-/** Where a dotted name leads: `contexts.lab.namespace`. Names may have dots: they end where a known field begins. */
+/** A parsed property path such as `contexts.lab.namespace`. An entry name may contain dots; it ends where a known field begins. */
 interface Place {
   readonly map: MapName;
   readonly entry: string;
@@ -67,7 +67,7 @@ function placeOf(property: string): Place | 'current-context' {
   return { map: first, entry, field: after[0] ?? '' };
 }
 
-/** The config with another value at a place. Throws KubectlError. */
+/** Sets a property. Throws KubectlError. */
 export function withValue(config: KubeConfig, property: string, value: string, isRaw: boolean): KubeConfig {
   const place = placeOf(property);
   if (place === 'current-context') return { ...config, currentContext: value };
@@ -92,7 +92,7 @@ function typed(type: Type, value: string, isRaw: boolean): string | boolean {
   return decoded.text;
 }
 
-/** The config without what stands at a place. Throws KubectlError. */
+/** Unsets a property. Throws KubectlError. */
 export function withoutValue(config: KubeConfig, property: string): KubeConfig {
   const place = placeOf(property);
   if (place === 'current-context') return { ...config, currentContext: '' };

@@ -1,4 +1,4 @@
-// kubectl config: changes of the kubeconfig (models kubectl's pkg/cmd/config).
+// The kubectl config subcommands that modify the kubeconfig (models kubectl's pkg/cmd/config).
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
 import type { Command } from '../../command.ts';
@@ -13,7 +13,7 @@ import { group } from '../groups.ts';
 import { withValue, withoutValue } from './fields.ts';
 import { VIEW_COMMANDS } from './view.ts';
 
-/** The command's words, if there are so many; its help otherwise. */
+/** Returns the arguments if there are exactly `count`; otherwise fails with the help text. */
 function exactly(shell: Shell, count: number): readonly string[] {
   if (shell.words.length !== count) throw new KubectlError(`Unexpected args: [${shell.words.join(' ')}]`, { help: 'stdout' });
   return shell.words;
@@ -83,14 +83,14 @@ const setContext: Command = {
 
 const EMBED: Flag = bool('embed-certs');
 
-/** A file that a flag names: where it lies, or with --embed-certs what is in it. */
+/** The field for a file flag: the path, or the file's content with --embed-certs. */
 function certificate(shell: Shell, name: string): JsonObject {
   const { flags, files } = shell;
   if (!flags.has(name)) return {};
   const path = flags.text(name);
   if (!flags.on('embed-certs'))
     return {
-      // In a file beside it, a path stays as it is.
+      // With --kubeconfig, a relative path is kept unchanged.
       [name]:
         path === '' || path.startsWith('/') || flags.text('kubeconfig') !== ''
           ? path
@@ -146,7 +146,7 @@ const PLUGIN_FLAGS: readonly Flag[] = [
   bool('exec-provide-cluster-info'),
 ];
 
-/** Programs that know who somebody is; what is said of one that is not there is left out. */
+/** The auth-provider and exec plugin settings. Flags for a plugin that is not configured are ignored. */
 function plugins(shell: Shell, before: UserEntry | undefined): JsonObject {
   const { flags } = shell;
   const [provider, command] = [flags.text('auth-provider'), flags.text('exec-command')];

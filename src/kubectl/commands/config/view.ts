@@ -1,4 +1,4 @@
-// kubectl config: what the kubeconfig says (models kubectl's pkg/cmd/config).
+// The kubectl config subcommands that display the kubeconfig (models kubectl's pkg/cmd/config).
 import type { Command } from '../../command.ts';
 import { CONFIG_FILE } from '../../config.ts';
 import type { KubeConfig } from '../../config.ts';
@@ -12,7 +12,7 @@ import { CLUSTER_FIELDS, CONTEXT_FIELDS, USER_FIELDS } from './fields.ts';
 type Entries = Readonly<Record<string, object>>;
 const OMITTED = 'DATA+OMITTED';
 
-/** Entries in the order of their names, with their fields in that of Go's types. `null` if there are none. */
+/** Entries sorted by name, with their fields in Go struct order; `null` if there are none. */
 function listed(entries: Entries, word: string, fields: Readonly<Record<string, unknown>>, isRaw: boolean): readonly object[] | null {
   const names = Object.keys(entries).sort();
   if (names.length === 0) return null;
@@ -36,7 +36,7 @@ const isEmpty = (value: unknown): boolean => value === undefined || value === ''
 const redacted = (field: string, value: unknown): unknown =>
   field.endsWith('-data') ? OMITTED : field === 'token' || field === 'password' ? 'REDACTED' : value;
 
-/** As it stands in its file; secrets are shown only where `isRaw`. */
+/** The kubeconfig in its file format. Secrets are redacted unless `isRaw`. */
 export function configFile({ clusters, users, contexts, currentContext }: KubeConfig, isRaw: boolean): object {
   return {
     kind: 'Config',
@@ -48,7 +48,7 @@ export function configFile({ clusters, users, contexts, currentContext }: KubeCo
   };
 }
 
-/** What the current context needs. */
+/** Keeps only the entries that the current context uses. */
 function minified(config: KubeConfig, context: string): KubeConfig {
   const currentContext = context || config.currentContext;
   if (currentContext === '') throw new KubectlError('current-context must exist in order to minify');
@@ -134,7 +134,7 @@ const naming = (name: string, about: string, field: 'clusters' | 'users'): Comma
   run: (shell) => ['NAME', ...Object.keys(shell.config[field]).sort()].forEach((line) => shell.print(line)),
 });
 
-/** Takes an entry away. */
+/** Builds a `config delete-*` command. */
 const deleting = (word: string, field: 'clusters' | 'users' | 'contexts'): Command => ({
   name: `config delete-${word}`,
   about: `Delete the specified ${word} from the kubeconfig.`,

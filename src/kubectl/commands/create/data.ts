@@ -19,7 +19,7 @@ export const DATA_FLAGS: readonly Flag[] = [
 
 export type Data = Record<string, string>;
 
-/** How a kind words what is wrong with a key. */
+/** A kind's error messages for invalid and duplicate keys. */
 interface Keys {
   invalid(key: string, problems: readonly string[]): string;
   taken(key: string): string;
@@ -37,7 +37,7 @@ const keysOf = (kind: 'ConfigMap' | 'Secret', name: string): Keys =>
         taken: (key) => `cannot add key ${key}, another key by that name already exists`,
       };
 
-/** All that the flags name, as text by key. */
+/** Collects the data from all --from-* flags. */
 export function dataOf(kind: 'ConfigMap' | 'Secret', name: string, shell: Shell): Data {
   const { flags } = shell;
   const [files, literals, variables] = [flags.all('from-file'), flags.all('from-literal'), flags.all('from-env-file')];
@@ -72,7 +72,7 @@ const unreadable =
   (problem: string): string =>
     `error reading ${path}: ${problem}`;
 
-/** `path` or `key=path`; a directory stands for its files. */
+/** Adds `path` or `key=path`. A directory adds each of its files. */
 export function addFile(shell: Shell, source: string, add: (key: string, text: string) => void): void {
   const parts = source.split('=');
   if (parts.length > 2) throw new KubectlError("key names or file paths cannot contain '='");
@@ -89,7 +89,7 @@ export function addFile(shell: Shell, source: string, add: (key: string, text: s
 
 const VARIABLE = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 
-/** What is wrong with the name of a variable (validation.IsEnvVarName). */
+/** Validates an environment variable name (validation.IsEnvVarName). */
 export function variableProblems(name: string): readonly string[] {
   const rule =
     "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit";
@@ -103,7 +103,7 @@ export function variableProblems(name: string): readonly string[] {
       : problems;
 }
 
-/** Lines of KEY=value; one without a value takes it from kubectl's own environment, where it is not set. */
+/** Reads KEY=value lines. A key without a value would be read from kubectl's environment, which is empty here. */
 function addVariables(shell: Shell, path: string, kind: 'ConfigMap' | 'Secret', add: (key: string, text: string) => void): void {
   if (!fileNamed(shell, path) && filesIn(shell, path))
     throw new KubectlError(`env ${kind === 'Secret' ? 'secret' : 'config'} file cannot be a directory`);
@@ -120,10 +120,10 @@ function addVariables(shell: Shell, path: string, kind: 'ConfigMap' | 'Secret', 
   }
 }
 
-/** Letters that could make words are written as others (models kubectl's pkg/util/hash). */
+/** Substitutions that keep a hash from spelling words (models kubectl's pkg/util/hash). */
 const HASH_LETTERS: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
 
-/** The name with a hash of what is in the object, if --append-hash asks for it. */
+/** Appends a content hash to the name if --append-hash is set. */
 export function hashedName({ flags }: Shell, name: string, content: object): string {
   return flags.on('append-hash') ? `${name}-${contentHash({ ...content, name })}` : name;
 }

@@ -1,4 +1,4 @@
-// What all of `kubectl create KIND NAME` share (models kubectl's pkg/cmd/create).
+// Shared code for the `kubectl create KIND NAME` subcommands (models kubectl's pkg/cmd/create).
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
@@ -15,13 +15,13 @@ import { VALIDATE, checkWriteFlags, recorded, writeFlags, writing } from '../../
 
 /** A subcommand that makes an object from its name and flags. */
 export interface Generator extends Omit<Command, 'run'> {
-  /** What stands before an API server's refusal, for those that do not pass it on as it is. */
+  /** The prefix for API server errors, for subcommands that wrap them. */
   readonly refused?: string;
-  /** The object; what is wrong with the command line is thrown. */
+  /** Builds the object. Throws if the command line is invalid. */
   make(name: string, shell: Shell): JsonObject | Work<JsonObject>;
 }
 
-/** The one name that stands before `--`. */
+/** The single NAME argument before `--`. */
 export function nameOf({ words, dash }: Shell, command: string): string {
   const names = dash < 0 ? words : words.slice(0, dash);
   if (names.length !== 1) throw usageError(command, `exactly one NAME is required, got ${names.length}`);
@@ -52,11 +52,11 @@ export function generating(generator: Generator): Command {
 
 interface Making {
   readonly refused?: string | undefined;
-  /** Some name the namespace in the object only when it is not sent. */
+  /** Some subcommands only set the object's namespace in a client dry run. */
   readonly isNamespaceLate?: boolean;
 }
 
-/** Creates an object that a command has made, if it is not only tried; returns what there is now. */
+/** Creates a generated object, unless this is a client dry run. Returns the resulting object. */
 export function* createMade(shell: Shell, object: JsonObject, { refused, isNamespaceLate = false }: Making = {}): Work<JsonObject> {
   const {
     apiVersion,
@@ -66,7 +66,7 @@ export function* createMade(shell: Shell, object: JsonObject, { refused, isNames
   const kind = mappingFor(apiVersion, kindName, []);
   if (!kind) throw new KubectlError(`no matches for kind "${kindName}" in version "${apiVersion}"`);
   const namespace = kind.namespaced ? shell.namespace : '';
-  // A namespace is a part of the object only where it was asked for.
+  // The object only gets a namespace if one was given explicitly.
   const isHere = dryRunOf(shell) === 'client';
   const named =
     kind.namespaced && shell.isNamespaceGiven && (isHere || !isNamespaceLate)

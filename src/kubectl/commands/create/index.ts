@@ -10,7 +10,7 @@ import { SERVICES } from './services.ts';
 import { createToken } from './token.ts';
 import { WORKLOADS } from './workloads.ts';
 
-/** `kubectl create` and all that it makes without a file; a new kind is a line here. */
+/** `kubectl create` and its generator subcommands. Register new kinds here. */
 export const CREATE: readonly Command[] = [
   create,
   ...[configMap, ingress, ...POLICIES, ...ROLES_AND_BINDINGS, ...WORKLOADS].map(generating),

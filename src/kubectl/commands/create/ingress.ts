@@ -25,7 +25,7 @@ function rulesOf(rules: readonly string[]): readonly JsonObject[] {
   return [...byHost].map(([host, paths]) => ({ ...(host !== '' && { host }), http: { paths } }));
 }
 
-/** Hosts that share a secret share an entry; a host counts once. */
+/** Groups hosts into one TLS entry per secret, listing each host once. */
 function tlsOf(rules: readonly string[]): readonly JsonObject[] {
   const hostsOf = new Map<string, string[]>();
   const seen = new Set<string>();

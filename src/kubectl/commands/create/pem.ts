@@ -1,5 +1,5 @@
-// Whether two texts can be a certificate and its key (models Go's tls.X509KeyPair as far as the envelopes go: whether the key
-// is the certificate's own is not calculated).
+// Checks a PEM certificate and key (models Go's tls.X509KeyPair). Only the encoding is checked, not whether the key matches the
+// certificate.
 import { KubectlError } from '../../errors.ts';
 
 interface Block {

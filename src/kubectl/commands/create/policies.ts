@@ -55,7 +55,7 @@ const quota: Generator = {
   },
 };
 
-/** A number stays one; `50%` is a text. */
+/** Parses a number, keeping a percentage such as `50%` as a string. */
 const intOrPercent = (text: string): number | string => (text.endsWith('%') ? text : Number(text));
 
 const disruptionBudget: Generator = {

@@ -28,7 +28,7 @@ const VERBS = [
 ];
 const PATH_VERBS = ['*', 'get', 'post', 'put', 'delete', 'patch', 'head', 'options'];
 const ROLES = [`${GROUP}/roles`, `${GROUP}/clusterroles`];
-/** Verbs that make sense for a few resources alone, some of which no server lists: `group/resource`. */
+/** Verbs that only apply to certain resources (`group/resource`), some of which are not in discovery. */
 const SPECIAL: Readonly<Record<string, readonly string[]>> = {
   use: ['policy/podsecuritypolicies', 'extensions/podsecuritypolicies'],
   bind: ROLES,
@@ -43,7 +43,7 @@ interface Resource {
   readonly isKnown: boolean;
 }
 
-/** `pods`, `deploy.apps` or `pods/log`, by the names that the API server has for them. */
+/** Resolves --resource values such as `pods`, `deploy.apps` or `pods/log` to API resource names. */
 function* resourcesOf(shell: Shell): Work<readonly Resource[]> {
   const texts = shell.flags.all('resource');
   const found: Resource[] = [];
@@ -81,7 +81,7 @@ function checkResources(shell: Shell, verbs: readonly string[], resources: reado
   }
 }
 
-/** A rule for each API group, in their order. */
+/** Builds one rule per API group, in group order. */
 function rulesOf(verbs: readonly string[], resources: readonly Resource[], flags: Flags, paths: readonly string[]): readonly JsonObject[] {
   const byGroup = new Map<string, Set<string>>();
   for (const { group, name, subresource } of resources)
@@ -152,7 +152,7 @@ const clusterRole: Generator = {
 const NO_ACCOUNT = 'serviceaccount must be <namespace>:<name>';
 export const SUBJECT_FLAGS: readonly Flag[] = [flag('user', 'array'), flag('group', 'array'), flag('serviceaccount', 'array')];
 
-/** Whom --user, --group and --serviceaccount mean. `home`: the namespace of an account that names none; undefined: it has to. */
+/** The subjects from --user, --group and --serviceaccount. `home` is the default namespace of accounts; if undefined, each needs one. */
 export function subjectsOf({ flags }: Shell, home?: string): readonly JsonObject[] {
   const named = (kind: string, names: readonly string[]): readonly JsonObject[] => names.map((name) => ({ apiGroup: GROUP, kind, name }));
   const accounts = flags.all('serviceaccount').map((text) => {

@@ -33,7 +33,7 @@ export const createToken: Command = {
     );
     if (isRefused(response)) throw new KubectlError(`failed to create token: ${refusal(response).message}`);
     const { status } = response.body as { readonly status?: { readonly token?: string } };
-    // Without a line break: it is meant for a variable or a pipe.
+    // No trailing newline, so that the token can go into a variable or a pipe.
     if (shell.flags.text('output') === '') shell.stdout += status?.token ?? '';
     else report(shell, 'created', response.body);
   },

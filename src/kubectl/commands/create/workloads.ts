@@ -9,10 +9,10 @@ import { selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import type { Generator } from './generator.ts';
 
-/** What follows the name: `-- sleep 60`. */
+/** The container command that follows the name: `-- sleep 60`. */
 const commandOf = ({ words }: Shell): JsonObject => (words.length > 1 ? { command: words.slice(1) } : {});
 
-/** `nginx` for `registry.example/team/nginx:1.27`; characters that a name can't have become dashes, and something random follows. */
+/** `nginx` for `registry.example/team/nginx:1.27`. If invalid characters have to be replaced with dashes, a random suffix is added. */
 function containerName(image: string, { unixUs }: Shell): string {
   const name = (image.split('/').at(-1) ?? '').split(/[:@]/)[0] ?? '';
   return /[_.]/.test(name) ? `${name.replaceAll(/[_.]/g, '-')}-${safeEncodeString(String(unixUs).slice(-5))}` : name;
@@ -75,7 +75,7 @@ const job: Generator = {
   },
 };
 
-/** What the schedule would have made, marked as made by hand. */
+/** Builds a Job from a CronJob's template, annotated as manually instantiated. */
 function* jobFrom(shell: Shell, name: string, from: string): Work<JsonObject> {
   const [found] = yield* selectedItems(shell, [from]);
   const error = shell.errors.shift();

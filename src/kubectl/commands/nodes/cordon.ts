@@ -15,7 +15,7 @@ import type { Shell } from '../../shell.ts';
 
 export const NODE_FLAGS: readonly Flag[] = [DRY_RUN, flag('selector', 'string', { short: 'l' })];
 
-/** The nodes that the command line names. One that can't be had ends the command. */
+/** The nodes named on the command line. Fails if any of them cannot be fetched. */
 export function* namedNodes(shell: Shell, command: string): Work<readonly Item[]> {
   const { flags, words } = shell;
   if (words.length === 0 && !flags.has('selector')) throw usageError(command, `USAGE: ${command} NODE [flags]`);
@@ -37,7 +37,7 @@ export function* namedNodes(shell: Shell, command: string): Work<readonly Item[]
   return nodes;
 }
 
-/** What fails is told at once, and is no reason to stop. */
+/** Errors are printed immediately and do not stop the remaining nodes. */
 export function* setSchedulable(shell: Shell, nodes: readonly Item[], isWanted: boolean): Work {
   const word = isWanted ? 'uncordon' : 'cordon';
   for (const { kind, name, object } of nodes) {

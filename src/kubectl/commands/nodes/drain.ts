@@ -55,7 +55,7 @@ function requireSelector(selector: string): void {
   }
 }
 
-/** Returns what kept it from being empty. */
+/** Returns the errors that prevented the drain. */
 function* drainNode(shell: Shell, node: string): Work<readonly string[]> {
   try {
     const { taken, warnings, errors } = yield* podsOn(shell, node);

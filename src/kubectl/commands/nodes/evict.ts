@@ -1,5 +1,5 @@
-// Taking pods away from a node and waiting until they are gone (models kubectl's pkg/drain/drain.go). The real one works on
-// all pods at once; here their next steps are taken in turn, each when it is due.
+// Evicts a node's pods and waits until they are gone (models kubectl's pkg/drain/drain.go). The real kubectl handles all pods concurrently;
+// here their steps are interleaved in the order in which they are due.
 import { createRequest, deleteRequest, getRequest } from '../../../sim/client/requests.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { isRefused, refusal } from '../../errors.ts';
@@ -21,7 +21,7 @@ interface Leaving {
   isRetried: boolean;
 }
 
-/** Returns what failed. */
+/** Evicts or deletes the pods; returns the errors. */
 export function* takeAway(shell: Shell, pods: readonly PodObject[]): Work<readonly string[]> {
   const timeoutUs = shell.flags.durationUs('timeout');
   const untilUs = timeoutUs === 0 ? Infinity : shell.unixUs + timeoutUs;
@@ -36,7 +36,7 @@ export function* takeAway(shell: Shell, pods: readonly PodObject[]): Work<readon
       if (!isDue || !(yield* step(shell, each, untilUs, errors, usesEviction))) stillThere.push(each);
     }
     waiting = stillThere;
-    // Waiting for the end of a pod stops when the time is over, the pause before another eviction does not.
+    // The timeout interrupts the wait for a pod's deletion, but not the delay before an eviction retry.
     const nextUs = Math.min(...waiting.map(({ dueUs, isEvicted }) => (isEvicted ? Math.min(dueUs, untilUs) : dueUs)));
     if (waiting.length > 0 && nextUs > shell.unixUs) yield { type: 'sleep', us: nextUs - shell.unixUs };
   }
@@ -45,7 +45,7 @@ export function* takeAway(shell: Shell, pods: readonly PodObject[]): Work<readon
 
 const nameOf = ({ pod: { metadata } }: Leaving): string => `pods/${JSON.stringify(metadata.name)} -n ${JSON.stringify(metadata.namespace)}`;
 
-/** One step with one pod; true when nothing more is to be done for it. */
+/** Performs the next step for a pod. Returns true when that pod is finished. */
 function* step(shell: Shell, each: Leaving, untilUs: number, errors: string[], usesEviction: boolean): Work<boolean> {
   const {
     metadata: { name = '', namespace = '' },
@@ -108,7 +108,7 @@ function* evict(shell: Shell, each: Leaving, errors: string[]): Work<boolean> {
   return false;
 }
 
-/** --disable-eviction: no budget is asked. */
+/** --disable-eviction: deletes the pod, bypassing PodDisruptionBudgets. */
 function* remove(shell: Shell, each: Leaving): Work {
   const {
     metadata: { name = '', namespace = '' },

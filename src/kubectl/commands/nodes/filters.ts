@@ -1,4 +1,4 @@
-// Which pods a drain takes away, which it leaves, and which keep it from draining (models kubectl's pkg/drain/filters.go).
+// Decides which pods a drain evicts, skips or is blocked by (models kubectl's pkg/drain/filters.go).
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
@@ -24,7 +24,7 @@ export interface Sorted {
   readonly errors: readonly string[];
 }
 
-/** All pods of a node, each with what becomes of it. */
+/** Lists and classifies the pods of a node. */
 export function* podsOn(shell: Shell, node: string): Work<Sorted> {
   const list = yield* fetch<{ readonly items: readonly PodObject[] }>(
     shell,
@@ -48,7 +48,7 @@ export function* podsOn(shell: Shell, node: string): Work<Sorted> {
   return { taken, warnings: lines(warnings).join('; '), errors: lines(errors).map((line) => `cannot delete ${line}`) };
 }
 
-/** One rule after the other; what the last of them says of a pod that is taken is what is told of it. */
+/** Applies the filters in order. For an evicted pod, only the last filter's message is reported. */
 function* verdictOn(shell: Shell, pod: PodObject): Work<Verdict> {
   const { flags } = shell;
   if (isLongGone(shell, pod)) return { type: 'leave' };
@@ -78,18 +78,18 @@ function* daemonSetVerdict(shell: Shell, namespace: string, name: string): Work<
     : { type: 'refuse', why: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
 }
 
-/** --skip-wait-for-delete-timeout: its deletion was due so many seconds ago. */
+/** Whether the pod's deletionTimestamp is older than --skip-wait-for-delete-timeout. */
 export function isLongGone({ flags, unixUs }: Shell, { metadata }: PodObject): boolean {
   const seconds = flags.number('skip-wait-for-delete-timeout');
   const deletedUs = parseTime(metadata.deletionTimestamp ?? '');
   return seconds > 0 && deletedUs !== undefined && Math.trunc((unixUs - deletedUs) / 1_000_000) > seconds;
 }
 
-/** What went wrong with a node, in one text. */
+/** Joins a node's errors into one message. */
 export const together = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] ?? '') : `[${[...new Set(errors)].join(', ')}]`;
 
-/** The list could not be had: then there is only that. */
+/** The message of a failed list request, which is then the only error. */
 export const messageOf = (error: unknown): string => {
   if (error instanceof KubectlError) return error.message;
   throw error;

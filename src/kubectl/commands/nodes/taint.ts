@@ -18,7 +18,7 @@ import { VALIDATE, checkWriteFlags, writeFlags, writing } from '../../writes.ts'
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
-/** Without an effect: all taints of that key. */
+/** A taint without an effect matches all taints with its key. */
 interface Taint {
   readonly key: string;
   readonly value?: string;

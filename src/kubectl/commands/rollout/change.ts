@@ -25,7 +25,7 @@ interface Change {
   readonly name: 'restart' | 'pause' | 'resume';
   readonly about: string;
   readonly said: string;
-  /** What to patch; a text says why it can't be done. */
+  /** Returns the patch, or an error message as a string. */
   readonly patch: (item: Item, shell: Shell) => JsonObject | string;
 }
 
@@ -67,7 +67,7 @@ export const restart = changing({
   patch(item, { unixUs }) {
     if (!isOf(item, ['Deployment', 'DaemonSet', 'StatefulSet'])) return refused(item, 'restarting is not supported');
     if (isPaused(item)) return refused(item, "can't restart paused deployment (run rollout resume first)");
-    // The changed annotation makes a new template, hence new pods.
+    // Changing this annotation changes the pod template, which rolls out new pods.
     const now = formatTime(unixUs);
     const { template } = item.object['spec'] as {
       readonly template: { readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> } };

@@ -1,5 +1,5 @@
-// The revisions of a workload (models kubectl's polymorphichelpers/history.go): a deployment's are its replica sets, those of
-// stateful and daemon sets are controller revisions, which hold patches.
+// The revisions of a workload (models kubectl's polymorphichelpers/history.go). A Deployment's are its ReplicaSets; those of StatefulSets
+// and DaemonSets are ControllerRevisions, which hold patches.
 import type { ControllerRevision, JsonObject, LabelSelector, PodTemplateSpec, ReplicaSet } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { applyStrategicMergePatch } from '../../../sim/api/patch/patch.ts';
@@ -18,9 +18,9 @@ export interface Revision {
   readonly number: number;
   readonly template: PodTemplateSpec;
   readonly changeCause: string;
-  /** What -o shows: the replica set, or the workload as it was. */
+  /** The object for -o: the ReplicaSet, or the workload at that revision. */
   readonly object: JsonObject;
-  /** Of a controller revision: the patch that brings it back. */
+  /** For a ControllerRevision, the patch that restores it. */
   readonly patch: JsonObject | undefined;
   readonly annotations: Readonly<Record<string, string>>;
 }
@@ -31,7 +31,7 @@ const REVISION = 'deployment.kubernetes.io/revision';
 const isControlledBy = ({ metadata }: ApiObject, uid: string | undefined): boolean =>
   (metadata.ownerReferences ?? []).some((owner) => owner.controller === true && owner.uid === uid);
 
-/** In the order of their numbers. */
+/** Sorted by revision number. */
 export function* revisionsOf(shell: Shell, item: Item): Work<readonly Revision[]> {
   const { kind, namespace, object } = item;
   const { metadata, spec } = object as unknown as ApiObject & { readonly spec: { readonly selector: LabelSelector } };
@@ -51,7 +51,7 @@ export function* revisionsOf(shell: Shell, item: Item): Work<readonly Revision[]
   return found.sort((a, b) => a.number - b.number);
 }
 
-/** One without a number is not a part of the history. */
+/** A ReplicaSet without a revision annotation is not part of the history. */
 function ofReplicaSet(object: ApiObject): Revision | undefined {
   const annotations = object.metadata.annotations ?? {};
   const text = annotations[REVISION] ?? '';
@@ -61,7 +61,7 @@ function ofReplicaSet(object: ApiObject): Revision | undefined {
   return { number: Number(text), template, changeCause, object: object as unknown as JsonObject, patch: undefined, annotations };
 }
 
-/** The template as the history shows it: a deployment's with the reason for the change among its annotations. */
+/** The template to print. For a Deployment, the change cause is added to its annotations. */
 export function shownTemplate({ template, changeCause, patch }: Revision): PodTemplateSpec {
   if (patch || changeCause === '') return template;
   return {

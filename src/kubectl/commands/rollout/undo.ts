@@ -83,7 +83,7 @@ function* undoItem(shell: Shell, item: Item): Work {
   report(afresh(shell), 'rolled back', item.object, true);
 }
 
-/** 0 is the one before the last. */
+/** Revision 0 means the previous one. */
 function chosen({ kind, name }: Item, revisions: readonly Revision[], wanted: number): Revision | undefined {
   if (wanted > 0) return revisions.find(({ number }) => number === wanted);
   const previous = revisions.at(-2);
@@ -101,7 +101,7 @@ function withoutHash(template: PodTemplateSpec): JsonObject {
   return { ...template, metadata: { ...template.metadata, labels } } as unknown as JsonObject;
 }
 
-/** Annotations that belong to the deployment or to its controller, and not to what was rolled out. */
+/** Annotations of the Deployment itself or its controller, which a rollback keeps. */
 const KEPT = [
   LAST_APPLIED,
   'deployment.kubernetes.io/revision',
@@ -159,5 +159,5 @@ function listText(revisions: readonly Revision[]): string {
   ].join('\n');
 }
 
-/** As `describe` has it, but with its tabs. */
+/** The template in `describe` format, with its tabs unexpanded. */
 const templateText = (template: PodTemplateSpec): string => rawText(templateLines(template));

@@ -1,5 +1,4 @@
-// What the subcommands of `kubectl set` share: look at everything, then patch what is to be different (models kubectl's
-// pkg/cmd/set/helper.go).
+// Shared code for `kubectl set`: fetch all objects, then patch the differences (models kubectl's pkg/cmd/set/helper.go).
 import type { Container, JsonObject, PodSpec } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { twoWayMergePatch } from '../../../sim/api/patch/patch.ts';
@@ -31,7 +30,7 @@ Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'`;
 
-/** All that the command line names; undefined if something of it could not be read. */
+/** The objects named on the command line; undefined if any could not be read. */
 export function* chosen(shell: Shell, words: readonly string[]): Work<readonly Item[] | undefined> {
   const isLocal = shell.flags.on('local');
   if (isLocal && (words.length > 0 || !hasFiles(shell))) throw new KubectlError(LOCAL_NEEDS_FILES);
@@ -49,17 +48,17 @@ export function checkAll({ flags }: Shell): void {
 }
 
 export interface Change {
-  /** `image updated`. */
+  /** The result message: `image updated`. */
   readonly said: string;
-  /** What stands before a refusal of the API server; '' if it is passed on as it is. */
+  /** The prefix for API server errors; '' for none. */
   readonly refused: string;
-  /** Whether an object that has it already is patched and told as well. */
+  /** Whether to patch and report an object even if it is unchanged. */
   readonly isAlwaysSent?: boolean;
-  /** The object as it is to be; undefined if it can't be done. */
+  /** Returns the modified object, or undefined if the change is not possible. */
   readonly change: (item: Item) => JsonObject | undefined;
 }
 
-/** Changes all objects; what fails of one does not keep the others. */
+/** Changes all objects. A failure on one does not stop the others. */
 export function* changeAll(shell: Shell, items: readonly Item[], of: Change): Work {
   const planned = items.map((item) => ({ item, next: plan(shell, item, of) }));
   for (const { item, next } of planned) {
@@ -83,7 +82,7 @@ function plan(shell: Shell, item: Item, { change }: Change): JsonObject | undefi
     return next && recorded(shell, next);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
-    // Without the API server kubectl ends the name of a kind that has a group with a line break.
+    // With --local, kubectl prints a newline after the name of a kind that has a group.
     const name = shell.flags.on('local') ? `${printedName(item)}${item.kind.group === '' ? '' : '\n'}` : `${item.kind.plural}/${item.name}`;
     shell.errors.push(new KubectlError(`error: ${name} ${error.message}`));
     return undefined;

@@ -1,4 +1,4 @@
-// What a variable that refers to something stands for (models kubectl's pkg/cmd/set/env/env_resolve.go).
+// Resolves the valueFrom references of environment variables (models kubectl's pkg/cmd/set/env/env_resolve.go).
 import type { Container, EnvVarSource } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
@@ -10,7 +10,7 @@ import type { Item } from '../../resources.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 
-/** The text, or why there is none. */
+/** Returns the value or an error. */
 export function* resolved(shell: Shell, item: Item, container: Container, source: EnvVarSource): Work<string | KubectlError> {
   const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef } = source;
   const reference = configMapKeyRef ?? secretKeyRef;

@@ -59,7 +59,7 @@ interface Variables {
   readonly remove: readonly string[];
 }
 
-/** `A=1 B-`, and `-` for lines of them on the standard input. */
+/** Parses `A=1 B-`. A single `-` reads more of them from stdin, one per line. */
 function variablesIn({ files }: Shell, words: readonly string[]): Variables {
   const set: EnvVar[] = [];
   const remove: string[] = [];
@@ -81,7 +81,7 @@ function variablesIn({ files }: Shell, words: readonly string[]): Variables {
   return { set, remove };
 }
 
-/** --from: a variable for each key, which refers to it. */
+/** --from: creates a variable that references each key. */
 function* imported(shell: Shell): Work<readonly EnvVar[]> {
   const found = yield* selectedItems(shell, [shell.flags.text('from')], { everything: shell.flags.on('all') });
   const error = shell.errors.shift();
@@ -115,7 +115,7 @@ function changedSpec(shell: Shell, { kind, name }: Item, spec: PodSpec, set: rea
   });
 }
 
-/** Each variable once and in its old place; new ones follow. */
+/** Updates variables in place, without duplicates, and appends new ones. */
 function updated(env: readonly EnvVar[], set: readonly EnvVar[], remove: readonly string[]): readonly EnvVar[] {
   const kept = env
     .filter(({ name }) => !remove.includes(name))

@@ -35,7 +35,7 @@ export const setImage: Command = {
   },
 };
 
-/** Everything that is wrong with the command line is told. */
+/** Validates the command line, reporting all errors. */
 function isComplete(shell: Shell, names: readonly string[], images: Readonly<Record<string, string>>): boolean {
   const { flags } = shell;
   const count = Object.keys(images).length;

@@ -38,7 +38,7 @@ const FLAGS: readonly Flag[] = [
 ];
 const METRICS = 'metrics.k8s.io';
 const metricsOf = (resource: string): GroupVersionResource => ({ group: METRICS, version: 'v1beta1', resource });
-/** For so long a new pod may be without metrics. */
+/** How long a new pod may have no metrics. */
 const CREATION_DELAY_US = 120_000_000;
 
 const top = ({ usage, selector, show, ...command }: Top): Command => ({
@@ -68,7 +68,7 @@ function checkSelectors({ flags }: Shell): void {
   }
 }
 
-/** One by its name, or those that are selected. */
+/** Fetches one object by name, or lists those that match the selectors. */
 function* found<T>(shell: Shell, resource: GroupVersionResource, namespace: string, name: string): Work<readonly T[]> {
   if (name !== '') return [yield* fetch<T>(shell, getRequest(resource, namespace, name))];
   return (yield* fetch<ListOf<T>>(shell, listRequest(resource, namespace, selectors(shell)))).items;

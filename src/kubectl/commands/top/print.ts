@@ -6,11 +6,11 @@ import type { Shell } from '../../shell.ts';
 import { alignedLines } from '../../table-text.ts';
 
 type Resource = 'cpu' | 'memory' | 'swap';
-/** Processors in thousandths, the rest in bytes. */
+/** CPU in millicores, the rest in bytes. */
 type Used = Readonly<Record<Resource, number>>;
-/** metrics-server tells of no swap, others may. */
+/** metrics-server does not report swap, but other providers may. */
 type Usage = NodeMetrics['usage'] & { readonly swap?: string };
-/** What a node can give of each; without swap where it has none. */
+/** A node's available resources. Swap is absent if the node has none. */
 export type Available = Readonly<Partial<Record<Resource, number>>>;
 
 const MIB = 1024 * 1024;
@@ -34,7 +34,7 @@ interface Row {
   readonly key: string;
 }
 
-/** The hungriest first, or by name. */
+/** Sorts by highest usage, or by name. */
 function sorted<T extends Row>(rows: readonly T[], by: string): readonly T[] {
   return goSort(rows, (a, b) => (by === 'cpu' || by === 'memory' ? a.used[by] > b.used[by] : a.key < b.key));
 }
@@ -117,7 +117,7 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
   ]);
 }
 
-/** Without headers the real one counts its columns short, and the sum stands more to the left. */
+/** With --no-headers the real kubectl undercounts the columns, which shifts the sum to the left. */
 function sumRows(shell: Shell, used: Used, columns: number): readonly (readonly string[])[] {
   const resources = resourcesOf(shell);
   const width = shell.flags.on('no-headers') ? resources.length + 1 : columns;
