@@ -6,7 +6,7 @@ import type { RequestOptions } from '../wire/api.ts';
 /** An index function: returns the index value or values of an object. */
 export type Indexer = (object: ApiObject) => string | readonly string[];
 
-/** What an informer watches; a constant of the component, shared by all its states. */
+/** An informer's configuration. It is constant, so clones of the component's state share it. */
 export interface InformerSpec {
   /** The name that the owner looks it up by, usually the resource's plural. */
   readonly name: string;

@@ -215,7 +215,10 @@ function mirrorAddress({ ip, hostname, nodeName, targetRef }: EndpointAddress, r
   };
 }
 
-/** Whether the slice has the desired endpoints (in any order), labels and annotations, and is owned by this Endpoints object. */
+/**
+ * Whether the slice has the desired endpoints (in any order), labels and annotations,
+ * and is not owned by an earlier object of that name.
+ */
 function isSame(
   { endpoints: found = [], metadata }: EndpointSlice,
   wanted: EndpointSlice,

@@ -47,7 +47,7 @@ export const podGarbageCollector: Controller<State, Progress> = {
         return next([...progress.before, ...orphans(progress.names, results, scope), ...progress.after], scope);
       case 'fail':
         return onFailed(progress.jobs, results, scope);
-      // What could not be deleted is tried again in the next pass.
+      // Failed deletions are retried in the next pass.
       case 'delete':
         return next(progress.jobs.slice(1), scope);
     }

@@ -29,7 +29,7 @@ import type { Graph, GraphNode, Identity } from './graph.ts';
 const NAME = 'garbage-collector-controller';
 const ORPHAN_PREFIX = 'orphan/';
 
-/** What one sync is waiting for. */
+/** The step of a sync that is awaiting responses. */
 export type Progress =
   | { readonly step: 'latest'; readonly node: GraphNode; readonly events?: readonly EventDraft[] }
   | { readonly step: 'owners'; readonly node: GraphNode; readonly latest: ApiObject; readonly asked: readonly OwnerReference[] }

@@ -1,7 +1,7 @@
 // The conditions of a namespace that is being deleted (models namespace/deletion/status_condition_utils.go).
 import type { Namespace, NamespaceCondition } from '../../api/generated/types.ts';
 
-/** What one pass over the content found. */
+/** The result of one deletion pass over the namespace's content. */
 export interface Content {
   /** The number of remaining objects by resource, such as `deployments.apps`. */
   readonly remaining: Readonly<Record<string, number>>;

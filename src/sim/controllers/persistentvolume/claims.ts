@@ -1,4 +1,4 @@
-// What the binder reads from claims, volumes and classes (models component-helpers storage/volume).
+// Helpers that inspect and match claims, volumes and StorageClasses (models component-helpers storage/volume).
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { compareQuantities } from '../../api/quantity.ts';

@@ -13,7 +13,7 @@ import { deletesWhenScaled, hasStrangeController, isStale, ownersAreRight, withR
 
 const CONFLICT_RETRIES = 4;
 
-/** What one sync works with besides its set. */
+/** A sync's access to writes and caches. */
 export interface PodControlContext {
   readonly steps: Steps;
   claim(key: string): PersistentVolumeClaim | undefined;
