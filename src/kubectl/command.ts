@@ -14,7 +14,7 @@ export interface Command {
   /** The summary at the top of the help. */
   readonly about: string;
   readonly flags: readonly Flag[];
-  /** Returns nothing if it never waits. */
+  /** A command that never waits need not be a generator. */
   run(shell: Shell): Work | void;
 }
 

@@ -32,7 +32,7 @@ export interface Flag {
 export const flag = (name: string, type: FlagType = 'string', rest: Omit<Flag, 'name' | 'type'> = {}): Flag => ({ name, type, ...rest });
 export const bool = (name: string, short?: string): Flag => ({ name, type: 'bool', ...(short !== undefined && { short }) });
 
-/** The parsed flags of a command line. Using a name that the command does not define is a programming error. */
+/** The parsed flags of a command line. */
 export class Flags {
   private readonly known: ReadonlyMap<string, Flag>;
   private readonly given: ReadonlyMap<string, readonly string[]>;

@@ -10,7 +10,7 @@ export interface FileText {
   readonly text: string;
 }
 
-/** `args` is what follows `kubectl`, or the program that is named. */
+/** `args` are the arguments of kubectl, or of `program` if it is set. */
 export interface CommandLine {
   readonly program?: 'curl' | 'date' | 'sleep' | 'ssh';
   readonly args: readonly string[];

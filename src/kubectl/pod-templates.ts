@@ -1,4 +1,4 @@
-// Where an object keeps its pods' spec (models kubectl's polymorphichelpers.UpdatePodSpecForObject).
+// Updates the pod spec inside a pod or workload (models kubectl's polymorphichelpers.UpdatePodSpecForObject).
 import type { JsonObject, PodSpec } from '../sim/api/generated/types.ts';
 import { KubectlError } from './errors.ts';
 import type { Mapping } from './mapping.ts';

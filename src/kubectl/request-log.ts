@@ -56,7 +56,7 @@ function responseHeaders({ body, warnings, headers = {} }: ApiResponse, length: 
   ];
 }
 
-/** The lines about one request and its answer. */
+/** The log lines for one request and its response. */
 export function exchangeLines({ server, user, request, response, beganUs, endedUs }: Exchange, verbosity: number): readonly string[] {
   const { verb, gvr, ...rest } = request;
   const method = METHODS[verb];

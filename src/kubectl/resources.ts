@@ -23,7 +23,7 @@ export interface Target {
   readonly name: string;
 }
 
-/** An object that a command works on, as the API server or a file has it. */
+/** An object that a command works on, from the API server or a file. */
 export interface Item extends Target, Pick<FieldProblem, 'file' | 'document' | 'item'> {
   readonly object: JsonObject;
 }

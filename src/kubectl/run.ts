@@ -20,7 +20,7 @@ const INTERRUPTED = 130;
 export type End = Pick<Stream, 'requestId' | 'machine' | 'ports'>;
 interface Stream {
   readonly requestId: number;
-  /** The machine at its other end; '' where that is the API server. */
+  /** The remote machine; '' for the API server. */
   readonly machine: string;
   /** Set for a listener, which has no peer: the local ports that it listens on. */
   readonly ports?: readonly number[];
@@ -133,7 +133,7 @@ export class Run {
     return undefined;
   }
 
-  /** Undefined if it was closed before. */
+  /** Closes a stream and returns its peer; undefined if it was already closed. */
   close(stream: number): End | undefined {
     const found = this.streams.get(stream);
     if (!found?.isOpen) return undefined;

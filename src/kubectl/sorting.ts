@@ -15,7 +15,7 @@ export function sortedBy<T>(shell: Shell, objects: readonly T[], field: string):
   return sorted(shell, objects, relaxedPath(field), pathOf(relaxedPath(field)), '*unstructured.Unstructured');
 }
 
-/** The same for the rows of a table; where that fails, kubectl prints none of them and says nothing. */
+/** Sorts the rows of a table. If that fails, kubectl silently prints no rows. */
 export function sortedRows<T>(shell: Shell, rows: readonly T[], field: string): readonly T[] {
   if (rows.length < 2) return rows;
   const relaxed = RELAXED.test(field) ? relaxedPath(field) : field;

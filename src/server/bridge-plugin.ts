@@ -1,4 +1,4 @@
-// The bridge of the development server: `kubectl --server http://127.0.0.1:5173/cluster` reaches the world of the open page.
+// The development server's bridge: `kubectl --server http://127.0.0.1:5173/cluster` reaches the cluster in the open page.
 import type { Plugin } from 'vite';
 import type * as bridgeModule from './bridge.ts';
 import { BRIDGE_PREFIX, isLocalRequest } from './guard.ts';

@@ -1,4 +1,4 @@
-// The Kubernetes REST API over HTTP, in front of a simulated world.
+// Serves the Kubernetes REST API of a simulated cluster over HTTP.
 import { createServer } from 'node:http';
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';

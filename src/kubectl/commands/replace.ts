@@ -55,7 +55,7 @@ function* replaceItem(shell: Shell, item: Item): Work {
 
 const PATIENCE_US = 300 * SECOND_US;
 
-/** Deletes all, waits until they are gone, and creates them anew. */
+/** Deletes all objects, waits until they are gone, and recreates them. */
 function* replaceByForce(shell: Shell): Work {
   const items = yield* selectedItems(shell, [], { validates: validationOf(shell) !== 'Ignore' });
   const { gracePeriodSeconds, ...options } = deleteOptions(shell);

@@ -25,7 +25,7 @@ const NAME_TAGS = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 } as const;
 
 const NOTHING = new Uint8Array();
 
-/** `request` is the base64 of the PEM text, as the object has it. */
+/** `request` is the base64-encoded PEM text from the object's spec. */
 export function readRequest(request: string): Requested {
   const pem = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END CERTIFICATE REQUEST-----/.exec(latin1Text(request));
   if (!pem) throw new KubectlError('Error parsing CSR: PEM block type must be CERTIFICATE REQUEST');

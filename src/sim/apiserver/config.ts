@@ -11,7 +11,7 @@ import { VERSION, customVersion } from '../api/version.ts';
 export type OpenApiSource = (path: string, catalog: Catalog, definitions: readonly CustomResourceDefinition[]) => JsonObject | undefined;
 
 export interface ServerConfig {
-  /** Where pods reach it, `host:port`: the endpoint of the Service `kubernetes`. */
+  /** The `host:port` of the `kubernetes` Service's endpoint, where pods reach the server. */
   readonly address: string;
   /** The host name for clients outside the cluster, if it differs. Reported in /api. */
   readonly externalHost?: string;

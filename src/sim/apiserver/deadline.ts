@@ -1,5 +1,5 @@
-// The `timeout` parameter of a request (models the filters WithRequestDeadline and WithTimeoutForNonLongRunningRequests, which
-// come before authentication). Requests without it never get here.
+// Handles a request's `timeout` parameter (models the WithRequestDeadline and WithTimeoutForNonLongRunningRequests filters, which run
+// before authentication). Requests without a timeout skip this module.
 import { parseGoDuration } from '../../go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 import { again, newCall, record } from './call.ts';

@@ -21,7 +21,7 @@ export interface StageOutcome {
   /** A message code that the page translates, with parameters: `allowedBy`, {rule: …}. */
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
-  /** For a stage that changed the object: the object after it (before: the previous stage's). */
+  /** The object after this stage, if the stage changed it. The previous stage has the object before. */
   readonly object?: JsonObject | ApiObject;
   /** Only recorded in detail mode: the plugins that changed the object, in order, each with its result. */
   readonly steps?: readonly MutationStep[];

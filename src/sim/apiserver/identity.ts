@@ -22,7 +22,7 @@ export function randomForNew(object: ApiObject, purpose: string, ctx: Context): 
   return ctx.stable?.streamFor(identityOf(object), purpose) ?? ctx.random;
 }
 
-/** For an object that has its UID. */
+/** The random stream for an object that already has a UID. */
 export function randomForUid({ metadata }: ApiObject, purpose: string, ctx: Context): Prng {
   return ctx.stable?.streamFor(metadata.uid ?? '', purpose) ?? ctx.random;
 }

@@ -31,7 +31,7 @@ export function deleteOptionsOf(call: Call): DeleteOptions {
   return options.dryRun ? { ...sent, dryRun: ['All'] } : sent;
 }
 
-/** DeleteOptions are registered in every group, and are the only kind in the scheme that decodes them. */
+/** DeleteOptions are registered in every group, and are decoded with a scheme that contains no other kind. */
 function decodeDeleteOptions({ content, unreadable }: EncodedBody): DeleteOptions {
   if (unreadable !== undefined) throw new Refusal(badRequest(unreadable));
   const parsed = content.document ? { ok: true as const, document: content.document } : parseGoJson(content.text);

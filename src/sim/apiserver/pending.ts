@@ -80,7 +80,7 @@ export interface DeletePending {
   readonly existing: ApiObject;
   readonly answer: ApiObject | undefined;
 }
-/** deletecollection: `list` is awaited first, then the deletion of its item `next`. */
+/** deletecollection: waits for `list`, then for the deletion of the item at index `next`. */
 export interface CollectionPending {
   readonly step: 'collection';
   readonly call: Call;
@@ -96,7 +96,7 @@ export interface QuotaPending {
   readonly left: readonly ResourceQuota[];
   readonly tries: number;
 }
-/** An eviction reads the pod, writes the disruption budget, writes the pod's condition and deletes it: `phase` is awaited. */
+/** An eviction reads the pod, updates the disruption budget, sets the pod's condition and deletes it. `phase` is the pending step. */
 export interface EvictionPending {
   readonly step: 'eviction';
   readonly call: Call;

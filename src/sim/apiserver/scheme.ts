@@ -26,7 +26,7 @@ export interface Resource {
   /** The TTL in etcd; 0 for none. Only Events have one. */
   readonly ttlSeconds: number;
   readonly index: FieldIndex | undefined;
-  /** It comes from a CustomResourceDefinition. */
+  /** Whether the resource is defined by a CustomResourceDefinition. */
   readonly custom: boolean;
 }
 

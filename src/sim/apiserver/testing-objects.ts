@@ -1,4 +1,4 @@
-// Small objects, and a world in which pods may be made, for the tests of the API server.
+// Fixtures for API server tests: small objects, and a cluster in which pods can be created.
 import { allKinds } from '../api/kinds/index.ts';
 import type { ConfigMap, Pod } from '../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
@@ -24,7 +24,7 @@ export interface List {
   readonly items: readonly ApiObject[];
 }
 
-/** A world whose default namespace has its service account, as the controller would make it. */
+/** A test cluster whose default namespace already has its default ServiceAccount. */
 export function newWorld(): TestWorld {
   const world = new TestWorld(allKinds);
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };

@@ -85,7 +85,7 @@ export const testClient: Actor<ClientState, Ask | Inform | Raw | StartMessage | 
   clone: (state) => ({ client: state.client.clone(), answers: new Map(state.answers), events: [...state.events], ended: [...state.ended] }),
 };
 
-/** Drives the world from outside, one request after another. */
+/** Drives the test cluster, one request at a time. */
 export class TestWorld {
   readonly kernel: Kernel;
   private tags = 0;
@@ -135,14 +135,14 @@ export class TestWorld {
     return this.client.answers.get(tag);
   }
 
-  /** Makes a request whose answer must be the object or list, with a code below 300. */
+  /** Sends a request and returns its body. Throws if the status code is 300 or above. */
   must<T = ApiObject>(spec: RequestSpec, identity: Identity = ADMIN): T {
     const { code, body } = this.ask(spec, identity);
     if (code >= 300) throw new Error(`${code}: ${JSON.stringify(body)}`);
     return body as unknown as T;
   }
 
-  /** Opens a watch; its events are those with the returned number. */
+  /** Opens a watch; returns the request id that its events carry. */
   watch(gvr: GroupVersionResource, namespace: string, options: RequestSpec['options'] = NO_OPTIONS): number {
     const requestId = this.rawId++;
     const request: ApiRequest = {

@@ -141,7 +141,7 @@ export class WatchCache {
     return revision < this.oldestRevision - 1 ? { oldest: this.oldestRevision - 1 } : undefined;
   }
 
-  /** Sends a watcher what happened after `revision`. */
+  /** Sends a watcher the events after `revision`. */
   replay(watcher: Watcher, revision: number, deliver: Deliver): void {
     const from = this.events.search((event) => event.revision > revision);
     for (let position = from; position < this.events.end; position++) this.offer(watcher, this.events.get(position), deliver);

@@ -55,7 +55,7 @@ export function dataOf(kind: 'ConfigMap' | 'Secret', name: string, shell: Shell)
     () => files.forEach((source) => addFile(shell, source, add)),
     () => literals.forEach((literal) => addLiteral(literal, add)),
   ];
-  // A config map takes its files first, a secret its literals.
+  // A ConfigMap reads its files first, and a Secret its literals.
   for (const read of kind === 'ConfigMap' ? sources : sources.reverse()) read();
   for (const source of variables) addVariables(shell, source, kind, add);
   return data;

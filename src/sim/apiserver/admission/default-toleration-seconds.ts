@@ -17,7 +17,7 @@ const UNREACHABLE: Toleration = {
 };
 const BOTH = [NOT_READY, UNREACHABLE];
 
-/** Models DefaultTolerationSeconds: pods stay five minutes on a node that stopped answering, unless they say otherwise. */
+/** Models DefaultTolerationSeconds: by default, pods tolerate a not-ready or unreachable node for five minutes. */
 export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   resources: ['pods'],

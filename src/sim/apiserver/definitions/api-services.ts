@@ -62,7 +62,7 @@ export function builtInServices(): readonly APIService[] {
   });
 }
 
-/** Registers the versions that a group's CRDs serve, whether or not their names are accepted, and removes those no longer served. */
+/** Creates an APIService for each served version of a group's CRDs, even before their names are accepted, and deletes stale ones. */
 export function registerVersions(server: Server, group: string, ctx: Context): void {
   const cache = cacheNamed(server, API_SERVICES);
   if (!cache) return;

@@ -23,7 +23,7 @@ export type Counts = Record<'waiting' | 'executing' | 'dispatched' | Rejection, 
 /** The state of one PriorityLevelConfiguration. A request occupies one seat from its dispatch to its answer. */
 export class PriorityLevel {
   spec: PriorityLevelConfigurationSpec;
-  /** Its object was deleted; it stays until its last request has left. */
+  /** The level's object was deleted. The level remains until its last request finishes. */
   isQuiescing = false;
   bounds: Bounds = { nominal: 0, lower: 0, upper: 0 };
   /** The current number of seats, after borrowing and lending. */

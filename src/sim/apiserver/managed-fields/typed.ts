@@ -226,7 +226,7 @@ function note(element: PathElement, before: Json | undefined, after: Json | unde
 
 // ---- merging ----
 
-/** Merges the configuration into the live value; undefined if the result is empty. */
+/** Merges the configuration into the live value; undefined if neither has a value. */
 export function merge(live: Json | undefined, config: Json | undefined, type: TypeRef): Json | undefined {
   if (config === undefined || live === config) return live;
   const shape = shapeOf(type, config ?? live);

@@ -17,7 +17,7 @@ const CODES: Readonly<Record<Rejection, string>> = {
   'time-out': 'waitedTooLong',
 };
 
-/** Gets the call a seat at its priority level. False if it cannot go on now: it waits in a queue, or has been answered with 429. */
+/** Acquires a seat at the call's priority level. Returns false if the call was queued or rejected with 429. */
 export function priorityAndFairness(server: Server, call: Call, ctx: Context): boolean {
   const { subresource } = call.request;
   if (isPodStream(subresource) || subresource === 'proxy') {
@@ -37,7 +37,7 @@ export function priorityAndFairness(server: Server, call: Call, ctx: Context): b
   return verdict === 'seated';
 }
 
-/** The call that has left its queue, if it has a seat; otherwise it is answered here. */
+/** Returns the dequeued call if it got a seat; otherwise rejects it. */
 export function afterQueue(server: Server, { queued, rejected }: RequestDequeued, ctx: Context): Call | undefined {
   const call = resumed(queued.call);
   if (rejected) {

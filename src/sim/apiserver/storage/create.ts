@@ -136,7 +136,7 @@ export function committed(server: Server, call: Call, key: string, revision: num
   return cached?.metadata.resourceVersion === String(revision) ? cached : undefined;
 }
 
-/** What a create or an update has written, in the version of the request. */
+/** The object that a create or update stored, converted to the request's version. */
 export function written(server: Server, call: Call, key: string, object: ApiObject, revision: number): ApiObject {
   const resource = resourceOf(call);
   return asVersion(resource, committed(server, call, key, revision) ?? stampRevision(asStored(resource, object), revision));

@@ -187,7 +187,7 @@ export function mayGo(resource: Resource, next: ApiObject, existing: ApiObject):
   return (existing.metadata.deletionGracePeriodSeconds ?? 0) === 0;
 }
 
-/** Removes an object whose update emptied its finalizers; the update's own result is the answer. */
+/** Deletes an object after an update removed its last finalizer. The response is the updated object. */
 export function deleteEmptied(server: Server, call: Call, key: string, existing: ApiObject, next: ApiObject, ctx: Context): void {
   erase(server, { step: 'delete', call, key, options: {}, existing, answer: next }, ctx);
 }

@@ -81,7 +81,7 @@ function jsonProblem(bytes: string): string {
   return parsed.ok ? '' : parsed.message;
 }
 
-/** The token for what comes after `lastKey` (relative to the list's prefix). */
+/** Encodes the continue token that resumes after `lastKey` (relative to the list's prefix). */
 export function encodeContinue(lastKey: string, revision: number): string {
   return toUrlSafe(encodeUtf8(`{"v":"meta.k8s.io/v1","rv":${revision},"start":${JSON.stringify(`${lastKey}\u0000`)}}`));
 }

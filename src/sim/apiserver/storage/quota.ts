@@ -1,5 +1,5 @@
-// The ResourceQuota plugin: the last of validating admission. It checks an object against the quotas of its namespace
-// and writes their new usage before the object itself (models admission/plugin/resourcequota).
+// The ResourceQuota plugin, which runs last in validating admission. It checks an object against its namespace's quotas and writes their
+// new usage before the object itself (models admission/plugin/resourcequota).
 import type { ResourceQuota } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';

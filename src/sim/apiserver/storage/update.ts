@@ -249,7 +249,7 @@ function checkResourceVersion(call: Call, object: ApiObject, existing: ApiObject
   throw new Refusal(conflict(subjectOf(call), call.request.name, OPTIMISTIC_LOCK));
 }
 
-/** What rest.BeforeUpdate does: the strategy, the fields that only the server writes, and validation. */
+/** Models rest.BeforeUpdate: runs the strategy, restores the server-managed fields and validates. */
 function prepare(call: Call, kind: Kind, object: ApiObject, existing: ApiObject, strategy: StrategyContext): ApiObject {
   const rules = strategyOf(call, kind);
   const prepared = withSystemFields(rules.prepareForUpdate(object, existing, strategy), existing);

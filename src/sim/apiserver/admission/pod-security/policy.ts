@@ -1,4 +1,4 @@
-// Which Pod Security Standard a namespace's labels ask for (models pod-security-admission/api).
+// Reads the Pod Security Standards policy from a namespace's labels (models pod-security-admission/api).
 import type { FieldError } from '../../../api/meta.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
