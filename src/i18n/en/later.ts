@@ -5,5 +5,6 @@ export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
+export { default as scenarios } from './scenarios.ts';
 export { default as scheduling } from './scheduling.ts';
 export { default as terminal } from './terminal.ts';

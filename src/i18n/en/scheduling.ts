@@ -17,8 +17,6 @@ export default {
   show: 'Show',
   goThere: 'Go to this moment',
   loading: 'Replaying the decision in full',
-  none: 'No pod has been scheduled yet',
-  noneText: 'Apply a Deployment or a Pod. Once the scheduler has looked for a node, you can walk through its whole decision here.',
   untried: 'No scheduling attempt for {{pod}}',
   untriedText: 'The scheduler has not tried to schedule this pod at any point in this session.',
   named: 'It was assigned to {{node}} without the scheduler: a pod can set spec.nodeName itself.',

@@ -8,6 +8,7 @@ export { default as lessons } from './lessons.ts';
 export { default as phases } from './phases.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
+export { default as scenarios } from './scenarios.ts';
 export { default as scheduling } from './scheduling.ts';
 export { default as release } from './release.ts';
 export { default as shell } from './shell.ts';

@@ -17,8 +17,6 @@ export default {
   show: '查看',
   goThere: '跳到这一刻',
   loading: '正在重新决策，并记录整张表',
-  none: '还没有调度过 Pod',
-  noneText: '应用一个 Deployment 或 Pod。调度器一旦为它找过节点，就可以在这里走完整个决策。',
   untried: '还没有尝试调度 {{pod}}',
   untriedText: '在这个会话已知的任何时刻，调度器都没有为这个 Pod 找过节点。',
   named: '它已有节点 {{node}}，没有经过调度器：Pod 可以通过 spec.nodeName 直接指定节点。',

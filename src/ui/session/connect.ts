@@ -72,6 +72,7 @@ async function share(): Promise<string> {
 }
 
 const lessons = () => import('../lessons/start.ts');
+const scenarios = () => import('../views/scheduling/scenarios/open.ts');
 
 /** Opens a new cluster; in a lesson, one that is set up for its first task. */
 async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config)): Promise<void> {
@@ -189,6 +190,7 @@ function whenOpened(): Promise<void> {
  */
 export async function connectSession(shown: Promise<void>): Promise<void> {
   const lesson = lessonInAddress(new URL(globalThis.location.href));
+  const scenario = new URLSearchParams(globalThis.location.search).get('scenario');
   followClusters(shown);
   saveOnLeaving();
   const link = await takeLinkFromAddress();
@@ -201,6 +203,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   await whenOpened();
   connectPorts({ shell: shellPort, editor: editorPort });
   if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
+  else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
   const hot = import.meta.hot;
   if (hot) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
 }

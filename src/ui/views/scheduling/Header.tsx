@@ -6,6 +6,7 @@ import type { AttemptSummary } from '../../../protocol/index.ts';
 import { Button, IconButton } from '../../shared/Button.tsx';
 import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../frame/layout.ts';
 import { formatVirtualTime } from '../../frame/virtualTime.ts';
+import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
 import { isTold, useWalk } from './walk.ts';
 import styles from './Scheduling.module.css';
 
@@ -96,6 +97,7 @@ export function Header({
         </p>
       )}
       <span className={styles['spring']} />
+      <ScenarioPicker compact />
       <PaneButtons />
     </header>
   );

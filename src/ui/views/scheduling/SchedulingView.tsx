@@ -18,6 +18,7 @@ import { PendingTab } from './PendingTab.tsx';
 import { Picture } from './picture/Picture.tsx';
 import { PredictSwitch } from './Predict.tsx';
 import { makeRoom, makeRoomAcross } from './room.ts';
+import { ScenarioPicker } from './scenarios/ScenarioPicker.tsx';
 import { StepsTab } from './StepsTab.tsx';
 import { isTold, takeUp, useWalk } from './walk.ts';
 import { WhatIfTab } from './WhatIfTab.tsx';
@@ -58,7 +59,7 @@ function NoAttempts({ pod, place }: { readonly pod: string; readonly place: Queu
   const node = useWorld((state) => state.model.pods.get(pod)?.node ?? '');
   if (nodes === 0)
     return <EmptyState title={t('pending.noNodes')} text={t('pending.noNodesText')} action={<AddNode found={undefined} />} />;
-  if (pod === '') return <EmptyState title={t('none')} text={t('noneText')} />;
+  if (pod === '') return <ScenarioPicker />;
   const why =
     node !== ''
       ? t('named', { node })

@@ -1,0 +1,46 @@
+import type { Page } from '@playwright/test';
+import { test } from './journey.ts';
+import { expect } from './support.ts';
+
+/** The final verdicts of node-1, node-2 and node-3. */
+const VERDICTS = {
+  taints: ['rejected', 'chosen', 'rejected'],
+  'node-affinity': ['rejected', 'feasible', 'chosen'],
+  'pod-affinity': ['rejected', 'chosen', 'rejected'],
+  'anti-affinity': ['rejected', 'chosen', 'rejected'],
+  spread: ['rejected', 'rejected', 'chosen'],
+  volumes: ['chosen', 'rejected', 'rejected'],
+  preemption: ['rejected', 'rejected', 'rejected'],
+  pending: ['rejected', 'rejected', 'rejected'],
+  'bin-packing': ['feasible', 'chosen', 'feasible'],
+};
+const MAX_STEPS = 6;
+
+async function stepThrough(page: Page, verdicts: readonly string[]): Promise<void> {
+  await expect(page.locator('[data-testid^=decision-node-][data-verdict=pending]')).toHaveCount(3);
+  for (let step = 0; step < MAX_STEPS; step++) await page.keyboard.press('ArrowRight');
+  for (const [i, verdict] of verdicts.entries())
+    await expect(page.getByTestId(`decision-node-node-${i + 1}`)).toHaveAttribute('data-verdict', verdict);
+}
+
+test('each scenario opens on its first step and is stepped through with the arrow keys', async ({ page }) => {
+  test.slow();
+  await page.goto('./?view=scheduling&scenario=nonsense');
+  await expect(page.getByText('There is no scenario “nonsense”').first()).toBeVisible();
+  await page.getByTestId('scenario-resources').click();
+  await stepThrough(page, ['rejected', 'rejected', 'chosen']);
+  for (const [id, verdicts] of Object.entries(VERDICTS))
+    await test.step(id, async () => {
+      await page.getByTestId('scenario-menu').click();
+      await page.getByTestId(`scenario-menu-${id}`).click();
+      await stepThrough(page, verdicts);
+    });
+});
+
+test('a reload continues the cluster of a scenario that the address opened', async ({ page }) => {
+  await page.goto('./?view=scheduling&scenario=taints');
+  await stepThrough(page, VERDICTS.taints);
+  await expect(page).not.toHaveURL(/scenario=/);
+  await page.reload();
+  await stepThrough(page, VERDICTS.taints);
+});

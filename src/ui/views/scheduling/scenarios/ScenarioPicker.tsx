@@ -1,0 +1,42 @@
+import { useTranslation } from 'react-i18next';
+import { SCENARIO_IDS } from '../../../../lessons/scenarios/index.ts';
+import { Button } from '../../../shared/Button.tsx';
+import { Menu, MenuItem } from '../../../shared/Menu.tsx';
+import { openScenario } from './open.ts';
+import styles from './ScenarioPicker.module.css';
+
+/** The scheduling scenarios as a gallery, or as a menu if `compact`. */
+export function ScenarioPicker({ compact = false }: { readonly compact?: boolean }): React.JSX.Element {
+  const { t } = useTranslation('scenarios');
+  if (compact)
+    return (
+      <Menu
+        align="end"
+        trigger={
+          <Button small look="outlined" data-testid="scenario-menu">
+            {t('menu')}
+          </Button>
+        }
+      >
+        {SCENARIO_IDS.map((id) => (
+          <MenuItem key={id} testId={`scenario-menu-${id}`} onSelect={() => void openScenario(id)}>
+            {t(`list.${id}.title`)}
+          </MenuItem>
+        ))}
+      </Menu>
+    );
+  return (
+    <section className={styles['picker']} data-testid="scenarios">
+      <h3>{t('title')}</h3>
+      <p>{t('text')}</p>
+      <div className={styles['gallery']}>
+        {SCENARIO_IDS.map((id) => (
+          <button key={id} type="button" data-testid={`scenario-${id}`} onClick={() => void openScenario(id)}>
+            <strong>{t(`list.${id}.title`)}</strong>
+            <span>{t(`list.${id}.about`)}</span>
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
