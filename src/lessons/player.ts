@@ -3,7 +3,7 @@ import { type ClusterInfo, PREPARING, lastChanged } from '../state/clusters/clus
 import { useCluster } from '../state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
 import { configOf, withEtcdMembers } from '../state/config.ts';
-import { useScheduling } from '../state/scheduling.ts';
+import { openScheduling, useScheduling } from '../state/scheduling.ts';
 import { useSelection } from '../state/selection.ts';
 import { readStored, writeStored } from '../state/storage.ts';
 import { useWorld, world } from '../state/store.ts';
@@ -51,6 +51,8 @@ export async function begin(lesson: Lesson): Promise<void> {
     if (isOpen()) await world.step('quiet');
   }
   if (isOpen()) await saveCluster('playhead');
+  // Forgets the attempt that the view showed in another cluster.
+  if (isOpen() && lesson.view === 'scheduling') openScheduling();
   if (isOpen()) goToTask(lesson, 0);
 }
 
@@ -104,7 +106,10 @@ async function check(): Promise<void> {
   const before = useLesson.getState();
   const task = taskOf(before);
   if (!task || before.solved || !(await isDone(task))) return;
-  if (taskOf(useLesson.getState()) === task) useLesson.setState({ solved: true });
+  if (taskOf(useLesson.getState()) !== task) return;
+  useLesson.setState({ solved: true });
+  // The Scheduling view finds the first task's decision by itself and then stays on it.
+  if (before.at > 0 && before.lesson?.view === 'scheduling' && useScheduling.getState().open) openScheduling();
 }
 
 function checkSoon(): void {

@@ -98,11 +98,19 @@ const webReplicas = (...nodes: readonly string[]): readonly string[] =>
 export const SCENARIOS: Readonly<Record<ScenarioId, Scenario>> = {
   resources: scenario('resources', {
     pod: { name: 'web', cpu: 2 },
-    existing: [podOn('node-1', { name: 'batch', cpu: 3 }), podOn('node-2', { name: 'cache', memoryGi: 7 }), podOn('node-3', { name: 'queue' })],
+    existing: [
+      podOn('node-1', { name: 'batch', cpu: 3 }),
+      podOn('node-2', { name: 'cache', memoryGi: 7 }),
+      podOn('node-3', { name: 'queue' }),
+    ],
   }),
   taints: scenario('taints', {
     pod: { name: 'web', spec: TOLERATION },
-    setup: kubectl('taint node node-1 gpu=true:NoSchedule', 'taint node node-2 team=web:NoSchedule', 'taint node node-3 team=data:NoSchedule'),
+    setup: kubectl(
+      'taint node node-1 gpu=true:NoSchedule',
+      'taint node node-2 team=web:NoSchedule',
+      'taint node node-3 team=data:NoSchedule',
+    ),
   }),
   'node-affinity': scenario('node-affinity', {
     pod: { name: 'web', spec: NODE_AFFINITY },

@@ -97,7 +97,6 @@ export function Header({
         </p>
       )}
       <span className={styles['spring']} />
-      <ScenarioPicker compact />
       <PaneButtons />
     </header>
   );
@@ -130,6 +129,7 @@ function PaneButtons(): React.JSX.Element {
   };
   return (
     <>
+      <ScenarioPicker compact />
       <Button
         small
         look="outlined"

@@ -1,13 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import { SCENARIO_IDS } from '../../../../lessons/scenarios/index.ts';
+import { useLesson } from '../../../../lessons/state.ts';
 import { Button } from '../../../shared/Button.tsx';
+import { EmptyState } from '../../../shared/EmptyState.tsx';
 import { Menu, MenuItem } from '../../../shared/Menu.tsx';
 import { openScenario } from './open.ts';
 import styles from './ScenarioPicker.module.css';
 
 /** The scheduling scenarios as a gallery, or as a menu if `compact`. */
-export function ScenarioPicker({ compact = false }: { readonly compact?: boolean }): React.JSX.Element {
+export function ScenarioPicker({ compact = false }: { readonly compact?: boolean }): React.ReactNode {
   const { t } = useTranslation('scenarios');
+  const inLesson = useLesson((state) => state.lesson !== undefined);
+  // A scenario would end the lesson.
+  if (inLesson) return compact ? null : <EmptyState title={t('title')} text={t('inLesson')} />;
   if (compact)
     return (
       <Menu
