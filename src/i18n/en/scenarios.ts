@@ -14,7 +14,7 @@ export default {
     spread: { title: 'Topology spread', about: 'Replicas stay balanced across zones.' },
     volumes: { title: 'Volumes', about: 'A pod must run where its disk is.' },
     preemption: { title: 'Preemption', about: 'An important pod arrives in a full cluster.' },
-    pending: { title: 'A pending pod', about: 'Each node is rejected for another reason.' },
+    pending: { title: 'A pending pod', about: 'Each node is rejected for a different reason.' },
     'bin-packing': { title: 'Bin packing', about: 'The scheduler is set to fill nodes up.' },
   },
 } as const;
