@@ -1,6 +1,6 @@
 // The user's objects and their connections, for the Apps view.
 
-/** What an object does for an application. It decides where its card goes. */
+/** An object's role in an application, which determines where its card is placed. */
 export type AppRole =
   | 'entry'
   | 'service'

@@ -1,4 +1,4 @@
-/** The sentences of the Story level; `i18n/en/story.ts` words them. */
+/** The caption codes of the Story level. Their texts are in `i18n/en/story.ts`. */
 export type CaptionCode =
   | 'boot'
   | 'setting'

@@ -1,4 +1,4 @@
-// Why a message was sent and what came of it, as the page can ask.
+// The answers to queries about a message's causes and effects.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Explanation } from '../sim/kernel/actor.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -20,18 +20,18 @@ export interface ExplainAnswer {
   readonly type: 'explain';
   readonly messageId: number;
   readonly explanations: readonly Explanation[];
-  /** What the message says; undefined for timers and inputs. */
+  /** The message's caption; undefined for timers and inputs. */
   readonly narration: Narration | undefined;
   /** The message that carries the explanations (this one or one of its causes). */
   readonly explainedBy: number;
   readonly causes: readonly CauseStep[];
   readonly effects: readonly CauseStep[];
   readonly body: JsonObject;
-  /** For a request and for its answer: what became of it in etcd, and who was told. */
+  /** For an API request or response: its etcd transactions and the watchers that were notified. */
   readonly request: RequestStory | undefined;
 }
 
-/** One question or transaction that the API server put to etcd; `revision` and `succeeded` once it was answered. */
+/** One read or transaction that the API server sent to etcd. `revision` and `succeeded` are set once etcd has responded. */
 export interface EtcdStep {
   readonly messageId: number;
   readonly atUs: number;
@@ -48,7 +48,7 @@ export interface Told {
   readonly atUs: number;
 }
 
-/** A request from its arrival to the last watcher. Objects as they are in etcd, before and after; `sent` is what the client wrote. */
+/** A request from its arrival to the last watch event. `before` and `after` are the object in etcd; `sent` is the client's body. */
 export interface RequestStory {
   readonly messageId: number;
   readonly verb: string;

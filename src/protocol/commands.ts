@@ -13,14 +13,14 @@ export type Granularity = 'message' | 'call' | 'request' | 'phase' | 'quiet';
 export type Command =
   | { readonly type: 'open'; readonly config: WorldConfig; readonly session: SavedSession | undefined }
   | { readonly type: 'input'; readonly input: UserInput }
-  /** A request of a client outside of the page, at the newest moment; its answer comes with an update. */
+  /** An external client's request, handled at the latest moment. The response arrives in an update. */
   | { readonly type: 'request'; readonly connection: string; readonly http: HttpRequest }
-  /** More on a stream that such a request has opened. */
+  /** Data sent on a stream that such a request opened. */
   | { readonly type: 'send'; readonly connection: string; readonly sent: Sent }
   | { readonly type: 'hangUp'; readonly connection: string }
   /** Forgets the last input and everything after it. */
   | { readonly type: 'undo' }
-  /** One step; `background` counts heartbeats too. Gives up after `horizonUs` without anything shown (`quiet`). */
+  /** Takes one step. `background` includes heartbeats. Stops with `quiet` after `horizonUs` without a shown message. */
   | { readonly type: 'step'; readonly granularity: Granularity; readonly background: boolean; readonly horizonUs: number }
   | { readonly type: 'stepBack'; readonly granularity: Granularity; readonly background: boolean }
   /** Moves by story steps. While `playing`, commands in the terminal run ahead of the playhead. */
@@ -28,7 +28,7 @@ export type Command =
   /** Real-time playing: lets this much virtual time pass, but stops after `maxMessages` foreground messages. */
   | { readonly type: 'advance'; readonly us: number; readonly maxMessages: number }
   | { readonly type: 'seek'; readonly to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number } }
-  /** Cuts off the known future here, so that another can begin. */
+  /** Discards the history after the playhead, so that a different one can follow. */
   | { readonly type: 'fork' }
   /** Continue after a pause at the memory budget. */
   | { readonly type: 'raiseMemoryBudget' }
@@ -39,7 +39,7 @@ export interface SavedAnswer {
   readonly type: 'saved';
   readonly session: SavedSession;
 }
-/** The world could not do it. `what` is a code for i18n. */
+/** A command failed. `what` is an i18n code. */
 export interface Failure {
   readonly type: 'failure';
   readonly what: string;
@@ -48,7 +48,7 @@ export interface Failure {
 
 export type Reply = Update | Answer | SavedAnswer | Failure;
 
-/** Sent before anybody listens: the world that will most likely be opened may come up already. It has no answer. */
+/** Asks the worker to boot the cluster that is most likely to be opened, before a client is attached. It has no reply. */
 export interface Prepare {
   readonly type: 'prepare';
   readonly config: WorldConfig;
@@ -62,7 +62,7 @@ export interface ReplyEnvelope {
   readonly reply: Reply;
 }
 export type FromPage = CommandEnvelope | Prepare;
-/** The worker's first word: it holds this lock for as long as it lives. */
+/** The worker's first message. It names the lock that the worker holds for as long as it lives. */
 export interface LifeSign {
   readonly type: 'alive';
   readonly lock: string;

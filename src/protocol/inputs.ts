@@ -4,25 +4,25 @@ import type { HttpRequest } from '../sim/rest/request.ts';
 import type { MachineSpec } from '../sim/wire/machine.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 
-/** What a world is made of before the first input. */
+/** The configuration of a cluster before the first input. */
 export interface WorldConfig {
   /** The session format; absent in format 1. In format 2, generated values derive from the seed and an object's identity. */
   readonly format?: 2;
   readonly seed: number;
   readonly nodes: readonly MachineSpec[];
-  /** Real flags by their real names: {'controller-manager.node-monitor-grace-period': '6s'}. */
+  /** Component flags under their Kubernetes names: {'controller-manager.node-monitor-grace-period': '6s'}. */
   readonly options: Readonly<Record<string, string>>;
-  /** What runs besides a bare cluster; sessions that were saved before there was a choice have nothing. */
+  /** The installed add-ons. Sessions saved before this field existed have none. */
   readonly addons?: readonly ('metrics-server' | 'cloud-controller-manager')[];
 }
 
-/** What a person does to the world. The session keeps these, not what follows from them. */
+/** A user action. A session stores these inputs, not their effects. */
 export type UserInput =
-  /** `looks`: it only reads, so that undo passes over it. */
+  /** `looks` marks a read-only command, which undo skips. */
   | ({ readonly type: 'kubectl'; readonly looks?: boolean } & CommandLine)
   /** Control-C for a command, by its index in Update.inputs. */
   | { readonly type: 'kubectlStop'; readonly inputIndex: number }
-  /** Somebody types into a command that reads: a shell in a container. */
+  /** Keyboard input for an interactive command, such as a shell in a container. */
   | { readonly type: 'kubectlType'; readonly inputIndex: number; readonly sent: Sent }
   | { readonly type: 'nodeStop' | 'nodeStart' | 'nodeRemove' | 'kubeletStop' | 'kubeletStart'; readonly node: string }
   | { readonly type: 'nodeAdd'; readonly node: MachineSpec }
@@ -41,12 +41,12 @@ export type UserInput =
   | { readonly type: 'linkRestore'; readonly a: string; readonly b: string }
   /** A KubeSchedulerConfiguration that takes effect with the next attempt; an invalid one is refused and changes nothing. */
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
-  /** A client outside of the page asks something of the API server; or has gone, by the number of the message that brought its request. */
+  /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */
   | { readonly type: 'request'; readonly http: HttpRequest }
   | { readonly type: 'requestSend'; readonly messageId: number; readonly sent: Sent }
   | { readonly type: 'requestEnd'; readonly messageId: number };
 
-/** What only reads, and what follows on a request: nothing that undo would be asked for. */
+/** Whether undo skips this input: it is read-only, or it continues an earlier request. */
 export function isQuiet(input: UserInput): boolean {
   switch (input.type) {
     case 'kubectl':

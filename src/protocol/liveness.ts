@@ -1,9 +1,8 @@
-// How the page learns that the worker has ended without an error event: closed, or killed by the browser. The worker
-// holds a lock for as long as it lives, busy or not, and the browser gives it to whoever waits for it when the worker is
-// gone. So a long computation is never taken for a death. Where the browser has no locks (pages that are not from this
-// machine and not over TLS), only what goes unanswered tells; see WorldClient.
+// Detects a worker that ended without an error event, because it closed or the browser killed it. The worker holds a Web Lock for its
+// lifetime, busy or not, and the page acquires the lock once the worker is gone. A long computation is therefore never mistaken for a
+// crash. Without Web Locks (a remote page over plain HTTP), the only sign is unanswered commands; see WorldClient.
 
-/** The worker's side: resolves once the lock is held; `false` where there are none. */
+/** Called by the worker. Resolves once the lock is held, or with `false` if Web Locks are unavailable. */
 export function holdWhileAlive(name: string): Promise<boolean> {
   // Undefined outside secure contexts, whatever the types say.
   const locks = navigator.locks as LockManager | undefined;
@@ -16,7 +15,7 @@ export function holdWhileAlive(name: string): Promise<boolean> {
   });
 }
 
-/** The page's side: resolves when the holder of the lock is gone, and never after `signal` was aborted. */
+/** Called by the page. Resolves when the lock's holder is gone, unless `signal` was aborted first. */
 export async function whenGone(name: string, signal: AbortSignal): Promise<void> {
   try {
     await navigator.locks.request(name, { signal }, () => undefined);

@@ -11,7 +11,7 @@ export interface Marks {
   readonly count: number;
   readonly id: Float64Array;
   readonly cause: Float64Array;
-  /** Deliveries before and including this one: where to seek to see the world just after it. */
+  /** The number of deliveries up to and including this one. Seeking there shows the state just after it. */
   readonly position: Float64Array;
   readonly sentUs: Float64Array;
   readonly deliverUs: Float64Array;

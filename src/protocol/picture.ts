@@ -25,7 +25,7 @@ export interface PodSummary {
   readonly ip: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** It runs, but not yet with the resources that it asks for. */
+  /** The pod is running, but a requested resize has not been applied yet. */
   readonly awaitsResize: boolean;
   /** A container runs a stand-in, because the catalogue does not know its image. */
   readonly standIn: boolean;
@@ -35,9 +35,9 @@ export interface NodeSummary {
   readonly name: string;
   /** Ready=True, False or Unknown. */
   readonly ready: 'True' | 'False' | 'Unknown';
-  /** Powered; a stopped node may still be called Ready for a while, and that is worth seeing. */
+  /** Whether the machine is powered on. A stopped node may still be reported as Ready for a while. */
   readonly up: boolean;
-  /** Services that somebody has stopped there. */
+  /** The services that have been stopped on the node. */
   readonly stopped: readonly ('kubelet' | 'container-runtime')[];
   readonly unschedulable: boolean;
   readonly taints: readonly string[];
@@ -48,7 +48,7 @@ export interface NodeSummary {
   readonly images: number;
 }
 
-/** Any other object, one line of it. */
+/** A one-line summary of an object other than a pod or node. */
 export interface ObjectSummary {
   /** `deployments.apps/default/web`, as `resource.group/namespace/name`. */
   readonly key: string;
@@ -59,7 +59,7 @@ export interface ObjectSummary {
   readonly owner: string;
   /** `namespace/name` of the top-level workload; see `workloadOf`. */
   readonly workload: string;
-  /** `3/3`, `Bound`, … what its table shows first. */
+  /** The first status column of its table, such as `3/3` or `Bound`. */
   readonly brief: string;
   /** The first image of its pod template, if it has one. */
   readonly image?: string;
@@ -77,9 +77,9 @@ export interface MemberFacts {
   readonly id: string;
   readonly role: 'leader' | 'follower' | 'candidate' | 'stopped';
   readonly term: number;
-  /** How many committed entries it has yet to carry out. */
+  /** The number of committed entries that it has not applied yet. */
   readonly behind: number;
-  /** Whether the API server speaks to it. */
+  /** Whether the API server is connected to this member. */
   readonly serves: boolean;
 }
 

@@ -1,19 +1,18 @@
 import { isQuiet } from './inputs.ts';
 import type { SessionInput } from './session.ts';
 
-/** While playing, this much silence means that the cluster has come to rest. */
+/** During playback, the cluster counts as idle after this long without foreground messages. */
 const QUIET_US = 12_000_000;
-/** What has just begun to run has been measured twice by then, and a HorizontalPodAutoscaler may have something to do. */
+/** Time for a new pod's metrics to be scraped twice, after which a HorizontalPodAutoscaler may act. */
 const MEASURED_US = 32_000_000;
 /** An autoscaler removes pods only when it has wanted fewer of them for 5 minutes. */
 const SCALED_DOWN_US = 380_000_000;
-/** By then its probes have found out whether it lives, with the numbers that probes usually have. */
+/** Time for a new pod's liveness probe to fail, with typical probe settings. */
 const PROBED_US = 50_000_000;
 
 /**
- * How long after an input its consequences may still be silent, in virtual µs: a node or a link that is lost is noticed
- * when its lease ends (40 s), and its pods are evicted when they no longer tolerate that (300 s); clients that lost their
- * server try again at least every 30 s. New pods may fail their probes.
+ * Returns how long an input's effects may take to appear, in virtual µs. A lost node or link is noticed when the lease expires (40 s), and
+ * pods are evicted when their toleration ends (300 s). Disconnected clients retry at least every 30 s. New pods may fail their probes.
  */
 function noticedWithinUs(input: SessionInput['input']): number {
   switch (input.type) {
@@ -39,13 +38,13 @@ function noticedWithinUs(input: SessionInput['input']): number {
   }
 }
 
-/** Whether something in the cluster acts on what is measured. */
+/** Whether the cluster has a HorizontalPodAutoscaler. */
 export function isAutoscaled(objectKeys: Iterable<string>): boolean {
   for (const key of objectKeys) if (key.startsWith('horizontalpodautoscalers.')) return true;
   return false;
 }
 
-/** How much silence means rest at `nowUs`: more after a fault, until all that follows from it has been seen. */
+/** Returns how long the cluster must be silent at `nowUs` to count as idle. It is longer after a fault, until its effects appear. */
 export function restHorizonUs(inputs: readonly SessionInput[], nowUs: number, autoscaled = false): number {
   const withinUs = (input: SessionInput['input']): number =>
     autoscaled && !isQuiet(input) ? Math.max(SCALED_DOWN_US, noticedWithinUs(input)) : noticedWithinUs(input);

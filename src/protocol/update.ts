@@ -9,19 +9,19 @@ import type { StoryFrame } from './story.ts';
 
 export const PROTOCOL_VERSION = 1;
 
-/** One sentence in codes: `t('narrator.' + code, params)`. */
+/** A caption as an i18n code and parameters: `t('narrator.' + code, params)`. */
 export interface Narration {
   readonly messageId: number;
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-/** What a kubectl command said; exitCode is undefined while it runs. `inputIndex` is the index in Update.inputs. */
+/** A kubectl command's output. `exitCode` is undefined while it runs. `inputIndex` is the index in Update.inputs. */
 export interface CommandOutput extends RunOutput {
   readonly inputIndex: number;
 }
 
-/** For a client outside of the page, by its connection: an answer, or parts of a stream and at last its end. */
+/** A response, a stream chunk or the end of a stream, for an external client's connection. */
 export type TerminalAnswer =
   | { readonly connection: string; readonly type: 'answer'; readonly response: HttpResponse }
   | { readonly connection: string; readonly type: 'line'; readonly text: string; readonly contentType: string }
@@ -39,7 +39,7 @@ export interface Update extends PictureChange {
   readonly endUs: number;
   /** Microseconds since 1970 at virtual time 0. */
   readonly epochUs: number;
-  /** Everything known after this position is void (a fork); undefined: nothing is. */
+  /** Set after a fork: the page must discard everything after this position. */
   readonly truncateAfter: number | undefined;
   readonly actors: readonly string[];
   /** Messages not reported before. */
@@ -51,15 +51,15 @@ export interface Update extends PictureChange {
   /** Only in the reply to a `story` command. */
   readonly story?: StoryFrame | undefined;
   readonly facts: ComponentFacts;
-  /** All of them; undefined while they are those of the last report, because files may be long. */
+  /** All inputs. Undefined if unchanged since the last update, because they may contain long files. */
   readonly inputs: readonly SessionInput[] | undefined;
-  /** What commands have said, of those only that said more or ended since the last report; all of them where `full`. */
+  /** The output of commands that printed more or ended since the last update; of all commands if `full` is set. */
   readonly outputs: readonly CommandOutput[];
-  /** Nothing foreground is under way. */
+  /** No foreground messages are in flight. */
   readonly quiet: boolean;
-  /** Only where clients outside of the page have asked something. */
+  /** Set only if external clients have sent requests. */
   readonly answers?: readonly TerminalAnswer[];
-  /** Only where a saved session has just been opened and went another way. */
+  /** Set only if a saved session has just been opened and its replay diverged. */
   readonly divergence?: Divergence;
   /** The command stopped at the memory budget. */
   readonly memoryPause?: MemoryPause;

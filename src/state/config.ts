@@ -1,4 +1,4 @@
-// What a new world is made of, and what the page's address asks for. Nothing else is imported here: the page needs it first.
+// The configuration of a new cluster, including URL parameters. The page loads this module first, so it imports no other code.
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
 import type { WorldConfig } from '../protocol/index.ts';
 
@@ -18,7 +18,7 @@ export function withEtcdMembers(config: WorldConfig, members: EtcdMembers): Worl
   return { ...config, options: members === 1 ? options : { ...options, [ETCD_MEMBERS]: String(members) } };
 }
 
-/** Equal machines, spread over three zones; none at all is a cluster too. */
+/** Configures identical machines spread over three zones. Zero nodes is allowed. */
 export function configOf(nodes: number, seed = 1): WorldConfig {
   const count = Math.min(NODES_MAX, Math.max(0, Math.round(nodes)));
   const named = (i: number): WorldConfig['nodes'][number] => ({
@@ -54,7 +54,7 @@ export function configFromAddress(): WorldConfig | undefined {
   return members === '1' || members === '3' ? withEtcdMembers(config ?? DEFAULT_CONFIG, members === '3' ? 3 : 1) : config;
 }
 
-/** Whether a kept session has a cluster as it is wanted. */
+/** Whether a saved cluster has the wanted number of nodes and etcd members. */
 export function isAlike(kept: WorldConfig, wanted: WorldConfig): boolean {
   return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted);
 }

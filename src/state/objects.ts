@@ -1,4 +1,4 @@
-// Every object at the playhead as one list, for finding one by its name: pods and nodes are told apart from the rest elsewhere.
+// Lists all objects at the playhead for searching by name. The model keeps pods and nodes separate from other objects.
 import type { Model } from '../view/model.ts';
 import type { Resource } from './resources.ts';
 
@@ -10,7 +10,7 @@ export interface ListedObject {
   readonly brief: string;
 }
 
-/** What people look for first; the others follow by their names. */
+/** The most commonly searched kinds, which are listed first. The rest follow by name. */
 const FIRST = [
   'Deployment',
   'ReplicaSet',
@@ -35,7 +35,7 @@ const rankOf = (kind: string): number => {
   return rank < 0 ? FIRST.length : rank;
 };
 
-/** Objects that come with every cluster are less often meant than one's own. */
+/** System objects rank below the user's own. */
 const isSystem = ({ namespace, name }: ListedObject): boolean =>
   namespace.startsWith('kube-') || name.startsWith('system:') || name.startsWith('kube-');
 
@@ -63,10 +63,7 @@ export function listObjects({ objects, pods, nodes }: Pick<Model, 'objects' | 'p
 /** `deployments` of `deployments.apps/default/web`. */
 const resourceOf = ({ key }: ListedObject): string => key.slice(0, key.search(/[./]/));
 
-/**
- * Objects in which every word is found: in the kind, the namespace or the name. A word that names a resource as kubectl does, such
- * as `svc`, means that first.
- */
+/** Finds objects whose kind, namespace or name contains every word. A kubectl resource name such as `svc` matches that resource first. */
 export function findObjects(
   all: readonly ListedObject[],
   text: string,
@@ -94,7 +91,7 @@ export function findObjects(
 /** `/registry/deployments/default/web` → the page's `deployments.apps/default/web`; undefined for what the page doesn't list. */
 export function keyOfEtcdKey({ objects, pods, nodes }: Pick<Model, 'objects' | 'pods' | 'nodes'>, etcdKey: string): string | undefined {
   const parts = etcdKey.split('/').slice(2);
-  // Custom resources and their definitions have their group in front.
+  // The keys of custom resources and CRDs start with the API group.
   const [resource = '', ...rest] = parts[0]?.includes('.') ? parts.slice(1) : parts;
   const name = rest.at(-1) ?? '';
   const namespace = rest.length > 1 ? (rest.at(-2) ?? '') : '';

@@ -1,9 +1,9 @@
 import type { Granularity } from '../protocol/index.ts';
 
-/** How playing goes: beat by beat, or virtual time in proportion to real time. */
+/** The playback mode: beat by beat, or virtual time in proportion to real time. */
 export interface Pace {
   readonly mode: 'beats' | 'realtime';
-  /** beats: 1 has a usual beat take 700 ms; realtime: virtual seconds per second. */
+  /** In `beats` mode, 1 is 700 ms per standard beat. In `realtime` mode, virtual seconds per second. */
   readonly speed: number;
 }
 
@@ -11,30 +11,30 @@ export const GRANULARITIES = ['message', 'request', 'phase', 'quiet'] as const s
 export const BEAT_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16, 64, 256];
 export const REALTIME_SPEEDS: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 60];
 
-/** `beats 1` and `realtime 0.1` share one list: first the paces by beat, then those by the clock. What is not in it is the usual pace. */
+/** Parses a choice such as `beats 1` or `realtime 0.1`. An unknown choice gives the default pace. */
 export function paceOf(choice: string): Pace {
   const [mode, speed] = choice.split(' ');
   const pace = { mode: mode === 'realtime' ? 'realtime' : 'beats', speed: Number(speed) } as const;
   return (pace.mode === 'beats' ? BEAT_SPEEDS : REALTIME_SPEEDS).includes(pace.speed) ? pace : { mode: 'beats', speed: 1 };
 }
 
-/** What has been put before the viewer: for how many usual beats it is told, 0 if there is nothing to see. */
+/** The result of a step. `beats` is how many standard beats it stays on screen; 0 if there is nothing to show. */
 export interface Told {
   readonly beats: number;
   readonly quiet: boolean;
 }
 
-/** What the player needs from the page; tests give their own clock. */
+/** The player's interface to the page. Tests supply their own clock. */
 export interface PlayerPort {
   /** Shows the next step of the chosen level. */
   step(horizonUs: number): Promise<Told>;
   advance(us: number, maxMessages: number): Promise<Told>;
-  /** Calls back after at least `ms` (0: at the next frame) and returns a way to forget it. */
+  /** Calls back after at least `ms` (0: at the next frame). Returns a function that cancels the call. */
   schedule(callback: () => void, ms: number): () => void;
   nowMs(): number;
-  /** The cluster is at rest: playing on leaps to what happens next, such as a restart or a CronJob's hour. */
+  /** Whether the cluster is idle. Playing then skips ahead to the next event, such as a restart or a CronJob run. */
   isAtRest(): boolean;
-  /** So much silence means that the cluster has come to rest, or, at rest, that nothing more will come. */
+  /** How long the cluster must be silent to count as idle or, if it already is, for playback to end. */
   restHorizonUs(): number;
   onPlaying(playing: boolean, reason: 'asked' | 'quiet' | 'failed'): void;
 }
@@ -42,18 +42,18 @@ export interface PlayerPort {
 const BEAT_MS = 700;
 const FRAME_MS = 16;
 const MESSAGES_PER_FRAME = 5_000;
-/** Where nobody can follow single messages any more, so many more are shown with every second that it goes on. */
+/** The growth per second of the messages shown per frame, once playback is too fast to follow single messages. */
 const BLUR_GROWS = 2;
 const FASTEST: Pace = { mode: 'beats', speed: 256 };
-/** Who wants the end is shown this many in the first frame already. */
+/** Messages shown in the first frame when the user skips to the end. */
 const HURRIED_PER_FRAME = 200;
 
-/** Time that a beat is shown at a speed; below a frame several beats share one. */
+/** Returns how long a beat is shown at a speed. Beats shorter than a frame share one. */
 export function beatMs(speed: number): number {
   return BEAT_MS / speed;
 }
 
-/** The loop that plays: asks for a beat, lets it be seen, asks for the next. Never more than one command is under way. */
+/** The playback loop: requests a beat, waits while it is shown, then requests the next. At most one command is in flight. */
 export class Player {
   private playing = false;
   private generation = 0;
@@ -62,7 +62,7 @@ export class Player {
   private isWaiting = false;
   private lastMs = 0;
   private hurried = false;
-  /** Since when a blur of messages has gone on. */
+  /** When playback became too fast to follow single messages. */
   private blurredMs: number | undefined;
   private readonly port: PlayerPort;
   private readonly pace: () => Pace;
@@ -97,7 +97,7 @@ export class Player {
     return this.hurried;
   }
 
-  /** Plays as fast as it goes until the cluster has come to rest; after that the pace is as before. */
+  /** Plays at full speed until the cluster is idle, then returns to the previous pace. */
   hurry(): void {
     this.hurried = true;
     this.skipWait();
@@ -129,7 +129,7 @@ export class Player {
     }
   }
 
-  /** One beat; at speeds where a beat is shorter than a frame, as many as the frame has room for. */
+  /** Plays one beat, or as many as fit in a frame if a beat is shorter than that. */
   private beats(speed: number): Promise<Told> {
     const perFrame = Math.floor(FRAME_MS / beatMs(speed));
     if (perFrame <= 1 || this.port.isAtRest()) {

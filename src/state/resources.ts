@@ -4,17 +4,17 @@ import { useWorld, world } from './store.ts';
 export interface Resource {
   /** The plural, without its group. */
   readonly name: string;
-  /** Short names and the kind, in small letters. */
+  /** Short names and the kind, in lower case. */
   readonly others: readonly string[];
 }
 
-/** What kubectl prints, asked of a copy of the world; nothing where it is refused. */
+/** Runs kubectl on a copy of the cluster and returns its output; empty if the command fails. */
 export async function ask(...args: readonly string[]): Promise<readonly string[]> {
   const { output } = await world.query({ type: 'look', args, files: [] });
   return output?.exitCode === 0 ? output.stdout.split('\n') : [];
 }
 
-/** Lines of `api-resources`: plural, short names (or none), version, whether in namespaces, kind. */
+/** Parses a line of `kubectl api-resources`: plural, optional short names, version, namespaced, kind. */
 function resourceOf(line: string): readonly Resource[] {
   const words = line.trim().split(/\s+/);
   const [name = '', short = ''] = words;
@@ -23,7 +23,7 @@ function resourceOf(line: string): readonly Resource[] {
 
 let asked: { readonly definitions: string; readonly resources: readonly Resource[] } | undefined;
 
-/** They change only with the definitions of custom resources. */
+/** Returns the served resources. They are cached until the set of CRDs changes. */
 export async function resourcesNow(): Promise<readonly Resource[]> {
   const definitions = [...useWorld.getState().model.objects.keys()].filter((key) => key.startsWith('customresourcedefinitions')).join();
   if (asked?.definitions !== definitions)

@@ -51,7 +51,7 @@ export interface WorkerHooks {
   onDeath(reason: string): void;
   /** Called with true when no pending command has been answered for SLOW_MS, and with false on the next reply. */
   onSlow(slow: boolean): void;
-  /** Resolves when whoever holds the lock is gone, unless aborted. */
+  /** Resolves when the lock's holder is gone, unless aborted. */
   readonly whenGone?: (lock: string, signal: AbortSignal) => Promise<void>;
 }
 
@@ -59,8 +59,8 @@ export interface WorkerHooks {
 export const SLOW_MS = 4_000;
 
 /**
- * The page's side: commands as promises. A worker that dies rejects what was under way and calls `onDeath`; `restart`
- * makes a new one, which has to be opened with the saved session.
+ * Sends commands to the worker and returns promises. If the worker dies, pending commands are rejected and `onDeath` is called. `restart`
+ * creates a new worker, in which the saved session must be opened again.
  */
 export class WorldClient {
   private worker: WorkerLike;
@@ -87,7 +87,7 @@ export class WorldClient {
     return this.update({ type: 'input', input });
   }
 
-  /** Any command that moves the world. */
+  /** Sends a command that changes the cluster or moves the playhead. */
   async update(command: Exclude<Command, { readonly type: 'save' | 'query' }>): Promise<Update> {
     const reply = await this.send(command);
     if (reply.type === 'update') return reply;

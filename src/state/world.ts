@@ -13,7 +13,7 @@ import { Abandoned, WorldClient, WorldFailure } from './worker-client.ts';
 import type { WorkerLike } from './worker-client.ts';
 import { takeWorker } from './world-worker.ts';
 
-/** The messages that are being shown travelling, since when and for how long (wall clock). */
+/** The messages being animated, with the animation's start and duration in wall-clock time. */
 export interface Flight {
   readonly ids: readonly number[];
   readonly count: number;
@@ -37,7 +37,7 @@ export interface ShownStep {
 }
 
 export interface WorldState {
-  /** opening: the world boots or a session is replayed; dead: the worker died and nothing is lost; see `restart`. */
+  /** `opening`: the cluster is booting or replaying. `dead`: the worker died; `restart` recovers the saved session. */
   readonly status: 'opening' | 'ready' | 'dead';
   /** What failed last, as a code for i18n with the technical detail, until dismissed. */
   readonly failure: { readonly code: string; readonly detail: string } | undefined;
@@ -45,9 +45,9 @@ export interface WorldState {
   /** Mutable; follow `marksVersion`. */
   readonly marks: MarkStore;
   readonly marksVersion: number;
-  /** What is told: the stage has it in focus. */
+  /** The messages that the caption describes and the stage highlights. */
   readonly flight: Flight | undefined;
-  /** While playing: what passes by beside it, and the sentence that goes on being told. */
+  /** During playback: other messages animated alongside `flight`, and the caption that stays on screen meanwhile. */
   readonly passing: Flight | undefined;
   readonly told: Narration | undefined;
   /** Set at the Story level, where `flight` is not; undefined once playback rests. */
@@ -58,25 +58,25 @@ export interface WorldState {
   /** The end of the step that "Every message" opened. */
   readonly returnPosition: number | undefined;
   readonly playing: boolean;
-  /** Somebody has stopped or stepped the world: requests from outside wait until it is moved. */
+  /** The user has paused or stepped, so external requests do not start playback. */
   readonly held: boolean;
   /** Why playing stopped last. */
   readonly stopped: 'asked' | 'quiet' | 'failed';
   readonly pace: Pace;
   readonly granularity: Granularity;
-  /** A command is under way that takes long enough to say so (opening, until quiet, seeking far). */
+  /** A command that may take long is running, such as opening, running until idle or a long seek. */
   readonly busy: boolean;
   readonly restored: boolean;
   readonly replayProblem: ReplayProblem | undefined;
-  /** The worker has answered nothing for seconds although it was asked: it computes, or is stuck. */
+  /** The worker has not answered a pending command for several seconds. It is busy or stuck. */
   readonly slow: boolean;
-  /** Virtual time that the last move let pass. */
+  /** The virtual time that passed in the last move. */
   readonly skippedUs: number;
 }
 
 export const STEP_SHOW_MS = 600;
 
-/** The chosen speed outlives a reload; who comes another day begins at the usual one. */
+/** The storage key of the playback speed. It survives a reload, but a new visit starts at the default. */
 export const PACE = 'pace';
 
 export const useWorld = create<WorldState>(() => ({
@@ -127,15 +127,18 @@ export const hooks: {
   onAnswers(answers: readonly TerminalAnswer[]): void;
 } = { onDeath: () => undefined, onMoved: () => undefined, onJumped: () => undefined, onInput: () => undefined, onAnswers: () => undefined };
 
-/** Takes an update over into the page's state; `showMs` is how long its messages are seen travelling, `passes`: beside what is told. */
+/**
+ * Applies an update to the page's state. `showMs` is the duration of the message animation. With `passes`, the messages are animated
+ * alongside the captioned ones instead of replacing them.
+ */
 export function take(update: Update, showMs: number, passes = false, shown?: ShownStep): Update {
   const { model, marks, flight, told, frame, story } = useWorld.getState();
   if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
   marks.append(update.marks, update.actors);
-  // Behind a jump the messages of the moment have arrived already.
+  // After a jump, draw the messages as already delivered.
   const [startedMs, durationMs] = update.full ? [0, STEP_SHOW_MS] : [performance.now(), showMs];
   const began = update.beat.length > 0 && durationMs > 0 ? { ids: update.beat, count: update.beatCount, startedMs, durationMs } : undefined;
-  // What a client outside asks meanwhile does not cut short what is being shown.
+  // An external client's request must not interrupt the current animation.
   const isKept = passes || (update.position === model.position && !update.full);
   // A story step stays on screen until the playhead moves.
   const staysPut = !('story' in update) && update.position === model.position && !update.full;
@@ -166,7 +169,7 @@ export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (up
     useWorld.setState({ busy: false });
     return true;
   } catch (error) {
-    // The visitor stopped the worker that was asked; its successor is opening.
+    // The user stopped the worker, and a new one is starting.
     if (error instanceof Abandoned) return false;
     const code = error instanceof WorldFailure ? error.what : 'workerDied';
     useWorld.setState({ busy: false, failure: { code, detail: error instanceof Error ? error.message : String(error) } });

@@ -31,7 +31,7 @@ const KEYS_SHOWN = 200;
 const CHANGES_READ_MAX = 2_000;
 const NO_QUEUE: ComponentFacts['scheduler'] = { active: [], backoff: [], unschedulable: [], gated: [], leading: false };
 
-/** What the cards on the stage say. */
+/** Collects the component facts that the cards on the stage display. */
 export function componentFacts(kernel: Kernel): ComponentFacts {
   const manager = kernel.stateOf('kube-controller-manager') as ControllerManagerState | undefined;
   const scheduler = kernel.stateOf('kube-scheduler') as SchedulerState | undefined;
@@ -56,7 +56,7 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
   };
 }
 
-/** Whether somebody has ended the process; before the world is on nobody has. */
+/** Whether the process has been stopped. False before the cluster has started. */
 function isStopped(kernel: Kernel, id: ActorId): boolean {
   if (!kernel.actorIds().includes(id)) return false;
   const state = kernel.stateOf(id);
@@ -66,7 +66,7 @@ function isStopped(kernel: Kernel, id: ActorId): boolean {
 
 const NONE: NodeSummary['stopped'] = [];
 
-/** What somebody has stopped on a machine that is on. */
+/** Lists the services that have been stopped on a powered-on machine. */
 export function stoppedServices(kernel: Kernel, node: string): NodeSummary['stopped'] {
   const state = kernel.stateOf(runtimeId(node)) as RuntimeState | undefined;
   if (!state?.on || (state.services.kubelet.isActive && state.services.containerd.isActive)) return NONE;
@@ -81,7 +81,7 @@ function etcdFacts(state: EtcdState | undefined): Omit<ComponentFacts['etcd'], '
   return { revision, keys, recent: recent.map(({ type, kv }) => ({ key: kv.key, revision: kv.modRevision, type })) };
 }
 
-/** The last writes that are about something; where heartbeats have filled the log since, it is read further back. */
+/** Returns the latest writes other than heartbeats, reading further back if heartbeats fill the end of the log. */
 function recentChanges({ store }: EtcdState): ReturnType<EtcdState['store']['lastChanges']> {
   for (let read = RECENT_KEYS * 6; ; read *= 4) {
     const changes = store.lastChanges(read);
@@ -96,7 +96,7 @@ const table = (title: string, rows: readonly (readonly (string | number)[])[]): 
   rows: rows.map((row) => row.map(String)),
 });
 
-/** What one component knows: its caches, its queues, and what is particular to it. Titles are codes for i18n. */
+/** Returns a component's caches, queues and component-specific state. Titles are i18n codes. */
 export function componentAnswer(kernel: Kernel, actor: string): ComponentAnswer {
   const state = actor === ETCD ? etcdIn(kernel) : kernel.stateOf(actor);
   return {
@@ -114,7 +114,7 @@ interface WithClient {
   readonly agent?: WithClient;
 }
 
-/** Every component keeps its client under the same name; a network plugin's agent has it. */
+/** Every component stores its API client as `client`. A network plugin stores it in its `agent`. */
 function informersOf(state: unknown): ComponentAnswer['informers'] {
   const { client, agent } = state as WithClient;
   return [...((client ?? agent?.client)?.informers?.values() ?? [])].map(({ spec, phase, objects, resourceVersion }) => ({
@@ -189,7 +189,7 @@ function levelsTable({ flowControl }: Server): Fact {
   return { ...table('priorityLevels', rows), columns: ['level', 'seats', 'waiting', 'rejected'] };
 }
 
-/** Whom the API server tells of changes, and of what; parts that every node has stand together. */
+/** Lists the API server's watchers and the resources they watch. Per-node components share one row. */
 function watchesTable({ caches }: Server): Fact {
   const kinds = new Map<string, { readonly clients: Set<ActorId>; readonly resources: Set<string> }>();
   for (const cache of caches.values())
@@ -201,7 +201,7 @@ function watchesTable({ caches }: Server): Fact {
     });
   const name = (kind: string, count: number): string => (count === 1 ? kind : `${kind} ×${count}`);
   const rows = [...kinds].map(([kind, { clients, resources }]) => [name(kind, clients.size), ...[...resources].sort()]);
-  // Garbage collection makes the controller manager watch everything: that tells least.
+  // The controller manager watches every resource for garbage collection, so its row is the least informative.
   return table(
     'watches',
     rows.sort((a, b) => a.length - b.length),
@@ -225,7 +225,7 @@ function etcdTables(state: EtcdState): readonly Fact[] {
   ];
 }
 
-/** By node, as kubectl top would tell it. */
+/** Resource usage by node, as in `kubectl top`. */
 function usedTable(state: MetricsServerState): Fact {
   const nodes = [...(state.client.informers.get('nodes')?.objects.values() ?? [])] as Node[];
   return table(
@@ -239,12 +239,12 @@ function usedTable(state: MetricsServerState): Fact {
   );
 }
 
-/** Everything on a node at the playhead. */
+/** Returns the full state of a node at the playhead. */
 export function inspectionOf(kernel: Kernel, node: string): NodeInspection {
   return inspectNode(node, (id) => kernel.stateOf(id), kernel.config.epochUs + kernel.nowUs);
 }
 
-/** How far the kubelet is with each pod, and what it has mounted for it. */
+/** Tables of the kubelet's progress with each pod and of the volumes it has mounted. */
 function kubeletTables({ pods, pulls, runtimeTrouble, networkTrouble }: NodeInspection): readonly Fact[] {
   return [
     table(

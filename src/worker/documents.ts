@@ -1,5 +1,5 @@
-// OpenAPI documents, which the API server tells to `kubectl explain`. With all their words they are large, so they are loaded for
-// the first command that may ask for them, and before it: a world must not notice when they came.
+// The OpenAPI documents that the API server serves to `kubectl explain`. They are large, so they are loaded on demand. Loading finishes
+// before the first command that may need them runs, so that its timing cannot affect the simulation.
 import type { OpenApiSource } from '../sim/apiserver/config.ts';
 import type { Command, UserInput } from '../protocol/index.ts';
 

@@ -45,34 +45,34 @@ import type {
   WorldConfig,
 } from '../protocol/index.ts';
 
-/** A booting cluster that says nothing for this long has come up. */
+/** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
-/** After so much more, metrics-server has asked all nodes twice and can answer. */
+/** Extra time for metrics-server to scrape every node twice, after which it can serve metrics. */
 const MEASURING_US = 9_000_000;
-/** A cluster that is left playing for hours must not fill the tab's memory: older messages come back by a replay. */
+/** Limits the trace so that hours of playback do not exhaust the tab's memory. A replay restores older messages. */
 const TRACE_LIMIT = 1_000_000;
 const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
 const NOTHING_MOVED: Moved = { beat: [], count: 0, quiet: false };
 
 const ACTORS = [kubectlActor, apiServerActor(allKinds, { openApi })] as readonly Actor[];
 
-/** The world and its session behind the protocol: one command in, one reply out, no clock and no threads. */
+/** Runs the simulation and its session behind the protocol. Each command gets one reply, without timers or threads. */
 export class WorldHost {
   private readonly config: WorldConfig;
   private session: Session;
   private inputs: SessionInput[] = [];
-  /** The message that gave each input to its actor, to find what kubectl answered. */
+  /** The id of the message that delivered each input, used to look up kubectl's output. */
   private inputMessages: number[] = [];
-  /** What the page has been told of each input's output. */
+  /** The inputs and command outputs last reported to the page. */
   private toldInputs: readonly SessionInput[] | undefined;
   private toldOutputs: (CommandOutput | undefined)[] = [];
   private picture = new Picture();
   private reportedPosition = 0;
-  /** How late it was at the newest moment, the silence behind its last message included. */
+  /** The latest virtual time reached, including the idle time after the last message. */
   private endUs = 0;
   private readonly failed = new FailedCommands();
   private readonly terminal = new Terminal();
-  /** What clients outside have been told already happens after the playhead, which is on its way there; nobody has gone back. */
+  /** True while the simulation has run ahead of the playhead to answer external clients, as opposed to the user having rewound. */
   private isAhead = false;
   private readonly story: LiveStory;
   private readonly budget = new MemoryBudget();
@@ -152,7 +152,7 @@ export class WorldHost {
     return { ...this.update({ ...NOTHING_MOVED, quiet: story?.result !== undefined }), story };
   }
 
-  /** A person moves the playhead: from then on what clients have been told is the known future. */
+  /** Moves the playhead for the user. Anything simulated ahead for external clients becomes ordinary history after the playhead. */
   private goBack(move: () => void): Update {
     this.collectFailures();
     move();
@@ -160,7 +160,7 @@ export class WorldHost {
     return this.jumped();
   }
 
-  /** The picture as it is, in full. */
+  /** Returns a full update instead of a difference. */
   jumped(): Update {
     this.picture.reset();
     return this.update(arrived(this.session));
@@ -180,7 +180,7 @@ export class WorldHost {
     };
   }
 
-  /** A new world, run until its nodes are ready and it has come to rest. */
+  /** Creates a cluster and runs it until its nodes are ready and it is idle. */
   private boot(): Session {
     const { seed, format } = this.config;
     const session = new Session(createWorld({ seed, stableRandom: format === 2, extraActors: ACTORS, traceLimit: TRACE_LIMIT }));
@@ -200,7 +200,7 @@ export class WorldHost {
     this.failed.collect(this.session.kernel, this.inputMessages);
   }
 
-  /** For a new world: gives saved inputs at the moments when they were given, then goes to the saved playhead. */
+  /** Replays saved inputs at their recorded moments in a new cluster, then seeks to the saved playhead. */
   restore(saved: SavedSession, onProgress?: (fraction: number) => void): Divergence | undefined {
     const end = Math.max(saved.position, saved.inputs.at(-1)?.position ?? 0, 1);
     this.session.onAdvance = onProgress && ((reached) => onProgress(Math.min(1, reached / end)));
@@ -209,7 +209,7 @@ export class WorldHost {
     for (const given of saved.inputs) {
       replay.goToInput(given);
       const isRefused = this.giveNow(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
-      // It stays in the session: what somebody wrote is not lost, and later inputs name earlier ones by their index.
+      // Keep a rejected input in the session, so that the user's text is not lost and the indexes of later inputs stay valid.
       if (isRefused) this.record(NO_INPUT, { input: given.input, skipped: true });
       if (isRefused) skipped++;
       replay.diverged ||= isRefused !== (given.skipped === true);
@@ -230,13 +230,13 @@ export class WorldHost {
     if (this.isAhead) this.session.seek(this.session.endPosition);
     this.story.catchUp(input);
     const problem = this.giveNow(input);
-    // What was last told belongs to the time before.
+    // Drop the caption, which describes a message from before this input.
     return problem === undefined
       ? { ...this.update(NOTHING_MOVED), narration: undefined }
       : { type: 'failure', what: problem.what, detail: problem.detail };
   }
 
-  /** Gives an input at the playhead; returns a code when it makes no sense there. */
+  /** Submits an input at the playhead. Returns an error code if it does not apply there. */
   private giveNow(input: UserInput): { readonly what: string; readonly detail: string } | undefined {
     const translated = translate(input, this.session, this.inputMessages);
     if ('problem' in translated) return { what: translated.problem, detail: translated.detail ?? '' };
@@ -254,7 +254,7 @@ export class WorldHost {
     this.inputMessages.push(this.session.kernel.lastId);
   }
 
-  /** A client outside of the page asks: what no request changes is asked of a copy, the rest is an input at the newest moment. */
+  /** Handles an external client's request. Plain reads run on a copy of the cluster; others become inputs at the latest moment. */
   private request(connection: string, http: HttpRequest): Update {
     const { terminal, session } = this;
     const translated = translateHttp(http);
@@ -270,12 +270,12 @@ export class WorldHost {
     return this.update(NOTHING_MOVED);
   }
 
-  /** A person has gone back to look at an earlier moment. */
+  /** Whether the user has rewound to an earlier moment. */
   private get isInPast(): boolean {
     return !this.isAhead && this.session.position < this.session.endPosition;
   }
 
-  /** Clients outside do not wait for the show: the world goes ahead for them, and the playhead comes after and shows it. */
+  /** Runs `work` at the latest moment, so that external clients need not wait for playback. The playhead catches up later. */
   private atNewest(work: () => void): void {
     const { session } = this;
     const {
@@ -289,7 +289,7 @@ export class WorldHost {
     this.isAhead = true;
   }
 
-  /** A client outside of the page types, or sends bytes to a port: an input, as its request was. */
+  /** Records an external client's keystrokes or forwarded bytes as an input, like the request that opened the stream. */
   private sendOn(connection: string, sent: Sent): Update {
     const messageId = this.terminal.isOpen(connection);
     if (messageId !== undefined && !this.isInPast) this.atNewest(() => this.giveNow({ type: 'requestSend', messageId, sent }));
@@ -304,7 +304,7 @@ export class WorldHost {
     return this.update(NOTHING_MOVED);
   }
 
-  /** Takes back the last input that did something; what clients only looked at goes with it. */
+  /** Undoes the last input that changed something, along with the read-only inputs after it. */
   private undo(): Update {
     const at = this.inputs.findLastIndex(({ input }) => !isQuiet(input));
     if (at < 0) return this.update(NOTHING_MOVED);
@@ -323,7 +323,7 @@ export class WorldHost {
     return this.cut();
   }
 
-  /** After a cut everything known beyond the playhead is void. */
+  /** Discards everything known after the playhead. */
   private cut(): Update {
     this.story.reset();
     this.picture.reset();
@@ -331,7 +331,10 @@ export class WorldHost {
     return { ...this.update(arrived(this.session)), truncateAfter: this.session.position };
   }
 
-  /** Not by position: an input at the playhead's own may still have been to come. The session's first input is the boot. */
+  /**
+   * Counts log entries instead of comparing positions, because an input at the playhead's position may not have run yet. The first log
+   * entry is the boot.
+   */
   private dropForkedInputs(): void {
     this.inputs = this.inputs.slice(0, this.session.log.length - 1);
     this.inputMessages.length = this.inputs.length;
@@ -355,7 +358,7 @@ export class WorldHost {
     const { kernel, position } = session;
     this.isAhead &&= position < session.endPosition;
     if (position === session.endPosition) this.endUs = Math.max(this.endUs, kernel.nowUs);
-    // What nobody has seen yet is no known future to the page.
+    // Do not report history that was simulated ahead and has not been played yet.
     const endPosition = this.isAhead ? position : session.endPosition;
     const truncated = position < this.reportedPosition && session.endPosition < this.reportedPosition;
     if (truncated) this.reportedPosition = position;
@@ -409,7 +412,7 @@ export class WorldHost {
     return state && outputOf(state, this.inputMessages[inputIndex] ?? 0);
   }
 
-  /** A command that has ended says nothing more, so that a long session costs no more than a short one. */
+  /** Skips finished commands, whose output cannot change, so that updates do not get slower as the session grows. */
   private outputs(all: boolean): readonly CommandOutput[] {
     if (all) this.toldOutputs = [];
     return this.inputs.flatMap((given, inputIndex) => {
@@ -423,7 +426,7 @@ export class WorldHost {
   }
 }
 
-/** Whether a command has neither ended nor said or done more. */
+/** Whether a command's output and status are unchanged since the last report. */
 function isSame(output: RunOutput, told: RunOutput): boolean {
   return (
     output.exitCode === undefined && output.progress === told.progress && output.stdout === told.stdout && output.stderr === told.stderr

@@ -18,7 +18,9 @@ import { isServed } from './queries/dry-run.ts';
 
 export type Translated = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 
-/** Turns what a person did into the message that an actor gets; a problem is a code for the page. `given` are the messages of earlier inputs. */
+/**
+ * Translates a user input into a message for an actor, or into an error code for the page. `given` holds the message ids of earlier inputs.
+ */
 export function translate(input: UserInput, session: Session, given: readonly MessageId[]): Translated {
   const give = <B extends Body>(to: ActorId, body: B): Translated => ({ to, body });
   switch (input.type) {
@@ -76,7 +78,7 @@ const END_OF_NO_REQUEST: TerminalStop = { type: 'terminal-stop', requestId: 0 };
 /** Holds the place of an input that a replay has to skip: it does nothing and is not shown. */
 export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
 
-/** A problem if there is no such machine. */
+/** Returns an error if the machine does not exist. */
 function nodeKnown(session: Session, node: string): Translated | undefined {
   const cluster = session.kernel.stateOf(CLUSTER) as ClusterState;
   return cluster.machines.has(node) ? undefined : { problem: 'noSuchNode' };

@@ -16,7 +16,7 @@ export type PictureKind = Pick<Kind, 'group' | 'plural' | 'kind'> & Table;
 const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions/';
 const NO_TABLE: Table = { columns: [], row: () => [] };
 
-/** Tables of versions of definitions; those are never changed, but replaced. */
+/** Caches the table of each CRD version. Versions are immutable, so entries never go stale. */
 const tables = new WeakMap<CustomResourceDefinitionVersion, Table>();
 
 function tableOf(version: CustomResourceDefinitionVersion): Table {
@@ -25,7 +25,7 @@ function tableOf(version: CustomResourceDefinitionVersion): Table {
   return table;
 }
 
-/** The kind of a stored object; that of a custom resource from its key, since its definition may be gone before it. */
+/** Returns the kind of a stored object. For a custom resource it comes from the key, because the CRD may already be deleted. */
 export function kindAt({ key, value: { apiVersion, kind } }: KeyValue, store: Store): PictureKind | undefined {
   const builtIn = byKind(apiVersion, kind);
   if (builtIn) return builtIn;
@@ -36,7 +36,7 @@ export function kindAt({ key, value: { apiVersion, kind } }: KeyValue, store: St
   return { group, plural, kind, ...(version ? tableOf(version) : NO_TABLE) };
 }
 
-/** Where the resources of a definition are kept, if the key is that of a definition. */
+/** Returns the etcd prefix of a CRD's custom resources, or undefined if the key is not a CRD's. */
 export function resourcesBehind({ key, value }: KeyValue): string | undefined {
   if (!key.startsWith(DEFINITIONS)) return undefined;
   const { group, names } = (value as CustomResourceDefinition).spec;

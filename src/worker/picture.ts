@@ -23,7 +23,7 @@ const isAlike = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.
 export class Picture {
   private reported = 0;
   private etcdKeys = new Map<string, string>();
-  /** How the machines of nodes were reported. */
+  /** The last reported machine state of each node. */
   private machines = new Map<string, Machine>();
 
   /** The next report will be a full one (after a seek the past may have other objects). */
@@ -33,7 +33,7 @@ export class Picture {
     this.machines.clear();
   }
 
-  /** Where an object of the page (`deployments.apps/default/web`) is kept. */
+  /** Returns the etcd key for a page key such as `deployments.apps/default/web`. */
   etcdKeyOf(key: string): string | undefined {
     return this.etcdKeys.get(key);
   }
@@ -62,7 +62,7 @@ export class Picture {
   private changedSince(etcd: EtcdState): readonly KeyValue[] {
     const events = etcd.store.eventsSince(FIRST, this.reported + 1) ?? etcd.store.range(FIRST, LAST, 0, 0).kvs.map((kv) => ({ kv }));
     const keys = new Set(events.map(({ kv }) => kv.key));
-    // With its definition the cells of a custom resource may change.
+    // A change to a CRD may change the table cells of its custom resources.
     for (const { kv } of events) for (const key of keysBelow(etcd, resourcesBehind(kv))) keys.add(key);
     return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
   }

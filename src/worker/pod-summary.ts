@@ -10,21 +10,21 @@ import type { PodPhase, PodSummary } from '../protocol/index.ts';
 const STATUS_COLUMN = 'Status';
 const READY_COLUMN = 'Ready';
 
-/** The cell of kubectl's table; the API server's own printer makes it. */
+/** Returns one cell of `kubectl get pods`, using the API server's table printer. */
 function cell(pod: Pod, column: string, nowMs: number): string {
   const kind = byResource('', 'v1', 'pods');
   const index = kind?.columns.findIndex((each) => each.name === column) ?? -1;
   return kind && index >= 0 ? String(kind.row(pod, nowMs)[index] ?? '') : '';
 }
 
-/** What a viewer would call news of a pod: it is new, has got a node, or kubectl get pods says something else in STATUS or READY. */
+/** Classifies a visible change to a pod: it was created, it was bound to a node, or its STATUS or READY column changed. */
 export function podNews(before: Pod | undefined, after: Pod, nowMs: number): 'new' | 'node' | 'status' | undefined {
   if (!before) return 'new';
   if (before.spec?.nodeName !== after.spec?.nodeName) return 'node';
   return [STATUS_COLUMN, READY_COLUMN].some((column) => cell(before, column, nowMs) !== cell(after, column, nowMs)) ? 'status' : undefined;
 }
 
-/** A pod as kubectl get pods -o wide has it, for a sentence. */
+/** Returns the `kubectl get pods -o wide` values of a pod, for use in a caption. */
 export function podWords(
   pod: Pod,
   nowMs: number,
@@ -75,7 +75,7 @@ function revisionNameOf(pod: Pod): string {
   return owner.kind === 'DaemonSet' ? `${owner.name}-${hash}` : hash;
 }
 
-/** The colour that a pod has: deletion first, then its phase, with Pending split at the node's door. */
+/** Returns the phase that sets a pod's colour. Deletion takes precedence, and a Pending pod that has a node is Creating. */
 function phaseOf(pod: Pod): PodPhase {
   const { metadata, spec, status } = pod;
   if (metadata.deletionTimestamp && status?.reason === 'NodeLost') return 'Unknown';

@@ -12,32 +12,32 @@ import { sameBeat } from './same-beat.ts';
 import { podNews } from './pod-summary.ts';
 import type { Granularity } from '../protocol/index.ts';
 
-/** What moving the playhead forward delivered. */
+/** The messages delivered by a forward move of the playhead. */
 export interface Moved {
   readonly beat: readonly MessageId[];
   readonly count: number;
   readonly quiet: boolean;
 }
 
-/** Nothing foreground for this long: the cluster has come to rest (probes and heartbeats go on). */
+/** The cluster is idle after this long without foreground messages. Probes and heartbeats do not count. */
 const QUIET_US = 12_000_000;
 const BEAT_MAX = 400;
-/** A cluster that never rests (a crash loop) is left after this much virtual time. */
+/** Stop after this much virtual time if the cluster never becomes idle, as in a crash loop. */
 const RESTLESS_US = 180_000_000;
 const EVENTS_MAX = 4_000_000;
 
-/** What is given to the world from outside; that a client in a terminal has gone is no news. */
+/** Whether an entry is an external input to show. The disconnection of a terminal client is not shown. */
 export function isShownInput({ cause, body }: TraceEntry): boolean {
   return cause === 0 && body.type !== 'terminal-stop';
 }
 
-/** A message between two actors that a viewer is shown; timers never are. */
+/** Whether a message is shown to the user. Timers never are. */
 export function isShown(session: Session, entry: TraceEntry, background: boolean): boolean {
   if (entry.from === entry.to) return isShownInput(entry);
   return background || !describe(session.kernel, entry).background;
 }
 
-/** Goes on to the end of the next beat, request, phase of a pod, or until all is quiet. */
+/** Advances to the end of the next beat, request or pod phase, or until the cluster is idle. */
 export function stepForward(session: Session, granularity: Granularity, background: boolean, horizonUs: number): Moved {
   const beat: MessageId[] = [];
   const startUs = session.kernel.nowUs;
@@ -70,7 +70,7 @@ export function isWaiting(session: Session): boolean {
   return isStopping(session) || isAwaited(session);
 }
 
-/** Whether a container was told to stop and has not yet done so: it may be silent for as long as its grace period, and the cluster waits for it. */
+/** Whether a container is still stopping. It may send nothing for its whole grace period, but the cluster is not idle. */
 function isStopping({ kernel }: Session): boolean {
   return kernel.actorIds().some((id) => {
     if (kindOf(id) !== 'container-runtime') return false;
@@ -79,7 +79,7 @@ function isStopping({ kernel }: Session): boolean {
   });
 }
 
-/** Whether somebody has given a command that waits for its time to be over: the cluster may be silent for as long. */
+/** Whether a running command is waiting for a deadline. The cluster may send nothing until then. */
 function isAwaited({ kernel }: Session): boolean {
   const { runs } = kernel.stateOf(KUBECTL) as KubectlState;
   for (const run of runs.values()) if (run.hasDeadline) return true;
@@ -126,7 +126,7 @@ function beginningOfBeat({ kernel }: Session, position: number): number {
   return first;
 }
 
-/** Where the playhead stands after a jump: behind a beat, or where a viewer sees rest. */
+/** Describes the playhead after a jump: it is either just after a beat or in an idle period. */
 export function arrived(session: Session): Moved {
   const quiet = isAtRest(session);
   const position = quiet ? 0 : lastShown(session, session.position, false);
@@ -136,14 +136,14 @@ export function arrived(session: Session): Moved {
   return { beat, count: beat.length, quiet: false };
 }
 
-/** Whether the playhead stands in a silence that a viewer would call rest. */
+/** Whether the playhead is in a gap between messages that is long enough to count as idle. */
 function isAtRest(session: Session): boolean {
   const { trace, nowUs } = session.kernel;
   const last = trace.get(trace.idAt(lastShown(session, session.position, false)));
   return last !== undefined && nowUs - last.deliverUs >= QUIET_US && !isStopping(session);
 }
 
-/** The first shown message after the last time that the cluster was at rest. */
+/** Finds the first shown message after the cluster was last idle. */
 function beginningOfStir(session: Session, position: number, background: boolean): number {
   const { trace } = session.kernel;
   const atUs = (of: number): number => trace.get(trace.idAt(of))?.deliverUs ?? 0;
@@ -157,7 +157,7 @@ function beginningOfStir(session: Session, position: number, background: boolean
   return first;
 }
 
-/** The position of the newest shown message at or before another, or of the newest that the trace has forgotten; 0 if there is none. */
+/** Returns the position of the last shown message at or before `from`, or of the last one dropped from the trace, or else 0. */
 export function lastShown(session: Session, from: number, background: boolean): number {
   const { trace } = session.kernel;
   for (let position = from; position > 0; position--) {
@@ -199,7 +199,7 @@ function endsStep(session: Session, entry: TraceEntry, granularity: Granularity)
   }
 }
 
-/** A pod is seen in another state than before (scheduled, creating, running, ready …), or an image has arrived. */
+/** Whether a message changes a pod's visible state (scheduled, creating, running, ready …) or completes an image pull. */
 export function isMilestone(session: Session, entry: TraceEntry): boolean {
   if (entry.body.type === 'cri-pull-image-response') return true;
   if (entry.body.type !== 'etcd-watch-event') return false;

@@ -1,5 +1,5 @@
-// Clients outside of the page, as the worker sees them: their HTTP requests become inputs of the world, and what the API
-// server sends back is found in the trace and written as HTTP again.
+// Serves external clients. Their HTTP requests become simulation inputs, and the API server's responses are read from the trace and
+// converted back to HTTP.
 import { byResource } from '../sim/api/kinds/index.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { parseGoJson } from '../go/json.ts';
@@ -31,7 +31,7 @@ export function translateHttp(http: HttpRequest): Translated {
   return translate(http, readJson);
 }
 
-/** The message of an input; requests that the translation refuses never come so far. */
+/** Converts an HTTP request to an input message. Requests that cannot be translated are rejected earlier. */
 export function terminalRequest(http: HttpRequest): TerminalRequest | undefined {
   const translated = translateHttp(http);
   return translated.ok ? { type: 'terminal-request', request: translated.request } : undefined;
@@ -54,13 +54,13 @@ export const IN_THE_PAST = UNAVAILABLE('the page looks at an earlier moment: go 
 const STOPPED = UNAVAILABLE('the API server has stopped');
 const GONE_BACK = UNAVAILABLE('the page has gone back to a moment before this request');
 
-/** The requests that wait for an answer, and the streams that are open, by the number of the message that gave them to the world. */
+/** Tracks pending requests and open streams by the id of the message that submitted them. */
 export class Terminal {
   private readonly open = new Map<number, Connection>();
   private scanned = 0;
   private pending: TerminalAnswer[] = [];
 
-  /** True for streams: watches, logs that are followed, commands. */
+  /** Returns the message id of an open connection, such as a watch, a followed log or an exec session. */
   isOpen(connection: string): number | undefined {
     for (const [messageId, each] of this.open) if (each.connection === connection) return messageId;
     return undefined;
@@ -84,10 +84,10 @@ export class Terminal {
     this.pending.push({ connection, type: 'answer', response });
   }
 
-  /** What has come for clients since the last time. `isAhead`: they have heard more than the playhead has reached. */
+  /** Returns new responses for clients. `isAhead` means that clients have already received responses from beyond the playhead. */
   collect(session: Session, isAhead: boolean): readonly TerminalAnswer[] {
     if (!isAhead && session.position < this.scanned) {
-      // The world has gone back: what was asked has not been asked any more.
+      // The simulation was rewound, so the open requests no longer exist.
       this.scanned = session.position;
       this.hangUp(GONE_BACK);
     }
@@ -97,7 +97,7 @@ export class Terminal {
     return answers;
   }
 
-  /** Lets the world go on until a client has its answer or its watch is accepted, or long enough that neither will happen. */
+  /** Runs the simulation until the client has a response or its watch is accepted, or until the timeout. */
   hearOut(session: Session, connection: string): void {
     const untilUs = session.kernel.nowUs + PATIENCE_US;
     const messageId = this.isOpen(connection) ?? 0;
@@ -116,7 +116,7 @@ export class Terminal {
     this.scanned = Math.max(this.scanned, position);
   }
 
-  /** Ends the streams, and gives `response` to those who still wait for one. */
+  /** Closes all streams and sends `response` to clients that are still waiting for one. */
   private hangUp(response: HttpResponse): void {
     for (const { connection, first, request } of this.open.values()) {
       this.pending.push(
@@ -133,7 +133,7 @@ export class Terminal {
     if (message.type === 'api-closed') return this.hangUp(STOPPED);
     const connection = this.open.get(message.requestId);
     if (!connection) return;
-    // Its definition may have taken effect while the request was on its way.
+    // The CRD may have been established while the request was in flight.
     connection.kind ??= kindOf(kernel, connection.presentation);
     this.write(message, connection, (kernel.config.epochUs + entry.deliverUs) / 1000);
   }
@@ -184,9 +184,9 @@ export function refused(translated: Extract<Translated, { readonly ok: false }>)
 
 const PATIENCE_US = 34_000_000;
 
-/** Asks a copy of the world, which goes as far ahead as the answer takes. */
+/** Runs a request on a copy of the cluster, advancing the copy until it responds. */
 export function askCopy(kernel: Kernel, translated: Extract<Translated, { readonly ok: true }>): HttpResponse {
-  // At the very beginning of a world there is none yet.
+  // The API server does not exist at the very start of a simulation.
   if (kernel.stateOf(API_SERVER) === undefined) return UNAVAILABLE('the API server does not answer');
   const copy = kernel.copy();
   const message: TerminalRequest = { type: 'terminal-request', request: translated.request };

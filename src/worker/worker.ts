@@ -1,4 +1,4 @@
-// The worker's side of the protocol. The world lives only here.
+// The worker's side of the protocol. The simulation runs only here.
 import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
 import { holdWhileAlive } from '../protocol/liveness.ts';
@@ -61,7 +61,7 @@ function handle({ id, command }: CommandEnvelope): void {
   } catch (error) {
     answer = {
       type: 'failure',
-      // A replay has a world of its own: the worker is as sound as before.
+      // A replay runs in a separate host, so its failure leaves the worker usable.
       what: command.type === 'open' && command.session ? 'notReplayed' : 'crashed',
       detail: error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error),
     };
@@ -82,7 +82,7 @@ function announceLock(): Promise<void> {
   return alive;
 }
 
-/** Commands are carried out in the order in which they come, also if one has to wait for documents. */
+/** Runs commands in arrival order, even if one has to wait for the OpenAPI documents. */
 let last: Promise<void> = Promise.resolve();
 
 self.addEventListener('message', ({ data }: MessageEvent<FromPage>) => {

@@ -27,7 +27,7 @@ export const clamp = (value: number, least: number, most: number): number => Mat
 export const startOf = ({ pieces }: Curve): Point => pieces[0].start;
 export const endOf = ({ pieces }: Curve): Point => (pieces.at(-1) ?? pieces[0]).end;
 
-/** From the side that faces the other box, leaving and arriving at right angles. */
+/** Connects the facing sides of two boxes, at right angles to both. */
 export function between(a: Box, b: Box): Curve {
   const overlap = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
   if (overlap > 0) {
@@ -42,7 +42,7 @@ export function between(a: Box, b: Box): Curve {
   return { pieces: [sideways({ x: right ? a.x + a.width : a.x, y: sideY(a, b) }, { x: right ? b.x : b.x + b.width, y: sideY(b, a) })] };
 }
 
-/** Leaves and arrives level. */
+/** Returns a piece that starts and ends horizontally. */
 export function sideways(start: Point, end: Point): Piece {
   const bend = Math.max(Math.min(24, Math.abs(end.x - start.x)), Math.abs(end.x - start.x) * 0.5) * Math.sign(end.x - start.x);
   return { start, control1: { x: start.x + bend, y: start.y }, control2: { x: end.x - bend, y: end.y }, end };
@@ -94,7 +94,7 @@ function sideY(box: Box, other: Box): number {
   return Math.min(Math.max(wanted, box.y + margin), box.y + box.height - margin);
 }
 
-/** Between neighbours inside one tile, or within one of them: a low arc under the parts. `scale` is how many px of the scene a px of the tile takes. */
+/** Returns a low arc below two parts of one tile, or from a part to itself. `scale` is scene px per tile px. */
 export function arc(a: Box, b: Box, scale: number): Curve {
   const aside = a === b ? a.width / 4 : 0;
   const start = { x: a.x + a.width / 2 - aside, y: a.y + a.height };
@@ -110,7 +110,7 @@ export function reversed({ pieces }: Curve): Curve {
   return { pieces: [first ?? pieces[0], ...rest] };
 }
 
-/** The point at `t` in [0, 1] of the way's length. */
+/** Returns the point at the fraction `t` (0 to 1) of the curve's length. */
 export function pointAt({ pieces }: Curve, t: number): Point {
   if (pieces.length === 1) return onPiece(pieces[0], t);
   const lengths = pieces.map(pieceLength);
@@ -134,7 +134,7 @@ export function svgPath({ pieces }: Curve): string {
   return `M${x} ${y}${pieces.map(({ control1, control2, end }) => `C${control1.x} ${control1.y} ${control2.x} ${control2.y} ${end.x} ${end.y}`).join('')}`;
 }
 
-/** A good enough length in px, for how long a hop takes. */
+/** Approximates the length in px, for timing the animation. */
 export function lengthOf({ pieces }: Curve): number {
   return pieces.reduce((sum, piece) => sum + pieceLength(piece), 0);
 }

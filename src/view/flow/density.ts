@@ -1,4 +1,4 @@
-// How pods fit into a space: as cards while they are few, then as ever smaller signs.
+// Fits pods into a space: as cards if there are few, otherwise as progressively smaller glyphs.
 import type { Box } from './curve.ts';
 
 /** `card`: name, version and status. `line`: name and version. `suffix`: the end of the name. The others have only the phase glyph. */
@@ -11,7 +11,7 @@ export interface PodGrid {
   readonly width: number;
   readonly height: number;
   readonly gap: number;
-  /** How many pods are drawn; the rest is a number. */
+  /** How many pods are drawn. The rest are shown as a count. */
   readonly shown: number;
   readonly usedWidth: number;
   readonly usedHeight: number;
@@ -72,7 +72,7 @@ export function podBox({ columns, width, height, gap, shown }: PodGrid, origin: 
   return { x: origin.x + (at % columns) * (width + gap), y: origin.y + Math.floor(at / columns) * (height + gap), width, height };
 }
 
-/** A pod with its sandbox, a container and a volume, seen from near. */
+/** The size of a zoomed-in pod that shows its sandbox, a container and a volume. */
 const INSIDE = { width: 244, height: 88 } as const;
 
 /** Whether `count` pods have room to show what is inside them. */

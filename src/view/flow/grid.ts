@@ -1,5 +1,5 @@
-// How the nodes share their place on the stage. Tiles shrink and say less as nodes get more, so that all stay in view and
-// nothing else has to shrink. Units are px of the scene.
+// Lays out the node tiles. With more nodes, tiles get smaller and show less detail, so that all stay in view and nothing else has to
+// shrink. Units are scene px.
 import type { Box } from './curve.ts';
 import { hasRoomForParts } from './tile.ts';
 

@@ -11,25 +11,25 @@ export interface Capsule {
   readonly width: number;
   readonly height: number;
 }
-/** Where a capsule rests; `tie` is the point of its line that it belongs to, when it could not stay on the line. */
+/** The position of a message label. If it does not fit by its line, `tie` is the point on the line that it is connected to. */
 export interface Parked extends Point {
   readonly tie: Point | undefined;
 }
 
-/** The middle first, then ever farther towards both ends. */
+/** Positions to try along the line, from the middle outwards. */
 const TRIES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.24, 0.76, 0.14, 0.86] as const;
-/** Letters begin so far inside a card. */
+/** The distance from a card's edge to its text. */
 const PADDING = 7;
-/** A covered patch as large as a capsule is high and one px wide is as bad as so many px away from the line. */
+/** The cost of 1 px of overlap over the label's full height, in px of distance from the line. */
 const COVERED = 7;
-/** Places are tried at this distance from each other, in heights of the capsule, and so many to each side. */
+/** The spacing of candidate positions, in label heights, and their number on each side. */
 const STEP = 2 / 3;
 const STEPS = 20;
 
-/** So much of a capsule's height is its border and padding, which may lie on others. */
+/** The fraction of a label's height that is border and padding, which may overlap other labels. */
 const THICK = 0.25;
 
-/** Where capsules rest beside their lines without covering each other, what is written, or the edge of `within`. Lengths in px of the scene. */
+/** Places labels beside their lines, inside `within` and clear of each other and of the text in `written`. Units are scene px. */
 export function parkingPlaces(capsules: readonly Capsule[], within: Box, written: readonly Box[]): readonly Parked[] {
   const taken: Box[] = [];
   return capsules.map((capsule) => {
@@ -39,7 +39,7 @@ export function parkingPlaces(capsules: readonly Capsule[], within: Box, written
   });
 }
 
-/** Beside the middle of the line or on it: the first place that is free. */
+/** Returns the first free position beside the middle of the line or on the line. */
 function freePlace(capsule: Capsule, within: Box, full: readonly Box[]): Parked | undefined {
   for (const wanted of [...besides(capsule), ...TRIES.map((t) => pointAt(capsule.curve, t))]) {
     const at = inside(wanted, capsule, within);
@@ -49,7 +49,7 @@ function freePlace(capsule: Capsule, within: Box, full: readonly Box[]): Parked 
   return undefined;
 }
 
-/** Where a line can be read together with what it is called, best first. */
+/** Lists positions next to the middle of the line, best first. */
 function besides({ curve, width, height }: Capsule): readonly Point[] {
   const [a, b, { x, y }] = [startOf(curve), endOf(curve), pointAt(curve, 0.5)];
   const gap = height / 3;
@@ -64,11 +64,11 @@ function besides({ curve, width, height }: Capsule): readonly Point[] {
     { x, y: y + up },
   ];
   if (a.y === b.y && Math.abs(b.x - a.x) > 1.5 * width) return [{ x, y }, ...aside];
-  // Between the parts of a node there is room only before and behind them.
+  // A line between the parts of a node leaves room only at its two ends.
   return a.y === b.y ? [...aside, { x: Math.max(a.x, b.x) + across, y }, { x: Math.min(a.x, b.x) - across, y }] : aside;
 }
 
-/** The line is too short for it: as near to its middle as little is covered, and tied to it. */
+/** For a line too short for its label: picks a position near the middle with little overlap, and connects it to the line. */
 function nearLine(capsule: Capsule, within: Box, written: readonly Box[], taken: readonly Box[]): Parked {
   const middle = pointAt(capsule.curve, 0.5);
   let best: Point | undefined;

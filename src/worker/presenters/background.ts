@@ -1,4 +1,4 @@
-// Tells routine API and etcd traffic from the traffic that is shown by default.
+// Separates routine API and etcd traffic from the traffic that is shown by default.
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';

@@ -1,4 +1,4 @@
-// Describes the built-in workload kinds for the Apps view: what each wants, and how far it has come.
+// Describes the desired state and progress of the built-in workload kinds for the Apps view.
 import type { AppObject, Controller, Phrase } from '../../protocol/index.ts';
 import type * as Api from '../../sim/api/generated/types.ts';
 import { nextTime } from '../../sim/controllers/cronjob/schedule.ts';
@@ -162,7 +162,7 @@ export function isOutdated(stored: Stored, cluster: Cluster): boolean {
   }
 }
 
-/** Comparing templates is slow, and every pod of a ReplicaSet asks. A `Stored` lives for one query. */
+/** Caches template comparisons, which are slow and the same for every pod of a ReplicaSet. A `Stored` lives for one query. */
 const comparisons = new WeakMap<Stored, boolean>();
 
 function hasOtherTemplate(replicaSet: Stored, deployment: Stored, cluster: Cluster): boolean {

@@ -10,7 +10,7 @@ import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { LookAnswer, TryOutAnswer } from '../../protocol/index.ts';
 
-/** At the very beginning of a world nobody listens yet. */
+/** Whether the API server exists. It does not at the very start of a simulation. */
 export const isServed = (kernel: Kernel): boolean => kernel.actorIds().includes(API_SERVER);
 const NOT_SERVED: RunOutput = {
   stdout: '',
@@ -20,23 +20,23 @@ const NOT_SERVED: RunOutput = {
   diffs: [],
 };
 
-/** Runs a command in a copy of the world until it ends, at `endUs`, and throws the copy away. */
+/** Runs a command to completion in a throwaway copy of the cluster. `endUs` in the result is when it finished. */
 export function tryOut(kernel: Kernel, args: readonly string[], files: readonly FileText[]): Omit<TryOutAnswer, 'type'> {
   if (!isServed(kernel)) return { ...NOT_SERVED, endUs: kernel.nowUs };
   const copy = kernel.copy();
   return { ...runToEnd(copy, args, files), endUs: copy.nowUs };
 }
 
-/** No request of kubectl waits longer for its answer. */
+/** The longest that kubectl waits for a response. */
 const PATIENCE_US = 60_000_000;
 
-/** What a command says that only reads; it is left off at its first request that does more. */
+/** Returns the output of a read-only command. The command is abandoned at its first request that is not a plain read. */
 export function look(kernel: Kernel, line: CommandLine): Omit<LookAnswer, 'type'> {
   if (!isServed(kernel)) return { output: NOT_SERVED, follows: false, changes: false };
   const { program, args, files } = line;
-  // Somebody wants time to pass, and not in a copy.
+  // `sleep` must advance the real cluster's clock, not a copy's.
   if (program === 'sleep') return { output: undefined, follows: false, changes: false };
-  // Whatever may come of a login is nothing to be tried out.
+  // An ssh login may change anything, so it never runs in a copy.
   if (program === 'ssh') return { output: undefined, follows: isSession(args), changes: true };
   const copy = kernel.copy();
   const { config } = copy.stateOf(KUBECTL) as KubectlState;
@@ -52,7 +52,7 @@ export function look(kernel: Kernel, line: CommandLine): Omit<LookAnswer, 'type'
     const state = copy.stateOf(KUBECTL) as KubectlState;
     const output = outputOf(state, messageId);
     if (isListening(state, messageId)) return { output: undefined, follows: true, changes: false };
-    // The kubeconfig is changed without a request, and the next command must find it so.
+    // Editing the kubeconfig sends no request, but counts as a change because later commands must see it.
     const changes = state.config !== config;
     if (output?.exitCode !== undefined) return { output: changes ? undefined : output, follows: false, changes };
   }

@@ -1,5 +1,5 @@
-// The rules that kube-proxy would write on a node of this cluster, as the tools of Linux print them, and the way through them that a
-// connection to one Service takes.
+// Generates the rules that kube-proxy would write on a node, formatted as the Linux tools print them, and traces a connection to one
+// Service through them.
 import type { EndpointSlice, Node, Service, ServiceCIDR } from '../../sim/api/generated/types.ts';
 import type { EtcdState } from '../../sim/etcd/state.ts';
 import type { KeyValue } from '../../sim/wire/etcd.ts';
@@ -73,7 +73,7 @@ function ipvsText({ virtualServers, ipsets, nat, filter }: IpvsRules): string {
   return [...servers, ...entries, nat + filter].join('\n');
 }
 
-/** Where connections come in, by table and name. */
+/** The chains in which a connection starts, by table and name. */
 const ENTRIES: Readonly<Record<ProxyMode, readonly string[]>> = {
   iptables: [
     'nat KUBE-SERVICES',
@@ -91,7 +91,7 @@ const MEMBER = /^add (KUBE-.*)$/;
 const TARGET = /(?:-j|goto|jump|vmap) @?([\w/.-]+)/g;
 const MARKING = 'KUBE-MARK-MASQ';
 
-/** The chains that a connection meets, in the order in which the rules lead to them; those without a rule are left out. */
+/** Lists the chains that a connection traverses, in the order of the jumps. Empty chains are omitted. */
 function chainsOf(text: string, mode: ProxyMode): readonly ProxyChain[] {
   const places = placesOf(text);
   const found = new Map<string, ProxyChain>();
@@ -103,13 +103,13 @@ function chainsOf(text: string, mode: ProxyMode): readonly ProxyChain[] {
     found.set(place, { table, name, rules });
     for (const target of rules.flatMap(targets)) follow(target);
   };
-  // Of ipvs everything but the fixed rules that look into its sets.
+  // In IPVS mode, list everything except the fixed rules that match against the ipsets.
   for (const place of mode === 'ipvs' ? [...places.keys()].filter((each) => each.startsWith(' ')) : ENTRIES[mode]) follow(place);
-  // Many lead to it, and it says least about where a connection goes.
+  // Put the marking chain last: many chains jump to it, and it says little about where a connection goes.
   return [...found.values()].sort((a, b) => Number(a.name === MARKING) - Number(b.name === MARKING));
 }
 
-/** Rules by the table and name of their chain, elements by those of their map, endpoints by their virtual server; the members of all sets together. */
+/** Groups rules by table and chain, map elements by table and map, and endpoints by virtual server. All set members form one group. */
 function placesOf(text: string): ReadonlyMap<string, readonly string[]> {
   const places = new Map<string, string[]>();
   let table = '';

@@ -1,5 +1,4 @@
-// One request from its arrival to the last watcher that was told of it, read from the trace: the transactions in etcd that
-// followed from it, the watch events that these brought about, and the answer.
+// Reconstructs one API request from the trace: its etcd transactions, the watch events they caused, and the response.
 import { objectIn } from '../../sim/rest/body.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../sim/wire/api.ts';
 import type { RequestExplanation, StageOutcome } from '../../sim/apiserver/explanations.ts';
@@ -9,11 +8,11 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { requestBehind } from '../request-behind.ts';
 import type { EtcdStep, RequestStory, Told } from '../../protocol/index.ts';
 
-/** How far after the request its consequences are looked for, in messages. */
+/** How many messages after the request are searched for its effects. */
 const WINDOW = 20_000;
 const TOLD_MAX = 2_000;
 
-/** What passes between the API server, etcd and those who ask or watch. */
+/** The message types exchanged between the API server, etcd, clients and watchers. */
 const OF_A_REQUEST: ReadonlySet<string> = new Set([
   'api-response',
   'etcd-txn',
@@ -23,14 +22,14 @@ const OF_A_REQUEST: ReadonlySet<string> = new Set([
   'watch-event',
 ]);
 
-/** The story of the request that a message is or belongs to; undefined for other messages. */
+/** Traces the API request that a message belongs to. Returns undefined for other messages. */
 export function requestStory(kernel: Kernel, entry: TraceEntry): RequestStory | undefined {
   const request =
     entry.body.type === 'api-request' ? entry : OF_A_REQUEST.has(entry.body.type) ? requestBehind(kernel, entry, 'api-request') : undefined;
   return request && read(kernel, request);
 }
 
-/** What happened to the object by the last word on it: the stages as they stood when etcd had answered. */
+/** Returns the request's final stage outcomes, as recorded after etcd responded. */
 export function stagesOf(kernel: Kernel, entry: TraceEntry): readonly StageOutcome[] {
   let stages = requestExplanation(entry)?.stages ?? [];
   for (const follower of followersOf(kernel, entry)) stages = requestExplanation(follower)?.stages ?? stages;
@@ -41,7 +40,7 @@ function requestExplanation({ explanations }: TraceEntry): RequestExplanation | 
   return explanations.find((each): each is RequestExplanation => each.about === 'request');
 }
 
-/** Everything that the API server and etcd did because of the request, up to and including what left them. */
+/** Lists the messages that the API server and etcd handled or sent because of the request. */
 function followersOf(kernel: Kernel, request: TraceEntry): readonly TraceEntry[] {
   const inside = new Set([request.id]);
   const found: TraceEntry[] = [];
@@ -57,7 +56,7 @@ function followersOf(kernel: Kernel, request: TraceEntry): readonly TraceEntry[]
   return found.length < TOLD_MAX ? withWatchers(kernel, found, end) : found;
 }
 
-/** Watchers may be told after the answer has left. */
+/** Adds the watch events, which may be sent after the response. */
 function withWatchers(kernel: Kernel, found: readonly TraceEntry[], end: number): readonly TraceEntry[] {
   const tellers = new Set(found.filter(({ body }) => body.type === 'etcd-watch-event').map(({ id }) => id));
   const all = [...found];
