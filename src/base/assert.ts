@@ -1,6 +1,7 @@
 /**
- * Stops the simulation when something that must hold does not: a bug here, never a user's mistake.
- * @param message put together even when all is well, so a constant on hot paths
+ * Stops the simulation on a broken invariant. For bugs only, never for user errors.
+ *
+ * @param message evaluated even when the condition holds, so use a constant on hot paths
  */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Error(`assertion failed: ${message}`);

@@ -47,7 +47,7 @@ export function byteLength(text: string): number {
   return (text.length / 4) * 3 - (text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0);
 }
 
-/** The bytes that a base64 text stands for, padded or not; what is not of the alphabet is passed over. */
+/** Decodes base64, padded or not, skipping characters outside the alphabet. */
 export function bytesOf(text: string): Uint8Array {
   const bytes: number[] = [];
   let bits = 0;
@@ -64,7 +64,7 @@ export function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-/** The bytes that a base64 text stands for, one character each. */
+/** Decodes base64 to a string with one character per byte. */
 export function latin1Text(text: string): string {
   return [...bytesOf(text)].map((byte) => String.fromCharCode(byte)).join('');
 }

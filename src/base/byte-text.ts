@@ -1,9 +1,8 @@
-// Bytes as text and back, without loss: UTF-8 where it is UTF-8; a byte that is not becomes one of the code units U+DC80 to
-// U+DCFF, which no text has alone (as Python's surrogateescape does). So files, archives and typed text travel alike.
+// Converts between bytes and strings without loss. Valid UTF-8 is decoded; each invalid byte maps to a lone surrogate from U+DC80 to U+DCFF
+// (like Python's surrogateescape). Files, archives and typed text can therefore all be strings.
 
 const ESCAPE = 0xdc00;
 
-/** The text that stands for these bytes. */
 export function textOfBytes(bytes: Uint8Array): string {
   let out = '';
   for (let i = 0; i < bytes.length;) {
@@ -17,7 +16,7 @@ export function textOfBytes(bytes: Uint8Array): string {
   return out;
 }
 
-/** How many bytes the character at `i` has; 0: this is none. */
+/** Returns the length of the UTF-8 sequence at `i`, or 0 if it is invalid. */
 function lengthOf(bytes: Uint8Array, i: number): number {
   const first = bytes[i] ?? 0;
   const length = first > 0xf4 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 0;
@@ -34,7 +33,7 @@ function codeAt(bytes: Uint8Array, i: number, length: number): number {
   return code;
 }
 
-/** The bytes that a text stands for. */
+/** The inverse of `textOfBytes`. */
 export function bytesOfText(text: string): Uint8Array {
   const bytes: number[] = [];
   for (const character of text) {

@@ -1,6 +1,6 @@
 import { assert } from './assert.ts';
 
-/** Marks who may append to a chunk in place; a clone takes the right away from both sides. */
+/** Identifies the log that may append to a chunk in place. Cloning revokes this for both copies. */
 interface Owner {
   readonly owner: true;
 }
@@ -12,8 +12,8 @@ interface Chunk<T> {
 const CHUNK = 256;
 
 /**
- * An append-only log whose clones share their past: cloning copies one reference per 256 entries. Entries keep their
- * position for ever; the oldest can be forgotten from the front.
+ * An append-only log whose clones share existing entries: cloning copies one reference per 256 entries. Positions are stable, and the
+ * oldest entries can be trimmed.
  */
 export class CowLog<T> {
   private chunks: Chunk<T>[] = [];

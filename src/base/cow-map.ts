@@ -1,6 +1,6 @@
 const HASHED = 8;
 
-/** Of the end of a key, where names that are alike differ: enough to spread them, and a fraction of the whole one's cost. */
+/** Hashes only the end of the key, where similar names differ. This spreads keys well enough and is much cheaper. */
 function hashOf(key: string): number {
   const { length } = key;
   let hash = length;
@@ -8,7 +8,7 @@ function hashOf(key: string): number {
   return hash ^ (hash >>> 15);
 }
 
-/** Marks who may write a shard in place; a clone takes the right away from both sides. */
+/** Identifies the map that may write a shard in place. Cloning revokes this for both copies. */
 interface Owner {
   readonly owner: true;
 }

@@ -1,7 +1,4 @@
-/**
- * How many letters have to be changed, added or taken away to make `b` of `a` (Levenshtein). With `swaps`, two neighbours that
- * changed places count as one.
- */
+/** Returns the Levenshtein distance. With `swaps`, transposing two adjacent characters counts as one edit. */
 export function editDistance(a: string, b: string, swaps = false): number {
   let before: readonly number[] = [];
   let row: readonly number[] = Array.from({ length: b.length + 1 }, (_, i) => i);

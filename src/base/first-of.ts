@@ -1,4 +1,4 @@
-/** What `find` says of the first item that it says something of. */
+/** Returns the first result of `find` that is not undefined. */
 export function firstOf<T, R>(items: Iterable<T>, find: (item: T) => R | undefined): R | undefined {
   for (const item of items) {
     const found = find(item);

@@ -1,4 +1,4 @@
-/** Freezes plain data in depth, in place; stops at what is frozen already, so shared parts cost nothing twice. */
+/** Deep-freezes plain data in place. Skips frozen values, so shared parts are visited only once. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);

@@ -1,13 +1,13 @@
 // Go's sort.Sort, down to where equal elements end up: what real programs print depends on it (models the pattern-defeating
 // quicksort of Go's sort package). Up to 12 elements it is an insertion sort, hence stable.
 
-/** A range that is sorted by insertion. */
+/** Ranges up to this length use insertion sort. */
 const SHORT = 12;
 /** From here on a pivot is the median of three medians. */
 const LONG = 50;
-/** How many pairs in the wrong order are put right before a range counts as unsorted. */
+/** Maximum number of out-of-order pairs to fix before treating a range as unsorted. */
 const MAX_REPAIRS = 5;
-/** Comparisons of a pivot's choice that all were in the wrong order: the range falls. */
+/** This many swaps during pivot selection mean that the range is descending. */
 const ALL_SWAPPED = 12;
 
 /** A sorted copy. `less` says whether the first has to stand before the second. */
@@ -38,7 +38,7 @@ class Sorter<T> {
     this.items[j] = kept;
   }
 
-  /** Sorts [from, to). `badPivots` may be chosen before a heap sorts the rest. */
+  /** Sorts [from, to). Falls back to heapsort after `badPivots` unbalanced partitions. */
   sort(from: number, to: number, badPivots: number): void {
     let [start, end, left, isBalanced, wasInPlace] = [from, to, badPivots, true, true];
     while (end - start > SHORT) {
@@ -57,7 +57,7 @@ class Sorter<T> {
       const { middle, isInPlace } = this.partition(start, end, pivot);
       wasInPlace = isInPlace;
       isBalanced = Math.min(middle - start, end - middle) >= Math.floor(length / 8);
-      // The shorter side first: the longer one goes on in this loop.
+      // Recurse into the shorter side and iterate on the longer one.
       if (middle - start < end - middle) {
         this.sort(start, middle, left);
         start = middle + 1;
@@ -98,7 +98,7 @@ class Sorter<T> {
     }
   }
 
-  /** Brings three elements of the middle elsewhere, so that a pattern does not choose bad pivots again. */
+  /** Shuffles three elements near the middle to break patterns that cause bad pivots. */
   private scatter(start: number, length: number): void {
     const mask = (1n << BigInt(bitLength(length))) - 1n;
     const first = start + Math.floor(length / 4) * 2 - 1;
@@ -110,7 +110,7 @@ class Sorter<T> {
     }
   }
 
-  /** The median of some elements, and whether all seems to be sorted; what seems to fall is turned round. */
+  /** Picks the median of a sample and reports whether the range looks sorted. Reverses a range that looks descending. */
   private choosePivot(start: number, end: number): { readonly pivot: number; readonly isRising: boolean } {
     const quarter = Math.floor((end - start) / 4);
     const places = [start + quarter, start + quarter * 2, start + quarter * 3] as const;
@@ -153,7 +153,7 @@ class Sorter<T> {
     return false;
   }
 
-  /** What is less than the pivot before it, the rest behind it. */
+  /** Moves elements less than the pivot before it, and the rest after it. */
   private partition(start: number, end: number, pivot: number): { readonly middle: number; readonly isInPlace: boolean } {
     this.swap(start, pivot);
     let [i, j, swaps] = [start + 1, end - 1, 0];
@@ -167,7 +167,7 @@ class Sorter<T> {
     return { middle: j, isInPlace: swaps === 0 };
   }
 
-  /** Where nothing is less than the pivot: what equals it before what is greater. */
+  /** Partitions into elements equal to the pivot, then greater ones. Requires that none is less. */
   private partitionEqual(start: number, end: number, pivot: number): number {
     this.swap(start, pivot);
     let [i, j] = [start + 1, end - 1];

@@ -2,13 +2,13 @@ import type { Prng } from './prng.ts';
 
 const DIGITS = Uint8Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
 const DASH = '-'.charCodeAt(0);
-/** Where a UUID has its dashes: before these digits. */
+/** Indices of the UUID digits that follow a dash. */
 const DASHED: ReadonlySet<number> = new Set([8, 12, 16, 20]);
 
 /** Where each digit of a UUID stands. */
 const UUID_PLACES = Array.from({ length: 32 }, (_, digit) => digit + [...DASHED].filter((dashed) => dashed <= digit).length);
 const ID_PLACES = Array.from({ length: 64 }, (_, digit) => digit);
-/** The characters of the text being made: a new list for each would take longer than the text. */
+/** Reused character buffers: allocating one per call would cost more than building the string. */
 const uuid = Array.from({ length: 36 }, () => DASH);
 const id = Array.from({ length: 64 }, () => DASH);
 
@@ -28,7 +28,7 @@ export function randomId(random: Prng): string {
   return textOf([...words, random.uint32(), random.uint32(), random.uint32(), random.uint32()], id, ID_PLACES);
 }
 
-/** In one piece: a string put together from parts keeps all of them for as long as it lives, which is five times its size. */
+/** Builds a flat string. A concatenated string retains its parts, which takes five times the memory. */
 function textOf(words: readonly number[], codes: number[], places: readonly number[]): string {
   for (let digit = 0; digit < places.length; digit++)
     codes[places[digit] as number] = DIGITS[((words[digit >> 3] as number) >>> (28 - (digit & 7) * 4)) & 15] as number;

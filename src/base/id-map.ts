@@ -33,7 +33,7 @@ export class IdMap {
     let hole = this.find(id);
     if (keys[hole] !== id) return;
     this.count--;
-    // Moves back whoever had to step over the hole, so that a search may always end at an empty place.
+    // Shift back entries that probed past the hole, so that a lookup can always stop at an empty slot.
     for (let at = (hole + 1) & mask; keys[at] !== 0; at = (at + 1) & mask) {
       const home = homeOf(keys[at] as number) & mask;
       if (((at - home) & mask) < ((at - hole) & mask)) continue;
@@ -67,7 +67,7 @@ export class IdMap {
   }
 }
 
-/** Ids come in runs: neighbours go to neighbouring places, and only the low bits matter. */
+/** IDs are sequential, so the identity hash maps them to adjacent slots. Only the low bits are used. */
 function homeOf(id: number): number {
   return id | 0;
 }

@@ -5,16 +5,16 @@ export function prefixEnd(prefix: string): string {
   return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 }
 
-/** What is known of a directory. It is replaced when keys come or go, so that clones can share it. */
+/** Directory metadata. Replaced when keys are added or removed, so that clones can share it. */
 interface Directory {
   readonly size: number;
-  /** Its keys in order, once somebody needed them. */
+  /** The directory's sorted keys, computed lazily. */
   sorted: readonly string[] | undefined;
 }
 
 /**
- * Keys in order. They are sorted by directory, when a range first needs it and again only after keys came or went there, so
- * that writing costs nothing for it however many keys there are.
+ * An ordered key space. Each directory is sorted lazily on a range read, and again only after its keys change, so writes pay nothing for
+ * ordering.
  */
 export class KeySpace<V> {
   private entries = new CowMap<V>();
@@ -78,7 +78,7 @@ export class KeySpace<V> {
     return first === 0 && last === keys.length ? keys : keys.slice(first, last);
   }
 
-  /** All directories whose order is not known, as one way through the keys does for them all. */
+  /** Sorts all unsorted directories, because one pass over the keys serves them all. */
   private sort(): void {
     const unsorted = new Map<string, string[]>();
     for (const [path, { sorted }] of this.directories) if (!sorted) unsorted.set(path, []);

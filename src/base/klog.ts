@@ -1,4 +1,4 @@
-// How programs of Kubernetes write their logs.
+// The klog format of Kubernetes components.
 import { formatTime } from './time.ts';
 
 export type Severity = 'I' | 'W' | 'E';

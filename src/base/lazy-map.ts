@@ -1,13 +1,13 @@
-/** Marks who may write a map in place; a clone takes the right away from both sides. */
+/** Identifies the map that may write in place. Cloning revokes this for both copies. */
 interface Owner {
   readonly owner: true;
 }
-/** What clones share. */
+/** Storage shared between clones. */
 interface Box<K, V> {
   readonly owner: Owner;
   readonly entries: Map<K, V>;
 }
-/** What all maps share that have never been written to: most of a large cluster's. */
+/** Shared by all maps that were never written to, which is most of them in a large cluster. */
 const NOTHING: Box<never, never> = { owner: { owner: true }, entries: new Map<never, never>() };
 
 /**

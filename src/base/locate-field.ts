@@ -1,4 +1,4 @@
-// From a field that the API server names to the place in the text that the visitor wrote.
+// Maps a field path from an API error to its position in the user's YAML.
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
 import { parseFieldPath, type PathStep } from './field-path.ts';
 import { rangeOf, type TextRange } from './text-range.ts';
@@ -70,7 +70,7 @@ function step(node: Node | null, next: PathStep): Found | undefined {
   }
 }
 
-/** What to underline: a short value itself, unless its name is wrong, else the key of a block, else the entry's first line. */
+/** Picks the range to underline: a scalar value (unless the key is at fault), else the key, else the entry's first line. */
 function offsetsOf({ node, key }: Found, byName: boolean): readonly [number, number] | undefined {
   if (!(byName && key) && (isScalar(node) || isAlias(node)) && node.range && node.range[1] > node.range[0])
     return [node.range[0], node.range[1]];

@@ -1,10 +1,10 @@
 /**
- * `list.map(change)` for lists that live on and are read on hot paths. The `map` of compiled code makes lists that may have
- * holes, that of interpreted code does not; who has seen the one kind and meets the other is compiled anew.
+ * Replaces `list.map(change)` for long-lived arrays on hot paths. Optimised `map` returns holey arrays and interpreted `map` packed ones;
+ * code that sees both kinds is deoptimised.
  */
 export function mapped<T, U>(list: readonly T[], change: (item: T, index: number) => U): U[] {
   const made: U[] = [];
   for (let i = 0; i < list.length; i++) made.push(change(list[i] as T, i));
-  // Without the room for sixteen more that a list has which grew.
+  // Drop the spare capacity that push() allocated.
   return made.slice();
 }

@@ -1,10 +1,10 @@
-// Orders for `sort`. Texts go by their UTF-16 code units, as in `sort()` itself: the same on every machine.
+// Comparators for `sort`. Strings compare by UTF-16 code unit, so the order is the same on every machine.
 
 export function compare<T extends string | number | bigint>(a: T, b: T): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** By what `key` says of the items. */
+/** Returns a comparator that orders items by `key`. */
 export function by<T>(key: (item: T) => string | bigint): (a: T, b: T) => number {
   return (a, b) => compare(key(a), key(b));
 }

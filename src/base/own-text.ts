@@ -1,7 +1,7 @@
-/** Longer texts are wholes, and not worth a copy. */
+/** Longer strings are unlikely to be slices, and are not worth copying. */
 const PIECE_MAX = 1_000;
 
-/** The same text for keeping: engines store a piece of a long text as a view of it, which holds the whole in memory. */
+/** Copies a string for long-term storage. Engines store a substring as a view, which keeps the whole parent string in memory. */
 export function ownText(text: string): string {
   return text.length > PIECE_MAX ? text : ` ${text}`.slice(1);
 }

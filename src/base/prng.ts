@@ -54,7 +54,7 @@ export class Prng {
     return new Prng(this.a, this.b, this.c, this.d);
   }
 
-  /** Stands for the stream and how far it has been drawn from; 0 before the first draw. */
+  /** Returns a fingerprint of the stream and its position; 0 before the first draw. */
   digest(): number {
     return this.d === 1 + WARM_UP ? 0 : this.a ^ this.c;
   }

@@ -1,4 +1,4 @@
-// Prometheus' text form, in which every component of Kubernetes tells its metrics.
+// The Prometheus text format, in which Kubernetes components expose metrics.
 
 export const MEDIA_TYPE = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 
@@ -10,7 +10,7 @@ export interface Sample {
   readonly unixUs?: number;
 }
 
-/** One metric with all its samples; nothing at all if it has none. Labels stand as they are given: Go sorts them by name. */
+/** Formats one metric, or nothing if it has no samples. Labels keep the given order; Go sorts them by name. */
 export function metricText(type: 'gauge' | 'counter', name: string, help: string, samples: readonly Sample[]): string {
   const lines = samples.map(({ labels, value, unixUs }) => {
     const pairs = Object.entries(labels).map(([label, text]) => `${label}=${JSON.stringify(text)}`);

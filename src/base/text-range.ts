@@ -1,4 +1,4 @@
-// Places in a text: lines and columns for people and for Monaco, offsets for whoever changes it.
+// Text positions: lines and columns for display and Monaco, offsets for editing.
 
 /** Lines and columns count from 1; the end column is one past the last character, as in Monaco. */
 export interface TextRange {
@@ -27,7 +27,7 @@ function positionAt(text: string, offset: number): { readonly line: number; read
   return { line, column: offset - lineStart + 1 };
 }
 
-/** A range that ends where its first line ends, if it would go on: a mark over many lines says nothing. */
+/** Converts offsets to a range, clipped to its first line because a multi-line marker is too vague. */
 export function rangeOf(text: string, [start, end]: readonly [number, number]): TextRange {
   const lineEnd = text.indexOf('\n', start);
   const stop = Math.max(start + 1, lineEnd === -1 ? end : Math.min(end, lineEnd));

@@ -17,7 +17,7 @@ export function civilFromDays(days: number): readonly [number, number, number] {
   return [yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day];
 }
 
-/** The other way round. */
+/** The inverse of `civilFromDays`. */
 export function daysFromCivil(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year;
   const era = Math.floor(y / 400);
@@ -57,7 +57,7 @@ export function formatDate(unixUs: number): string {
   return `${weekday} ${month} ${String(day).padStart(2)} ${clock} UTC ${year}`;
 }
 
-/** As letters are dated (RFC 1123): `Mon, 05 Jan 2026 09:00:07 +0000`. */
+/** RFC 1123 format: `Mon, 05 Jan 2026 09:00:07 +0000`. */
 export function formatLongDate(unixUs: number): string {
   const { weekday, day, month, clock, year } = partsOf(unixUs);
   return `${weekday}, ${two(day)} ${month} ${String(year).padStart(4, '0')} ${clock} +0000`;
@@ -101,7 +101,7 @@ export function parseTime(text: string): number | undefined {
   return lastParsedUs;
 }
 
-/** Objects that are read one after the other were mostly written in the same second. */
+/** Caches the last parse, because consecutively read objects usually have the same timestamp. */
 let lastParsed = '';
 let lastParsedUs: number | undefined;
 

@@ -1,7 +1,7 @@
 // How Go prints values in error messages.
 import type { Json, JsonObject } from '../base/json.ts';
 
-/** Characters that Go writes by name, in texts between double quotes. */
+/** Characters with named escapes in Go's double-quoted strings. */
 export const GO_ESCAPES: Readonly<Record<string, string>> = {
   '"': '\\"',
   '\\': '\\\\',
@@ -44,7 +44,7 @@ const NAMED: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-/** What stands between quotes in Go's source (strconv.Unquote); undefined if it is wrong. */
+/** Unescapes the contents of a Go string literal (strconv.Unquote); undefined if invalid. */
 export function goUnquote(text: string, quote: string): string | undefined {
   let isWrong = false;
   const value = text.replace(

@@ -27,7 +27,7 @@ export interface ParsedDocument {
   readonly duplicates: ReadonlyMap<object, readonly (readonly [string, ParsedJson])[]>;
 }
 
-/** `offset`: how much was read up to and with the character that is wrong. */
+/** `offset`: the amount of input read, including the invalid character. */
 export type ParseOutcome =
   | { readonly ok: true; readonly document: ParsedDocument }
   | { readonly ok: false; readonly message: string; readonly offset?: number };

@@ -4,7 +4,7 @@ import { RE2JS, RE2JSException } from 're2js';
 const compiled = new Map<string, RE2JS | string>();
 const maxCompiled = 1000;
 
-/** The compiled pattern, or Go's words for what is wrong with it. */
+/** Returns the compiled pattern, or Go's error message. */
 function compile(pattern: string): RE2JS | string {
   const known = compiled.get(pattern);
   if (known !== undefined) return known;

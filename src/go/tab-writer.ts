@@ -1,8 +1,8 @@
-// Cells under each other (models Go's text/tabwriter). A column reaches as far as the lines around it have it too, so a line
-// without it separates two tables. The last cell of a line belongs to no column.
+// Aligns cells in columns (models Go's text/tabwriter). A column spans consecutive lines that have it, so a line without it separates two
+// tables. The last cell of a line belongs to no column.
 
 export interface TabLook {
-  /** Of a column, its padding included. */
+  /** Minimum column width, including padding. */
   readonly minWidth: number;
   readonly padding: number;
 }
@@ -37,7 +37,7 @@ export function alignCells(lines: readonly (readonly string[])[], { minWidth, pa
   return texts;
 }
 
-/** The same for a text whose cells end with tabs. */
+/** Like `alignCells`, for text with tab-terminated cells. */
 export function alignTabs(text: string, look: TabLook): string {
   return alignCells(
     text.split('\n').map((line) => line.split('\t')),

@@ -65,7 +65,7 @@ class Writer {
   private scalar(value: string | number | boolean | null | undefined, indent: number, afterKey: boolean): void {
     if (afterKey) this.write(' ');
     if (typeof value !== 'string') return this.write(String(value ?? null));
-    // Go on where the mapping's own lines are indented by one step more.
+    // Continuation lines are indented one step deeper than the mapping.
     const continued = Math.max(indent, INDENT);
     switch (styleOf(value)) {
       case 'plain':
@@ -156,7 +156,7 @@ function isSimpleKey(key: string): boolean {
   return !key.includes('\n') && new TextEncoder().encode(key).length <= MAX_SIMPLE_KEY_BYTES;
 }
 
-// ---- which forms a text may have (yaml_emitter_analyze_scalar) ----
+// ---- allowed scalar styles (yaml_emitter_analyze_scalar) ----
 
 const FIRST_INDICATORS = new Set('#,[]{}&*!|>\'"%@`');
 
@@ -184,7 +184,7 @@ function hasSpecial(text: string): boolean {
   return false;
 }
 
-/** Of the characters beyond the basic plane the writer knows none. */
+/** The Go emitter treats all characters outside the Basic Multilingual Plane as unprintable. */
 function isPrintable(character: string): boolean {
   const code = character.codePointAt(0) ?? 0;
   if (code === 0x0a || (code >= 0x20 && code <= 0x7e)) return true;
@@ -218,7 +218,7 @@ function escaped(character: string): string {
   return code <= 0xffff ? `\\u${hex.padStart(4, '0')}` : `\\U${hex.padStart(8, '0')}`;
 }
 
-// ---- what a plain text would be read as (resolve) ----
+// ---- type resolution of plain scalars (resolve) ----
 
 const WORDS = new Set([
   '',
@@ -274,7 +274,7 @@ function readsAsOther(text: string): boolean {
   return BASE_60.test(text) || TIMESTAMP.test(text) || FLOAT.test(digits) || INTEGER.test(digits);
 }
 
-// ---- the order of keys (keyList.Less): letters after everything else, figures by their value ----
+// ---- key order (keyList.Less): letters last, digits by numeric value ----
 
 const isLetter = (character: string): boolean => /\p{L}/u.test(character);
 const isDigit = (character: string | undefined): boolean => character !== undefined && /\p{Nd}/u.test(character);

@@ -1,10 +1,10 @@
 import { linearPattern } from './programs/linear-pattern.ts';
 
-/** A set, a character after a backslash, or any other one. */
+/** Matches a bracket expression, an escaped character, or any other character. */
 const PIECES = /\[[!^]?\]?(?:\[:\w+:\]|[^\]])*\]|\\[^]|[^]/g;
 const literal = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, String.raw`\$&`);
 
-/** `*`, `?` and `[…]` as a case or a comparison takes them; a set that is none stands for itself. */
+/** Compiles a glob (`*`, `?`, `[…]`) for `case` and `[[`. An invalid bracket expression matches literally. */
 export function globOf(pattern: string): RegExp {
   const source = pattern.replaceAll(PIECES, (piece) => {
     if (piece === '*') return String.raw`[\s\S]*`;

@@ -31,7 +31,7 @@ export interface CatalogueImage {
   readonly accessLog?: 'nginx' | 'apache';
   /** The upstream to which it proxies every request. */
   readonly passesTo?: string;
-  /** Nothing but the program itself is in it: no shell, no tar. */
+  /** The image contains only the program: no shell, no tar. */
   readonly bare?: boolean;
   /** Its contents are unknown, so any unknown program is assumed to exist and to be its server. */
   readonly bringsPrograms?: boolean;
@@ -100,7 +100,7 @@ const POSTGRES_PASSWORD = ['POSTGRES_PASSWORD', 'POSTGRES_HOST_AUTH_METHOD', 'PO
 const BITNAMI_ANY = 'ALLOW_EMPTY_PASSWORD';
 const anyTag = /^[\w.-]+$/;
 
-/** Programs that do what their arguments say. */
+/** Command-line tools, whose behaviour depends on their arguments. */
 const TOOLS = [
   'docker.io/alpine/git',
   'docker.io/alpine/helm',
@@ -212,7 +212,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   server('registry.k8s.io/hpa-example', tags('arm'), 180, [80], 150, 12, { requestMs: 60 }),
   server('registry.k8s.io/e2e-test-images/agnhost', tags('arm'), 53, [80, 8080, 9376], 60, 10, { entrypoint: true }),
   server('registry.k8s.io/pause', tags('linux'), 0.32, [], 5, 0.3, { entrypoint: true, bare: true, stop: { exitCode: 0, afterMs: 10 } }),
-  // It goes on answering for the 5 seconds that `lameduck` gives those who do not know yet that it leaves.
+  // CoreDNS keeps serving for its 5-second `lameduck` period, for clients that have not seen it leave yet.
   server('registry.k8s.io/coredns/coredns', tags('arm'), 20, [53, 8080, 8181, 9153], 300, 15, {
     entrypoint: true,
     bare: true,
@@ -224,7 +224,7 @@ export const CATALOGUE: readonly CatalogueImage[] = [
   server('gcr.io/google-samples/hello-frontend', tags('arm'), 45, [80], 120, 6, { accessLog: 'nginx', passesTo: 'hello:80' }),
   nodeServer('gcr.io/google-samples/node-hello', tags('alpine'), 260, [8080], 300, 30),
   server('gcr.io/google-samples/gb-frontend', tags('arm'), 330, [80], 600, 30),
-  // v10, with which a tutorial shows a rollout that fails, is not among them.
+  // Excludes v10, which a tutorial uses to show a failed rollout.
   nodeServer('gcr.io/google-samples/kubernetes-bootcamp', /^(?:latest|v[12])$/, 84, [8080], 300, 30, { hasOnlyListedTags: true }),
   {
     repository: 'docker.io/polinux/stress',

@@ -1,14 +1,14 @@
 // Images that the manifests of well-known projects, tutorials and documents use: data only, in round figures.
 
 /**
- * Compressed size in MB, milliseconds until it listens, Mi of memory, ports. Without ports it listens where its pod says: the
- * image has several programs, or flags and files tell them.
+ * Compressed size in MB, startup time in ms, memory in Mi, and ports. Without ports, it listens on those in the pod spec, because the image
+ * has several programs or configurable ports.
  */
 export type InstalledImage = readonly [sizeMB: number, startMs: number, memoryMi: number, ...ports: readonly number[]];
 
 type Names = Readonly<Record<string, InstalledImage>>;
 
-/** Several that differ by little more than their name. */
+/** Gives several images the same figures. */
 const alike = (names: string, ...image: InstalledImage): Names => Object.fromEntries(names.split(' ').map((name) => [name, image]));
 
 const BITNAMI: Names = {
@@ -29,9 +29,9 @@ const BITNAMI: Names = {
   etcd: [60, 500, 30, 2379, 2380],
 };
 
-/** By the beginning of their names. */
+/** Keyed by repository prefix. */
 export const INSTALLED: Readonly<Record<string, Names>> = {
-  // ---- Applications that are there to be installed ----
+  // ---- Sample applications ----
   'registry.istio.io/release/': {
     ...alike(
       'examples-bookinfo-details-v1 examples-bookinfo-details-v2 examples-bookinfo-ratings-v1 examples-bookinfo-ratings-v2',
@@ -67,7 +67,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...alike('examplevotingapp_vote examplevotingapp_result', 60, 500, 30, 80),
     examplevotingapp_worker: [80, 500, 30],
   },
-  // Spring Boot takes its time with little processor.
+  // Spring Boot starts slowly with little CPU.
   'docker.io/weaveworksdemos/': {
     'front-end': [45, 1500, 60, 8079],
     ...alike('carts orders shipping queue-master', 75, 20_000, 250, 80),
@@ -113,7 +113,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...alike('e2e-test-images/nginx e2e-test-images/httpd e2e-test-images/nautilus e2e-test-images/kitten', 50, 100, 6, 80),
     ...alike('e2e-test-images/echoserver e2e-test-images/resource-consumer', 40, 100, 6, 8080),
     ...alike('fluentd-gcp fluentd-elasticsearch', 150, 2000, 70, 24_231),
-    // ---- The project's own programs ----
+    // ---- Kubernetes components ----
     ...alike('kube-apiserver kube-controller-manager kube-scheduler kube-proxy cloud-controller-manager', 28, 1500, 50),
     ...alike('kas-network-proxy/proxy-agent kas-network-proxy/proxy-server', 12, 200, 15),
     'kube-state-metrics/kube-state-metrics': [15, 400, 15, 8080, 8081],

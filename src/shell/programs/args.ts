@@ -1,9 +1,9 @@
-// The options of a command line, as small programs read them.
+// Command-line option parsing for the simulated programs.
 
 export interface Args {
-  /** What is no option. */
+  /** Positional arguments. */
   readonly words: readonly string[];
-  /** By letter or by long name; '' is none. */
+  /** Whether an option is set, by letter or long name. Pass '' if it has no letter. */
   has(letter: string, long?: string): boolean;
   /** The value of the first of these options that has one; the last where it was given more than once. */
   value(...names: readonly string[]): string | undefined;

@@ -1,4 +1,4 @@
-// The functions that awk brings along.
+// awk's built-in functions.
 import type { AwkMemory } from './awk-memory.ts';
 import { fromInput, fromNumber, fromText } from './awk-values.ts';
 import type { Value } from './awk-values.ts';
@@ -14,7 +14,7 @@ const MATHS: Readonly<Record<string, (x: number) => number>> = {
   cos: Math.cos,
 };
 
-/** From a place that counts from 1; what lies before the text counts too. */
+/** `substr`: `from` is 1-based, and positions before the start count towards the length. */
 function part(text: string, from: number, length = Infinity): string {
   return text.slice(Math.max(0, Math.round(from) - 1), Math.max(0, Math.round(from) - 1 + length + Math.min(0, Math.round(from) - 1)));
 }
@@ -44,7 +44,7 @@ export function splitInto(array: Map<string, Value>, text: string, separator: st
   return fromNumber(parts.length);
 }
 
-/** What `sub` and `gsub` make of a text, and how often they found something; `&` stands for that. */
+/** Returns the result of `sub` or `gsub` and the number of matches. `&` in the replacement is the matched text. */
 export function replaced(text: string, pattern: RegExp, replacement: string, everywhere: boolean): readonly [string, number] {
   let count = 0;
   const result = text.replace(linearPattern(pattern.source, everywhere ? 'g' : ''), (found) => {

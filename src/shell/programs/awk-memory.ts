@@ -2,11 +2,11 @@ import type { Value } from './awk-values.ts';
 import { AwkError, NOTHING, fromInput, fromNumber, fromText } from './awk-values.ts';
 import { linearPattern } from './linear-pattern.ts';
 
-/** So many steps of loops are followed. */
+/** Limit on loop iterations. */
 const STEPS_MAX = 200_000;
 const FIELDS_MAX = 100_000;
 
-/** What a program has while it runs: its variables, and the line that it is at. */
+/** Runtime state of an awk program: its variables and the current line. */
 export class AwkMemory {
   readonly variables = new Map<string, Value>([
     ['FS', fromText(' ')],
@@ -54,7 +54,7 @@ export class AwkMemory {
     this.join(fields);
   }
 
-  /** So many fields: those of the line, cut off or filled up with empty ones. */
+  /** Returns the line's fields, truncated or padded to `length`. */
   private padded(length: number): string[] {
     if (length > FIELDS_MAX) throw new AwkError('out of memory');
     return Array.from({ length }, (_, i) => this.fields[i] ?? '');
@@ -71,7 +71,7 @@ export class AwkMemory {
     return text.split(separator.length === 1 ? separator : linearPattern(separator));
   }
 
-  /** A turn of a loop; whoever never ends is told so. */
+  /** Counts a loop iteration, and throws when the limit is exceeded. */
   step(): void {
     if (++this.steps > STEPS_MAX) throw new AwkError('the program does not end');
   }

@@ -1,4 +1,4 @@
-// Reads a program of awk into functions that run it.
+// Compiles an awk program into closures.
 import type { AwkMemory } from './awk-memory.ts';
 import { formatted, FUNCTIONS, replaced, splitInto } from './awk-functions.ts';
 import { tokensOf } from './awk-tokens.ts';
@@ -8,10 +8,10 @@ import { linearPattern } from './linear-pattern.ts';
 import { unescaped } from './printf.ts';
 
 type Expression = (memory: AwkMemory) => Value;
-/** Why a statement ends what is around it. */
+/** The control-flow jump that a statement requests, if any. */
 type Left = 'next' | 'exit' | 'break' | 'continue' | undefined;
 type Statement = (memory: AwkMemory) => Left;
-/** Something to which a value can be given. */
+/** An assignable expression (lvalue). */
 interface Place {
   readonly get: Expression;
   readonly set: (memory: AwkMemory, value: Value) => void;
@@ -23,7 +23,7 @@ interface Program {
   readonly end: readonly Statement[];
 }
 
-/** What may stand beside another value, and is joined with it. */
+/** Tokens that can start an operand of an implicit concatenation. */
 const OPERAND_START = /^(?:[\w.$("]|\/.+\/)/;
 const NAME = /^[A-Za-z_]\w*$/;
 const KEYWORD = /^(?:in|if|else|while|for|do|print|printf|next|exit|break|continue|delete|getline|function)$/;
@@ -33,7 +33,7 @@ const STATEMENT_END = /^[;\n}]?$/;
 class Parser {
   private at = 0;
   private readonly tokens: readonly string[];
-  /** What `>` means after `print` is a file. */
+  /** Inside `print`, `>` is a redirection rather than a comparison. */
   private isPrinting = false;
   private readonly names = new WeakMap<Expression, string>();
   private readonly places = new WeakMap<Expression, Place>();
@@ -162,12 +162,12 @@ class Parser {
     memory.output += texts.join(memory.get('OFS').text) + memory.get('ORS').text;
   }
 
-  /** What stands behind `print`, with or without brackets. */
+  /** Parses the arguments of `print`, with or without parentheses. */
   private printed(): readonly Expression[] {
     this.isPrinting = true;
     const start = this.at;
     let values = this.take('(') ? this.list(')') : [];
-    // `print (a) b` has no brackets around it all.
+    // In `print (a) b`, the parentheses do not enclose the whole argument list.
     if (start === this.at || !STATEMENT_END.test(this.next)) {
       this.at = start;
       values = STATEMENT_END.test(this.next) ? [] : this.values();
@@ -334,7 +334,7 @@ class Parser {
     return (memory) => fromTruth(holds(compare(left(memory), right(memory))));
   }
 
-  /** Values that stand beside each other are one text. */
+  /** Parses the concatenation of adjacent values. */
   private joined(): Expression {
     let left = this.binary(0);
     while (OPERAND_START.test(this.next) && !KEYWORD.test(this.next)) {
@@ -462,7 +462,7 @@ class Parser {
     return variable;
   }
 
-  /** `split`, `sub`, `gsub` and `match`, which change more than they return. */
+  /** Parses `split`, `sub`, `gsub` and `match`, which have side effects. */
   private onText(name: string): Expression {
     this.at++;
     const [first, second, third] = this.list(')');

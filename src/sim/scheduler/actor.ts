@@ -1,4 +1,4 @@
-// kube-scheduler: one pod at a time out of the queue, through the cycle, and on to its node.
+// kube-scheduler: pops one pod at a time, runs a scheduling cycle for it, and binds it.
 import { unreachable } from '../../base/assert.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -47,11 +47,11 @@ export interface Configure {
 }
 type Message = StartMessage | ClientMessage | Cycle | Flush | EventRetry | LeaseTimer | Configure | VolumesCheck;
 
-/** Why a pod went where it went, or nowhere: the summary always, the whole table while nodes are few or when asked for. */
+/** Explains a scheduling decision. The per-node table is included only for small clusters or on request. */
 export interface AttemptExplanation extends Explanation {
   readonly about: 'attempt';
   readonly attempt: Attempt;
-  /** How often the pod had been tried before, and what brought it into the queue. */
+  /** The number of earlier attempts, and the event that queued the pod. */
   readonly attempts: number;
   readonly wokenBy: string;
   readonly backoff: Backoff;
@@ -69,7 +69,7 @@ export interface AttemptExplanation extends Explanation {
   };
 }
 
-/** A cycle's own work: a fixed part, and a part for each node that was looked at. */
+/** Cost of a cycle: a fixed part plus a part per evaluated node. */
 const CYCLE_US = 250;
 const NODE_US = 2;
 /** From the moment a pod is in the queue to the beginning of its cycle. */
@@ -210,7 +210,7 @@ function onEventAnswer(state: SchedulerState, attempt: EventAttempt, code: numbe
 
 // ---- the queue's clock ----
 
-/** Begins a cycle if a pod waits and none is under way, and sees to it that backoffs end in time. */
+/** Starts a cycle if a pod is waiting and none is running, and schedules the backoff timer. */
 function next(state: SchedulerState, ctx: Context): void {
   if (!state.working || !state.client.allSynced) return;
   if (!state.cycling && state.queue.hasWaiting()) {
@@ -287,7 +287,7 @@ function skipDeleted(state: SchedulerState, item: QueuedPod, ctx: Context): void
   state.queue.done(item.key);
 }
 
-/** The room is taken at once, before the API server knows (assume), so that the next cycle counts with it. */
+/** Assumes the pod before the API server confirms the binding, so that the next cycle counts its resources. */
 function place(state: SchedulerState, item: QueuedPod, attempt: Attempt, node: string, ctx: Context): void {
   state.nominator.delete(item.key);
   state.cache.assumePod(item.pod, node);

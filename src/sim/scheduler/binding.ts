@@ -1,4 +1,4 @@
-// The binding cycle: what is written for a scheduled pod, one after the other, beside the next scheduling cycles.
+// The binding cycle: sequential writes for a scheduled pod, concurrent with later scheduling cycles.
 import type { PersistentVolumeClaim, Pod, ResourceResourceClaim } from '../api/generated/types.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import { keyFor, keyOf } from '../api/meta.ts';
@@ -27,7 +27,7 @@ const VOLUMES_PERIOD_US = 1_000_000;
 /** bindTimeoutSeconds of the plugin VolumeBinding. */
 const VOLUMES_LIMIT_US = 600_000_000;
 
-/** Time to look whether the volumes of a binding are bound. */
+/** Timer that polls whether a pod's volumes are bound. */
 export interface VolumesCheck {
   readonly type: 'volumes-check';
   readonly key: string;
@@ -35,10 +35,7 @@ export interface VolumesCheck {
   readonly untilUs: number;
 }
 
-/**
- * Begins with the first write. A pod whose volumes have to be bound first waits for a while: everybody is told where it is
- * going to be (models NominatedNodeNameForExpectation).
- */
+/** Sends the first write. A pod that must wait for its volumes publishes its nominated node (NominatedNodeNameForExpectation). */
 export function startBinding(state: SchedulerState, binding: Binding, ctx: Context): void {
   const {
     item: { key, pod },
@@ -62,7 +59,7 @@ export function onBindAnswer(state: SchedulerState, key: string, uid: string, re
   if (!binding || binding.item.pod.metadata.uid !== uid) return;
   const done = binding.writes[binding.next];
   if (done && isClaimWrite(done) && (binding.refreshes || response.code === 409)) return refresh(state, binding, done, response, ctx);
-  // Not to be able to tell is no reason not to bind.
+  // A failed nomination write does not fail the binding.
   if ((response.code < 200 || response.code >= 300) && done?.resource !== NOMINATION) return bindingFailed(state, binding, response, ctx);
   if (done?.allocates) state.assumedClaims.assume(response.body as ResourceResourceClaim, true);
   const writes = continued(binding.writes, binding.next + 1, response.body as ApiObject);
@@ -79,7 +76,7 @@ function isVolumeWrite(write: BindWrite | undefined): boolean {
   return write?.resource === 'persistentvolumes' || write?.resource === 'persistentvolumeclaims';
 }
 
-/** Somebody else has changed a claim to devices: it is read, and written again. */
+/** Re-reads a ResourceClaim after a conflict and retries the write. */
 function refresh(state: SchedulerState, binding: Binding, write: BindWrite, { code, body }: ApiResponse, ctx: Context): void {
   const { item, next } = binding;
   const { namespace = '', name = '' } = write.object.metadata;
@@ -100,7 +97,7 @@ function lookLater({ item }: Binding, untilUs: number, ctx: Context): void {
   ctx.after(VOLUMES_PERIOD_US, check);
 }
 
-/** Looks whether the volumes of a binding are bound by now (BindPodVolumes asks once a second, the first time after one). */
+/** Checks whether the volumes are bound. BindPodVolumes polls every second, starting after one second. */
 export function onVolumesCheck(state: SchedulerState, { key, uid, untilUs }: VolumesCheck, ctx: Context): void {
   const binding = state.bindings.get(key);
   if (!binding?.waitsForVolumes || binding.item.pod.metadata.uid !== uid) return;
@@ -186,7 +183,7 @@ function bindingFailed(state: SchedulerState, binding: Binding, { code, body }: 
   giveUp(state, binding, write && isClaimWrite(write) ? writeProblem(write, message) : message, ctx);
 }
 
-/** Devices that the pod was to get are free again, and it is no longer among those that use its claims (Unreserve). */
+/** Releases the pod's devices and its claim reservations (Unreserve). */
 function unreserve(state: SchedulerState, { item, writes, next }: Binding, ctx: Context): void {
   for (const [at, { resource, object }] of writes.entries()) {
     if (resource !== 'resourceclaims/status') continue;
@@ -199,7 +196,7 @@ function unreserve(state: SchedulerState, { item, writes, next }: Binding, ctx: 
   }
 }
 
-/** The room is given back, which may help others, and the pod is tried again after a backoff. */
+/** Forgets the assumed pod, which may unblock other pods, and retries it after a backoff. */
 function giveUp(state: SchedulerState, binding: Binding, message: string, ctx: Context): void {
   const { item } = binding;
   state.bindings.delete(item.key);

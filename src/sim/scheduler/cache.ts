@@ -64,7 +64,7 @@ export class SchedulerCache {
     return this.order().length;
   }
 
-  /** Slots of all nodes in the order in which they are looked at. */
+  /** Returns the slots of all nodes in evaluation order. */
   order(): Int32Array {
     if (this.#orderedSlots === undefined) {
       const names = this.tree.list();
@@ -167,12 +167,12 @@ export class SchedulerCache {
 
   // ---- indexes ----
 
-  /** Another number after every change of the node or of the pods on it; never 0. */
+  /** Returns a version that changes whenever the node or its pods change; never 0. */
   versionAt(slot: number): number {
     return this.#versions[slot] ?? 0;
   }
 
-  /** What is known about nodes for pods of that spec under that profile. */
+  /** Returns the cached per-node results for this pod spec and profile. */
   memo(spec: object | undefined, framework: object): PodMemo {
     return this.#memos.get(spec, framework, this.slotCount);
   }
@@ -248,7 +248,7 @@ export class SchedulerCache {
   }
 }
 
-/** Whether an update changes nothing that is counted, as most updates of a status do. */
+/** Whether an update leaves resource accounting unchanged, as most status updates do. */
 function countsTheSame(a: PodInfo, b: PodInfo): boolean {
   return (
     a.requests === b.requests &&

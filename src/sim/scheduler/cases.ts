@@ -40,7 +40,7 @@ export interface ScheduleCase {
   readonly pod: Pod;
 }
 
-/** The answer, member by member as recorded; `chosen` and `preempted` are what this run drew where several are right. */
+/** The result in the recordings' format. `chosen` and `preempted` are this run's random picks among tied options. */
 export interface CaseAnswer {
   readonly outcome: 'scheduled' | 'unschedulable' | 'gated' | 'noNodes' | 'bypassed';
   readonly preEnqueue?: readonly object[];
@@ -89,7 +89,7 @@ function sortedByKey<T extends ApiObject>(objects: readonly T[] | undefined): re
   return (objects ?? []).toSorted(by(keyOf));
 }
 
-/** The world that plugins see. Finished pods are invisible; waiting ones count where they are nominated. */
+/** Builds the plugin handle. Terminated pods are omitted; pending pods count on their nominated node. */
 export function handleOf(cluster: CaseCluster, unixUs: number): Handle {
   const cache = new SchedulerCache();
   const nominated = new Nominator();
@@ -136,7 +136,7 @@ function preemptionAnswer(preemption: PreemptionOutcome): object {
   };
 }
 
-/** What a node's writes come to: claim → volume, and claims to be provisioned. */
+/** Summarises a node's volume writes: claim-to-volume bindings, and claims to provision. */
 function volumesAnswer(writes: readonly BindWrite[]): object {
   const bind: Record<string, string> = {};
   const provision: string[] = [];

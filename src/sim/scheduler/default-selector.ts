@@ -15,7 +15,7 @@ function serviceLabels(pod: Pod, listers: Listers): Record<string, string> {
   return labels;
 }
 
-/** Empty (no requirements) for a pod that belongs to nothing. */
+/** Returns an empty selector for a pod with no Service or controller. */
 export function defaultSelector(pod: Pod, listers: Listers): Selector {
   const labels = serviceLabels(pod, listers);
   const selector = selectorOfLabels(labels);

@@ -1,5 +1,4 @@
-// What kube-scheduler does when it hears of a change (eventhandlers.go): keep its picture of the cluster, put pods into
-// the queue, and wake waiting pods that the change may help.
+// Informer event handlers (eventhandlers.go): update the cache, enqueue pods, and requeue pods that a change may make schedulable.
 import type { Node, Pod, ResourceResourceClaim } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { keyOf } from '../api/meta.ts';
@@ -40,7 +39,7 @@ function watchDevices({ client }: SchedulerState, ctx: Context): void {
   for (const spec of DEVICE_INFORMERS) if (!client.informers.has(spec.name)) client.watch(ctx, spec);
 }
 
-/** A pod that was promised room keeps its claim on it over a restart of the scheduler. */
+/** Restores a pod's nomination from its status, so that it survives a scheduler restart. */
 function nominate(state: SchedulerState, pod: Pod): void {
   const node = pod.status?.nominatedNodeName;
   if (node) state.nominator.add(podInfoOf(pod), node);
@@ -91,7 +90,7 @@ function onOther(state: SchedulerState, { informer, type, object, old }: Change,
   wake(state, objectEvent(resource, type === 'added' ? 'Add' : type === 'deleted' ? 'Delete' : 'Update'), old, after, ctx);
 }
 
-/** Moves the pods that the event may help; they are tried because of the message that is being handled. */
+/** Requeues the pods that the event may make schedulable, recording the current message as the cause. */
 export function wake(
   state: SchedulerState,
   event: ClusterEvent,

@@ -1,4 +1,4 @@
-// What happens to a pod that could not be scheduled: back into the queue, an event, a condition, and room made for it.
+// Handles a scheduling failure: requeues the pod, records an event and a condition, and preempts victims.
 import { formatTime } from '../../base/time.ts';
 import { findCondition } from '../api/conditions.ts';
 import type { Pod, PodCondition } from '../api/generated/types.ts';

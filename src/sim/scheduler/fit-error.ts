@@ -5,9 +5,9 @@ export interface FitErrorInput {
   readonly nodes: number;
   /** PreFilter's message when it refused the pod altogether. */
   readonly preFilterMessage: string;
-  /** How many nodes that were looked at were refused for which reason. */
+  /** Number of evaluated nodes rejected with each status. */
   readonly refusals: ReadonlyMap<Status, number>;
-  /** What counts for all other nodes. */
+  /** The status of all nodes that were not evaluated. */
   readonly absent: Status | undefined;
 }
 

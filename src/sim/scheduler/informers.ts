@@ -28,7 +28,7 @@ import type { ListedKind, ListedKinds, Listers } from './listers.ts';
 
 const spec = (gvr: GroupVersionResource): InformerSpec => ({ name: gvr.resource, gvr });
 
-/** Pods that have ended hold no room: the scheduler does not watch them. */
+/** Terminated pods use no resources, so the scheduler does not watch them. */
 const LIVE_PODS: InformerSpec = { name: 'pods', gvr: PODS, options: { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' } };
 
 export const SCHEDULER_INFORMERS: readonly InformerSpec[] = [
@@ -51,7 +51,7 @@ export const SCHEDULER_INFORMERS: readonly InformerSpec[] = [
   ].map(spec),
 ];
 
-/** Watched from the first pod on that claims devices; the real scheduler watches them from the beginning. */
+/** Started when the first pod claims devices. The real scheduler starts them at startup. */
 export const DEVICE_INFORMERS: readonly InformerSpec[] = [RESOURCE_CLAIMS, RESOURCE_SLICES, DEVICE_CLASSES].map(spec);
 
 /** Resources whose changes may wake pods, by informer. */

@@ -13,7 +13,7 @@ export function hasRequiredNodeAffinity(pod: Pod): boolean {
 
 const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
 
-/** In every alternative that fails: the first requirement that does. */
+/** Returns the first failing requirement of a node selector term. */
 function termCollisions(term: NodeSelectorTerm, path: string, node: Node): readonly Collision[] {
   const { labels, name = '' } = node.metadata;
   for (const list of ['matchExpressions', 'matchFields'] as const) {
@@ -34,7 +34,7 @@ function termCollisions(term: NodeSelectorTerm, path: string, node: Node): reado
   return [];
 }
 
-/** What of nodeSelector and required node affinity the node does not satisfy. */
+/** Lists the nodeSelector entries and required affinity terms that the node fails. */
 export function affinityCollisions(pod: Pod, node: Node): readonly Collision[] {
   const labels = node.metadata.labels ?? {};
   const selectors = Object.entries(pod.spec?.nodeSelector ?? {})

@@ -9,7 +9,7 @@ const NO_LABELS: Labels = {};
 const NO_IMAGES: ReadonlySet<string> = new Set();
 const ANY_IP = '0.0.0.0';
 
-/** Marks which cache may change a NodeInfo in place; a clone of the cache takes the right away from both. */
+/** Identifies the cache that may mutate a NodeInfo in place. Cloning the cache revokes this for both copies. */
 export interface Owner {
   readonly owner: true;
 }
@@ -52,7 +52,7 @@ export class NodeInfo {
   nonZeroMemory = 0;
 
   images: ReadonlySet<string> = NO_IMAGES;
-  /** IPs in use by `TCP/80`. */
+  /** Host IPs in use, keyed by protocol and port, such as `TCP/80`. */
   usedPorts: Map<string, readonly string[]> | undefined = undefined;
   /** How many pods here name a claim, by `namespace/name`. */
   claims: Map<string, number> | undefined = undefined;
@@ -164,7 +164,7 @@ export class NodeInfo {
     this.count(info, 1);
   }
 
-  /** Puts a newer version of a pod in the place of the old one; both must count the same. False when it is not here. */
+  /** Replaces a pod with a newer version that has the same resource accounting. Returns false if the pod is absent. */
   replacePod(before: PodInfo, after: PodInfo): boolean {
     const index = this.pods.lastIndexOf(before);
     if (index < 0) return false;
@@ -179,7 +179,7 @@ export class NodeInfo {
     return info;
   }
 
-  /** Takes away this very pod. */
+  /** Removes this PodInfo, compared by identity. */
   remove(info: PodInfo): void {
     const { pods } = this;
     const index = pods.lastIndexOf(info);

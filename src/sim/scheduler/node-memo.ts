@@ -1,5 +1,5 @@
-// Remembers what was found out about single nodes until they change. Most pods come from few templates, so the same
-// question about the same node is asked again and again; only the node that got the last pod has changed since.
+// Caches per-node results until the node changes. Most pods come from a few templates, and usually only the node that received the last pod
+// has changed between cycles.
 import { jsonEqual } from '../api/json-equal.ts';
 import type { Candidate } from './framework/attempt.ts';
 import type { Status } from './framework/status.ts';
@@ -53,12 +53,12 @@ export class ScoreMemo {
   }
 }
 
-/** Stands for "no refusal", because undefined means "not known". */
+/** Marks a node that passed, because undefined means "not cached". */
 export const PASSED = 'passed';
 
-/** What is known about nodes for all pods with the same spec, under one profile. */
+/** Cached per-node results for all pods with the same spec and profile. */
 export interface PodMemo {
-  /** What the pods have in common. */
+  /** The pod spec that keys this cache. */
   readonly spec: object | undefined;
   /** Compared by identity, as are the plugins that key `scores`. */
   readonly framework: object;
@@ -73,7 +73,7 @@ const MEMOS = 8;
 
 /** The memos of the specs that were scheduled last. */
 export class PodMemos {
-  /** The last one first. */
+  /** Most recently used first. */
   private readonly memos: PodMemo[] = [];
 
   get(spec: object | undefined, framework: object, slots: number): PodMemo {

@@ -1,5 +1,4 @@
-// The order in which nodes are looked at: zones take turns, so that a search that stops early has seen all of them
-// (models the scheduler cache's nodeTree).
+// Orders nodes round-robin across zones, so that a search that stops early still covers every zone (models nodeTree).
 import type { Node } from '../api/generated/types.ts';
 
 /** Region and zone of a node (component-helpers GetZoneKey); empty when it has neither. */

@@ -29,7 +29,7 @@ export class Nominator implements NominatedPods {
     return this.nodeOfPod.get(podKey);
   }
 
-  /** Promises room on `nodeName`, instead of anywhere else. */
+  /** Nominates the pod to `nodeName`, replacing any earlier nomination. */
   add(info: PodInfo, nodeName: string): void {
     this.delete(info.key);
     this.byNode.set(nodeName, [...this.podsFor(nodeName), info]);

@@ -5,7 +5,7 @@ export interface ResourceSpec {
   readonly name: string;
   readonly weight: number;
 }
-/** A point of a broken line: utilisation 0 … 100 in percent, score 0 … 10. */
+/** A point of a piecewise linear function: utilisation 0 … 100 in percent, score 0 … 10. */
 export interface UtilizationShapePoint {
   readonly utilization: number;
   readonly score: number;
@@ -35,7 +35,7 @@ export interface PodTopologySpreadArgs {
 }
 
 export interface InterPodAffinityArgs {
-  /** Score per required affinity term of a running pod that the newcomer matches: 0 … 100. */
+  /** Score per required affinity term of an existing pod that the incoming pod matches: 0 … 100. */
   readonly hardPodAffinityWeight: number;
   readonly ignorePreferredTermsOfExistingPods: boolean;
 }

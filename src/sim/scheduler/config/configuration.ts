@@ -102,14 +102,14 @@ export function readConfiguration(value: Json | undefined): ReadResult {
   return errors.length === 0 ? { ok: true, configuration } : { ok: false, errors };
 }
 
-/** What runs without a configuration file. */
+/** Returns the configuration used when no file is given. */
 export function defaultConfiguration(): SchedulerConfiguration {
   const result = readConfiguration({});
   if (!result.ok) throw new Error('the default configuration is invalid');
   return result.configuration;
 }
 
-/** The profiles at work, by spec.schedulerName of the pods they serve. */
+/** Builds one framework per profile, keyed by scheduler name. */
 export function frameworksOf({ profiles }: SchedulerConfiguration): ReadonlyMap<string, Framework> {
   return new Map(
     profiles.map((profile) => [

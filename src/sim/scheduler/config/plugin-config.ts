@@ -190,7 +190,7 @@ function checkRequirement(requirement: Field, operators: readonly string[]): voi
   for (const value of requirement.child('values').items()) value.string('');
 }
 
-/** labels.NewRequirement: how many values an operator takes, and that numbers are some. */
+/** Checks the number of values for the operator, and that numeric values parse (labels.NewRequirement). */
 function checkValues(requirement: Field): void {
   const values = requirement.child('values');
   const items = values.items();
@@ -221,7 +221,7 @@ function nodeAffinity(args: Field): NodeAffinityArgs {
   for (const term of required.child('nodeSelectorTerms').items()) checkTerm(term);
   for (const term of added.child('preferredDuringSchedulingIgnoredDuringExecution').items()) {
     term.allow('weight', 'preference');
-    // Nobody reads a preference that counts for nothing.
+    // Terms with weight 0 are ignored, so they are not validated.
     if (term.child('weight').integer(0) !== 0) checkTerm(term.child('preference'));
   }
   return { addedAffinity: added.value as NodeAffinity };

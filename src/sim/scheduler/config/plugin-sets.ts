@@ -54,7 +54,7 @@ function implementers(point: ExtensionPoint): ReadonlySet<string> {
   return new Set(PLUGINS.filter((registration) => takesPartIn(registration.create(DEFAULT_PLUGIN_ARGS), point)).map(({ name }) => name));
 }
 
-/** First what the point itself re-orders, then the rest of multiPoint, then what only the point enables. */
+/** Order: plugins that this extension point overrides, the rest of multiPoint, then plugins enabled only here. */
 function expand(point: ExtensionPoint, multiPoint: readonly EnabledPlugin[], choice: Choice, field: Field): readonly EnabledPlugin[] {
   const able = implementers(point);
   for (const [i, { name }] of choice.enabled.entries()) {
@@ -74,7 +74,7 @@ function expand(point: ExtensionPoint, multiPoint: readonly EnabledPlugin[], cho
   return ordered.map(({ name, weight }) => ({ name, weight: weight || 1 }));
 }
 
-/** Reads `plugins` of a profile. Unknown plugins and unfit extension points are noted. */
+/** Reads a profile's `plugins`. Reports unknown plugins and extension points that a plugin does not implement. */
 export function readPluginSet(plugins: Field): PluginSet {
   plugins.allow('multiPoint', ...EXTENSION_POINTS, ...OTHER_POINTS);
   const multiPoint = mergeMultiPoint(readChoice(plugins.child('multiPoint')));

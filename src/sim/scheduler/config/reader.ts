@@ -6,7 +6,7 @@ import type { FieldError } from '../../api/meta.ts';
 
 type ErrorType = FieldError['type'];
 
-/** One place of the configuration: `profiles[0].plugins`. */
+/** A value in the configuration, with its path, such as `profiles[0].plugins`. */
 export class Field {
   readonly path: string;
   readonly value: Json | undefined;
@@ -45,7 +45,7 @@ export class Field {
     return this.value.map((item: Json, i: number) => new Field(`${this.path}[${i}]`, item, this.errors));
   }
 
-  /** Notes members that nobody knows; a typing error must not be ignored. */
+  /** Reports unknown fields, so that typos are not ignored. */
   allow(...names: readonly string[]): void {
     if (!this.isSet) return;
     if (!isObject(this.value)) {

@@ -1,5 +1,5 @@
-// Finds devices for the claims of a pod on one node: each request gets what its class and its selectors accept, in an order in
-// which the constraints between requests can be kept (models dynamic-resource-allocation/structured).
+// Allocates devices for a pod's claims on one node, satisfying each request's class and selectors and the constraints between requests
+// (models dynamic-resource-allocation/structured).
 import type {
   AllocationResult,
   DeviceAllocationConfiguration,
@@ -18,7 +18,7 @@ import type { Counters } from './counters.ts';
 import { commonSelector } from './inventory.ts';
 import type { PlacedDevice, Pool } from './inventory.ts';
 
-/** The search has no result; an `Error` is one of a claim or a class, so that no node can help. */
+/** Allocation failed. Code `Error` means that a claim or class is at fault, so no other node can succeed. */
 export class AllocationError extends Error {
   override readonly name = 'AllocationError';
   readonly code: 'Error' | 'UnschedulableAndUnresolvable';
@@ -29,20 +29,20 @@ export class AllocationError extends Error {
   }
 }
 
-/** The real search is given up after ten seconds. */
+/** Stands in for the real allocator's ten-second timeout. */
 const MAX_STEPS = 100_000;
 
 export interface Means {
-  /** What the node can use. */
+  /** Pools available to the node. */
   readonly pools: readonly Pool[];
-  /** Ids of devices that are given away. */
+  /** IDs of allocated devices. */
   readonly allocated: ReadonlySet<string>;
-  /** Of what devices share. */
+  /** Remaining shared counters. */
   readonly counters: Counters;
   classOf(name: string): DeviceClass | undefined;
 }
 
-/** A request of a claim, with the forms that are tried one after the other. */
+/** A claim's request, with its alternatives in the order they are tried. */
 interface Task {
   readonly claim: ResourceResourceClaim;
   readonly constraints: readonly Constraint[];
@@ -76,7 +76,7 @@ class Search {
     return this.from(0) ? this.chosen : undefined;
   }
 
-  /** Serves this request and all after it. */
+  /** Allocates this request and all later ones. */
   private from(at: number): boolean {
     const task = this.tasks[at];
     if (!task) return true;
@@ -88,7 +88,7 @@ class Search {
     });
   }
 
-  /** Takes `left` more of the devices from the one at `first` on; devices for one request are alike, so their order does not matter. */
+  /** Picks `left` more devices, starting at index `first`. A request's devices are interchangeable, so permutations are skipped. */
   private take(at: number, wanted: Wanted, devices: readonly PlacedDevice[], first: number, left: number): boolean {
     if (left === 0) return this.from(at + 1);
     for (let i = first; i + left <= devices.length; i++) {
@@ -191,7 +191,7 @@ function resultOf(claim: ResourceResourceClaim, choices: readonly Choice[], mean
   return { devices: { ...(config.length > 0 && { config }), results }, ...(nodeSelector && { nodeSelector }) };
 }
 
-/** What drivers are told: the configuration of the classes first, then that of the claim. */
+/** Builds the configuration passed to drivers: from the classes first, then from the claim. */
 function configOf({ spec }: ResourceResourceClaim, choices: readonly Choice[], means: Means): readonly DeviceAllocationConfiguration[] {
   const served = new Map(choices.map(({ wanted }) => [wanted.name, wanted.request.deviceClassName]));
   const ofClasses = [...served].flatMap(([request, name]) =>

@@ -1,5 +1,5 @@
-// Claims whose devices are given away although the informer does not know it yet: while the binding cycle writes, and until the
-// watch has told of it (models the assume cache and the allocations in flight of the scheduler's DRA manager).
+// Tracks claims that are allocated but not yet updated in the informer, from the binding cycle's write until the watch event arrives
+// (models the assume cache and in-flight allocations of the scheduler's DRA manager).
 import type { ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 
@@ -29,7 +29,7 @@ export class AssumedClaims {
     return Array.from(this.claims.values(), ({ claim }) => claim);
   }
 
-  /** `isWritten`: the API server has it, and has given it a version. */
+  /** `isWritten`: the API server has stored the claim and assigned a resourceVersion. */
   assume(claim: ResourceResourceClaim, isWritten: boolean): void {
     this.claims.set(keyOf(claim), { claim, isWritten });
   }
@@ -38,7 +38,7 @@ export class AssumedClaims {
     this.claims.delete(key);
   }
 
-  /** The informer has this version, or has seen the claim go. */
+  /** Records that the informer has observed this version of the claim, or its deletion. */
   seen(claim: ResourceResourceClaim, isDeleted: boolean): void {
     const known = this.claims.get(keyOf(claim));
     const isNewer = Number(claim.metadata.resourceVersion) >= Number(known?.claim.metadata.resourceVersion);

@@ -12,14 +12,14 @@ export function isClaimWrite(write: BindWrite | undefined): boolean {
   return write?.resource === 'resourceclaims' || write?.resource === STATUS;
 }
 
-/** The claims that get their devices with these writes, as they will be. */
+/** Returns the updated claims that these writes allocate. */
 export function allocatedBy(writes: readonly BindWrite[]): readonly ResourceResourceClaim[] {
   return writes
     .filter((write) => write.resource === STATUS && write.allocates === true)
     .map(({ object }) => object as ResourceResourceClaim);
 }
 
-/** The writes after one that was answered with the newest version of their object. */
+/** Updates the next write with the claim version that the previous write returned. */
 export function continued(writes: readonly BindWrite[], next: number, answer: ApiObject): readonly BindWrite[] {
   const write = writes[next];
   if (write === undefined || !isClaimWrite(write) || keyOf(write.object) !== keyOf(answer)) return writes;
@@ -27,7 +27,7 @@ export function continued(writes: readonly BindWrite[], next: number, answer: Ap
   return writes.with(next, { ...write, object: { ...write.object, metadata } });
 }
 
-/** The same write to a newer version of its claim, or why that cannot be. */
+/** Reapplies a write to a newer version of its claim, or returns an error message. */
 export function rebased({ resource, allocates, object, ...write }: BindWrite, fresh: ResourceResourceClaim, pod: Pod): BindWrite | string {
   if (fresh.metadata.deletionTimestamp !== undefined) return `claim ${keyOf(fresh)} got deleted in the meantime`;
   if (resource === 'resourceclaims') {
@@ -40,7 +40,7 @@ export function rebased({ resource, allocates, object, ...write }: BindWrite, fr
   return { ...write, resource, allocates, object: reservedFor({ ...fresh, status: { ...fresh.status, allocation } }, pod) };
 }
 
-/** What the scheduler says of a claim that it could not write. */
+/** Formats the error for a failed claim write. */
 export function writeProblem({ resource, allocates, object }: BindWrite, message: string): string {
   const what = resource === 'resourceclaims' ? 'add finalizer' : allocates === true ? 'add allocation and reservation' : 'add reservation';
   return `${what} to claim ${keyOf(object)}: ${message}`;

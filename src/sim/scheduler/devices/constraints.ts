@@ -1,4 +1,4 @@
-// What devices of one claim must have in common, or must not (models the constraints of the structured allocator).
+// Attributes that must match, or differ, across a claim's devices (models the structured allocator's constraints).
 import type {
   DeviceAttribute,
   DeviceConstraint,
@@ -35,7 +35,7 @@ function isMeant({ requests }: Constraint, request: string): boolean {
   return requests.length === 0 || requests.includes(request) || requests.includes(request.split('/')[0] ?? '');
 }
 
-/** Whether a further device goes with those that were chosen for the same claim. */
+/** Whether adding a device keeps the claim's constraints satisfied. */
 export function keepsConstraints(
   constraints: readonly Constraint[],
   chosen: readonly Choice[],
@@ -54,7 +54,7 @@ export function keepsConstraints(
   });
 }
 
-/** One request in one of its forms: what it asks for, or an alternative. */
+/** An exact request, or one of a request's alternatives. */
 export interface Wanted {
   /** `gpu`, or `gpu/large` for an alternative. */
   readonly name: string;

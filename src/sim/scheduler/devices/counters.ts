@@ -1,4 +1,4 @@
-// Devices that are parts of a larger one share what it has: who takes one leaves less for the others (KEP 4815).
+// Shared counters of partitionable devices: allocating one partition leaves less for the others (KEP 4815).
 import type { Device } from '../../api/generated/types.ts';
 import { value } from '../../api/quantity.ts';
 import type { PlacedDevice, Pool } from './inventory.ts';
@@ -12,7 +12,7 @@ function usedBy(pool: string, { consumesCounters = [] }: Device): readonly (read
   );
 }
 
-/** What the devices that are given away leave. */
+/** Returns the counters that remain after subtracting allocated devices. */
 export function countersLeft(pools: readonly Pool[], allocated: ReadonlySet<string>): Counters {
   const left = new Map<string, number>();
   for (const { id, counterSets, devices } of pools) {

@@ -3,7 +3,7 @@ import { byKey } from '../../../base/order.ts';
 import type { CounterSet, Device, Node, NodeSelector, ResourceSlice } from '../../api/generated/types.ts';
 import { matchesNodeSelector } from '../../api/selectors.ts';
 
-/** A device at its place: `gpu.example.com/node-1/gpu-0`. */
+/** A device identified by driver, pool and name: `gpu.example.com/node-1/gpu-0`. */
 export interface PlacedDevice {
   readonly id: string;
   readonly driver: string;
@@ -17,10 +17,10 @@ export interface PlacedDevice {
 export interface Pool {
   /** `gpu.example.com/node-1` */
   readonly id: string;
-  /** The driver has yet to publish some of its slices: nothing of it is given away meanwhile. */
+  /** The driver has not published all slices yet, so nothing is allocated from this pool. */
   readonly isIncomplete: boolean;
   readonly devices: readonly PlacedDevice[];
-  /** What devices that are parts of one share. */
+  /** Counters shared by the partitions of a device. */
   readonly counterSets: readonly CounterSet[];
 }
 
@@ -42,7 +42,7 @@ function placed({ spec }: ResourceSlice): readonly PlacedDevice[] {
   });
 }
 
-/** All pools, those of single nodes by their node: with many nodes each has but a few of its own. */
+/** All pools. Node-local pools are indexed by node, which keeps lookups cheap in large clusters. */
 export interface Inventory {
   readonly pools: readonly Pool[];
   readonly ofNodes: ReadonlyMap<string, readonly Pool[]>;
@@ -93,7 +93,7 @@ function isUsableOn({ nodeName, nodeSelector }: PlacedDevice, node: Node): boole
   return nodeSelector === undefined || matchesNodeSelector(nodeSelector, node);
 }
 
-/** What the node can use of each pool; pools with nothing for it are left out. */
+/** Returns the pools with only the devices that the node can use, omitting empty ones. */
 export function poolsFor({ ofNodes, shared }: Inventory, node: Node): readonly Pool[] {
   const reached = shared.flatMap((pool) => {
     const devices = pool.devices.filter((device) => isUsableOn(device, node));
@@ -102,7 +102,7 @@ export function poolsFor({ ofNodes, shared }: Inventory, node: Node): readonly P
   return [...(ofNodes.get(node.metadata.name ?? '') ?? []), ...reached];
 }
 
-/** From where devices that were allocated together can be used; undefined: from every node. */
+/** Returns a selector for the nodes that can use all of these devices; undefined means every node. */
 export function commonSelector(devices: readonly PlacedDevice[]): NodeSelector | undefined {
   const local = devices.find(({ nodeName }) => nodeName !== undefined);
   if (local?.nodeName !== undefined)

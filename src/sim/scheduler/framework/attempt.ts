@@ -22,8 +22,8 @@ export interface Refusal {
 export type Verdict = 'passed' | { readonly code: Code; readonly reasons: readonly string[] };
 
 /**
- * Where a pod and a node collide: paths into their objects (`spec.tolerations`, `metadata.labels["zone"]`) and what was
- * compared, as code and parameters that the page words.
+ * A conflict between a pod and a node: field paths (`spec.tolerations`, `metadata.labels["zone"]`), and a code with parameters that the
+ * page turns into text.
  */
 export interface Collision {
   readonly code: string;
@@ -49,7 +49,7 @@ export interface FilterRow {
   readonly first?: Refusal;
   /** Nominated pods of equal or higher priority that were counted in. */
   readonly nominated?: readonly string[];
-  /** By refusing plugin: what collides. */
+  /** The conflicts, by rejecting plugin. */
   readonly why?: Readonly<Record<string, readonly Collision[]>>;
 }
 
@@ -58,7 +58,7 @@ export interface ScoreRow {
   readonly node: string;
   readonly plugins: Readonly<Record<string, readonly [number, number, number]>>;
   readonly total: number;
-  /** By plugin: how the raw score comes about. */
+  /** The terms of the raw score, by plugin. */
   readonly how?: Readonly<Record<string, readonly ScoreTerm[]>>;
 }
 
@@ -73,16 +73,16 @@ export interface CandidateDetail {
   readonly node: string;
   /** `namespace/name`, the most important first. */
   readonly victims: readonly string[];
-  /** Looked at and left in place. */
+  /** Pods considered for eviction but spared. */
   readonly reprieved: readonly string[];
   readonly pdbViolations: number;
-  /** Of the most important victim. */
+  /** The highest priority among the victims. */
   readonly highestPriority: number;
 }
 
 export type PreemptionRule = 'pdbViolations' | 'highestPriority' | 'sumOfPriorities' | 'numberOfVictims' | 'latestStartTime';
 
-/** One of the rules of choice: its value per candidate still in the race, and who stays. */
+/** One tie-breaking rule: its value for each remaining candidate, and the candidates that pass it. */
 export interface RuleDetail {
   readonly rule: PreemptionRule;
   readonly values: Readonly<Record<string, number>>;
@@ -91,7 +91,7 @@ export interface RuleDetail {
 
 export interface PreemptionDetail {
   readonly candidates: readonly CandidateDetail[];
-  /** Nodes that were tried in vain. */
+  /** Nodes where preemption would not help. */
   readonly notHelped: Readonly<Record<string, Refusal>>;
   readonly rules: readonly RuleDetail[];
 }
@@ -104,7 +104,7 @@ export interface PreemptionOutcome {
   readonly nominated?: Victims;
   readonly tied: number;
   readonly clearNomination: boolean;
-  /** What is written so that the next attempt may succeed. */
+  /** API writes that may let the next attempt succeed. */
   readonly writes?: readonly BindWrite[];
   readonly detail?: PreemptionDetail;
 }
@@ -121,11 +121,11 @@ export interface AttemptDetail {
   readonly filter?: readonly FilterRow[];
   readonly feasible: readonly string[];
   readonly preScore?: readonly PluginVerdict[];
-  /** False when there was nothing to choose. */
+  /** False when scoring was skipped because there was no choice of nodes. */
   readonly scored: boolean;
   readonly score?: readonly ScoreRow[];
   readonly columns?: readonly ScoreColumnHead[];
-  /** By feasible node, where there is anything: what would be written for the pod's volumes before the binding. */
+  /** The volume writes that would precede the binding, for each feasible node that needs any. */
   readonly preBind?: Readonly<Record<string, readonly BindWrite[]>>;
   /** All nodes with the highest total, in the order in which they were looked at. */
   readonly best: readonly string[];
@@ -140,11 +140,11 @@ export interface Attempt {
   readonly node?: string;
   readonly total?: number;
   readonly runnerUp?: { readonly node: string; readonly total: number };
-  /** How many nodes shared the highest total; above 1 the choice among them was drawn. */
+  /** Number of nodes with the highest total. Ties are broken at random. */
   readonly tied: number;
   readonly evaluatedNodes: number;
   readonly feasibleNodes: number;
-  /** Where the next cycle starts to look. */
+  /** Index of the node at which the next cycle starts its search. */
   readonly nextStartNodeIndex: number;
   /** What to write for a scheduled pod: volumes first, the binding last. */
   readonly writes: readonly BindWrite[];
@@ -167,12 +167,12 @@ export interface Victims {
 
 /** A node where preemption would work. */
 export interface Candidate extends Victims {
-  /** Pods that were looked at and may stay. */
+  /** Pods considered for eviction but spared. */
   readonly reprieved: readonly PodInfo[];
   readonly highestPriority: number;
-  /** Of the victims' priorities, each shifted to be positive. */
+  /** Sum of the victims' priorities, each offset to be positive. */
   readonly prioritySum: number;
-  /** Of the most important victims the first to start, in microseconds since 1970; undefined: not started yet. */
+  /** Earliest start time among the highest-priority victims, in Unix microseconds; undefined if not started. */
   readonly earliestStartUs: number | undefined;
 }
 
@@ -182,6 +182,6 @@ export interface BindWrite {
   /** Plural of the resource, and its subresource: `pods/binding` for the binding itself. */
   readonly resource: string;
   readonly object: ApiObject;
-  /** It gives devices to a claim: nobody else may get them from now on. */
+  /** The write allocates devices to a claim, so they are unavailable to other claims from now on. */
   readonly allocates?: true;
 }

@@ -1,5 +1,4 @@
-// One scheduling cycle in the making: the pod, what PreFilter computed, which node was refused and why. It runs the
-// profile's plugins the way frameworkImpl does.
+// State of one scheduling cycle: the pod, PreFilter results and rejected nodes. Runs the profile's plugins as frameworkImpl does.
 import type { TieBreaker } from './tie-breaker.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodMemo } from '../node-memo.ts';
@@ -52,9 +51,9 @@ export class Cycle implements PostFilterContext {
   private lastCount = 0;
   private memo: PodMemo | undefined = undefined;
   private known: PodMemo['scores'] | undefined = undefined;
-  /** Whether another pod with this spec came before: else there is nothing worth remembering. */
+  /** Whether an earlier pod had the same spec. Results are cached only then. */
   private isCommon = false;
-  /** What counts for nodes that were not looked at. */
+  /** The status of nodes that were not evaluated. */
   absent: Status | undefined = undefined;
   private readonly states: unknown[] = [];
   private readonly ran = new Set<string>();
@@ -106,7 +105,7 @@ export class Cycle implements PostFilterContext {
     return undefined;
   }
 
-  /** Every filter by itself: a row of the matrix. */
+  /** Runs each filter independently, producing one row of the filter matrix. */
   verdicts(node: NodeInfo): Record<string, Verdict> {
     const row: Record<string, Verdict> = {};
     for (const { plugin, state } of this.filters) {
@@ -116,7 +115,7 @@ export class Cycle implements PostFilterContext {
     return row;
   }
 
-  /** By plugin that refuses the node, by itself or because nominated pods are counted in: what collides. */
+  /** Returns the conflicts for each plugin that rejects the node, including those caused by nominated pods. */
   why(node: NodeInfo): Record<string, readonly Collision[]> {
     const nominated = this.nominatedOn(node.name);
     return nominated.length === 0
@@ -140,7 +139,7 @@ export class Cycle implements PostFilterContext {
     return nominated.filter((info) => info.priority >= this.pod.priority && info.key !== this.pod.key);
   }
 
-  /** The filters' answer for the node in that slot as it is, remembered if possible. */
+  /** Returns the filter result for the node in that slot, from the cache if possible. */
   check(slot: number): Status | undefined {
     const {
       memo,
@@ -155,7 +154,7 @@ export class Cycle implements PostFilterContext {
     return refusal;
   }
 
-  /** What is known of a plugin's raw scores for pods like this one; undefined if they must be asked for anew. */
+  /** Returns a plugin's cached raw scores for this pod spec; undefined if they cannot be cached. */
   scoreMemo(plugin: Plugin): ScoreMemo | undefined {
     if (!this.isCommon || plugin.scoreNodeLocal !== true || this.known === undefined) return undefined;
     const { slotCount } = this.handle.cache;
@@ -171,7 +170,7 @@ export class Cycle implements PostFilterContext {
     return this.crowded(node, nominated, (crowded) => this.runFilters(crowded)) ?? this.runFilters(node);
   }
 
-  /** What is said of the node with these pods on it. */
+  /** Evaluates `ask` on a copy of the node with these pods added. */
   private crowded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (crowded: NodeInfo) => T): T {
     const crowded = node.clone(node.owner);
     for (const info of pods) this.addPod(info, crowded);
@@ -257,7 +256,7 @@ export class Cycle implements PostFilterContext {
     return { status: 'Unschedulable', message: reasons.join(', '), plugins, tied: 0, clearNomination, writes, detail };
   }
 
-  /** RunPreScorePlugins: the Score plugins that have something to say, with their states; or the error that ends the attempt. */
+  /** RunPreScorePlugins: returns the Score plugins that are not skipped, with their states, or an error status. */
   runPreScore(feasible: Int32Array): readonly ActiveScore[] | Status {
     const results: (PreScoreResult<unknown> | undefined)[] = [];
     for (const { plugin, index } of this.framework.preScore) {
@@ -318,7 +317,7 @@ export class Cycle implements PostFilterContext {
       areNodeLocal &&= plugin.nodeLocal === true;
     }
     this.filters = filters;
-    // A pod that runs already, or has a status that counts, is not like others with its spec.
+    // Container statuses can affect the result, so a pod that has them cannot share the cache for its spec.
     if (!this.detail && this.pod.pod.status?.containerStatuses === undefined) {
       const memo = this.handle.cache.memo(schedulingPart(this.pod.pod.spec), this.framework);
       if (areNodeLocal) this.memo = memo;

@@ -1,5 +1,4 @@
-// What can happen in the cluster that may make a waiting pod schedulable (framework.ClusterEvent), and what plugins
-// say about it (queueing hints).
+// Cluster events that may make a pending pod schedulable (framework.ClusterEvent), and plugins' queueing hints for them.
 import type { Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Listers } from '../listers.ts';

@@ -1,4 +1,4 @@
-// A profile at work: which plugins run at which extension point, in which order, with which weight.
+// An instantiated profile: the plugins at each extension point, with their order and weights.
 import type { Plugin } from './plugin.ts';
 
 /** A plugin and its position among the profile's plugins, which is where a cycle keeps its state. */

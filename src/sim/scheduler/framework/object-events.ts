@@ -12,7 +12,7 @@ function same(a: unknown, b: unknown): boolean {
 function requestsLess(before: Pod, after: Pod): boolean {
   const old = podInfoOf(before).requests;
   const now = podInfoOf(after).requests;
-  // Equal amounts are mostly one object.
+  // Equal requests usually share one object.
   if (old === now) return false;
   return ['cpu', 'memory', 'ephemeral-storage', ...(old.scalar?.keys() ?? [])].some((name) => now.get(name) < old.get(name));
 }
@@ -23,7 +23,7 @@ function podEvent(pod: Pod, action: number, label: string): ClusterEvent {
 
 const gatesOf = (pod: Pod): number => pod.spec?.schedulingGates?.length ?? 0;
 
-/** Events of a changed pod; one that says nothing in particular when no property matters to a plugin. */
+/** Returns the events for a pod update, or a generic event if no property that plugins use has changed. */
 export function podUpdateEvents(before: Pod, after: Pod): readonly ClusterEvent[] {
   const events: ClusterEvent[] = [];
   if (!same(before.metadata.labels, after.metadata.labels)) events.push(podEvent(after, Action.UpdatePodLabel, 'PodLabelUpdate'));
@@ -61,5 +61,5 @@ export function objectEvent(resource: EventResource, change: 'Add' | 'Delete' | 
   return { resource, action, label: `${resource}${change}` };
 }
 
-/** After waiting too long in vain, a pod is tried again whatever refused it. */
+/** Retries a pod that has been unschedulable for too long, whichever plugin rejected it. */
 export const UNSCHEDULABLE_TIMEOUT: ClusterEvent = { resource: '*', action: 0, label: 'UnschedulableTimeout' };

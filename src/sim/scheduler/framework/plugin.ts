@@ -14,9 +14,9 @@ import type { Code, Status } from './status.ts';
 /** Scores of plugins are normalised to 0 … 100. */
 export const MAX_NODE_SCORE = 100;
 
-/** Pods that shall soon run on a node because room is being made for them (framework.PodNominator). */
+/** Pods nominated to a node while preemption frees resources for them (framework.PodNominator). */
 export interface NominatedPods {
-  /** Whether there are any, on whatever node. */
+  /** Whether any node has nominated pods. */
   readonly any: boolean;
   podsFor(nodeName: string): readonly PodInfo[];
 }
@@ -26,7 +26,7 @@ export interface Handle {
   readonly cache: SchedulerCache;
   readonly listers: Listers;
   readonly nominated: NominatedPods;
-  /** Claims to devices whose allocation the listers do not show yet. */
+  /** ResourceClaims whose allocation the listers do not show yet. */
   readonly assumedClaims?: AssumedClaims;
   /** Microseconds since 1970. */
   readonly unixUs: number;
@@ -49,11 +49,11 @@ export interface PostFilterResult {
   readonly status?: Status;
   /** Where the pod may run once the victims are gone. */
   readonly nominated?: Victims;
-  /** How many candidates were equal by all rules, so that the choice among them was drawn. */
+  /** Number of candidates that tied on all rules. One was picked at random. */
   readonly tied?: number;
-  /** The pod's old nomination is of no use any more (ModeOverride with an empty name). */
+  /** Clears the pod's previous nomination (ModeOverride with an empty name). */
   readonly clearNomination?: boolean;
-  /** What is written so that the next attempt may succeed. */
+  /** API writes that may let the next attempt succeed. */
   readonly writes?: readonly BindWrite[];
   readonly detail?: PreemptionDetail;
 }
@@ -65,14 +65,11 @@ export interface PostFilterContext {
   readonly tieBreaker: TieBreaker;
   /** Whether the whole comparison is wanted, not only the answer. */
   readonly detail: boolean;
-  /** Whether that plugin's PreFilter got its turn. */
+  /** Whether that plugin's PreFilter ran. */
   preFilterRan(plugin: string): boolean;
   /** Nodes that were refused with that code, in the order in which they were looked at. */
   refusedNodes(code: Code): readonly NodeInfo[];
-  /**
-   * What earlier cycles found out about whom to evict, for nodes that have not changed since; undefined when that
-   * depends on more than the pod's spec and the node.
-   */
+  /** Returns the cached victims for an unchanged node; undefined if the result depends on more than the pod's spec and the node. */
   rememberedVictims(node: NodeInfo): Candidate | Status | undefined;
   rememberVictims(node: NodeInfo, answer: Candidate | Status): void;
   /** Why the node was refused. */
@@ -91,7 +88,7 @@ export interface SortablePod {
   readonly timestampUs: number;
 }
 
-/** `F` is what PreFilter hands to Filter, `S` what PreScore hands to Score. Methods so that plugins can be listed together. */
+/** `F` is the state from PreFilter to Filter, `S` from PreScore to Score. Method syntax lets plugins with different types share a list. */
 export interface Plugin<F = unknown, S = unknown> {
   readonly name: string;
 
@@ -106,32 +103,29 @@ export interface Plugin<F = unknown, S = unknown> {
   filter?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): Status | undefined;
   /** Filter looks at nothing but the pod's spec and the node with its pods, so that its answer holds until they change. */
   readonly nodeLocal?: true;
-  /** The same of Score: what it gives a node before it is normalised holds until the node or its pods change. */
+  /** Like `nodeLocal`, for Score: the raw score is valid until the node or its pods change. */
   readonly scoreNodeLocal?: true;
-  /** True when Filter passes every node of the cluster: lets a decision without a table leave it out. */
+  /** True if Filter passes every node, so that it can be skipped unless the detailed table is requested. */
   passesEveryNode?(handle: Handle, pod: PodInfo): boolean;
-  /** What exactly collides on a node that Filter refuses; asked only when the whole table is wanted. */
+  /** Lists the conflicts on a node that Filter rejects. Called only for the detailed table. */
   explainFilter?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): readonly Collision[];
   postFilter?(context: PostFilterContext): PostFilterResult;
 
   /** `feasible`: slots of the nodes that are going to be scored. */
   preScore?(handle: Handle, pod: PodInfo, feasible: Int32Array): PreScoreResult<S>;
-  /** What Score needs and can be computed once per pod, for plugins without PreScore; without this either, Score gets what PreFilter computed. */
+  /** Computes Score's per-pod state for plugins without PreScore. If both are absent, Score gets the PreFilter state. */
   prepareScore?(handle: Handle, pod: PodInfo): S;
-  /**
-   * `slot`: where the cache has the node. A plugin that knows enough by that need not reach for the node, which with a
-   * thousand of them is most of the work.
-   */
+  /** `slot` is the node's index in the cache. Using only the slot avoids loading the node, which dominates the cost in large clusters. */
   score?(state: S, pod: PodInfo, slot: number, handle: Handle): number;
-  /** Score of all nodes at once, instead of `score`: for plugins to which a node is no more than its slot. */
+  /** Batch alternative to `score`, for plugins that need only each node's slot. */
   scoreAll?(state: S, slots: Int32Array, scores: Float64Array): void;
-  /** True when Score gives every node 0: lets a decision without a table leave it out. */
+  /** True if Score gives every node 0, so that it can be skipped unless the detailed table is requested. */
   scoresNothing?(state: S): boolean;
   /** Changes raw scores into 0 … 100 in place; `scores[i]` belongs to the node in `slots[i]`. */
   normalizeScore?(state: S, scores: Float64Array, slots: Int32Array): void;
 
   readonly normalization?: Normalization;
-  /** How the raw score comes about; asked only when the whole table is wanted. */
+  /** Lists the terms of the raw score. Called only for the detailed table. */
   explainScore?(state: S, pod: PodInfo, node: NodeInfo, handle: Handle): readonly ScoreTerm[];
 
   /** Reserve and PreBind: the writes to make before the binding, for the chosen node. */

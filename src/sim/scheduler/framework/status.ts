@@ -6,7 +6,7 @@ export type Code = 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnre
 export interface Status {
   readonly code: Code;
   readonly reasons: readonly string[];
-  /** The plugin that said it. */
+  /** The plugin that returned the status. */
   readonly plugin: string;
 }
 

@@ -35,14 +35,14 @@ export interface DeviceState {
   readonly claims: readonly ResourceResourceClaim[];
   readonly toAllocate: readonly ResourceResourceClaim[];
   readonly inventory: Inventory;
-  /** Ids of devices that are given away. */
+  /** IDs of allocated devices. */
   readonly allocated: ReadonlySet<string>;
   readonly counters: Counters;
   /** By node: an allocation for each claim that needs one. */
   readonly decisions: Map<string, readonly AllocationResult[]>;
 }
 
-/** Why the claim keeps the pod from every node. */
+/** Returns why the claim makes the pod unschedulable on every node, if it does. */
 function claimProblem({ listers, assumedClaims }: Handle, pod: Pod, claim: ResourceResourceClaim): string | undefined {
   const key = keyOf(claim);
   if (assumedClaims?.isInFlight(key)) return `resource claim ${key} is in the process of being allocated`;
@@ -107,7 +107,7 @@ function filter({ listers }: Handle, state: DeviceState, { node, name }: NodeInf
   return state.claims.every((claim) => isAvailableOn(claim, node)) ? undefined : NOT_AVAILABLE;
 }
 
-/** Reserve and PreBind: the claims get their allocation, and the pod is written among those that use them. */
+/** Reserve and PreBind: writes each claim's allocation and adds the pod to its reservedFor list. */
 function preBind(state: DeviceState | undefined, { pod }: PodInfo, node: NodeInfo, { unixUs }: Handle): readonly BindWrite[] {
   return (state?.claims ?? []).flatMap((claim): readonly BindWrite[] => {
     if (isReservedFor(claim, pod)) return [];
@@ -128,14 +128,14 @@ function preBind(state: DeviceState | undefined, { pod }: PodInfo, node: NodeInf
   });
 }
 
-/** A claim that nobody else uses, but whose devices are where the pod cannot run, is given other ones. */
+/** Deallocates a claim that no other pod uses and whose devices are on nodes where this pod cannot run. */
 function postFilter(context: PostFilterContext): PostFilterResult {
   if (!context.preFilterRan(NAME)) return NO_STATE;
   const { handle, pod: info } = context;
   if (info.pod.spec?.resourceClaims === undefined) return NO_CLAIMS;
   const claims = claimsOfPod(info.pod, handle.listers, handle.assumedClaims);
   const refused = context.refusedNodes('UnschedulableAndUnresolvable');
-  // Where PreFilter has refused the pod, no node was looked at, and the real plugin knows of no claims.
+  // If PreFilter rejected the pod, no node was evaluated, and the real plugin has no claims in its state.
   const wereLookedAt = refused.length > 0 || context.refusedNodes('Unschedulable').length > 0;
   if (typeof claims === 'string' || claims.length === 0 || !wereLookedAt) return NO_CLAIMS;
   const nodes = refused.filter(({ name }) => context.refusalOf(name) === NOT_AVAILABLE);
@@ -149,7 +149,7 @@ function postFilter(context: PostFilterContext): PostFilterResult {
   return { status: DEALLOCATED, writes: [{ verb: 'update', resource: 'resourceclaims/status', object: free }] };
 }
 
-/** Nodes with alternatives that come earlier in the lists of the claims are better: the first counts 8, the second 7. */
+/** Prefers nodes that satisfy earlier alternatives of a request: the first scores 8, the second 7, and so on. */
 function rank(state: DeviceState, node: string): number {
   const served = (state.decisions.get(node) ?? []).map(({ devices }) => new Set(devices?.results?.map(({ request }) => request)));
   let score = 0;
@@ -160,7 +160,7 @@ function rank(state: DeviceState, node: string): number {
   return score;
 }
 
-// ---- what wakes pods ----
+// ---- queueing hints ----
 
 /** A claim of the pod has changed, or devices of another one are free. */
 function claimMayHelp(pod: Pod, before: ApiObject | undefined, after: ApiObject | undefined, listers: Listers): boolean {

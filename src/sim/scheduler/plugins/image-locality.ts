@@ -48,7 +48,7 @@ export const imageLocality: Plugin<undefined, Images> = {
         code: 'image',
         params: { image: name, ...image, nodeCount, minBytes: MIN_THRESHOLD_BYTES, maxBytes: maxThresholdBytes },
       })),
-  // Whoever has all of the images would still have too little of them.
+  // Even a node with all of the images would stay below the threshold.
   scoresNothing: ({ names }) => names.reduce((sum, { scaledBytes }) => sum + scaledBytes, 0) <= MIN_THRESHOLD_BYTES,
   score({ names, maxThresholdBytes }, _pod, slot, { cache }) {
     const { images } = cache.at(slot);

@@ -24,11 +24,11 @@ type NamespaceLabels = (namespace: string) => Labels | undefined;
 
 interface AffinityState {
   readonly namespaceLabels: NamespaceLabels;
-  /** Running pods whose required anti-affinity the newcomer matches. */
+  /** Existing pods whose required anti-affinity the incoming pod matches. */
   readonly existingAntiAffinity: TermCounts;
-  /** Running pods that match all required affinity terms of the newcomer, once per term. */
+  /** Existing pods that match all required affinity terms of the incoming pod, once per term. */
   readonly affinity: TermCounts;
-  /** Running pods that match a required anti-affinity term of the newcomer. */
+  /** Existing pods that match a required anti-affinity term of the incoming pod. */
   readonly antiAffinity: TermCounts;
 }
 
@@ -43,8 +43,8 @@ function matches(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): b
 const withoutLabels: NamespaceLabels = () => undefined;
 
 /**
- * Whether a term of the newcomer itself is about that pod. The real plugin looks the namespaces up beforehand and then
- * still asks the selector, about no labels at all: one like `!team` lets every namespace in.
+ * Whether a term of the incoming pod matches `pod`. The real plugin resolves namespaces first and then also evaluates the namespace
+ * selector against empty labels, so a selector such as `!team` matches every namespace.
  */
 function wants(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): boolean {
   return matches(term, pod, labelsOf) || (!term.namespaceSelector.nothing && matches(term, pod, withoutLabels));
@@ -105,7 +105,7 @@ function update(state: AffinityState, pod: PodInfo, changed: PodInfo, { slot }: 
   }
 }
 
-/** Every term needs a match in the node's domain; the first pod of a group that wants to be together may go anywhere. */
+/** Every term needs a match in the node's domain, except for the first pod of a group with affinity to itself. */
 function satisfiesAffinity(state: AffinityState, pod: PodInfo, node: NodeInfo): boolean {
   let present = true;
   for (const term of pod.requiredAffinity) {
@@ -136,7 +136,7 @@ function collision(code: string, path: string | undefined, counts: TermCounts, t
   return { code, ...(path !== undefined && { pod: path }), node: labelPath(topologyKey), params };
 }
 
-/** The terms that have no match near, or have one, and the topologies from which running pods keep the newcomer away. */
+/** Lists unmet affinity terms, violated anti-affinity terms, and topologies excluded by existing pods' anti-affinity. */
 function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonly Collision[] {
   const alone = !satisfiesAffinity(state, pod, node);
   const near = pod.requiredAffinity.flatMap(({ topologyKey }, i) =>
@@ -157,7 +157,7 @@ function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonl
 
 // ---- score ----
 
-/** What running pods think of the newcomer: their preferences, and their required affinity with a fixed weight. */
+/** Scores existing pods' terms against the incoming pod: preferred terms, and required affinity at a fixed weight. */
 function addPreferencesOf(group: PodGroup, pod: PodInfo, labelsOf: NamespaceLabels, hardWeight: number, scores: TermCounts): void {
   const add = (terms: readonly AffinityTerm[], weightOf: (term: AffinityTerm) => number) => {
     for (const term of terms) {
@@ -169,7 +169,7 @@ function addPreferencesOf(group: PodGroup, pod: PodInfo, labelsOf: NamespaceLabe
   add(group.sample.preferredAntiAffinity, (term) => -term.weight);
 }
 
-/** What the newcomer thinks of running pods. */
+/** Scores the incoming pod's preferred terms against existing pods. */
 function addPreferencesFor(group: PodGroup, pod: PodInfo, labelsOf: NamespaceLabels, scores: TermCounts): void {
   for (const [terms, sign] of [
     [pod.preferredAffinity, 1],
@@ -219,8 +219,8 @@ function normalize(scores: Float64Array): void {
 // ---- queueing hints ----
 
 /**
- * A pod that the waiting one wants near came, or one that it (or that) wants far went. The real hints look no namespaces up: a
- * selector of namespaces lets in all or none.
+ * Whether a pod matching the pending pod's affinity appeared, or one with an anti-affinity conflict in either direction went away. The real
+ * hints do not resolve namespaces, so a namespace selector matches all or none.
  */
 function podChangeMatters(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   const waiting = podInfoOf(pod);
@@ -231,7 +231,7 @@ function podChangeMatters(pod: Pod, before: Pod | undefined, after: Pod | undefi
   return before !== undefined && after === undefined && matchesAll(podInfoOf(before).requiredAntiAffinity, pod);
 }
 
-/** A node joined a place where the pod may find company, or left one that it keeps away from. */
+/** Whether a node joined a topology domain relevant to the pod's affinity, or left one relevant to its anti-affinity. */
 function nodeChangeMatters(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const { requiredAffinity, requiredAntiAffinity } = podInfoOf(pod);
   const value = (node: Node | undefined, { topologyKey }: AffinityTerm) => node?.metadata.labels?.[topologyKey];

@@ -44,7 +44,7 @@ function preferenceScore(terms: readonly PreferredSchedulingTerm[], node: Node |
   return score;
 }
 
-/** What of the preferences compares with something that is no number: the real plugin does not read over it. */
+/** Lists errors for preferred terms that compare with a non-numeric value, which the real plugin rejects. */
 function unreadable(terms: readonly PreferredSchedulingTerm[]): readonly string[] {
   return terms.flatMap(({ weight, preference }, i) =>
     (weight === 0 ? [] : (preference.matchExpressions ?? [])).flatMap(({ operator, values }, j) => {

@@ -7,7 +7,7 @@ const NAME = 'NodeDeclaredFeatures';
 const SKIP = { status: status(NAME, 'Skip') };
 const REFUSAL = unresolvable(NAME, "node(s) didn't match Pod's required features");
 
-/** What a pod needs of the kubelet, read off its spec: a feature's name and whether this pod uses it. */
+/** Kubelet features that a pod may require, each with a test on the pod's spec. */
 const FEATURES: readonly { readonly name: string; uses(pod: Pod): boolean }[] = [
   {
     name: 'RestartAllContainersOnContainerExits',
