@@ -45,7 +45,7 @@ export class Variables {
   /** `$1`, `$2` and so on. */
   arguments: readonly string[] = [];
 
-  /** @param home of the user, unless the container says another */
+  /** @param home the user's home directory, unless the container sets HOME */
   constructor(given: readonly Variable[], hostname: string, home = '/root') {
     this.environment = new Map([['PATH', PATH], ['HOSTNAME', hostname], ...given.map(({ name, value }) => [name, value] as const)]);
     if (!this.environment.has('HOME')) this.environment.set('HOME', home);
@@ -128,7 +128,7 @@ export class Variables {
     return result;
   }
 
-  /** `export NAME`, with a value or with the one that it has. */
+  /** Exports a variable with a new value or its current one. */
   export(name: string, value = this.get(name)): void {
     this.own.delete(name);
     if (value !== undefined) this.environment.set(name, value);

@@ -37,7 +37,7 @@ export type Component =
   | 'metrics-server'
   | 'cloud-controller-manager';
 
-/** Turns the power on: the first input of every session. */
+/** Boots the cluster. The first input of every session. */
 export interface Boot extends Body {
   readonly type: 'boot';
   readonly components: readonly Component[];
@@ -50,7 +50,7 @@ export type ClusterInput =
   | Boot
   | { readonly type: 'node-add'; readonly node: MachineSpec }
   | { readonly type: 'node-stop' | 'node-start' | 'node-remove'; readonly node: string }
-  /** The machine and its containers go on. */
+  /** Affects only the kubelet; the machine and its containers keep running. */
   | { readonly type: 'kubelet-stop' | 'kubelet-start'; readonly node: string }
   | { readonly type: 'container-kill'; readonly node: string; readonly namespace: string; readonly pod: string; readonly container: string }
   | {
@@ -64,14 +64,14 @@ export type ClusterInput =
   /** `image` is a full name, such as `docker.io/library/nginx:latest`. */
   | { readonly type: 'image-remove' | 'image-restore'; readonly image: string }
   | { readonly type: 'link-restore'; readonly a: ActorId; readonly b: ActorId }
-  /** One of `partsOfPlane`: its process ends, or starts. */
+  /** Stops or starts a component listed by `partsOfPlane`. */
   | { readonly type: 'component-stop' | 'component-start'; readonly component: ActorId };
 
 interface BootStep {
   readonly type: 'boot-step';
   readonly step: number;
 }
-/** `index` counts machines from 1 and is never used again: addresses follow from it. */
+/** `index` starts at 1 and is never reused, because addresses are derived from it. */
 interface Machine {
   readonly spec: MachineSpec;
   readonly index: number;
@@ -86,7 +86,7 @@ export interface ClusterState {
   client: ApiClient<'node-removed' | Install>;
 }
 
-/** The provider of machines: it speaks to the API server as a cloud controller manager does when one disappears. */
+/** Acts as the cloud controller manager, which deletes the Node of a removed machine. */
 const IDENTITY: Identity = {
   userAgent: 'cloud-controller-manager/v1.36.2',
   qps: 0,
@@ -101,7 +101,7 @@ const PLANE: readonly (readonly ActorId[])[] = [
 ];
 const STEP_US = 1_000_000;
 
-/** The ground under the cluster: it starts components and machines, and is where faults come from. */
+/** The infrastructure actor: starts components and machines, and injects faults. */
 export const clusterActor: Actor<
   ClusterState,
   ClusterInput | BootStep | Install | NetDial | LoginMessage | ClientMessage | { readonly type: 'start' }
@@ -165,7 +165,7 @@ export const clusterActor: Actor<
   clone: (state) => ({ ...state, machines: new Map(state.machines), client: state.client.clone() }),
 };
 
-/** What of the control plane can be stopped. */
+/** Lists the control plane components that can be stopped. */
 export function partsOfPlane({ components = [], options = {} }: Partial<Boot> = {}): readonly ActorId[] {
   const parts = [API_SERVER, 'kube-controller-manager', 'kube-scheduler'];
   return [...parts.filter((id) => isWanted(id, components)), ...membersOf(options)];
@@ -221,10 +221,7 @@ function switchImage(state: ClusterState, image: string, isMissing: boolean, ctx
   for (const node of state.machines.keys()) send(ctx, runtimeId(node), { type: 'set-missing-images', images: state.missingImages });
 }
 
-/**
- * What is sent over a cut link waits, as TCP has it; but etcd's members do not queue for one that they cannot reach. `etcd`
- * is all of its members.
- */
+/** Messages on a cut link are queued, as with TCP, except between etcd members, which drop them. `etcd` means all members. */
 function changeLinks(state: ClusterState, { a, b }: { a: ActorId; b: ActorId }, fault: LinkFault | undefined, ctx: Context): void {
   const members = membersOf(state.boot?.options ?? {});
   const joinsMembers = members.includes(a) && members.includes(b);
@@ -233,7 +230,7 @@ function changeLinks(state: ClusterState, { a, b }: { a: ActorId; b: ActorId }, 
   if (joinsMembers) wakeMembers(members, ctx);
 }
 
-/** etcd keeps what is on its disk; the others find all that they know in the cluster. */
+/** etcd keeps its on-disk data across a restart; other components rebuild their state from the cluster. */
 function switchComponent(
   state: ClusterState,
   { type, component }: Extract<ClusterInput, { readonly component: ActorId }>,
@@ -252,7 +249,7 @@ function switchComponent(
   else ctx.spawn(component, { flags: flagsFor(component, options), options });
 }
 
-/** While nothing is broken between the members of etcd they rest from heartbeats: who changes that has to tell them. */
+/** Healthy etcd members suspend heartbeats, so any fault that affects them must wake them. */
 function wakeMembers(members: readonly ActorId[], ctx: Context): void {
   const wake: EtcdWake = { type: 'etcd-wake' };
   if (members.length > 1) for (const member of members) send(ctx, member, wake);
@@ -285,16 +282,16 @@ function removeMachine(state: ClusterState, node: string, ctx: Context): void {
   state.client.request(ctx, deleteRequest(NODES, '', node), 'node-removed');
 }
 
-/** The cables to the machines: whoever is outside reaches a node by its address, and a balancer by what the provider made public. */
+/** Routes an external connection to the node with that address, or else to the load balancer. */
 function carry({ machines }: ClusterState, message: NetDial, ctx: Context): void {
   for (const [name, { index }] of machines) if (internalIpOf(index) === message.dial.host) return send(ctx, cniId(name), message);
   send(ctx, LOAD_BALANCER, message);
 }
 
-/** So long it is asked who has an address (ARP) before it counts as unreachable. */
+/** ARP timeout, after which an address is unreachable. */
 const ADDRESS_US = 3_000_000;
 
-/** Straight to the machine: who logs in needs nothing of the cluster. */
+/** Routes a login directly to the machine, so it works without the control plane. */
 function carryLogin({ machines }: ClusterState, message: LoginMessage, ctx: Context): void {
   const { machine: asked, client, requestId, type } = message;
   const [name, machine] = [...machines].find(([each, { index }]) => each === asked || internalIpOf(index) === asked) ?? [];

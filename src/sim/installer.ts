@@ -1,4 +1,4 @@
-// Puts into a new cluster what is no part of the control plane and still in every cluster (models `kubeadm init phase addon`).
+// Installs the standard add-ons into a new cluster (models `kubeadm init phase addon`).
 import { gvrOf } from './api/kind.ts';
 import { byKind } from './api/kinds/index.ts';
 import type { ApiObject } from './api/meta.ts';
@@ -16,7 +16,7 @@ const RETRY_US = 500_000;
 const CREATED = 201;
 const EXISTS = 409;
 
-/** An object to create: the tag of the request, and of the timer before another try. */
+/** An object to create. Serves as both the request tag and the retry timer. */
 export interface Install {
   readonly type: 'install';
   readonly object: ApiObject;

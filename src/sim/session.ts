@@ -3,7 +3,7 @@ import type { ActorId, Body, MessageId } from './kernel/actor.ts';
 import { EventBudgetError } from './kernel/kernel.ts';
 import type { Checkpoint, Kernel } from './kernel/kernel.ts';
 
-/** A message from outside, and the number of deliveries after which it was given. Replaying inputs is the session. */
+/** An external message and the number of deliveries before it. A session is reproduced by replaying its inputs. */
 export interface LoggedInput {
   readonly position: number;
   readonly atUs: number;
@@ -11,15 +11,15 @@ export interface LoggedInput {
   readonly body: Body;
 }
 
-/** A replay of this many events stays under the time that a person notices. */
+/** Replaying this many events causes no noticeable delay. */
 const CHECKPOINT_EVERY = 2_000;
 const CHECKPOINTS_MAX = 240;
-/** What a checkpoint costs grows with the actors: of clusters of hundreds of nodes there are fewer. */
+/** A checkpoint's cost grows with the number of actors, so large clusters take them less often. */
 const ACTORS_PER_CHECKPOINT = 1_000;
 
 /**
- * A world with its past: inputs, checkpoints, and a playhead that can go back. Going back restores the nearest earlier
- * checkpoint and replays; the trace keeps the known future until an input begins another one.
+ * A world with its history: inputs, checkpoints and a playhead. Seeking back restores the nearest earlier checkpoint and replays. The trace
+ * keeps later events until a new input forks the timeline.
  */
 export class Session {
   /** Observes a long run: called with the position at least once per checkpoint. */
@@ -65,7 +65,7 @@ export class Session {
     return this.spacing * Math.ceil(this.kernel.actorCount / ACTORS_PER_CHECKPOINT || 1);
   }
 
-  /** Gives an input at the playhead. In the past this begins another future: returns true if a known one was lost. */
+  /** Submits an input at the playhead. In the past this forks the timeline; returns true if later events were discarded. */
   input(to: ActorId, body: Body): boolean {
     const forked = this.fork();
     this.inputs.push({ position: this.kernel.delivered, atUs: this.kernel.nowUs, to, body });
@@ -73,7 +73,7 @@ export class Session {
     return forked;
   }
 
-  /** Cuts the known future off at the playhead; true if there was one. */
+  /** Discards everything after the playhead. Returns true if there was anything. */
   fork(): boolean {
     const lost = this.given < this.inputs.length || this.endPosition > this.kernel.delivered;
     this.reached = this.position;
@@ -107,7 +107,7 @@ export class Session {
   /** Puts the playhead after that many deliveries; beyond the known end it goes to the end. */
   seek(position: number): void {
     const target = Math.min(Math.max(position, 0), this.endPosition);
-    // Not from a checkpoint just there: the replay brings back what the trace has forgotten of the time before.
+    // Start from a strictly earlier checkpoint, so that the replay restores events that the trace has dropped.
     const saved = this.nearest((checkpoint) => checkpoint.delivered < Math.max(target, 1));
     if (target < this.position || saved.checkpoint.delivered > this.position) this.load(saved);
     while (this.position < target && this.advance(Infinity, target));
@@ -115,8 +115,8 @@ export class Session {
   }
 
   /**
-   * Runs `work` at a later position, by default the end of the trace, where it may step further. Afterwards the playhead and
-   * `endPosition` are as before, and only the trace knows what is to come.
+   * Runs `work` at a later position, by default the end of the trace, where it may step further. Then restores the playhead and
+   * `endPosition`; only the trace keeps the new events.
    */
   lookAhead<T>(work: () => T, position = this.kernel.trace.lastPosition): T {
     const reached = this.endPosition;
@@ -147,15 +147,15 @@ export class Session {
     this.runUntil(timeUs);
   }
 
-  /** Runs on to a position and a clock that this session has been at. */
+  /** Advances to a position and time that this session has already reached. */
   advanceTo(position: number, atUs: number): void {
     while (this.position < position && this.advance(Infinity, position));
     if (atUs > this.kernel.nowUs) this.kernel.runUntil(atUs, 0);
   }
 
-  /** Goes to a moment of a saved session, before or beyond the known end, but never past its time. False if this world has no such moment. */
+  /** Seeks to a point of a saved session, possibly beyond the known end, but never past `atUs`. Returns false if it does not exist. */
   reach(position: number, atUs: number): boolean {
-    // From just before it, since a seek also gives the inputs that came later at the same position.
+    // Seek to just before it, because a seek also applies later inputs at the same position.
     if (position < this.position || atUs < this.kernel.nowUs) this.seek(Math.min(position, this.position) - 1);
     while (this.position < position && this.advance(atUs, position));
     if (this.position !== position || this.kernel.nowUs > atUs) return false;
@@ -192,7 +192,7 @@ export class Session {
     if (this.position >= this.kernel.trace.lastPosition) this.guard?.();
   }
 
-  /** Restores and replays up to an input, without giving it. */
+  /** Restores a checkpoint and replays up to, but not including, an input. */
   private rewindBefore(input: LoggedInput): void {
     const index = this.inputs.indexOf(input);
     this.load(this.nearest((checkpoint, given) => checkpoint.delivered <= input.position && given <= index));

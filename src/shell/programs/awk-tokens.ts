@@ -1,4 +1,4 @@
-// The words and signs of a program of awk.
+// Tokenizer for awk.
 import { AwkError } from './awk-values.ts';
 
 const SPACE = /(?:[ \t\r]|\\\n|#[^\n]*)*/y;
@@ -13,7 +13,7 @@ export function tokensOf(program: string): readonly string[] {
     SPACE.lastIndex = at;
     at += SPACE.exec(program)?.[0].length ?? 0;
     if (at >= program.length) break;
-    // After an operand a slash divides; elsewhere an expression begins.
+    // After an operand, a slash is division; elsewhere it starts a regular expression.
     const expression = program[at] === '/' && !OPERAND_END.test(tokens.at(-1) ?? '') ? EXPRESSION : TOKEN;
     expression.lastIndex = at;
     const found = expression.exec(program)?.[0];

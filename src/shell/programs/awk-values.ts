@@ -1,8 +1,8 @@
-// What awk works with: each value is a text and a number, and remembers as which of them it is compared.
+// awk values. Each has a string and a numeric form, and records which one comparisons use.
 
 import { general } from './printf.ts';
 
-/** The program cannot be read, or does what cannot be done. */
+/** A syntax or runtime error in the awk program. */
 export class AwkError extends Error {}
 
 export interface Value {
@@ -11,7 +11,7 @@ export interface Value {
   readonly isNumber: boolean;
 }
 
-/** What has never been set. */
+/** The value of an uninitialised variable. */
 export const NOTHING: Value = { text: '', number: 0, isNumber: true };
 
 const textOfNumber = (number: number): string => (Number.isInteger(number) ? String(number) : general(number, 6));
@@ -19,7 +19,7 @@ const textOfNumber = (number: number): string => (Number.isInteger(number) ? Str
 export const fromNumber = (number: number): Value => ({ text: textOfNumber(number), number, isNumber: true });
 export const fromText = (text: string): Value => ({ text, number: Number.parseFloat(text) || 0, isNumber: false });
 export const fromTruth = (isTrue: boolean): Value => fromNumber(Number(isTrue));
-/** What was read is a number if it looks like one. */
+/** Input is numeric if it looks like a number. */
 export const fromInput = (text: string): Value => ({
   text,
   number: Number.parseFloat(text) || 0,

@@ -1,4 +1,4 @@
-// awk, as far as people type it into a command line: patterns, fields, variables, arrays, loops and the functions on text.
+// The subset of awk used in one-liners: patterns, fields, variables, arrays, loops and string functions.
 import { AwkMemory } from './awk-memory.ts';
 import { ofProgram } from './awk-parser.ts';
 import { AwkError, fromInput, fromNumber } from './awk-values.ts';
@@ -9,14 +9,14 @@ export interface AwkResult {
   readonly error?: string;
 }
 
-/** @param given variables that are set before it begins; FS is the separator of `-F` */
+/** @param given initial variables; `-F` sets FS */
 export function runAwk(program: string, given: readonly (readonly [string, string])[], lines: readonly string[]): AwkResult {
   const memory = new AwkMemory();
   for (const [name, value] of given) memory.set(name, fromInput(value));
   try {
     const { begin, main, end } = ofProgram(program);
     let hasEnded = begin.some((run) => run(memory) === 'exit');
-    // What only has a beginning reads nothing.
+    // A program with only BEGIN rules reads no input.
     if (main.length + end.length > 0) {
       for (const [i, line] of lines.entries()) {
         if (hasEnded) break;

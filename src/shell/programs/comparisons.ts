@@ -1,4 +1,4 @@
-/** What `test` compares two words with. */
+/** The binary operators of `test`. */
 export const COMPARISONS: Readonly<Record<string, (a: string, b: string) => boolean>> = {
   '=': (a, b) => a === b,
   '==': (a, b) => a === b,

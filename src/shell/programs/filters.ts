@@ -1,4 +1,4 @@
-// Programs that read text and print text: what stands between the bars of a pipeline. Only the options that people type.
+// Text filters for pipelines. Only common options are supported.
 import { compare } from '../../base/order.ts';
 import { runAwk } from './awk.ts';
 import { decodeBytes, encodeBytes, latin1Text } from '../../base/base64.ts';
@@ -84,7 +84,7 @@ function grep(words: readonly string[], text: string): Filtered {
   return { text: join(withContext(lines, found, args)), exitCode };
 }
 
-/** Lines that were found, and those around them that were asked for; `--` stands where some are left out. */
+/** Returns the matching lines with their context. `--` separates non-adjacent groups. */
 function withContext(lines: readonly string[], found: readonly number[], args: Args): readonly string[] {
   const [before, after] = [
     Number(args.value('B', 'before-context', 'C', 'context') ?? 0),
@@ -203,7 +203,7 @@ function sed(words: readonly string[], text: string): Filtered {
   }
 }
 
-/** `sed -i` and `sed -i.bak`: what comes of a file takes its place. */
+/** Detects in-place editing: `sed -i` and `sed -i.bak`. */
 export const isInPlace = (name: string, args: readonly string[]): boolean =>
   name === 'sed' && args.some((word) => /^-(?:[nEr]*i|-in-place)/.test(word));
 
@@ -214,7 +214,7 @@ function awk(words: readonly string[], text: string): Filtered {
   return runAwk(args.words[0] ?? '', separator === undefined ? given : [['FS', unescaped(separator)], ...given], linesOf(text));
 }
 
-/** Lines of 76 letters, unless `-w` says another number; 0 is one line. */
+/** Wraps at 76 characters, or at `-w`; 0 disables wrapping. */
 function base64(words: readonly string[], text: string): Filtered {
   const args = readArgs(words, 'w', ['wrap']);
   if (args.has('d', 'decode') || args.has('D')) {

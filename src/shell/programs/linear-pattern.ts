@@ -1,11 +1,11 @@
-// Regular expressions that people type. Those of JavaScript can take for ever on a short line, as `(a+)+$` does.
+// Linear-time matching for user-supplied patterns. JavaScript's engine can backtrack exponentially, as on `(a+)+$`.
 import { RE2JS } from 're2js';
 
-/** Matches as RE2 does: in a time that grows with the text and no faster. Everything that takes a RegExp takes it. */
+/** A drop-in RegExp that matches with RE2, in time linear in the input. */
 class LinearPattern extends RegExp {
   private readonly compiled: RE2JS;
 
-  /** JavaScript makes another one of it when a text is split. */
+  /** String.split calls this constructor with a RegExp to make a copy. */
   constructor(pattern: string | RegExp, flags: string) {
     super(pattern, flags);
     this.compiled = RE2JS.compile(typeof pattern === 'string' ? pattern : pattern.source, this.ignoreCase ? RE2JS.CASE_INSENSITIVE : 0);
@@ -25,7 +25,11 @@ class LinearPattern extends RegExp {
   }
 }
 
-/** @throws SyntaxError for what is no expression. One that refers back to a group is left to JavaScript. */
+/**
+ * Patterns with backreferences fall back to RegExp.
+ *
+ * @throws SyntaxError for an invalid pattern
+ */
 export function linearPattern(source: string, flags = ''): RegExp {
   if (/\\[1-9]/.test(source)) return new RegExp(source, flags);
   try {

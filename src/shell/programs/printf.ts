@@ -4,14 +4,14 @@ const DIRECTIVE = /%(?:%|([-+ 0#]*)(\d*|\*)(?:\.(\d*|\*))?([a-zA-Z]))/g;
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v', '\\': '\\' };
 
-/** `\n`, `\t`, `\033` and the like as what they mean; others stay as they are. */
+/** Decodes escapes such as `\n`, `\t` and `\033`, leaving unknown ones unchanged. */
 export function unescaped(text: string): string {
   return text.replaceAll(/\\(?:([ntrabfv\\])|x([0-9a-fA-F]{1,2})|(0?[0-7]{1,3}))/g, (_, letter?: string, hex?: string, octal = '') =>
     letter === undefined ? String.fromCharCode(Number.parseInt(hex ?? octal, hex === undefined ? 8 : 16)) : (ESCAPES[letter] ?? letter),
   );
 }
 
-/** %g: so many digits, without zeros at the end. */
+/** %g: `digits` significant digits, without trailing zeros. */
 export function general(number: number, digits: number): string {
   const [, exponent = '0'] = /e(.*)$/.exec(number.toExponential(Math.max(0, digits - 1))) ?? [];
   const isShort = Number(exponent) >= -4 && Number(exponent) < digits;
@@ -22,7 +22,7 @@ export function general(number: number, digits: number): string {
 /** The exponent has two digits. */
 const exponential = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2');
 
-/** Nobody reads more, and more digits than these no number here has. */
+/** Limits on field width and precision; larger values are of no practical use. */
 const WIDTH_MAX = 10_000;
 const DIGITS_MAX = 100;
 

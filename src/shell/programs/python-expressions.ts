@@ -1,8 +1,8 @@
-// Reads expressions of Python into functions that work them out.
+// Compiles Python expressions into closures.
 import { FUNCTIONS, isTrue, PythonError, textOf, UnknownPython } from './python-values.ts';
 import type { PythonHost, Value } from './python-values.ts';
 
-/** The variables of a program, and what is around it. */
+/** A program's variables and its host. */
 export interface Scope {
   readonly host: PythonHost;
   readonly variables: Map<string, Value>;
@@ -38,7 +38,7 @@ function floor(a: Value, b: Value): number {
 const isSame = (a: Value, b: Value): boolean => a === b || (Array.isArray(a) && textOf(a) === textOf(b));
 const isIn = (a: Value, b: Value): boolean => (Array.isArray(b) ? b.some((each) => isSame(a, each)) : textOf(b).includes(textOf(a)));
 
-/** From what binds least to what binds most. Both sides are always worked out. */
+/** Operators from lowest to highest precedence. There is no short-circuit evaluation. */
 const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
   { or: (a, b) => (isTrue(a) ? a : b) },
   { and: (a, b) => (isTrue(a) ? b : a) },
@@ -77,7 +77,7 @@ export class ExpressionReader {
     return true;
   }
 
-  /** Reads all there is. */
+  /** Parses one expression that must consume all tokens. */
   whole(): Expression {
     const read = this.level(0);
     if (this.at < this.tokens.length) throw new UnknownPython(this.tokens[this.at]);
@@ -154,7 +154,7 @@ export class ExpressionReader {
     };
   }
 
-  /** Values with commas between them, some with a name. */
+  /** Parses comma-separated positional and keyword arguments. */
   private list(end: string): { readonly places: readonly Expression[]; readonly named: ReadonlyMap<string, Expression> } {
     const [places, named] = [[] as Expression[], new Map<string, Expression>()];
     while (!this.take(end)) {

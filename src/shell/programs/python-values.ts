@@ -2,14 +2,14 @@
 
 export type Value = string | number | boolean | null | readonly Value[];
 
-/** What the program finds around it. */
+/** The environment and I/O available to the program. */
 export interface PythonHost {
   readonly environment: ReadonlyMap<string, string>;
   emit(text: string, to?: 'out' | 'err'): void;
   pass(us: number): void;
 }
 
-/** The program has something that is not known here. */
+/** The program uses unsupported Python. */
 export class UnknownPython extends Error {}
 /** An exception that nobody catches. */
 export class PythonError extends Error {}

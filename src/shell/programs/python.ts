@@ -1,4 +1,4 @@
-// Python, as far as people write it behind `python3 -c` in a Job: it prints, sleeps, decides by a variable, and exits.
+// The subset of Python used with `python3 -c` in Jobs: printing, sleeping, conditions and exit codes.
 import { ExpressionReader, tokensOf } from './python-expressions.ts';
 import type { Expression, Scope } from './python-expressions.ts';
 import { isTrue, PythonError, PythonExit, textOf, UnknownPython } from './python-values.ts';
@@ -7,7 +7,7 @@ import type { PythonHost, Value } from './python-values.ts';
 /** A program that runs, and can be stopped between two steps. */
 export interface PythonProcess extends PythonHost {
   readonly over: boolean;
-  /** It goes on as it does for ever. */
+  /** Marks the process as running forever. */
   goOn(): void;
 }
 interface RunningScope extends Scope {
@@ -24,7 +24,7 @@ const TURNS_MAX = 20_000;
 const MODULES = new Set(['os', 'sys', 'time']);
 const BLOCK = new Set(['if', 'elif', 'else', 'while', 'for']);
 
-/** Lines with their indentation; what is in brackets or long texts goes on in the next. */
+/** Splits into logical lines with their indentation. Brackets and multi-line strings continue a line. */
 function linesOf(program: string): Line[] {
   const lines: Line[] = [];
   let open = '';
@@ -150,7 +150,7 @@ function simple(tokens: readonly string[]): Statement {
   };
 }
 
-/** The exit code; undefined, and nothing done, if the program has what is not known here. */
+/** Returns the exit code, or undefined without running anything if the program uses unsupported Python. */
 export function runPython(program: string, host: PythonProcess): number | undefined {
   try {
     new Reader(program).all()({ host, variables: new Map() });

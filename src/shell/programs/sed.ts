@@ -1,4 +1,4 @@
-// sed, as far as people type it: addresses and their ranges; s, p, d, q, a, i and c.
+// A subset of sed: addresses, ranges, and the commands s, p, d, q, a, i and c.
 import { linearPattern } from './linear-pattern.ts';
 
 /** A basic regular expression, or an extended one, as JavaScript reads it. */
@@ -9,21 +9,21 @@ export function expressionSource(pattern: string, isExtended: boolean): string {
   );
 }
 
-/** What a backslash makes something else of in basic expressions; and `$` and `^` that are no anchors, for they stand in the middle. */
+/** Matches what differs in basic regular expressions: escapes, literal operators, and `$` or `^` that are not anchors. */
 const BASIC = /\\(.)|[+?|(){}]|\$(?!$|\\[)|])|(?<!^|\[|\\[(|])\^/gs;
 
-/** A line's number, the last line, or what stands in it. */
+/** A line number, the last line, or a pattern. */
 type Address = number | '$' | RegExp;
 interface Command {
   readonly from: Address | undefined;
   readonly to: Address | undefined;
   readonly isNegated: boolean;
   readonly name: string;
-  /** Of s. */
+  /** The pattern of an `s` command. */
   readonly search: RegExp | undefined;
   readonly replacement: string;
   readonly prints: boolean;
-  /** Of a, i and c. */
+  /** The text of an `a`, `i` or `c` command. */
   readonly text: string;
 }
 
@@ -40,7 +40,7 @@ class Reader {
     this.isExtended = isExtended;
   }
 
-  /** undefined: there is something that it does not know. */
+  /** Returns undefined for unsupported syntax. */
   commands(): readonly Command[] | undefined {
     const commands: Command[] = [];
     for (;;) {
@@ -98,7 +98,7 @@ function replacementOf(text: string): string {
     );
 }
 
-/** What comes of lines, or undefined for a script that is not understood. Throws SyntaxError for a bad expression. */
+/** Returns the output, or undefined for an unsupported script. Throws SyntaxError for an invalid regular expression. */
 export function runSed(
   script: string,
   options: { readonly isQuiet: boolean; readonly isExtended: boolean },
@@ -136,7 +136,7 @@ export function runSed(
   return out;
 }
 
-/** Whether a command is for a line; a range begins with one that fits and ends with the next that fits its end. */
+/** Whether a command applies to a line. A range runs from a match of its first address to the next match of its second. */
 function isMeant(command: Command, within: Set<Command>, holds: (address: Address) => boolean, number: number): boolean {
   const { from, to } = command;
   if (from === undefined) return true;

@@ -1,5 +1,5 @@
-// Which endpoints of a Service take connections on a node (models pkg/proxy: topology.go and endpointslicecache.go). The ways of
-// connections and the rules of kube-proxy are both made of it.
+// Selects the endpoints of a Service that a node may use (models pkg/proxy: topology.go and endpointslicecache.go). Both connection routing
+// and kube-proxy's rules are derived from this.
 import type { Endpoint, EndpointSlice, ServicePort } from '../api/generated/types.ts';
 
 export interface Target {
@@ -13,13 +13,13 @@ export interface From {
   readonly zone: string;
 }
 export interface Usable {
-  /** All that the slices name, ready or not. */
+  /** All endpoints in the slices, ready or not. */
   readonly all: readonly Target[];
-  /** Those that any node may use, as far as hints leave them to this one. */
+  /** Endpoints for traffic policy Cluster, after applying topology hints. */
   readonly cluster: readonly Target[];
   /** Those on this node, for traffic policy Local. */
   readonly local: readonly Target[];
-  /** Whether any endpoint answers, on whichever node. */
+  /** Whether any node has a usable endpoint. */
   readonly exists: boolean;
 }
 
@@ -28,7 +28,7 @@ interface Known extends Target {
 }
 
 const isReady = ({ endpoint: { conditions } }: Known): boolean => conditions?.ready !== false;
-/** The last resort while a Service is taken down: pods that still answer until they have ended. */
+/** Terminating endpoints that are still serving, used as a last resort. */
 const isLeaving = ({ endpoint: { conditions } }: Known): boolean => conditions?.serving !== false && conditions?.terminating === true;
 
 /** The endpoints behind a port, which the slices know by its name and protocol. */
@@ -64,7 +64,7 @@ export function joinHostPort({ address, port }: Pick<Target, 'address' | 'port'>
   return address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`;
 }
 
-/** `address:port` of what is ready behind a port of a Service, for those who ask pods directly. */
+/** Returns `address:port` of a Service port's ready endpoints, for clients that connect to pods directly. */
 export function readyAddresses(slices: readonly EndpointSlice[], { name = '' }: ServicePort): readonly string[] {
   const ready = slices.flatMap(({ ports, endpoints }) => {
     const port = ports?.find((each) => (each.name ?? '') === name)?.port;
@@ -75,7 +75,7 @@ export function readyAddresses(slices: readonly EndpointSlice[], { name = '' }: 
   return [...new Set(ready)].sort();
 }
 
-/** In the order of their texts, which is the order of the rules. While a pod moves between slices it stands in two of them. */
+/** Sorted as strings, which is the order of kube-proxy's rules. A pod moving between slices can appear in two of them. */
 function knownOf(
   slices: readonly EndpointSlice[],
   { name = '', protocol = 'TCP' }: Pick<ServicePort, 'name' | 'protocol'>,

@@ -1,8 +1,8 @@
-// HTTP/1.1 as text: the requests in what a client has sent so far, and answers.
+// Parses HTTP/1.1 requests from a client's buffered input, and formats responses.
 import { bytesOfText, textOfBytes } from '../../base/byte-text.ts';
 import { formatTime } from '../../base/time.ts';
 import type { HttpAsked } from '../wire/http.ts';
-/** `rest` is not a whole request yet. `isHttp` false: it never will be one. */
+/** `rest` is an incomplete request. `isHttp` is false if it can never become a valid one. */
 export interface HttpRead {
   readonly requests: readonly HttpAsked[];
   readonly rest: string;
@@ -45,7 +45,7 @@ export function readHttp(sent: string): HttpRead {
   }
 }
 
-/** What comes after a request's body; undefined if that has not come as a whole. */
+/** Returns the text after a request's body; undefined if the body is incomplete. */
 function bodyEnd(text: string, asked: HttpAsked): string | undefined {
   if (headerOf(asked, 'transfer-encoding').toLowerCase() === 'chunked') {
     const end = text.indexOf('0\r\n\r\n');
@@ -83,9 +83,9 @@ export const reasonOf = (status: number): string => REASONS[status] ?? '';
 
 export interface HttpAnswer {
   readonly status: number;
-  /** Absent: the usual words for the status. */
+  /** Defaults to the standard reason phrase. */
   readonly reason?: string;
-  /** Where to go instead. */
+  /** The Location header of a redirect. */
   readonly location?: string;
   readonly type: string;
   readonly body: string;
@@ -109,7 +109,7 @@ export function writeHttp(
   return `${head.join('\r\n')}\r\n\r\n${asked.method === 'HEAD' ? '' : body}`;
 }
 
-/** How nginx says that something is wrong. `server` is how it calls itself. */
+/** Renders nginx's error page. `server` is the name in its footer. */
 export function nginxPage(title: string, server: string): string {
   return `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`;
 }

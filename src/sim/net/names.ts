@@ -1,15 +1,15 @@
-// Names in a cluster (models the plugin kubernetes of CoreDNS). Where no DNS server is installed, network plugins know them as well.
+// Cluster DNS (models CoreDNS's kubernetes plugin). If no DNS server is installed, the network plugins resolve these names.
 import type { EndpointSlice, Service } from '../api/generated/types.ts';
 
 const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 const REVERSE = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\.in-addr\.arpa$/;
 const ALIASES_MAX = 8;
 
-/** What is known of the cluster. */
+/** The cluster state that name resolution reads. */
 export interface NameSource {
   service(namespace: string, name: string): Service | undefined;
   slices(namespace: string, service: string): readonly EndpointSlice[];
-  /** Of an address inside the cluster. */
+  /** Returns the Services with this cluster address. */
   servicesAt(address: string): readonly Service[];
 }
 export interface Found {
@@ -20,7 +20,7 @@ export interface Found {
 
 export const isAddress = (host: string): boolean => ADDRESS.test(host);
 
-/** Under which a DNS server knows the name of an address. */
+/** Returns the reverse-lookup (PTR) name of an address. */
 export const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 
 /** The address that such a name asks for; undefined for other names. */
@@ -40,10 +40,7 @@ export function lookUp(host: string, namespace: string, source: NameSource): Fou
   return undefined;
 }
 
-/**
- * `NAME.NAMESPACE.svc.cluster.local`, with the name of a pod in front of it, or `1-2-3-4.NAMESPACE.pod.cluster.local`; of the
- * address of a Service, its name.
- */
+/** Resolves `[POD.]NAME.NAMESPACE.svc.cluster.local`, `1-2-3-4.NAMESPACE.pod.cluster.local`, or a Service's reverse-lookup name. */
 export function recordOf(name: string, source: NameSource, aliases = 0): Found | undefined {
   const address = addressIn(name);
   if (address !== undefined) return serviceAt(address, source);
@@ -65,7 +62,7 @@ function serviceAt(address: string, source: NameSource): Found | undefined {
   return { name: `${service.metadata.name}.${service.metadata.namespace}.svc.${CLUSTER_DOMAIN}`, addresses: [address], service };
 }
 
-/** A headless service has the addresses of its pods: of those that are ready. */
+/** A headless Service resolves to the addresses of its ready pods. */
 function ofPods(slices: readonly EndpointSlice[], hostname: string | undefined): readonly string[] {
   return slices
     .flatMap(({ endpoints }) => endpoints ?? [])

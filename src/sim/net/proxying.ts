@@ -1,4 +1,4 @@
-// What an nginx that stands before pods does with a request: it answers by itself, or asks one of them.
+// Request handling for nginx-based proxies, which either respond directly or forward to a pod.
 import type { Prng } from '../../base/prng.ts';
 import { headerOf, nginxPage, writeHttp } from './http-text.ts';
 import type { Header, HeaderChanges, HttpAsked } from '../wire/http.ts';
@@ -18,7 +18,7 @@ export interface Asking {
 
 export interface OwnAnswer {
   readonly status: OwnStatus;
-  /** Where to ask instead. */
+  /** The Location header of a redirect. */
   readonly location?: string;
   readonly upstream: string;
 }
@@ -26,13 +26,13 @@ export interface PassOn {
   readonly asked: HttpAsked;
   /** `address:port` of pods that can answer. */
   readonly addresses: readonly string[];
-  /** What the log calls them. */
+  /** The upstream's name in the access log. */
   readonly upstream: string;
   readonly answerHeaders: HeaderChanges;
 }
 export type Decision = OwnAnswer | PassOn;
 
-/** What came of passing a request on; '' and 0 where it was not. */
+/** The result of forwarding a request; '' and 0 if it was not forwarded. */
 export interface Passed {
   readonly upstream: string;
   readonly address: string;
@@ -61,7 +61,7 @@ const REASONS = {
 } as const;
 export type OwnStatus = keyof typeof REASONS;
 
-/** The page titles of nginx are its reasons, but for this one. */
+/** nginx uses the reason phrase as the page title, except for these statuses. */
 const TITLES: Partial<Record<OwnStatus, string>> = { 302: 'Found' };
 
 export function writeOwn({ status, location }: Omit<OwnAnswer, 'upstream'>, asked: HttpAsked, server: string, unixUs: number): string {
@@ -70,7 +70,7 @@ export function writeOwn({ status, location }: Omit<OwnAnswer, 'upstream'>, aske
   return writeHttp({ status, reason, type: 'text/html', body, ...(location !== undefined && { location }) }, asked, server, unixUs);
 }
 
-/** An answer on its way back. */
+/** Applies header changes to a response. */
 export function withHeaders(text: string, { set = [], add = [], remove = [] }: HeaderChanges): string {
   const end = text.indexOf('\r\n\r\n');
   const [first = '', ...lines] = text.slice(0, end).split('\r\n');
@@ -80,7 +80,7 @@ export function withHeaders(text: string, { set = [], add = [], remove = [] }: H
   return [first, ...written(set), ...kept, ...written(add)].join('\r\n') + text.slice(end);
 }
 
-/** A request with other headers; what is added to one that is there follows it after a comma. */
+/** Applies header changes to a request. A value added to an existing header is appended after a comma. */
 export function askedWith(asked: HttpAsked, { set = [], add = [], remove = [] }: HeaderChanges): HttpAsked {
   const added = add.map(({ name, value }) => ({ name, value: [headerOf(asked, name.toLowerCase()), value].filter(Boolean).join(',') }));
   const changed = [...set, ...added];

@@ -1,11 +1,11 @@
-// What a container's /etc/resolv.conf makes of a name: whom to ask, and for which whole names one after the other (models resolv.conf(5)).
+// Reads a container's /etc/resolv.conf: the name servers, and the fully qualified names to try (models resolv.conf(5)).
 import type { Resolver } from '../wire/network.ts';
 
 export const DNS_PORT = 53;
-/** Where nothing is said, a server is looked for on the machine itself. */
+/** The default when no nameserver is listed. */
 const LOCAL = ['127.0.0.1'];
 
-/** Nearly all pods of a namespace have the same text. */
+/** Cached by text, because nearly all pods in a namespace have the same file. */
 const known = new Map<string, Resolver>();
 const KNOWN_MAX = 1000;
 

@@ -8,7 +8,7 @@ export interface ServiceRange {
   readonly cidr: string;
   /** The network's own address, as a number. */
   readonly network: number;
-  /** Addresses that can be given: all but the first and the last one, which are nobody's. */
+  /** Number of allocatable addresses: all but the network and broadcast addresses. */
   readonly size: number;
   /** The lower part is for addresses that users choose. */
   readonly staticSize: number;
@@ -33,7 +33,7 @@ export function serviceRange(text: string): ServiceRange {
   return rangeOf(range);
 }
 
-/** Of an IPv4 network of any size. */
+/** Builds the range of an IPv4 network of any size. */
 export function rangeOf(range: IpRange): ServiceRange {
   const all = 2 ** (32 - range.prefix);
   const staticSize = all < STATIC.least ? 0 : Math.min(Math.max(STATIC.least, all / STATIC.share), STATIC.most);
@@ -44,13 +44,13 @@ function numberOf(bytes: readonly number[]): number {
   return bytes.reduce((sum, byte) => sum * 256 + byte, 0);
 }
 
-/** The address so far from the network's own. */
+/** Returns the address at `offset` from the network address. */
 export function addressAt({ network }: ServiceRange, offset: number): string {
   const value = network + offset;
   return formatIp({ bytes: [24, 16, 8, 0].map((shift) => Math.floor(value / 2 ** shift) % 256), leadingZeros: false, mapped: false });
 }
 
-/** How far an address is from the network's own; undefined outside of the network. */
+/** Returns an address's offset from the network address; undefined if it is outside the network. */
 export function offsetOf({ network, size }: ServiceRange, address: string): number | undefined {
   const ip = parseIp(address);
   if (!ip || !isIpv4(ip)) return undefined;

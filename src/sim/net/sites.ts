@@ -1,4 +1,4 @@
-// All that there is of the internet: the sites that examples read, as the image catalogue has their images.
+// The simulated internet: the few sites that examples fetch.
 import { writeHttp } from './http-text.ts';
 import type { HttpAsked } from '../wire/http.ts';
 
@@ -28,5 +28,5 @@ export function pageOf({ title }: Site, asked: HttpAsked | undefined, unixUs: nu
 
 export const NO_INTERNET = 'Wheelhouse does not simulate the network outside the cluster';
 
-/** Why a name that nobody in the cluster knows might be known elsewhere; else ''. */
+/** Returns a hint that the internet is not simulated if the name looks external, else ''. */
 export const elsewhere = (name: string): string => (name.includes('.') && !/\.(?:local|arpa)\.?$/.test(name) ? NO_INTERNET : '');

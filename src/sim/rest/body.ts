@@ -11,7 +11,7 @@ export class EncodedBody {
   }
 }
 
-/** The object that a request sends, as far as it can be read at a glance. */
+/** Returns the object in a request body if it is available without full decoding. */
 export function objectIn(body: unknown): object | undefined {
   if (typeof body !== 'object' || body === null) return undefined;
   if (!(body instanceof EncodedBody)) return body;

@@ -1,4 +1,4 @@
-// Which form an answer takes (models endpoints/handlers/negotiation and the router's own checks).
+// Content negotiation (models endpoints/handlers/negotiation and the router's own checks).
 import { failure, unsupportedMedia } from '../api/status.ts';
 import type { Status } from '../api/status.ts';
 
@@ -57,16 +57,16 @@ export function negotiate(accept: string | undefined, streams: boolean): OutputF
 
 /** What Go's strconv.ParseBool takes for true. */
 const TRUE: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
-/** Programs that show an answer to a person. */
+/** User agents that get indented output. */
 const READERS = ['curl', 'Wget', 'Mozilla/5.0'];
 
-/** Whether JSON is indented: as ?pretty says, else by who asks (models isPrettyPrint). */
+/** Whether to indent JSON: by ?pretty if given, else by user agent (models isPrettyPrint). */
 export function isPretty(wish: string | undefined, userAgent: string | undefined): boolean {
   if (wish !== undefined && wish !== '') return TRUE.has(wish);
   return userAgent !== undefined && READERS.some((reader) => userAgent.startsWith(reader));
 }
 
-/** Why a discovery document or the version cannot be written as it is asked for; undefined if it can. */
+/** Returns an error if a discovery or version document cannot be served in the requested format. */
 export function documentRefusal(path: string, accept: string | undefined, negotiated: OutputForm | Status): Status | undefined {
   // A client that takes nothing but protobuf gets JSON rather than nothing.
   if (accept?.includes('protobuf')) return undefined;
@@ -94,7 +94,7 @@ export function notStreamable(): Status {
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${STREAMED.join(', ')}`);
 }
 
-/** How a body is written; the 415 for other types. An empty content type stands for JSON. */
+/** Returns a body's format, or a 415 status for unsupported types. An empty content type means JSON. */
 export function bodyMedia(contentType: string | undefined): 'json' | 'yaml' | 'protobuf' | Status {
   const type = (contentType ?? '').split(';')[0]?.trim().toLowerCase() ?? '';
   switch (type) {

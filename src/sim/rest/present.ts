@@ -54,7 +54,7 @@ function presentBody(
     const type = `application/json;g=apidiscovery.k8s.io;v=${presentation.aggregated};as=APIGroupDiscoveryList`;
     return { status: code, headers: { 'content-type': type }, body: `${JSON.stringify(body)}\n` };
   }
-  // Nobody listens where the API server should: what stands before it can only say so.
+  // The API server is unreachable, so the proxy in front of it returns 502.
   if (code === 0) return write(502, body, presentation, warnings, writeYaml);
   if (isPlainText(body))
     return {
@@ -78,7 +78,7 @@ function presentBody(
   return write(status, value, presentation, warnings, writeYaml);
 }
 
-/** Backends make their own tables, and so does what is nowhere stored. */
+/** Aggregated APIs and resources that are not stored have their own table printers. */
 function tableOfBackend(body: ApiObject | List, { form, query }: Presentation, nowMs: number): unknown {
   const kind =
     body.apiVersion === METRICS
@@ -96,12 +96,12 @@ function tableOfBackend(body: ApiObject | List, { form, query }: Presentation, n
   });
 }
 
-/** A refusal that came before the API server was asked. */
+/** Formats an error raised before the request reached the API server. */
 export function presentStatus(status: Status, presentation: Presentation, writeYaml: YamlWriter): HttpResponse {
   return write(status.code ?? 500, status, presentation, [], writeYaml);
 }
 
-/** Nobody says of what type it is, so Go guesses. */
+/** The real server sets no content type for this path, so Go sniffs one. */
 const OPEN_API_INDEX = '/openapi/v3';
 
 function write(
@@ -111,7 +111,7 @@ function write(
   warnings: readonly string[],
   writeYaml: YamlWriter,
 ): HttpResponse {
-  // Nobody converts a refusal, and a client that wants nothing but the converted object gets it as JSON.
+  // Errors are never converted. A client that accepts only a converted form gets them as JSON.
   const form = status >= 400 && asked.as !== '' ? { ...asked, media: 'json' } : asked;
   const headers: Record<string, string | readonly string[]> = {
     'content-type':
@@ -168,10 +168,10 @@ function converted(body: ApiObject | List, { form, query }: Presentation, kind: 
   }
 }
 
-/** Go's types begin with their kind. */
+/** Go serialises `kind` first. */
 const kindFirst = ({ kind, apiVersion, ...rest }: ApiObject): object => ({ kind, apiVersion, ...rest });
 
-/** As Go prints the type that the server works with. */
+/** Returns the Go name of the server's internal type. */
 function internalType({ group, kind }: Kind, suffix: 'List' | ''): string {
   return `*${internalPackage(group)}.${kind}${suffix}`;
 }
@@ -247,7 +247,7 @@ function eventObject(
   }
 }
 
-/** Text of paths outside the API: health checks and the like. `mediaType`: where it is more than plain text; '' for none at all. */
+/** A response from a non-API path, such as a health check. `mediaType` overrides text/plain; '' omits the content type. */
 export interface PlainText {
   readonly plainText: string;
   readonly mediaType?: string;

@@ -73,12 +73,12 @@ export function opensStream(subresource: string): boolean {
   return subresource === 'exec' || subresource === 'attach' || subresource === 'portforward';
 }
 
-/** Answered as long as the client listens. */
+/** Whether the response streams until the client disconnects. */
 export function isStream({ verb, subresource, options }: Omit<ApiRequest, 'requestId'>): boolean {
   return verb === 'watch' || opensStream(subresource) || options.log?.follow === true;
 }
 
-/** Changes nothing and is answered as a whole. */
+/** Whether the request is read-only and not a stream. */
 export function isRead(request: Omit<ApiRequest, 'requestId'>): boolean {
   return (request.verb === 'get' || request.verb === 'list') && !isStream(request);
 }
@@ -139,7 +139,7 @@ function checkDryRun(query: Query, errors: Errors): boolean {
   return true;
 }
 
-/** DeleteOptions out of a query, for requests without a body; they are checked where a body's are. Throws Refusal (400). */
+/** Reads DeleteOptions from the query of a request without a body. They are validated later, like a body's. Throws Refusal (400). */
 export function deleteOptions(query: Query): DeleteOptions {
   const preconditions = present({ uid: text(query, 'uid'), resourceVersion: text(query, 'resourceVersion') });
   return present<DeleteOptions>({
@@ -151,7 +151,7 @@ export function deleteOptions(query: Query): DeleteOptions {
   });
 }
 
-/** meta/v1 DeleteOptions, as far as it changes anything. */
+/** The fields of meta/v1 DeleteOptions that affect behaviour. */
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number;
   readonly propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';

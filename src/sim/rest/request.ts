@@ -1,4 +1,4 @@
-// An HTTP request as a request of the API, with the refusals that come before any handler.
+// Translates an HTTP request into an API request, including the errors raised before any handler runs.
 import type { BodyText } from '../api/decode-body.ts';
 import type { HttpAsked } from '../wire/http.ts';
 import { byteLength } from '../api/validation/field.ts';
@@ -27,7 +27,7 @@ export interface HttpRequest {
   readonly method: string;
   /** With its query. */
   readonly url: string;
-  /** Names in small letters. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string | undefined>>;
   readonly body: string;
   readonly credentials: Credentials;
@@ -43,7 +43,7 @@ export interface Presentation {
   readonly aggregated: RequestOptions['discovery'];
 }
 
-/** The request, but for the number that its sender gives it; if it is to be refused, that is one of its options. */
+/** The request without its ID, which the sender assigns. A rejection is carried in its options. */
 export type Translated = { readonly request: Omit<ApiRequest, 'requestId'>; readonly presentation: Presentation } & (
   | { readonly ok: true }
   | { readonly ok: false; readonly status: Status }
@@ -74,7 +74,7 @@ export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
   });
   try {
     if (info.isResource && 'kind' in negotiated) throw new Refusal(negotiated);
-    // Rows of a stream cannot be refused any more once it has begun.
+    // Validate a watch's output options now, because a stream cannot be rejected once it has started.
     if (info.verb === 'watch' && form.media === 'yaml') throw new Refusal(notStreamable());
     if (info.verb === 'watch' && form.as === 'Table') includeObjectOf(query.get('includeObject')?.[0]);
     const parts = info.isResource
@@ -129,7 +129,7 @@ interface Parts {
   readonly body: unknown;
 }
 
-/** Any request may name one, even one that is refused for something else. An empty one is none. */
+/** Adds the `timeout` parameter, which applies even to requests rejected for other reasons. An empty value is ignored. */
 function withTimeout(parts: Parts, query: Query): Parts {
   const timeout = query.get('timeout')?.[0];
   return timeout ? { ...parts, options: { ...parts.options, timeout } } : parts;
@@ -207,7 +207,7 @@ function yamlBody(text: string, readYaml: YamlReader): EncodedBody {
   return new EncodedBody(content);
 }
 
-/** What is to be passed on of a request: what stands behind `/proxy` in its path, and the rest as it came. */
+/** Builds the request to proxy: the path after `/proxy`, with everything else unchanged. */
 function passedOn({ method, url, headers, body }: HttpRequest): HttpAsked {
   const path = /\/proxy(?=[/?]|$)(.*)$/s.exec(url)?.[1] ?? '';
   return {

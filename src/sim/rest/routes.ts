@@ -1,4 +1,4 @@
-// Paths and what they ask for (models apiserver/pkg/endpoints/request RequestInfoFactory), both ways.
+// Converts between URL paths and API requests (models apiserver/pkg/endpoints/request RequestInfoFactory).
 import type { GroupVersionResource } from '../api/meta.ts';
 import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 
@@ -6,7 +6,7 @@ import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 export interface RequestInfo {
   readonly isResource: boolean;
   readonly path: string;
-  /** For resources the API's verb, for other paths the method in small letters. */
+  /** The API verb for resource paths, else the lowercase HTTP method. */
   readonly verb: string;
   readonly group: string;
   readonly version: string;
@@ -78,7 +78,7 @@ function resourceInfo(method: string, path: string, query: Query, group: string,
   return { isResource: true, path, verb, group, version, namespace: inNamespace, resource, subresource, name: named || selected, rest };
 }
 
-/** What is not well escaped stays as it is. */
+/** Leaves a malformed escape sequence unchanged. */
 export function decodePart(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -100,7 +100,7 @@ export function isTrue(query: Query, name: string): boolean {
   return value !== undefined && value.toLowerCase() !== 'false' && value !== '0';
 }
 
-/** What a content type asks of a patch. */
+/** Patch types by content type. */
 export const patchTypes: Readonly<Record<string, PatchType>> = {
   'application/json-patch+json': 'json',
   'application/merge-patch+json': 'merge',
@@ -134,7 +134,7 @@ export const METHODS: Readonly<Record<RequestVerb, string>> = {
   deletecollection: 'DELETE',
 };
 
-/** What options are called in a query, in the order in which client-go writes them. */
+/** Query parameter names, in the order in which client-go writes them. */
 const PARAMETERS = [
   'continue',
   'dryRun',
@@ -150,7 +150,7 @@ const PARAMETERS = [
   'timeoutSeconds',
 ] as const satisfies readonly (keyof RequestOptions)[];
 
-/** The path and the query of a request; what asks for no resource has its path as its name. */
+/** Builds a request's path and query. For a non-resource request, the name is the path. */
 export function addressOf(
   { group, version, resource }: GroupVersionResource,
   {

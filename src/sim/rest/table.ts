@@ -34,12 +34,12 @@ export interface TableOptions {
   /** Version of meta.k8s.io. */
   readonly version: string;
   readonly include: IncludeObject;
-  /** Of rows after the first event of a watch the columns are known. */
+  /** Whether to include column definitions. A watch sends them only in its first event. */
   readonly columns: boolean;
   readonly nowMs: number;
 }
 
-/** Scales are printed alike, whatever they are of (models printScale). */
+/** All Scale subresources share one printer (models printScale). */
 export const scalePrinter: Printer = {
   columns: columnsOf('Scale'),
   row: (object, nowMs) => {
@@ -69,7 +69,7 @@ export function tableOf(body: ApiObject | List, options: TableOptions): JsonObje
     apiVersion: `meta.k8s.io/${options.version}`,
     metadata,
     columnDefinitions: options.columns ? columnDefinitions : null,
-    // Kinds without a printer of their own have a converter that starts from no rows at all.
+    // The default table converter returns null rows for an empty list.
     rows: items.length === 0 && options.kind.columns[1]?.name === 'Created At' ? null : items.map((object) => rowOf(object, options)),
   };
   return table as unknown as JsonObject;

@@ -1,4 +1,4 @@
-// What the scheduler needs to know about a pod, read out of it once (framework.PodInfo).
+// The scheduling-relevant fields of a pod, parsed once (framework.PodInfo).
 import { extend } from '../../base/extend.ts';
 import { parseTime } from '../../base/time.ts';
 import type { Container, Pod, PodAffinityTerm, PodSpec, Volume, WeightedPodAffinityTerm } from '../api/generated/types.ts';
@@ -25,11 +25,11 @@ export interface HostPort {
 }
 
 export interface PodInfo {
-  // What preemption reads of thousands of pods comes first, so that it is found together in memory.
+  // The fields that preemption reads for thousands of pods come first, for memory locality.
   readonly priority: number;
   /** status.startTime in microseconds since 1970; undefined before the kubelet has seen the pod. */
   readonly startTimeUs: number | undefined;
-  /** Shared by pods that ask for the same. */
+  /** Shared by pods with equal requests. */
   readonly requests: Resources;
   /** Requests with 100m and 200Mi for containers that name none: only for scores. */
   readonly nonZero: Resources;
@@ -140,7 +140,7 @@ function intern(resources: Resources): Resources {
   return resources;
 }
 
-/** What follows from the spec and the labels: the same for all versions of a pod between which only its status changed. */
+/** Fields derived from the spec and labels, which status updates do not change. */
 type Derived = Pick<
   PodInfo,
   | 'requests'
@@ -157,7 +157,7 @@ type Derived = Pick<
   | 'groupKey'
 >;
 
-/** Whether only the status has changed since, and nothing in it that counts. */
+/** Whether the pod has changed only in status fields that scheduling ignores. */
 function followsFrom(before: PodInfo, pod: Pod): boolean {
   const { spec, metadata } = pod;
   return (
@@ -218,8 +218,9 @@ function build(pod: Pod, before: PodInfo | undefined): PodInfo {
 const infos = new WeakMap<Pod, PodInfo>();
 
 /**
- * The PodInfo of a pod object, memoised by the (immutable) object.
- * @param before of an earlier version of the pod, if at hand: most updates change nothing that has to be worked out
+ * Returns the PodInfo of a pod, memoised by the immutable object.
+ *
+ * @param before the info of an earlier version, reused because most updates change no derived field
  */
 export function podInfoOf(pod: Pod, before?: PodInfo): PodInfo {
   let info = infos.get(pod);
@@ -231,9 +232,8 @@ export function podInfoOf(pod: Pod, before?: PodInfo): PodInfo {
 }
 
 /**
- * The spec without what scheduling never looks at: pods for which it is equal, no plugin can tell apart by their specs.
- * Every pod has a volume of its own for its service account's token, which would make each spec unlike all others (the
- * real pod signatures leave such volumes out as well).
+ * Strips the fields that scheduling ignores, so that pods with equal results look the same to all plugins. Each pod's service account token
+ * volume would otherwise make its spec unique; the real pod signatures omit such volumes too.
  */
 export function schedulingPart(spec: PodSpec | undefined): object | undefined {
   if (spec === undefined) return undefined;
@@ -249,7 +249,7 @@ function schedulingContainer({ image, resources, ports, restartPolicy }: Contain
   return { image, resources, ports, restartPolicy };
 }
 
-/** Whether a volume is more than a directory that the kubelet fills by itself. */
+/** Whether a volume uses external storage, rather than a directory that the kubelet populates. */
 function isForeign({ projected, configMap, secret, downwardAPI, emptyDir }: Volume): boolean {
   return !projected && !configMap && !secret && !downwardAPI && !emptyDir;
 }

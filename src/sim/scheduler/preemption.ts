@@ -1,5 +1,5 @@
-// Making room for a more important pod (models framework/preemption and plugins/defaultpreemption): on every node
-// where it may help, take all less important pods away, then put back as many as possible; choose by five rules.
+// Preemption (models framework/preemption and plugins/defaultpreemption): on each candidate node, removes all lower-priority pods, then
+// restores as many as possible. Five rules choose among the nodes.
 import type { PodDisruptionBudget } from '../api/generated/types.ts';
 import { matchesSelector, selectorOf } from '../api/selectors.ts';
 import type { Candidate, CandidateDetail, PreemptionRule, RuleDetail } from './framework/attempt.ts';
@@ -15,7 +15,7 @@ function startOf(info: PodInfo, unixUs: number): number {
   return info.startTimeUs ?? unixUs;
 }
 
-/** util.MoreImportantPod as a sort, stable and in place: higher priority first, then who has run longer. */
+/** Sorts stably and in place by util.MoreImportantPod: higher priority first, then the longest running. */
 function sortByImportance(pods: PodInfo[], unixUs: number): void {
   pods.sort((a, b) => b.priority - a.priority || startOf(a, unixUs) - startOf(b, unixUs));
 }
@@ -28,7 +28,7 @@ function covers(budget: PodDisruptionBudget, info: PodInfo): boolean {
   return budget.status?.disruptedPods?.[info.name] === undefined;
 }
 
-/** Splits pods, in their order, by whether evicting them too would overdraw a budget (filterPodsWithPDBViolation). */
+/** Partitions pods, in order, by whether evicting each would violate a PodDisruptionBudget (filterPodsWithPDBViolation). */
 function splitByBudgets(
   pods: readonly PodInfo[],
   budgets: readonly PodDisruptionBudget[],
@@ -50,8 +50,8 @@ function splitByBudgets(
 }
 
 /**
- * SelectVictimsOnNode: whom to evict from `original` so that the pod fits, or why nobody's eviction helps.
- * Simulates on `node`, which becomes a copy, and leaves the cycle's state as it was.
+ * SelectVictimsOnNode: returns the pods to evict from `original`, or why eviction cannot help. Overwrites `node` with a scratch copy, and
+ * leaves the cycle's state unchanged.
  */
 export function selectVictims(
   context: PostFilterContext,
@@ -83,7 +83,7 @@ export function selectVictims(
   return candidate(node.name, victims, reprieved, pdbViolations);
 }
 
-/** Works out once by what candidates are compared. */
+/** Precomputes the values by which candidates are compared. */
 function candidate(node: string, pods: readonly PodInfo[], reprieved: readonly PodInfo[], pdbViolations: number): Candidate {
   let highestPriority = Number.NEGATIVE_INFINITY;
   let earliest = Number.POSITIVE_INFINITY;
@@ -137,7 +137,7 @@ function highest(candidates: readonly Candidate[], values: readonly number[]): r
   return candidates.filter((_, i) => values[i] === max);
 }
 
-/** pickOneNodeForPreemption: each rule keeps the best of those that are left, until one is. */
+/** pickOneNodeForPreemption: applies each rule in turn, keeping the best candidates, until one remains. */
 export function selectCandidate(candidates: readonly Candidate[], unixUs: number, detail: boolean): Selection {
   let best = candidates;
   const rules: RuleDetail[] = [];

@@ -1,4 +1,4 @@
-// From names to a working profile: which plugin runs where, with which weight.
+// Builds a profile from plugin names, extension points and weights.
 import type { EnabledPlugins, ExtensionPoint } from './framework/framework.ts';
 import { Framework, givesScores } from './framework/framework.ts';
 import type { Plugin } from './framework/plugin.ts';
@@ -31,10 +31,10 @@ export interface EnabledPlugin {
   readonly weight: number;
 }
 
-/** Plugin names by extension point, in order: what a profile comes down to. */
+/** A profile's plugin names by extension point, in order. */
 export type PluginSet = { readonly [P in ExtensionPoint]: readonly EnabledPlugin[] };
 
-/** The set that has at each extension point what `at` says. */
+/** Builds a PluginSet by calling `at` for each extension point. */
 export function pluginSetOf(at: (point: ExtensionPoint) => readonly EnabledPlugin[]): PluginSet {
   return Object.fromEntries(EXTENSION_POINTS.map((point) => [point, at(point)])) as unknown as PluginSet;
 }

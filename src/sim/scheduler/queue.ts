@@ -42,10 +42,10 @@ export interface QueuedPod {
   readonly pendingPlugins: readonly string[];
   /** The PreEnqueue plugin that keeps it out. */
   readonly gatedBy: Refusal | undefined;
-  /** The event that brought it into the queue, or back, and the message that told of it. A backoff in between changes neither. */
+  /** The event that queued or requeued the pod, and the message that delivered it. A backoff changes neither. */
   readonly wokenBy: string;
   readonly causedBy: MessageId;
-  /** Whether it then waited for its backoff, to its end or until there was nothing else to schedule. */
+  /** Whether the pod then backed off, either fully or until the active queue was empty. */
   readonly backoff: Backoff;
 }
 
@@ -57,11 +57,11 @@ export interface Rejection {
   readonly pendingPlugins: readonly string[];
 }
 
-/** What the queue asks of its owner. */
+/** The queue's dependencies, supplied by the scheduler. */
 export interface QueueContext {
   /** Microseconds since 1970. */
   readonly unixUs: number;
-  /** What is being handled: why pods move now. */
+  /** The message being handled, recorded as the cause of any move. */
   readonly messageId: MessageId;
   readonly listers: Listers;
   readonly initialBackoffUs: number;
@@ -137,7 +137,7 @@ export class SchedulingQueue {
   /** Backoff after errors: these are not taken early when the active queue is empty. */
   private errorBackoff = new LazyHeap<QueuedPod>();
   private unschedulable = new CowMap<QueuedPod>();
-  /** Popped and not done: with the number of the first event that came after. */
+  /** Pods being scheduled, each with the number of the first event since it was popped. */
   private inFlight = new Map<string, number>();
   private events: InFlightEvent[] = [];
   private firstEvent = 0;
@@ -156,7 +156,7 @@ export class SchedulingQueue {
     return copy;
   }
 
-  // ---- what is where ----
+  // ---- queries ----
 
   activePods(): readonly QueuedPod[] {
     return this.active.values();
@@ -203,7 +203,7 @@ export class SchedulingQueue {
     return Math.min(...ends);
   }
 
-  // ---- pods come, change and go ----
+  // ---- pod updates ----
 
   /** A new pod without a node. */
   add(pod: Pod, ctx: QueueContext): Place {
@@ -254,7 +254,7 @@ export class SchedulingQueue {
     };
   }
 
-  /** The pod's attempt is over for good: it is bound, or gone. */
+  /** Ends tracking of an in-flight pod that is bound or deleted. */
   done(key: string): void {
     if (!this.inFlight.delete(key)) return;
     let oldest = this.firstEvent + this.events.length;
@@ -264,7 +264,7 @@ export class SchedulingQueue {
     this.firstEvent = oldest;
   }
 
-  /** An attempt failed (AddUnschedulableIfNotPresent): what happened meanwhile may already have helped. */
+  /** Requeues a pod after a failed attempt, considering events that arrived during it (AddUnschedulableIfNotPresent). */
   addUnschedulable(attempted: QueuedPod, rejection: Rejection, ctx: QueueContext): Place {
     const { unschedulablePlugins, pendingPlugins } = rejection;
     const isError = unschedulablePlugins.length === 0 && pendingPlugins.length === 0;
@@ -281,9 +281,9 @@ export class SchedulingQueue {
     return this.requeue(missed ? woken(item, missed.event.label, missed.messageId) : item, strategy, ctx);
   }
 
-  // ---- the cluster changes, time passes ----
+  // ---- cluster events and timers ----
 
-  /** Whether an event can matter: some pod waits for one, or is being scheduled and may come to wait. */
+  /** Whether events matter: some pod is unschedulable or in flight. */
   get listens(): boolean {
     return this.inFlight.size > 0 || this.unschedulable.size > 0;
   }
@@ -327,7 +327,7 @@ export class SchedulingQueue {
     return moved;
   }
 
-  // ---- inside ----
+  // ---- internals ----
 
   private newItem(pod: Pod, ctx: QueueContext): QueuedPod {
     const { key, priority } = podInfoOf(pod);
@@ -396,7 +396,7 @@ export class SchedulingQueue {
     return 'backoff';
   }
 
-  /** What came during the attempt, and the event that decides it: the first that helps at once, else the first that helps. */
+  /** Picks the deciding event among those during the attempt: the first that requeues at once, else the first that requeues. */
   private strategyFromMissedEvents(item: QueuedPod, ctx: QueueContext): FromMissed {
     const first = this.inFlight.get(item.key);
     let best: FromMissed = NOTHING_MISSED;
@@ -437,7 +437,7 @@ export class SchedulingQueue {
 const TAINTS_CHANGED: EventRegistration = { resource: 'Node', action: Action.UpdateNodeTaint };
 const registered = new WeakMap<Plugin, readonly EventRegistration[]>();
 
-/** What a plugin waits for; undefined: anything. Who waits for new nodes hears of changed taints as well: the real scheduler adds that. */
+/** Returns the events that a plugin registers; undefined means all. As in the real scheduler, NodeAdd implies taint updates. */
 function registrationsOf(plugin: Plugin): readonly EventRegistration[] | undefined {
   const { events } = plugin;
   const known = registered.get(plugin);
@@ -464,7 +464,7 @@ function listenersTo(event: ClusterEvent, framework: Framework | undefined): rea
   return plugins;
 }
 
-/** Whether the plugin has no objection to trying the pod again; one that registers no events has none to any. */
+/** Whether the plugin's hint allows a retry. A plugin that registers no events always allows it. */
 function mayHelp(
   plugin: Plugin,
   item: QueuedPod,

@@ -3,7 +3,7 @@ import type { Context } from '../kernel/actor.ts';
 import { identityOf } from './state.ts';
 import type { SchedulerState } from './state.ts';
 
-/** Records an event of the scheduler and sends what there is to send. */
+/** Records a scheduler event and sends any resulting write. */
 export function recordEvent(state: SchedulerState, draft: SeriesEventDraft, ctx: Context): void {
   const attempt = state.recorder.record(draft, ctx);
   if (attempt) sendEvent(state, attempt, ctx);

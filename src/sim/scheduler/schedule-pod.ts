@@ -41,12 +41,12 @@ export function feasibleNodesToFind(nodes: number, configuredPercentage: number)
 }
 
 interface Search {
-  /** Slots of the nodes that could take the pod: with a thousand of them, reaching for the nodes themselves is most of the work. */
+  /** Slots of the feasible nodes. Slots avoid loading the nodes, which dominates the cost in large clusters. */
   readonly feasible: Int32Array;
   readonly filterRows: FilterRow[];
   /** PreFilter's refusal of the pod as a whole. */
   readonly refusal: Status | undefined;
-  /** A filter broke down, which ends the attempt. */
+  /** A filter returned an error, which ends the attempt. */
   readonly failure?: Status | undefined;
   readonly nextStartNodeIndex: number;
 }
@@ -143,7 +143,7 @@ function nominatedNode(cycle: Cycle, filterRows: FilterRow[]): NodeInfo | undefi
   return node;
 }
 
-/** Of a narrowed search, the real scheduler says that the plugin which refused the nominated node had a part in it. */
+/** When PreFilter narrowed the search, the real scheduler also names the plugin that rejected the nominated node. */
 function blame(cycle: Cycle, node: NodeInfo, refusal: Status, candidates: ReadonlySet<string>): void {
   if (!cycle.narrowedBy.includes(refusal.plugin)) cycle.narrowedBy.push(refusal.plugin);
   if (!candidates.has(node.name)) cycle.refuse(node, refusal);
@@ -210,7 +210,7 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   };
 }
 
-/** Where the highest total is found, and the first place of the next one; both in the order of the nodes. */
+/** Returns the indices with the highest total, and the first index with the second highest, in node order. */
 function leadersOf(totals: Float64Array): { readonly best: readonly number[]; readonly second: number | undefined } {
   let best = [0];
   let highest = totals[0] ?? 0;

@@ -77,7 +77,7 @@ export function fitScorer(strategy: ScoringStrategy): FitScorer {
         const capacity = node.allocatable(name);
         if (!counts(name, capacity, amount)) continue;
         const score = ofResource(nonZeroRequested(node, name) + amount, capacity);
-        // A ratio of nothing says nothing: such a resource does not water down the others.
+        // With RequestedToCapacityRatio, a resource that scores 0 is left out of the weighted average.
         if (byRatio && score <= 0) continue;
         sum += score * weight;
         weights += weight;
@@ -131,10 +131,10 @@ export interface BalanceScorer {
 
 export function balanceScorer(resources: readonly ResourceSpec[]): BalanceScorer {
   const half = MAX_NODE_SCORE / 2;
-  // Used anew in every call; only there to save allocations.
+  // Scratch buffers, reused to avoid allocations.
   const before = new Float64Array(resources.length);
   const after = new Float64Array(resources.length);
-  /** Fills both with the shares in use, and says how many resources count. */
+  /** Fills both buffers with utilisation fractions, and returns the number of resources counted. */
   const measure = (node: NodeInfo, amounts: readonly number[]): number => {
     let count = 0;
     for (let i = 0; i < resources.length; i++) {

@@ -14,7 +14,7 @@ import { hasForbiddingTaint } from '../api/taints.ts';
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';
 
-/** What "cluster default constraints" are without configuration: soft, by node and by zone. */
+/** The default cluster-level constraints: soft spreading by node and by zone. */
 const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
   { topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 3 },
   { topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway', maxSkew: 5 },
@@ -51,7 +51,7 @@ function parse(constraint: TopologySpreadConstraint, selector: Selector, index: 
   };
 }
 
-/** The pod's own constraints of that kind, or the defaults if it has none at all and belongs to something. */
+/** Returns the pod's constraints of that kind, or the defaults if it has no constraints and has a Service or controller. */
 export function constraintsOf(
   pod: PodInfo,
   { listers }: Pick<Handle, 'listers'>,
@@ -69,7 +69,7 @@ export function constraintsOf(
   return selector.requirements.length === 0 ? [] : defaults.map((constraint) => parse(constraint, selector, -1));
 }
 
-/** Whether the node counts as a place for this pod under the constraint's two policies. */
+/** Whether the node is eligible under the constraint's nodeAffinityPolicy and nodeTaintsPolicy. */
 export type NodeInclusion = (constraint: SpreadConstraint, node: NodeInfo) => boolean;
 
 export function nodeInclusion(pod: Pod): NodeInclusion {

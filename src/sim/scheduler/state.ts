@@ -17,7 +17,7 @@ import { Nominator } from './nominator.ts';
 import { SchedulingQueue } from './queue.ts';
 import type { QueueContext, QueuedPod } from './queue.ts';
 
-/** A pod on its way to its node: volumes first, then their binding, then its own. Immutable. */
+/** An in-progress binding: write the volumes, wait until they are bound, then bind the pod. Immutable. */
 export interface Binding {
   readonly item: QueuedPod;
   readonly node: string;
@@ -25,15 +25,15 @@ export interface Binding {
   readonly next: number;
   /** The volumes are written; their controllers have to finish before the pod is bound. */
   readonly waitsForVolumes: boolean;
-  /** A claim to devices is being read again, because somebody else has changed it. */
+  /** A ResourceClaim is being re-read after a conflict. */
   readonly refreshes?: boolean;
 }
 
-/** What an answer of the API server belongs to. */
+/** Identifies the request that an API response belongs to. */
 export type Tag =
   | { readonly kind: 'bind'; readonly key: string; readonly uid: string }
   | { readonly kind: 'status' }
-  /** The condition of a pod that found no node: the next cycle begins when it is written. */
+  /** The condition update of an unschedulable pod. The next cycle starts once it is written. */
   | { readonly kind: 'refused' }
   | { readonly kind: 'preempt'; readonly victim: Pod }
   | { readonly kind: 'evict' }
@@ -72,7 +72,7 @@ export class SchedulerState {
   listers: InformerListers;
   recorder = new SeriesRecorder('default-scheduler', `default-scheduler-${HOST}`);
   leader: LeaderLoop | undefined;
-  /** Scheduling has begun: it leads and its caches are filled. */
+  /** The scheduler is the leader and its caches have synced. */
   working = false;
   /** A cycle is under way; there is never more than one. */
   cycling = false;

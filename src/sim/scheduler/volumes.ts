@@ -12,7 +12,7 @@ export function findClaim(listers: Listers, pod: Pod, name: string): PersistentV
   return listers.get('persistentvolumeclaims', `${pod.metadata.namespace ?? ''}/${name}`);
 }
 
-/** Named a volume, and the volume controller has finished. */
+/** Whether the claim names a volume and the volume controller has completed the binding. */
 export function isFullyBound(claim: PersistentVolumeClaim): boolean {
   return !!claim.spec?.volumeName && claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
 }

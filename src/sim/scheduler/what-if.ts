@@ -1,4 +1,4 @@
-// The same decision once more, from the scheduler's own state of a past moment, with objects or configuration changed.
+// Re-runs a past scheduling decision from the scheduler's state at that time, with edited objects or configuration.
 import type { Prng } from '../../base/prng.ts';
 import type { Node, Pod } from '../api/generated/types.ts';
 import type { SchedulerConfiguration, SchedulerProfile } from './config/configuration.ts';
@@ -10,15 +10,15 @@ import type { PluginSet } from './profile.ts';
 import { schedulePod } from './schedule-pod.ts';
 import type { SchedulerState } from './state.ts';
 
-/** What is different. Everything left out is as it was. */
+/** Changes to apply. Anything omitted stays as it was. */
 export interface Edits {
   readonly pod?: Pod | undefined;
-  /** Nodes as they would be; one of a new name is added. */
+  /** Replacement nodes. A node with a new name is added. */
   readonly nodes: readonly Node[];
   readonly configuration?: SchedulerConfiguration | undefined;
   /** Weights of Score plugins; 0 takes the plugin's score out. */
   readonly weights: Readonly<Record<string, number>>;
-  /** Plugins that take no part, wherever they could. */
+  /** Plugins to disable at all optional extension points. */
   readonly disabled: readonly string[];
 }
 
@@ -33,13 +33,13 @@ export interface Moment {
   readonly unixUs: number;
 }
 
-/** There is no decision: the pod may not be tried, or no profile serves it. A field of the pod and why. */
+/** The pod is gated or no profile serves it. Names the responsible field and the reason. */
 export interface NotTried {
   readonly field: string;
   readonly message: string;
 }
 
-/** Decides with the whole table. The moment stays as it is, so that many edits can start from it. */
+/** Re-runs the decision with the detailed table. Leaves `moment` unchanged, so that it can be reused. */
 export function decideAgain(moment: Moment, edits: Edits): Attempt | NotTried {
   const { unixUs } = moment;
   const state = moment.state.clone();
@@ -65,7 +65,7 @@ export function decideAgain(moment: Moment, edits: Edits): Attempt | NotTried {
   });
 }
 
-/** Sorting the queue and binding have no substitute: those plugins stay. */
+/** Plugins at these extension points cannot be disabled, because nothing replaces them. */
 const INDISPENSABLE: ReadonlySet<string> = new Set(['queueSort', 'bind']);
 
 function edited(configuration: SchedulerConfiguration, { weights, disabled }: Edits): SchedulerConfiguration {

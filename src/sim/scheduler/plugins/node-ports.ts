@@ -15,7 +15,7 @@ function collide(a: readonly HostPort[], b: readonly HostPort[]): boolean {
   );
 }
 
-/** Where the pod asks for that host port. */
+/** Returns the path of the field that requests this host port. */
 function portPath(pod: Pod, port: number): string {
   for (const [i, container] of (pod.spec?.containers ?? []).entries()) {
     const j = (container.ports ?? []).findIndex((each) => each.hostPort === port);

@@ -6,7 +6,7 @@ import { balanceScorer } from '../scoring-strategy.ts';
 const NAME = 'NodeResourcesBalancedAllocation';
 const SKIP = { status: status(NAME, 'Skip') };
 
-/** Models NodeResourcesBalancedAllocation of 1.36: 50 + (50 + balance after − balance before) / 2; silent for pods without requests. */
+/** Models NodeResourcesBalancedAllocation of 1.36: 50 + (50 + balance after − balance before) / 2. Skips pods without requests. */
 export function nodeResourcesBalancedAllocation({ resources }: NodeResourcesBalancedAllocationArgs): Plugin<undefined, readonly number[]> {
   const scorer = balanceScorer(resources);
   return {

@@ -22,7 +22,7 @@ interface Wanted {
   readonly scalar: readonly (readonly [string, number])[];
 }
 
-// Bits of a shortage; each combination has one shared Status.
+// Bit flags for insufficient resources. Each combination has one shared Status.
 const PODS = 1;
 const CPU = 2;
 const MEMORY = 4;
@@ -51,7 +51,7 @@ function shortageOf(wanted: Wanted, node: NodeInfo): number {
   return shortage;
 }
 
-/** Why the node cannot hold what is wanted. More than its capacity: no eviction helps. */
+/** Rejects a node that lacks the requested resources. A request above capacity is unresolvable, because eviction cannot help. */
 function check(wanted: Wanted, node: NodeInfo): Status | undefined {
   let shortage = shortageOf(wanted, node);
   let scalars: string[] | undefined;
@@ -72,7 +72,7 @@ function wantedBy(info: PodInfo, args: NodeResourcesFitArgs): Wanted {
   return { milliCPU, memory, ephemeralStorage, scalar: amounts };
 }
 
-/** Where the pod asks for a resource: for itself as a whole, or in the first container that does. */
+/** Returns the path of the request for a resource: at pod level, or in the first container that requests it. */
 function requestPath(pod: Pod, resource: string): string {
   if (pod.spec?.resources?.requests?.[resource] !== undefined) return `spec.resources.requests["${resource}"]`;
   const index = (pod.spec?.containers ?? []).findIndex((container) => container.resources?.requests?.[resource] !== undefined);
@@ -102,7 +102,7 @@ function shortages(wanted: Wanted, pod: PodInfo, node: NodeInfo): readonly Colli
   ];
 }
 
-/** Whether what went away (a pod, or the larger wish of one) is a resource that the pod wants. */
+/** Whether deleting or scaling down a pod freed a resource that the pending pod requests. */
 function freesWanted(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   if (before === undefined) return false;
   const wanted = podInfoOf(pod).requests;
@@ -113,7 +113,7 @@ function freesWanted(pod: Pod, before: Pod | undefined, after: Pod | undefined):
   return names.some((name) => wanted.get(name) > 0 && old.get(name) > (now?.get(name) ?? 0));
 }
 
-/** A node that came or changed helps when the pod would fit on it were it empty, and something it wants has grown. */
+/** A new or updated node may help if the pod would fit on it when empty and a requested resource has grown. */
 function nodeMayFit(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const wanted = podInfoOf(pod).requests;
   const amounts = [
@@ -132,8 +132,8 @@ function nodeMayFit(pod: Pod, before: Node | undefined, after: Node | undefined)
 }
 
 /**
- * Models NodeResourcesFit: requests against what is allocatable and not yet requested; scores by strategy. The score
- * of the incoming pod leaves its pod-level requests out and counts 100m and 200Mi for containers that name none.
+ * Models NodeResourcesFit: filters on unrequested allocatable resources and scores by strategy. Scoring ignores the incoming pod's
+ * pod-level requests, and assumes 100m and 200Mi for containers without requests.
  */
 export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Wanted, readonly number[]> {
   const { resources } = args.scoringStrategy;

@@ -13,7 +13,7 @@ const NAME = 'NodeVolumeLimits';
 const SKIP = { status: status(NAME, 'Skip') };
 const REFUSAL = unschedulable(NAME, 'node(s) exceed max volume count');
 
-/** Kinds of volumes of the pod itself that a CSI driver has taken over. */
+/** In-tree volume types that have been migrated to CSI drivers. */
 const MIGRATED = [
   'awsElasticBlockStore',
   'azureDisk',
@@ -70,7 +70,7 @@ function limitGrew(before: CSINode, after: CSINode): boolean {
 const mayAttach = (pod: Pod): boolean =>
   claimsOfPod(pod).length > 0 || (pod.spec?.volumes ?? []).some((volume) => MIGRATED.some((kind) => volume[kind]));
 
-/** Volumes that are attached to the node without a pod that says so (any more, or yet). */
+/** Adds volumes that have a VolumeAttachment on the node, even if no pod currently uses them. */
 function addAttachments(listers: Listers, nodeName: string, into: AttachableVolumes): void {
   for (const {
     spec: {
@@ -102,7 +102,7 @@ function filter({ listers }: Handle, pod: PodInfo, node: NodeInfo): Status | und
     const otherProblem = collect(listers, other.pod, false, attached);
     if (otherProblem !== undefined) return otherProblem;
   }
-  // The pod's own volumes count once more if they are attached without another pod that uses them.
+  // The pod's own volumes are counted twice if they are attached but no other pod uses them.
   for (const name of attached.keys()) wanted.delete(name);
   addAttachments(listers, node.name, attached);
   const inUse = countByDriver(attached);
@@ -113,7 +113,7 @@ function filter({ listers }: Handle, pod: PodInfo, node: NodeInfo): Status | und
   return undefined;
 }
 
-/** Models NodeVolumeLimits: a node can attach only so many volumes of a CSI driver. */
+/** Models NodeVolumeLimits: enforces each CSI driver's limit on attached volumes per node. */
 export const nodeVolumeLimits: Plugin = {
   name: NAME,
   events: [

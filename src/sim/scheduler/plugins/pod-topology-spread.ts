@@ -29,7 +29,7 @@ interface DomainCounts {
   readonly counts: Int32Array;
   readonly domains: number;
   readonly selfMatch: 0 | 1;
-  /** Fewest matching pods in a domain; undefined: to be found again. */
+  /** Cached minimum of matching pods over all domains; undefined when it must be recomputed. */
   min: number | undefined;
 }
 
@@ -38,7 +38,7 @@ interface SpreadState {
   readonly includes: NodeInclusion;
 }
 
-/** Counts can fall below zero in a simulation, because terminating pods are not counted but can be taken away. */
+/** Not −1: a preemption dry run can make counts negative, because terminating pods are not counted but can be removed. */
 const NOT_A_DOMAIN = -0x8000_0000;
 
 function hasAllTopologies(slot: number, topologies: readonly Topology[]): boolean {
@@ -132,7 +132,7 @@ function update(state: SpreadState, pod: PodInfo, changed: PodInfo, node: NodeIn
 
 // ---- score ----
 
-/** One constraint, and what its domains count for. */
+/** A constraint with its per-domain counts and weight. */
 interface ScoredConstraint {
   readonly topologyKey: string;
   readonly maxSkew: number;
@@ -141,7 +141,7 @@ interface ScoredConstraint {
   readonly isPerNode: boolean;
   /** Matching pods. */
   readonly counts: Int32Array;
-  /** Few large domains must not be drowned by many small ones: ln(number of domains + 2). */
+  /** ln(number of domains + 2), which balances topologies with few large domains against those with many small ones. */
   readonly weight: number;
 }
 
@@ -151,7 +151,7 @@ interface ScoreState {
   readonly ignored: Uint8Array | undefined;
 }
 
-/** Eligible domains among the feasible nodes: 1 where one is. Nodes without the label share one nameless domain. */
+/** Marks with 1 each domain that has a feasible node. Nodes without the label share one unnamed domain. */
 function scoredDomains(
   topology: Topology,
   feasible: Int32Array,
@@ -235,7 +235,7 @@ function preScore(handle: Handle, pod: PodInfo, feasible: Int32Array, args: PodT
   return { state: { constraints: scored, ignored } };
 }
 
-/** The more matching pods are in a node's domains, the more it gets; nodes that lack a label get 0. */
+/** The raw score grows with the number of matching pods in a node's domains. Nodes that lack a label get 0. */
 function scoreAll({ constraints, ignored }: ScoreState, slots: Int32Array, scores: Float64Array): void {
   scores.fill(0);
   for (const { topology, isPerNode, counts, weight, maxSkew } of constraints) {
@@ -306,7 +306,7 @@ function podChangeMatters(
   );
 }
 
-/** Models PodTopologySpread: maxSkew against the emptiest domain filters; soft constraints score by how many are there. */
+/** Models PodTopologySpread: hard constraints filter by skew from the emptiest domain; soft ones score by matching pod count. */
 export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<SpreadState, ScoreState> {
   return {
     name: NAME,

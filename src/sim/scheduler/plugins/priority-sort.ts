@@ -1,6 +1,6 @@
 import type { Plugin } from '../framework/plugin.ts';
 
-/** Models PrioritySort (queuesort): higher priority first, then who waited longer. */
+/** Models PrioritySort (queuesort): higher priority first, then the longest waiting. */
 export const prioritySort: Plugin = {
   name: 'PrioritySort',
   less(a, b) {

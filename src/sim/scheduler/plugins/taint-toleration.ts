@@ -9,8 +9,8 @@ const NAME = 'TaintToleration';
 const REFUSAL = unresolvable(NAME, 'node(s) had untolerated taint(s)');
 
 /**
- * Models TaintToleration: every NoSchedule and NoExecute taint must be tolerated; the more PreferNoSchedule taints are
- * not, the lower the score (raw is their number, reversed when normalised).
+ * Models TaintToleration: every NoSchedule and NoExecute taint must be tolerated. The raw score is the number of untolerated
+ * PreferNoSchedule taints; normalisation reverses it.
  */
 export const taintToleration: Plugin<undefined, readonly Toleration[]> = {
   name: NAME,

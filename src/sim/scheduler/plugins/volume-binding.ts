@@ -37,7 +37,7 @@ const BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind"
 const NOT_ENOUGH_SPACE = 'node(s) did not have enough free storage';
 const VOLUME_MISSING = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 
-/** What must happen to a pod's claims on a node. */
+/** The claims to bind and to provision if the pod goes to a node. */
 export interface PodVolumes {
   readonly bind: readonly { readonly claim: PersistentVolumeClaim; readonly volume: PersistentVolume }[];
   readonly provision: readonly PersistentVolumeClaim[];
@@ -91,7 +91,7 @@ function preFilter({ listers }: Handle, { pod }: PodInfo): PreFilterResult<Volum
   return { state: { bound, unbound: inOrder(unbound), volumes, decisions: new Map() } };
 }
 
-/** Claims that have their node already in the pod's order, then the others from the smallest to the largest. */
+/** Orders claims: those with a selected node first, in the pod's order, then the rest by ascending size. */
 function inOrder(claims: readonly PersistentVolumeClaim[]): readonly PersistentVolumeClaim[] {
   const isSettled = ({ metadata }: PersistentVolumeClaim) => metadata.annotations?.[SELECTED_NODE] !== undefined;
   return [...claims.filter(isSettled), ...claims.filter((claim) => !isSettled(claim)).sort(byRequestedSize)];
@@ -177,7 +177,7 @@ function filter(handle: Handle, state: VolumeState, node: NodeInfo): Status | un
   return undefined;
 }
 
-/** Reserve and PreBind: volumes get their claimRef, claims to provision the chosen node. */
+/** Reserve and PreBind: sets claimRef on volumes, and the selected node on claims to provision. */
 function preBind(state: VolumeState | undefined, node: NodeInfo): readonly BindWrite[] {
   const { bind, provision } = state?.decisions.get(node.name) ?? NOTHING_TO_BIND;
   const volumes = bind.map(({ claim, volume }) => ({

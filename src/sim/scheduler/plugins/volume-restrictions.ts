@@ -71,7 +71,7 @@ function preFilter({ cache, listers }: Handle, pod: PodInfo): PreFilterResult<St
   return { state: { exclusiveClaims, conflicts } };
 }
 
-/** Here the real plugin goes by a claim's name alone: one of another namespace counts as well. */
+/** The real plugin compares only the claim's name here, so a claim in another namespace also counts. */
 function update(state: State, pod: PodInfo, changed: PodInfo, delta: 1 | -1): void {
   for (const key of changed.claimKeys) if (state.exclusiveClaims.has(pod.namespace + key.slice(key.indexOf('/')))) state.conflicts += delta;
 }

@@ -11,7 +11,7 @@ import type { PodInfo } from '../pod-info.ts';
 const NAME = 'VolumeZone';
 const SKIP = { status: status(NAME, 'Skip') };
 const REFUSAL = unresolvable(NAME, 'node(s) had no available volume zone');
-/** Old zone and region labels and the labels that took their place. */
+/** Maps deprecated zone and region labels to their replacements. */
 const MODERN: ReadonlyMap<string, string> = new Map([
   ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
   ['failure-domain.beta.kubernetes.io/region', 'topology.kubernetes.io/region'],
@@ -23,7 +23,7 @@ interface VolumeTopology {
   readonly values: ReadonlySet<string>;
 }
 
-/** Where the labels of an old volume say it is; several zones are joined by `__`. */
+/** Reads a volume's location from its legacy topology labels. Multiple zones are joined by `__`. */
 function topologiesOf(volume: PersistentVolume): readonly VolumeTopology[] {
   return TOPOLOGY_LABELS.flatMap((key) => {
     const value = volume.metadata.labels?.[key];
@@ -73,7 +73,7 @@ function filter(topologies: readonly VolumeTopology[], { labels }: NodeInfo): St
   return undefined;
 }
 
-/** Models VolumeZone: volumes that say their zone in labels, as volumes of cloud disks once did. */
+/** Models VolumeZone: filters nodes by the legacy zone labels of cloud disk volumes. */
 export const volumeZone: Plugin<readonly VolumeTopology[]> = {
   name: NAME,
   events: [
