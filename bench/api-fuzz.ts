@@ -1,4 +1,4 @@
-// Random requests to the API server: how many it answers, and that nothing goes wrong.
+// Sends random requests to the API server to measure its throughput and check its invariants.
 import { fuzz } from '../src/testing/fuzz/fuzz.ts';
 import { loadScenarios } from '../src/testing/parity/api/scenario.ts';
 import type { Benchmark } from './lib.ts';

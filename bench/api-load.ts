@@ -1,4 +1,4 @@
-// The HTTP façade under load: a client in this process, `serve` in another one. Both share what cores there are.
+// Load-tests the HTTP server. The client runs in this process and `serve` in another, on the same cores.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { build } from 'esbuild';
@@ -11,18 +11,18 @@ const NAMESPACES = 100;
 const OBJECTS = 10;
 const CONNECTIONS = 64;
 const REQUESTS_PER_SECOND = 5_000;
-/** A little more is sent than has to be answered, since the client keeps the pace: what a server answers is never more than that. */
+/** Slightly above the target rate, because the measured throughput cannot exceed the rate at which the client sends. */
 const SENT_PER_SECOND = 5_100;
 const SECONDS = 60;
 const TICK_MS = 5;
 const SETTLE_MS = 5_000;
-/** Of a hundred requests: this many writes, each of which ten watchers see, this many lists, and reads of one object. */
+/** Writes and lists per 100 requests. The rest read one object. Each write goes to ten watchers. */
 const WRITES = 10;
 const LISTS = 2;
 const P99_MS = 1_000;
-/** What the data takes: 30,000 versions of objects, which etcd keeps until it compacts, and the last messages of the trace. */
+/** The expected heap growth: 30,000 object versions, which etcd keeps until compaction, and the latest trace entries. */
 const GROWTH_MIB = 200;
-/** The server tells its live heap in MiB when it is asked by a signal. */
+/** Makes the server print its live heap in MiB on SIGUSR2. */
 const TELLS_HEAP = "data:text/javascript,process.on('SIGUSR2',()=>{gc();console.log('heap',process.memoryUsage().heapUsed/2**20)})";
 
 const sleep = (ms: number): Promise<void> =>
@@ -103,7 +103,7 @@ class Load {
     );
   }
 
-  /** Requests at a steady pace, whether or not the server keeps up. Milliseconds of wall clock until all were answered. */
+  /** Sends requests at a fixed rate, whether or not the server keeps up. Returns the wall-clock ms until all were answered. */
   async run(seconds: number): Promise<number> {
     const startMs = performance.now();
     const total = seconds * SENT_PER_SECOND;
@@ -116,7 +116,7 @@ class Load {
     return performance.now() - startMs;
   }
 
-  /** Events that did not come, or came too often, and watches that broke. */
+  /** Counts missing and duplicate events, and broken watches. */
   lost(): number {
     return this.watches.reduce(
       (sum, { events, isOpen }, i) => sum + Math.abs((this.written[i % NAMESPACES] ?? 0) - events) + Number(!isOpen),

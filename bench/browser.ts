@@ -1,4 +1,4 @@
-// The built page in a real Chromium, served from this machine: how soon it can be used, what it weighs, how smoothly it moves.
+// Measures the built page in a local Chromium: time until usable, download size and frame times.
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import type { Browser, Locator, Page } from '@playwright/test';
@@ -41,7 +41,7 @@ const fact = (page: Page, name: string, text: string): Locator =>
 /** Waits until all nodes are Ready. */
 const usable = (page: Page, nodes = 3): Promise<void> => fact(page, 'nodes', String(nodes)).waitFor({ timeout: PATIENCE_MS });
 
-/** Runs in the page and notes when its three nodes are Ready: asked from outside, it answers only when it has gone on to load the editor. */
+/** Runs in the page and records when its three nodes are Ready. Polling from outside would be delayed by the editor loading. */
 function noteWhenUsable(): void {
   new MutationObserver((_, observer) => {
     if (document.querySelector('[data-testid=fact-nodes] dd')?.textContent !== '3') return;
@@ -92,7 +92,7 @@ export function pageScriptKiB(): Promise<number> {
   });
 }
 
-/** Milliseconds from one frame to the next, for so long. */
+/** Records the time between frames, in ms, for `durationMs`. */
 function frameTimes(page: Page, durationMs: number): Promise<readonly number[]> {
   return page.evaluate(
     (forMs) =>
@@ -146,7 +146,7 @@ const NODES = 100;
 const PODS = 1000;
 const MORE_PODS = 20;
 
-/** The same with 1,000 running pods on 100 nodes, while a few more come. */
+/** The same with 1,000 running pods on 100 nodes, while a few more are created. */
 export function busySceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });

@@ -13,8 +13,8 @@ const WARM_UP_RUNS = 20;
 const WARM_RUNS = 10;
 
 /**
- * The first time includes compiling the code, which is most of a small rollout; a page that has played for a while is past that.
- * The best of several counts: now and then the engine clears away the clusters of the runs before, beside the one that is measured.
+ * Warms up first, because JIT compilation dominates a small first rollout and a page in use is past it. Takes the best of several runs,
+ * because garbage collection of earlier clusters sometimes slows one down.
  */
 async function rollOutWarm(replicas: number, nodes: number): Promise<number> {
   for (let i = 0; i < WARM_UP_RUNS; i++) await rollOut(replicas, nodes);

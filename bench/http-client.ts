@@ -1,9 +1,8 @@
-// A small HTTP/1.1 client that costs little of the core it shares with the server: it looks at no more of an answer than
-// where it ends.
+// A minimal HTTP/1.1 client. It shares a core with the server, so it parses only enough to find the end of each response.
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 
-/** A request, already as text; `done` hears the status. */
+/** A serialized request. `done` receives the status code. */
 interface Waiting {
   readonly text: string;
   done(status: number): void;

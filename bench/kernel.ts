@@ -1,4 +1,4 @@
-// The kernel alone, and the way back into the past of a whole cluster.
+// Benchmarks the kernel alone, and seeking backwards in a full cluster.
 import { Prng } from '../src/base/prng.ts';
 import type { Actor, ActorId, Body } from '../src/sim/kernel/actor.ts';
 import { Kernel } from '../src/sim/kernel/kernel.ts';
@@ -18,7 +18,7 @@ const TOKEN: Token = { type: 'token' };
 const NAMES: readonly ActorId[] = Array.from({ length: ACTORS }, (_, index) => `relay/${index}`);
 const nameOf = (index: number): ActorId => NAMES[index] as ActorId;
 
-/** Passes everything on to another at random, every fourth time to itself later. */
+/** Forwards each message to a random actor. Every fourth goes to itself after a delay. */
 const relay: Actor<{ received: number }, Token, Body> = {
   kind: 'relay',
   init: () => ({ received: 0 }),

@@ -1,16 +1,16 @@
-/** What a benchmark is, how one is run, and how results are judged and printed. */
+/** Defines and runs benchmarks, checks their results against limits, and prints them. */
 import { execFile } from 'node:child_process';
 
 /** One figure. A module of bench/ exports `benchmarks: readonly Benchmark[]` and is named in main.ts. */
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** The worst value that is still good; absent where nothing is promised (the peer). */
+  /** The worst acceptable value. Absent if there is no target, as for the peer. */
   readonly limit?: number;
   readonly better: 'lower' | 'higher';
-  /** Measures once, in a process of its own. Throws if what it measures did not happen. */
+  /** Measures once, in a separate process. Throws if the measured work did not happen. */
   run(): number | Promise<number | Reading>;
-  /** Most MiB that the process may have had resident; asking for it adds a row of its own. */
+  /** The limit on peak resident memory in MiB. Setting it adds a row to the results. */
   readonly memoryLimitMiB?: number;
 }
 
@@ -20,7 +20,7 @@ export interface Reading {
   readonly further: readonly (Judged & { readonly value: number })[];
 }
 
-/** A figure that follows from others; it is left out if one of them was not measured. */
+/** A figure computed from others. It is omitted if any of them was not measured. */
 export interface Derived {
   readonly name: string;
   readonly unit: string;
@@ -99,7 +99,7 @@ export function deriveRow(derived: Derived, results: readonly Result[]): Result 
   return values.every((value) => value !== undefined) ? judge(derived, derived.compute(...values)) : undefined;
 }
 
-/** Three significant digits, or all before the point. */
+/** Formats with three significant digits, or with all digits before the decimal point if there are more. */
 export function formatValue(value: number): string {
   if (!Number.isFinite(value)) return String(value);
   return Math.abs(value) >= 100 ? Math.round(value).toLocaleString('en') : String(Number(value.toPrecision(3)));

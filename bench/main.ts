@@ -16,7 +16,7 @@ import { benchmarks as peer, derived as peerDerived } from './peer.ts';
 import { benchmarks as scheduler } from './scheduler.ts';
 import { benchmarks as story } from './story.ts';
 
-/** Every module of benchmarks; a new one is a line here. */
+/** All benchmark modules. Add new ones here. */
 const BENCHMARKS: readonly Benchmark[] = [
   ...cluster,
   ...endToEnd,
@@ -32,7 +32,7 @@ const DERIVED: readonly Derived[] = [...clusterDerived, ...peerDerived];
 
 const OUT_DIR = '.cache/bench/code';
 
-/** What users run is bundled, so that is what is measured. The peer's modules can be loaded only this way. */
+/** Bundles the benchmarks, because users run bundled code. The peer's modules also load only this way. */
 async function bundle(): Promise<string> {
   await build({
     entryPoints: [fileURLToPath(import.meta.url)],

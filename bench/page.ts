@@ -1,4 +1,4 @@
-// The page in a browser. What that takes is loaded only when it is measured: the others would be measured in a heap full of it.
+// Browser benchmarks. Their dependencies load lazily, so that they do not fill the heap of the other benchmarks.
 import type { Benchmark } from './lib.ts';
 
 export const benchmarks: readonly Benchmark[] = [

@@ -146,7 +146,7 @@ interface World {
   start: number;
 }
 
-/** Decides until the pod has a node, evicting at once whom preemption names. */
+/** Runs scheduling cycles until the pod has a node, evicting preemption victims immediately. */
 function place(world: World, waiting: Pod, random: Prng, framework: ReturnType<typeof defaultFramework>): void {
   const { cache, nominated } = world.handle;
   let current = waiting;

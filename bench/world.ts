@@ -78,8 +78,8 @@ function machine(index: number): MachineSpec {
 
 export const BOOTED_US = 3_000_000;
 /**
- * Components may send as much as they like, as in the real project's performance tests: with the default 20 requests a
- * second of the controller manager, 10,000 pods would take eight minutes of virtual time, and mostly leases be measured.
+ * Raises client rate limits, as Kubernetes' performance tests do. At the controller manager's default of 20 requests a second, 10,000 pods
+ * would take eight virtual minutes, and the benchmark would mostly measure lease renewals.
  */
 export const UNTHROTTLED: Boot['options'] = {
   'controller-manager.kube-api-qps': '5000',
@@ -89,14 +89,14 @@ export const UNTHROTTLED: Boot['options'] = {
 };
 const LIMIT_US = 3_600_000_000;
 
-/** What moves a world on: the kernel itself, or a session that remembers its past. */
+/** Advances a simulation: either the kernel itself or a session that records history. */
 export interface Player {
   input(to: ActorId, body: Body): unknown;
   step(): number;
   runUntil(untilUs: number): void;
 }
 
-/** `playerOf` wraps the kernel of a world in which nothing has happened yet. */
+/** `playerOf` wraps the kernel before anything has run. */
 export class MeasuredCluster<P extends Player> {
   readonly player: P;
   private readonly kernel: Kernel;

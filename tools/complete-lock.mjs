@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 const LOCK = fileURLToPath(new URL('../package-lock.json', import.meta.url));
 const PLATFORM = /(?:^|[/-])(aix|android|darwin|freebsd|linux|netbsd|openbsd|openharmony|sunos|win32)-([a-z0-9_]+)(?:-([a-z]+))?$/;
 
-/** Names, versions and dependents of the optional packages that a lock file does not know. */
+/** Lists the names, versions and dependents of the optional packages that are missing from a lock file. */
 export function missingOptional({ packages }) {
   return Object.entries(packages).flatMap(([path, { optionalDependencies = {}, dev }]) =>
     Object.entries(optionalDependencies)

@@ -78,7 +78,7 @@ async function findInstalled() {
   return candidates.find((path) => isUsableBrowser(path, process.platform));
 }
 
-/** Returns the path of a Chromium that runs; throws with advice if there is none and none can be had. */
+/** Returns the path of a working Chromium. Throws with advice if none can be found or installed. */
 export async function findBrowser() {
   for (const getOne of [() => {}, aptGetInstall, playwrightInstall]) {
     getOne();

@@ -88,7 +88,7 @@ function aptFiles() {
   return [...names, '/etc/apt/sources.list'].filter((path) => existsSync(path)).map((name) => ({ name, text: readFileSync(name, 'utf8') }));
 }
 
-/** Fetches and unpacks the package of one suite; true if a kubectl that answers came of it. */
+/** Downloads and unpacks one suite's package. Returns true if it yields a working kubectl. */
 function unpackFrom(source) {
   const folder = join(CACHE, 'apt');
   rmSync(folder, { recursive: true, force: true });
@@ -125,7 +125,7 @@ function fromDebian() {
   return got ? CACHED : undefined;
 }
 
-/** The path of a real kubectl; undefined if there is none and none can be had. */
+/** Returns the path of a real kubectl, or undefined if none can be found or downloaded. */
 export function findKubectl() {
   const named = process.env['KUBECTL_PATH'];
   if (named && !versionOf(named)) say(`$KUBECTL_PATH is not a kubectl of version 1.${OLDEST_MINOR} or later: ${named}`);

@@ -52,7 +52,7 @@ function indexOf(zone) {
   try {
     rule = ruleOf(zone);
   } catch {
-    // Names that mean no place (Factory, localtime) are UTC.
+    // Names that are not places (Factory, localtime) are treated as UTC.
   }
   const text = JSON.stringify(rule);
   if (!rules.has(text)) rules.set(text, rules.size);

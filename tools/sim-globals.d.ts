@@ -1,5 +1,5 @@
-// What every JavaScript engine has and ES2023's own library does not declare. Only pure functions belong here: the
-// simulator is checked without the browser's and Node's types so that nothing else can be used in it.
+// Globals that every JavaScript engine has but the ES2023 library does not declare. Only pure functions belong here: the simulator is
+// type-checked without DOM and Node types, so that it can use nothing else.
 interface TextEncoder {
   encode(text?: string): Uint8Array;
 }

@@ -1,36 +1,36 @@
-// What a lesson is made of: plain data, both languages beside each other. A test solves every lesson in this way.
+// The lesson format: plain data with both languages side by side. A test runs every lesson's solution.
 import type { Language } from '../i18n/index.ts';
 import type { EtcdMembers } from '../state/config.ts';
 import type { FileText, UserInput, ViewId } from '../protocol/index.ts';
 
-/** In every language. What stands between backticks is code; a command of kubectl, curl or ssh can be run from where it stands. */
+/** A text in every language. Backticks mark code, and a kubectl, curl or ssh command in them can be run from the text. */
 export type Text = Readonly<Record<Language, string>>;
 
-/** Something that is done to the cluster. Commands are words between spaces: they need no quotes. With ` < FILE` they read a file of the lesson. */
+/** An action on the cluster. Commands are split at spaces and need no quotes. ` < FILE` reads one of the lesson's files. */
 export type Act =
   | { readonly command: string }
-  /** A file of the lesson is applied, after each of `changes` has been made in it. */
+  /** Applies one of the lesson's files after making the replacements in `changes`. */
   | { readonly apply: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
   | { readonly input: UserInput };
 
-/** Holds as soon as a command of kubectl prints something that matches. It is run in a copy of the cluster, which it cannot change. */
+/** Met as soon as a kubectl command's output matches. The command runs on a copy of the cluster, so it changes nothing. */
 export interface Goal {
   readonly command: string;
   readonly prints: RegExp;
 }
 
-/** Something to do in the cluster. `learned` is said once it has been done. */
+/** A task to carry out in the cluster. `learned` is shown once it is done. */
 export interface Deed {
   readonly kind: 'deed';
   readonly ask: Text;
   readonly hint?: Text;
   readonly goal: Goal;
-  /** One way to reach the goal, for who is stuck and for the test; absent where it is enough to wait. */
+  /** One way to reach the goal, for learners who are stuck and for the test. Absent if waiting is enough. */
   readonly solution?: Act;
   readonly learned: Text;
 }
 
-/** Something to look at on the page: an earlier moment, a scheduler's decision, or why a message was sent. */
+/** A task to inspect something on the page: an earlier moment, a scheduling decision, or why a message was sent. */
 export interface Look {
   readonly kind: 'look';
   readonly ask: Text;
@@ -39,7 +39,7 @@ export interface Look {
   readonly learned: Text;
 }
 
-/** Something to think about. One option is right; each says why it is or is not. */
+/** A multiple-choice question with one correct option. Each option explains why it is right or wrong. */
 export interface Question {
   readonly kind: 'question';
   readonly ask: Text;
@@ -49,21 +49,24 @@ export interface Question {
 export type Task = Deed | Look | Question;
 
 export interface Lesson {
-  /** Stands in addresses: `?lesson=first-deployment`. */
+  /** Used in URLs: `?lesson=first-deployment`. */
   readonly id: string;
   readonly title: Text;
-  /** What one can do afterwards, in a sentence. */
+  /** One sentence on what the lesson teaches. */
   readonly about: Text;
   readonly nodes: number;
   /** The view that shows its topic. It opens with the lesson. */
   readonly view: ViewId;
-  /** For a first contact: the editor shows only the lesson's files, and the caption names the parts of the cluster until something moves. */
+  /**
+   * For a beginner's first lesson: the editor shows only the lesson's files, and the caption introduces the components until playback
+   * starts.
+   */
   readonly introductory?: true;
-  /** One, unless the lesson is about them. */
+  /** The number of etcd members. Defaults to one. */
   readonly etcdMembers?: EtcdMembers;
-  /** They are open in the editor from the beginning, the first one in front. */
+  /** The files opened in the editor at the start. The first is active. */
   readonly files: readonly FileText[];
-  /** What has been done to the cluster before the lesson begins; it has come to rest by then. */
+  /** Setup actions. The lesson starts once the cluster is idle after them. */
   readonly before: readonly Act[];
   readonly tasks: readonly Task[];
 }
@@ -75,7 +78,7 @@ export interface Chapter {
 
 const words = (command: string): readonly string[] => command.split(' ').slice(1);
 
-/** A lesson's file with changes made; each text to change must be there. */
+/** Applies text replacements to a lesson file. Each text to replace must be present. */
 function changed(text: string, changes: readonly (readonly [from: string, to: string])[]): string {
   return changes.reduce((before, [from, to]) => {
     if (!before.includes(from)) throw new Error(`the file does not say "${from}"`);
@@ -83,7 +86,7 @@ function changed(text: string, changes: readonly (readonly [from: string, to: st
   }, text);
 }
 
-/** The file that an act applies, as it is by then. */
+/** Returns the file that an action applies, with its changes made. */
 export function appliedFile(act: Act, files: readonly FileText[]): FileText | undefined {
   if (!('apply' in act)) return undefined;
   const file = files.find(({ name }) => name === act.apply);
@@ -91,7 +94,7 @@ export function appliedFile(act: Act, files: readonly FileText[]): FileText | un
   return { name: file.name, text: changed(file.text, act.changes ?? []) };
 }
 
-/** The lesson's files when its task of this index is set, if all before it were solved in the lesson's way. */
+/** Returns the lesson's files at the start of task `at`, assuming that earlier tasks were done with their given solutions. */
 export function filesBefore({ files, tasks }: Pick<Lesson, 'files' | 'tasks'>, at: number): readonly FileText[] {
   return tasks.slice(0, at).reduce((current, task) => {
     const file = task.kind === 'deed' && task.solution ? appliedFile(task.solution, current) : undefined;
@@ -99,7 +102,7 @@ export function filesBefore({ files, tasks }: Pick<Lesson, 'files' | 'tasks'>, a
   }, files);
 }
 
-/** What an act gives the world. */
+/** Converts an action to a user input. */
 export function inputOf(act: Act, files: readonly FileText[]): UserInput {
   if ('input' in act) return act.input;
   if ('command' in act) {
@@ -112,5 +115,5 @@ export function inputOf(act: Act, files: readonly FileText[]): UserInput {
   return { type: 'kubectl', args: ['apply', '-f', act.apply], files: file ? [file] : [] };
 }
 
-/** How a goal is asked for. */
+/** Returns the arguments of the command that checks a goal. */
 export const askedBy = ({ command }: Goal): readonly string[] => words(command);

@@ -6,11 +6,11 @@ import type { Lesson } from './lesson.ts';
 
 export interface LessonState {
   readonly lesson: Lesson | undefined;
-  /** The task's index. Before the first one the lesson's cluster is being prepared; behind the last one it is over. */
+  /** The task's index. It is below the first while the cluster is being prepared, and past the last once the lesson is finished. */
   readonly at: number;
   /** The visitor has asked for the hint. */
   readonly hinted: boolean;
-  /** The task is done, and what it taught is being read. */
+  /** The task is done, and its explanation is on screen. */
   readonly solved: boolean;
   /** The answer that was given to a question, right or not. */
   readonly chosen: number | undefined;
@@ -18,7 +18,7 @@ export interface LessonState {
 
 export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, hinted: false, solved: false, chosen: undefined }));
 
-/** Ids of the lessons that the visitor has finished, kept with a space between them. */
+/** The storage key for the space-separated ids of finished lessons. */
 export const FINISHED = 'lessons.finished';
 export const hasFinishedLessons = (): boolean => readStored(FINISHED) !== undefined;
 

@@ -1,4 +1,4 @@
-// Whole clusters for tests: a session with machines and kubectl, and words for what a person does to it.
+// A full cluster for tests: a session with machines and kubectl, and helpers for user actions.
 import { kubectlActor, outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
@@ -17,7 +17,7 @@ const S = 1_000_000;
 export class TestCluster {
   readonly session: Session;
 
-  /** A cluster of `nodes` machines, on for 20 virtual seconds. Messages are frozen: whoever changes shared data is caught. */
+  /** Boots `nodes` machines and runs for 20 virtual seconds. Messages are frozen to catch mutations of shared data. */
   constructor(seed: number, nodes = 3, traceLimit?: number, more: readonly Component[] = [], options: Boot['options'] = {}) {
     this.session = new Session(
       createWorld({ seed, extraActors: [kubectlActor as Actor], freeze: true, ...(traceLimit !== undefined && { traceLimit }) }),
@@ -46,12 +46,12 @@ export class TestCluster {
     this.session.input(CLUSTER, input);
   }
 
-  /** Gives a command line and lets it end. */
+  /** Runs a kubectl command to completion. */
   kubectl(args: readonly string[], text = ''): RunOutput {
     return this.give({ type: 'kubectl-run', args, files: [{ name: 'file.yaml', text }] });
   }
 
-  /** Asks from outside of the cluster. */
+  /** Runs curl from outside the cluster. */
   curl(...args: readonly string[]): RunOutput {
     return this.give({ type: 'kubectl-run', program: 'curl', args, files: [] });
   }

@@ -4,7 +4,6 @@ import { TooltipProvider } from './shared/Tooltip.tsx';
 import { PageBoundary } from './frame/PageBoundary.tsx';
 import { Shell } from './frame/Shell.tsx';
 
-/** The page. */
 export function App(): React.JSX.Element {
   return (
     <PageBoundary>

@@ -21,8 +21,8 @@ export interface Mark {
 }
 
 /**
- * All messages that the page was told of, as columns in delivery order; it grows by appending and shrinks when a fork
- * makes the future void. `version` changes with every change, so that React can follow a mutable store.
+ * Stores all reported messages as columns in delivery order. Updates append to it and forks truncate it. `version` changes on every
+ * mutation, so that React can subscribe to it.
  */
 export class MarkStore {
   version = 0;
@@ -43,7 +43,7 @@ export class MarkStore {
   private labelIndex = new Map<string, number>();
 
   append(marks: Marks, actors: readonly string[]): void {
-    // In the past fewer actors exist; marks of the future still name theirs.
+    // After a rewind fewer actors exist, but later marks still refer to theirs.
     this.actors = [...actors, ...this.actors.slice(actors.length)];
     if (marks.count === 0) return;
     while (this.count + marks.count > this.capacity) this.grow();
@@ -62,7 +62,7 @@ export class MarkStore {
     this.version++;
   }
 
-  /** For another world, which has actors of its own. */
+  /** Resets the store for another cluster, which has different actors. */
   clear(): void {
     this.truncate(0);
     this.actors = [];
@@ -101,7 +101,7 @@ export class MarkStore {
     };
   }
 
-  /** Looks near the end first: what is asked for is nearly always recent. */
+  /** Searches from the end, because the message is nearly always recent. */
   byId(id: number): Mark | undefined {
     for (let index = this.count - 1; index >= 0; index--) if (this.ids[index] === id) return this.at(index);
     return undefined;

@@ -11,7 +11,7 @@ import type {
   Update,
 } from '../protocol/index.ts';
 
-/** What the page knows of the world at the playhead. Maps are replaced, never changed. */
+/** The page's view of the cluster at the playhead. Maps are replaced, never mutated. */
 export interface Model {
   readonly position: number;
   readonly endPosition: number;
@@ -32,7 +32,7 @@ export interface Model {
   readonly outputs: readonly CommandOutput[];
   readonly quiet: boolean;
   readonly memoryPause?: MemoryPause | undefined;
-  /** Keys that the last update changed, for the one glow that a change gets; empty after a jump. */
+  /** The keys changed by the last update, which are highlighted once. Empty after a jump. */
   readonly changed: ReadonlySet<string>;
 }
 
@@ -95,7 +95,7 @@ export function applyUpdate(model: Model, update: Update): Model {
   };
 }
 
-/** By their inputs; a command that said more takes the place of what it said before. */
+/** Merges command outputs by input index. Newer output replaces the earlier one. */
 function outputsAfter(before: readonly CommandOutput[], news: readonly CommandOutput[]): readonly CommandOutput[] {
   if (news.length === 0) return before;
   const told = new Set(news.map((output) => output.inputIndex));
@@ -117,7 +117,7 @@ function merged<T>(
   return after;
 }
 
-/** Only the groups of nodes that a change touched are made anew. */
+/** Rebuilds only the groups of nodes whose pods changed. */
 function groupByNode(
   pods: ReadonlyMap<string, PodSummary>,
   before: Model | undefined,

@@ -1,8 +1,8 @@
-// What is told while playing, and for how long. A sentence that is new stays until it can be read. What happens again, as for the
-// next pod, passes by without taking the eye and the sentence away from what is being told; only now and then it is told instead.
+// Decides which messages get a caption during playback, and for how long. A new caption stays long enough to be read. Repeats, such as the
+// same step for the next pod, are animated in the background and only occasionally replace the caption.
 import type { Narration } from '../protocol/index.ts';
 
-/** `beats`: how long the next one waits, in beats of the chosen speed. */
+/** `beats` is the delay before the next message, in beats at the chosen speed. */
 export interface Weight {
   readonly isTold: boolean;
   readonly beats: number;
@@ -11,10 +11,10 @@ export interface Weight {
 const NEW: Weight = { isTold: true, beats: 3 };
 const RECALLED: Weight = { isTold: true, beats: 2 };
 const PASSING: Weight = { isTold: false, beats: 0.2 };
-/** So long a sentence has been up before something that is not new takes its place. */
+/** The minimum time that a caption is shown before a repeated one may replace it. */
 const UP_BEATS = 5;
 
-/** Answers, and news that change nothing for who hears them: told once, whoever it is. */
+/** Responses and notifications that need no action. Each is captioned only once, regardless of the receiver. */
 const CONFIRMS: ReadonlySet<string> = new Set([
   'answered',
   'etcdCommitted',
@@ -36,7 +36,7 @@ export class Telling {
     return weight;
   }
 
-  /** Somebody has given the cluster something new to do: what comes of it is told from the beginning. */
+  /** Call after a new user input, so that its effects are captioned as new. */
   restart(): void {
     this.told.clear();
   }

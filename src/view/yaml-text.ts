@@ -5,7 +5,7 @@ export function yamlText(object: unknown): string {
   return stringify(object, { lineWidth: 0, aliasDuplicateObjects: false, compat: 'yaml-1.1' });
 }
 
-/** An object as `kubectl get -o yaml` shows it: without the records of who manages which field, which would be most of it. */
+/** Formats an object like `kubectl get -o yaml`, which omits the lengthy `managedFields`. */
 export function objectText(object: object): string {
   const { metadata } = object as { readonly metadata?: Readonly<Record<string, unknown>> };
   if (!metadata) return yamlText(object);

@@ -39,7 +39,7 @@ spec:
       image: busybox:1.36
       command: ["sh", "-c", "while sleep 5; do wget -qO /dev/null http://shop && echo bought; done"]
 `;
-/** Somebody has tidied the Corefile up, and nobody noticed until the pods began anew. */
+/** A typo in the Corefile, which has no effect until the CoreDNS pods restart. */
 const TYPO = ['forward .', 'foward .'] as const;
 
 export const aLostName: Lesson = {
@@ -55,7 +55,7 @@ export const aLostName: Lesson = {
     { name: 'shop.yaml', text: SHOP },
     { name: COREDNS_MANIFEST.name, text: COREDNS_MANIFEST.text.replace(...TYPO) },
   ],
-  // By then the customer has tried a few times.
+  // By the end of the setup, the customer pod has made a few attempts.
   before: [
     { apply: COREDNS_MANIFEST.name },
     { apply: 'shop.yaml' },

@@ -10,7 +10,7 @@ spec:
       image: nginx:1.27
 `;
 
-/** However long somebody looks around, it is not evicted from the lost node. */
+/** Tolerates every taint, so the pod is not evicted from the lost node however long the learner takes. */
 const PATIENT = '{"spec":{"nodeName":"node-2","tolerations":[{"operator":"Exists"}]}}';
 
 export const behindANode: Lesson = {
@@ -116,7 +116,7 @@ export const behindANode: Lesson = {
         en: 'The kubelet does what the file says: `ssh node-2 rm /etc/kubernetes/manifests/hello.yaml`',
         'zh-CN': 'kubelet 只听文件的：`ssh node-2 rm /etc/kubernetes/manifests/hello.yaml`',
       },
-      // A mirror that was deleted is missing for a moment, too; but its container is not ended.
+      // Check for a Killing event: deleting only the mirror pod also removes it briefly, but does not stop its container.
       goal: { command: 'kubectl get events --field-selector involvedObject.name=hello-node-2,reason=Killing -o name', prints: /./ },
       solution: { command: 'ssh node-2 rm /etc/kubernetes/manifests/hello.yaml' },
       learned: {

@@ -311,8 +311,8 @@ ${indented(properties, 12)}`;
 }
 
 /**
- * The Gateway API in its standard channel, short enough to be read: the four kinds that HTTP needs, with the fields that the
- * simulated controller knows. The project's own file works as well.
+ * Minimal CRDs for the Gateway API's standard channel: the four kinds that HTTP needs, with the fields that the simulated controller
+ * supports. The upstream manifest also works.
  */
 export const GATEWAY_API = [
   definition(

@@ -1,4 +1,4 @@
-/** A program that says which version it is, with a Service in front: what lessons and samples tell apart behind one address. */
+/** An app that responds with its version, and its Service. Lessons and samples use it to tell backends behind one address apart. */
 export const helloApp = (name: string, version = '1.0'): string => `apiVersion: v1
 kind: Service
 metadata:

@@ -1,9 +1,6 @@
 import type { FileText } from '../../protocol/index.ts';
 
-/**
- * ingress-nginx as its own manifest for clouds installs it, but short enough to be read: without the webhook that checks Ingresses,
- * and the jobs that make its certificate.
- */
+/** A minimal ingress-nginx installation for a cloud. It omits the admission webhook and the Jobs that create its certificate. */
 export const ingressNginx: FileText = {
   name: 'ingress-nginx.yaml',
   text: `apiVersion: v1

@@ -1,10 +1,7 @@
 import type { FileText } from '../../protocol/index.ts';
 import { GATEWAY_API } from './gateway-api.ts';
 
-/**
- * The kinds of the Gateway API, and NGINX Gateway Fabric as its own manifest installs it, but short enough to be read: without the
- * kinds of its own, and the certificates by which its parts know each other.
- */
+/** The Gateway API CRDs and a minimal NGINX Gateway Fabric installation, without its own CRDs and internal TLS certificates. */
 export const nginxGateway: FileText = {
   name: 'nginx-gateway.yaml',
   text: `${GATEWAY_API}---

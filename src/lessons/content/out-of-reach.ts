@@ -59,7 +59,7 @@ spec:
       command: [sleep, infinity]
 `;
 
-/** The exit code of curl: 0 with an answer, 7 when refused, 28 after waiting in vain. */
+/** Prints curl's exit code: 0 on a response, 7 if the connection is refused, 28 on a timeout. */
 const CALL = 'kubectl exec passenger -- curl -s -m 2 -o /dev/null -w %{exitcode} http://ferry';
 
 export const outOfReach: Lesson = {

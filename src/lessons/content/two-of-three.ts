@@ -1,7 +1,7 @@
 import type { Lesson } from '../lesson.ts';
 import { webServers } from './web.ts';
 
-/** Scheduler and controller manager, then the members of etcd: whether each does its work. Without a majority no member does. */
+/** Prints the health of the scheduler, the controller manager and each etcd member. Without a quorum, no member is healthy. */
 const HEALTH = 'kubectl get componentstatuses -o jsonpath={.items[*].conditions[*].status}';
 const ONE_IS_GONE = /^True True(?=.*False)(?!.*False.*False)/;
 

@@ -1,6 +1,6 @@
 import type { FileText } from '../../protocol/index.ts';
 
-/** Some equal web servers, which several lessons begin with. */
+/** Identical web servers, the starting point of several lessons. */
 export function webServers(replicas: number): FileText {
   return {
     name: 'servers.yaml',

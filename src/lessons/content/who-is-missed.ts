@@ -15,7 +15,7 @@ spec:
 `;
 const servers = webServers(3);
 
-/** How many web servers are asked for, and how many there are. */
+/** Prints the desired and ready replicas of the web Deployment. */
 const WANTED_AND_THERE = 'kubectl get deployment web -o jsonpath={.spec.replicas}/{.status.readyReplicas}';
 
 export const whoIsMissed: Lesson = {

@@ -15,7 +15,7 @@ const NODES = ['node-1', 'node-2', 'node-3'];
 const STEPS = 24;
 /** Longer than the longest back-off of a work queue (1,000 s), with time for what follows from it. */
 const SETTLE_S = 1800;
-/** From within one request to beyond the eviction of a dead node's pods. */
+/** Ranges from less than one request's duration to longer than the eviction of a dead node's pods. */
 const PAUSES_S = [0.01, 0.03, 0.1, 0.5, 2, 5, 20, 70, 450];
 const OPTIONS: readonly Boot['options'][] = [
   {},

@@ -1,4 +1,4 @@
-// What holds in a cluster that has come to rest with every component running and every link intact.
+// Invariants of an idle cluster in which every component is running and every link is intact.
 import { isConditionTrue } from '../../sim/api/conditions.ts';
 import type {
   DaemonSet,
@@ -90,7 +90,7 @@ function endpoints(cluster: TestCluster, check: Check): void {
   check(published === wanted, `the endpoints are [${published}], not [${wanted}]`);
 }
 
-/** What runs on a machine is what the API says, and nothing else is left there. */
+/** Checks that each machine runs exactly what the API says, with nothing left over. */
 function nodes(cluster: TestCluster, check: Check): void {
   const { kernel } = cluster.session;
   for (const {
@@ -124,7 +124,7 @@ function volumes(cluster: TestCluster, check: Check): void {
     check(volume.status?.phase === 'Bound', `${nameOf(volume)} is ${volume.status?.phase}`);
 }
 
-/** Leases are left out: one of them is always on its way. */
+/** Skips Leases, because a renewal is always in flight. */
 function caches(cluster: TestCluster, check: Check): void {
   const { kernel } = cluster.session;
   const objects = everything(cluster);

@@ -1,4 +1,4 @@
-// Throws random requests at a simulated API server and looks at what must hold whatever a client sends.
+// Sends random requests to a simulated API server and checks the invariants that must hold for any input.
 import { isObject } from '../../base/is-object.ts';
 import { Prng } from '../../base/prng.ts';
 import { decodeValue } from '../../sim/api/decode.ts';
@@ -21,13 +21,13 @@ import type { Scenario } from '../parity/api/scenario.ts';
 import { RequestSource } from './requests.ts';
 
 const WATCHES_MAX = 20;
-/** The whole store is looked at so often. */
+/** The number of requests between checks of the whole store. */
 const CHECK_EVERY = 500;
 const PROBLEMS_MAX = 20;
 
 export interface FuzzResult {
   readonly requests: number;
-  /** How many answers had each status; 0: a watch. */
+  /** The number of responses by status code. Watches count as 0. */
   readonly statuses: Readonly<Record<string, number>>;
   readonly objects: number;
   readonly problems: readonly string[];
@@ -45,7 +45,10 @@ export function fuzz(seed: number, count: number, scenarios: readonly Scenario[]
   return { requests: count, statuses: run.statuses, objects: run.objects, problems: run.problems };
 }
 
-/** Quotas, which are charged before an object is made, and what the server writes by itself: its own objects come back when they are deleted. */
+/**
+ * Keys that may change even if a request fails: quotas, which are charged before an object is created, and the server's own objects, which
+ * it recreates after deletion.
+ */
 const OWN_WRITES = [
   '/registry/resourcequotas/',
   '/registry/apiextensions.k8s.io/customresourcedefinitions/',
@@ -64,7 +67,7 @@ const OWN_WRITES = [
 
 class Run {
   readonly problems: string[] = [];
-  /** Beginnings of the problems: the same one is told once. */
+  /** Prefixes of the problems reported so far, to avoid duplicates. */
   private readonly told = new Set<string>();
   readonly statuses: Record<string, number> = {};
   objects = 0;
@@ -94,7 +97,7 @@ class Run {
     while (this.watches.length > WATCHES_MAX) this.world.stop(this.watches.shift() ?? 0);
   }
 
-  /** The answers, or what went wrong on the way. */
+  /** Returns the responses, or a description of the failure. */
   private send(request: HttpRequest): readonly HttpResponse[] | string {
     const answers: HttpResponse[] = [];
     let ended = false;
@@ -131,13 +134,14 @@ class Run {
     )
       return `${status}: nothing may change`;
     if (status < 400) return undefined;
-    // A collection is deleted object by object; and a form that an answer cannot have is noticed when it is written.
+    // A failed request may still have written: collections are deleted object by object, and an unsupported response format is detected
+    // only when the response is written.
     const isForm = status === 406 || url.includes('includeObject');
     if (changed && method !== 'DELETE' && !isForm) {
       const key = this.writtenSince(before);
       if (key !== undefined) return `${status}, but ${key} was written`;
     }
-    // Paths that no server knows are answered by none.
+    // Unknown paths get a plain 404 instead of a Status.
     if (method === 'HEAD' || (status === 404 && (body === '' || body === '404 page not found\n'))) return undefined;
     if ((headers['accept'] ?? '').includes('yaml') && !body.startsWith('{'))
       return /^kind: Status$/m.test(body) ? undefined : `${status} without a Status: ${body.slice(0, 300)}`;
@@ -156,7 +160,7 @@ class Run {
     return this.store().revision;
   }
 
-  /** What was written since by a request. */
+  /** Returns a key that a request has written since `revision`, if any. */
   private writtenSince(revision: number): string | undefined {
     return (this.store().eventsSince('/', revision + 1) ?? []).find(({ kv }) => !OWN_WRITES.some((prefix) => kv.key.startsWith(prefix)))?.kv
       .key;
@@ -168,7 +172,7 @@ class Run {
     this.told.add(beginning);
   }
 
-  /** Every stored object reads back as it is, and its own kind finds nothing wrong with it. */
+  /** Checks that every stored object reads back unchanged and passes its kind's validation. */
   checkStore(): void {
     this.world.advance(0);
     const { kvs } = this.store().range('/registry/', '/registry0', 0, 0);
@@ -185,7 +189,7 @@ class Run {
     }
   }
 
-  /** However a request ended, it has given its seat back, and only once. */
+  /** Checks that every request released its concurrency seat exactly once, however it ended. */
   checkSeats(): void {
     this.world.advance(REQUEST_TIMEOUT_US);
     for (const [name, { executing }] of (this.world.kernel.stateOf(API_SERVER) as Server).flowControl.levels)

@@ -1,4 +1,4 @@
-// Random requests: half of them nearly right, so that they come far before they fail.
+// Generates random requests. Half are nearly valid, so that they get deep into the server before they fail.
 import { isObject } from '../../base/is-object.ts';
 import type { Prng } from '../../base/prng.ts';
 import { allKinds } from '../../sim/api/kinds/index.ts';
@@ -201,7 +201,7 @@ export class RequestSource {
   private readonly random: Prng;
   private readonly bodies: ReadonlyMap<string, readonly Plain[]>;
 
-  /** `scenarios` lend it the bodies that clients really sent. */
+  /** `scenarios` supplies request bodies recorded from real clients. */
   constructor(random: Prng, scenarios: readonly Scenario[]) {
     this.random = random;
     this.bodies = recordedBodies(scenarios);
@@ -316,7 +316,7 @@ export class RequestSource {
     }));
   }
 
-  /** A pointer to some place in a value, sometimes beside it. */
+  /** Returns a JSON pointer into a value, sometimes to a place that does not exist. */
   private pointer(value: unknown): unknown {
     const { random } = this;
     let pointer = '';

@@ -1,4 +1,4 @@
-// Values that no well-meaning client sends, and small damage to those that one does.
+// Malformed values, and small mutations of valid ones.
 import { isObject } from '../../base/is-object.ts';
 import type { Prng } from '../../base/prng.ts';
 
@@ -13,7 +13,7 @@ export function chance(random: Prng, percent: number): boolean {
 const DEPTHS = [20, 200, 5_000, 20_000];
 const LENGTHS = [64, 300, 5_000];
 
-/** What may stand in the place of any value. */
+/** Unusual values that can replace any value. */
 const ODD: readonly unknown[] = [
   null,
   true,
@@ -88,7 +88,7 @@ export function oddValue(random: Prng): unknown {
   }
 }
 
-/** A copy of a value with one place of it changed: replaced, removed, doubled, renamed, or exchanged with another's. */
+/** Copies a value with one part replaced, removed, duplicated, renamed or swapped. */
 export function damaged(random: Prng, value: unknown): unknown {
   if (Array.isArray(value) && value.length > 0 && !chance(random, 15)) {
     const at = random.below(value.length);
@@ -117,7 +117,7 @@ function damagedObject(random: Prng, value: { readonly [key: string]: unknown })
   }
 }
 
-/** The text of a value, possibly no JSON any more. */
+/** Mutates JSON text. The result may be invalid JSON. */
 export function damagedText(random: Prng, text: string): string {
   const at = random.below(text.length + 1);
   switch (random.below(10)) {

@@ -7,13 +7,13 @@ import { Advice, Remedy } from './advice/Advice.tsx';
 import type { FieldProblem } from './contract.ts';
 import styles from './AnswerStrip.module.css';
 
-/** kubectl counts lines within a document, and often one too few or too many: the place in the file stands beside its words. */
+/** kubectl's line numbers are relative to the document and often off by one. They are removed, and the file position is shown instead. */
 const KUBECTL_LINE = /(?<=yaml: )line \d+: /;
 
-/** The patch that kubectl made of the file, printed as Go prints maps: a wall of text that says what stands in the editor. */
+/** Matches kubectl's patch printed as a Go map, which is long and only repeats the editor's content. */
 const OWN_PATCH = /^Invalid value: "map\[.*\]": (?=\S)/s;
 
-/** What kubectl itself has to say is a whole sentence; the API server's causes want their field. */
+/** kubectl's own errors are complete sentences. The API server's causes need their field as a prefix. */
 function wordsOf({ field, message }: FieldProblem): string {
   if (field === 'patch') return message.replace(OWN_PATCH, '');
   return field !== '' && !message.includes(field) && !message.startsWith('error: ')
@@ -23,7 +23,7 @@ function wordsOf({ field, message }: FieldProblem): string {
 
 interface ProblemProps {
   readonly located: LocatedProblem;
-  /** What comes after it: of several reasons against one value only the last carries the advice. */
+  /** The following problem. Of several problems with one value, only the last shows the advice. */
   readonly next: LocatedProblem | undefined;
   readonly fileId: string;
 }
@@ -53,15 +53,15 @@ function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
   );
 }
 
-/** kubectl's heading over the causes of one refusal, which are listed one by one. */
+/** The heading that kubectl prints above the list of an object's validation errors. */
 const HEADING = /^The \S+ ".*" is invalid: ?$/;
 
 const says = (text: string, { problem }: LocatedProblem): boolean =>
   problem.message.split('\n').some((said) => said !== '' && (text.includes(said) || said.includes(text)));
 
 /**
- * The lines of kubectl that say more than the listed problems do. Both are in the order in which the objects were refused, so a
- * line is compared only with the problems near the last one that was found again.
+ * Returns the kubectl output lines that do not repeat a listed problem. Both lists are in the order in which objects were rejected, so each
+ * line is compared only with the problems near the previous match.
  */
 function otherLines({ lines, problems }: ShownAnswer): ShownAnswer['lines'] {
   let last = 0;
@@ -100,7 +100,7 @@ function AnswerLines({ answer }: { readonly answer: ShownAnswer }): React.JSX.El
   );
 }
 
-/** What the API server answered, in its own words; problems lead to their lines. */
+/** Shows the API server's response verbatim. Problems link to their lines. */
 export function AnswerStrip({ answer }: { readonly answer: ShownAnswer }): React.JSX.Element {
   const { t } = useTranslation('editor');
   return (

@@ -12,12 +12,12 @@ const DiffText = later(async () => (await import('./monaco/DiffText.tsx')).DiffT
 
 type Shown = { readonly diff: DiffAnswer } | { readonly failure: string } | undefined;
 
-/** All documents as one text, so that one look shows what would change. */
+/** Joins all documents into one text, so that a single diff shows every change. */
 function together(diff: DiffAnswer, side: 'live' | 'proposed'): string {
   return diff.documents.map((document) => `# ${document.object}\n${document[side]}`).join('---\n');
 }
 
-/** Only two texts that differ need the room to stand side by side. */
+/** Whether the texts differ, and so need room for a side-by-side view. */
 function differs(shown: Shown): boolean {
   return (
     shown !== undefined &&

@@ -21,7 +21,7 @@ const AnswerStrip = later(async () => (await import('./AnswerStrip.tsx')).Answer
 const DiffDialog = later(async () => (await import('./DiffDialog.tsx')).DiffDialog);
 const SampleGallery = later(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
-/** Above this the full editor gives up its language services. */
+/** Above this size, the full editor disables its language services. */
 const LARGE_BYTES = 1_000_000;
 
 listShortcuts([
@@ -38,12 +38,12 @@ listShortcuts([
 type Full = ComponentType<React.ComponentProps<typeof MonacoText>>;
 type Loading = { readonly kind: 'loading' | 'failed' } | { readonly kind: 'ready'; readonly Full: Full };
 
-/** Monaco reads the texts of its own menus once, before it starts; it speaks English by itself. */
+/** Monaco reads its translations once, before it starts. English is built in. */
 async function loadMenus(language: Language): Promise<void> {
   if (language === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn.js');
 }
 
-/** Loads the full editor once the page has drawn its first view, and never in the middle of a composed character. */
+/** Loads the full editor after the first view is drawn, and never during IME composition. */
 function useFullEditor(): Loading {
   const [loading, setLoading] = useState<Loading>({ kind: 'loading' });
   const load = useCallback(() => {
@@ -114,7 +114,7 @@ function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
   );
 }
 
-/** Files, their text, what the API server answers, and the buttons that send them. */
+/** The editor panel: file tabs, text, action buttons and the API server's response. */
 export function EditorPanel(): React.JSX.Element {
   const { t } = useTranslation('editor');
   const file = useFiles(activeFile);

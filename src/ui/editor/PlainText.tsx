@@ -8,12 +8,12 @@ import styles from './PlainText.module.css';
 
 const INDENT = '  ';
 
-/** The same text in a plain field: what the page shows before the full editor is there, or where it cannot be. */
+/** A plain text area, shown until the full editor loads or if it cannot load. */
 export function PlainText({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const area = useRef<HTMLTextAreaElement>(null);
   const reveal = useAnswers((state) => state.reveal);
-  // A layout effect ends while the field is still in the page and may still have the focus.
+  // A layout effect's cleanup runs while the field is still in the DOM and may still have focus.
   useLayoutEffect(() => {
     const field = area.current;
     return () => {

@@ -4,10 +4,10 @@ import { Button } from '../shared/Button.tsx';
 import { useAnswers } from './answers.ts';
 import styles from './ProgressStrip.module.css';
 
-/** A file of so many objects takes long enough to say how far it is, and to offer its end. */
+/** From this many objects on, show progress and offer to skip to the end. */
 const LONG_FROM = 20;
 
-/** How far a command has come with a long file, where its answer will stand. */
+/** Shows the progress of applying a long file, in the place where the response will appear. */
 export function ProgressStrip(): React.JSX.Element | null {
   const { t } = useTranslation('editor');
   const port = usePorts((ports) => ports.editor);

@@ -9,7 +9,7 @@ import styles from './SampleGallery.module.css';
 import { SAMPLES } from './samples/index.ts';
 import { sampleText } from './samples/sample.ts';
 
-/** Manifests that each show one thing: what to watch beside the text itself. */
+/** A gallery of sample manifests, each with a note on what to watch for. */
 export function SampleGallery({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'samples']);
   const language = usePreferences((state) => state.language);

@@ -1,4 +1,4 @@
-// What the API server said to the last command, and where in the text it meant.
+// The API server's response to the last command, with the positions of its problems in the text.
 import { create } from 'zustand';
 import { usePorts } from '../ports.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
@@ -10,7 +10,7 @@ import type { TextRange } from '../../base/text-range.ts';
 
 export interface LocatedProblem {
   readonly problem: FieldProblem;
-  /** Absent where the file has no such place. */
+  /** Absent if the problem cannot be located in the file. */
   readonly range?: TextRange;
 }
 
@@ -28,7 +28,7 @@ interface AnswersState {
   readonly answer: ShownAnswer | undefined;
   /** Counts commands, so that an answer to an earlier one is not shown over a later one's. */
   readonly turn: number;
-  /** A place that the text should show and select; a new object each time. */
+  /** A range to scroll to and select. Each request is a new object. */
   readonly reveal: { readonly fileId: string; readonly range: TextRange } | undefined;
 }
 
@@ -45,15 +45,15 @@ const reason = (error: unknown): string => i18next.t('problem.failed', { ns: 'ed
 const UNKNOWN = /unknown field "(.+?)"/;
 
 /**
- * The field as the text has it: inside its item of a List; where the server means the patch that kubectl made of the file, the one
- * that it does not know; and what definitions of v1beta1 had once for all versions, v1 has in each.
+ * Returns a problem's field path in the file. Adds the item of a List, replaces `patch` with the unknown field that the message names, and
+ * accounts for CRD fields that were top-level in v1beta1 but are per version in v1.
  */
 function pathOf({ item, field, message }: FieldProblem): string {
   const meant = field === 'patch' ? (UNKNOWN.exec(message)?.[1] ?? field) : field;
   return `${item === undefined ? '' : `items[${item}].`}${meant.replace(/^spec\.validation\./, 'spec.versions[0].schema.')}`;
 }
 
-/** More problems would be a wall, and each costs a search in the text; the rest is counted. */
+/** Further problems are only counted: a longer list is unreadable, and each one costs a search of the text. */
 export const SHOWN_AT_MOST = 40;
 
 /** Finds the places of the problems that are shown. The YAML library is loaded only now: most answers have no problems. */
@@ -106,7 +106,7 @@ export async function applyFile(dryRun: boolean): Promise<void> {
   }
 }
 
-/** What applying the active file would change; undefined where there is nothing to ask or no one to answer. */
+/** Returns what applying the active file would change, or undefined if there is no file or no session. */
 export async function diffFile(): Promise<{ readonly file: EditorFile; readonly diff: DiffAnswer } | undefined> {
   const port = usePorts.getState().editor;
   const file = fileToSend();
@@ -123,7 +123,7 @@ export function clearAnswer(): void {
 export const isSameField = (a: FieldProblem, b: FieldProblem): boolean =>
   a.field !== '' && a.field === b.field && a.item === b.item && a.document === b.document;
 
-/** Puts right what a problem was about. The others are looked for again in the text as it is now. */
+/** Applies the fix for one problem, and locates the remaining problems in the new text. */
 export async function mendProblem(mended: string, solved: FieldProblem): Promise<void> {
   const { answer, turn } = useAnswers.getState();
   if (answer === undefined) return;
@@ -131,7 +131,7 @@ export async function mendProblem(mended: string, solved: FieldProblem): Promise
   const others = answer.problems.map(({ problem }) => problem).filter((problem) => problem !== solved && !isSameField(problem, solved));
   const problems = await locateProblems(mended, others);
   if (useAnswers.getState().turn !== turn) return;
-  // What kubectl printed has the mended one in it.
+  // Drop kubectl's error lines, which still include the fixed problem.
   const lines = answer.lines.filter(({ problem }) => !problem);
   useAnswers.setState({ answer: problems.length === 0 ? undefined : { ...answer, lines, problems } });
 }

@@ -1,4 +1,4 @@
-// What the editor needs from a session: sending a file as kubectl apply does, what would change, and which kinds there are.
+// The editor's interface to a session: apply, diff, and the available kinds.
 import type { FieldProblem, Progress } from '../../protocol/index.ts';
 import type { Live } from '../shared/live.ts';
 
@@ -15,7 +15,7 @@ export interface ApplyRequest {
 export interface ApplyAnswer {
   /** What kubectl printed, line by line. A problem's line may repeat one of `problems`. */
   readonly lines: readonly { readonly text: string; readonly problem: boolean }[];
-  /** What was refused, and where in the file. A line of 0 is unknown; then `document` and `field` say where. */
+  /** The errors and their positions in the file. If the line is 0, `document` and `field` give the position. */
   readonly problems: readonly FieldProblem[];
 }
 
@@ -34,15 +34,15 @@ export interface DiffAnswer {
 }
 
 /**
- * Both answers come when the command has ended in virtual time, which may need playing or stepping. They reject when
- * the session failed or the command was undone; refusals by the API server are part of the answer.
+ * Both promises resolve when the command ends in virtual time, which may require playing or stepping. They reject if the session fails or
+ * the command is undone. API server errors are part of the result.
  */
 export interface EditorPort {
   /** The CustomResourceDefinitions in the cluster at the playhead. */
   readonly definitions: Live<readonly object[]>;
-  /** `hear` is told how far it has come with a file of several objects. */
+  /** `hear` receives progress updates for a file with several objects. */
   apply(request: ApplyRequest, hear?: (progress: Progress) => void): Promise<ApplyAnswer>;
-  /** Plays what is under way to its end as fast as it goes. */
+  /** Plays the running command to its end at full speed. */
   hurry(): void;
   diff(request: Omit<ApplyRequest, 'dryRun'>): Promise<DiffAnswer>;
 }

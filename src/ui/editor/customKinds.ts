@@ -1,5 +1,4 @@
-// The kinds that CustomResourceDefinitions define, as the editor's schema needs them. A definition may be one that somebody
-// is just typing: nothing about its form is sure.
+// Converts CustomResourceDefinitions to kinds for the editor's schema. A CRD may be half typed, so its shape cannot be trusted.
 import type { JSONSchema } from 'monaco-yaml';
 import { parseDocument, visit } from 'yaml';
 import { isObject } from '../../base/is-object.ts';
@@ -25,7 +24,7 @@ export function customKinds(definition: unknown): readonly EditorKind[] {
     });
 }
 
-/** Whether the API server serves what a definition in the cluster says; names that another one has taken it does not. */
+/** Whether the API server serves a CRD. It does not if another CRD has taken its names. */
 export function isEstablished(definition: unknown): boolean {
   const conditions = listOf(recordOf(recordOf(definition)['status'])['conditions']).map(recordOf);
   return conditions.some(({ type, status }) => type === 'Established' && status === 'True');
@@ -33,7 +32,7 @@ export function isEstablished(definition: unknown): boolean {
 
 const METADATA: JSONSchema = { $ref: '#/definitions/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta', title: 'metadata' };
 
-/** A whole object: apiVersion, kind and metadata are those of every object, whatever the schema says of them. */
+/** Converts a root schema. apiVersion, kind and metadata are the standard ones, whatever the CRD says about them. */
 function contentOf(root: Loose): JSONSchema {
   const { description, ...content } = convert(root, true);
   const { status, ...properties } = content.properties ?? {};
@@ -53,8 +52,8 @@ function contentOf(root: Loose): JSONSchema {
 const NUMBERS = ['minLength', 'maxLength', 'minItems', 'maxItems', 'minProperties', 'maxProperties', 'multipleOf'] as const;
 
 /**
- * A part of a structural schema in the words of JSON Schema. `closed`: a field that is not named is pruned by the API server,
- * so it is marked; not so inside allOf, anyOf, oneOf and not, which only narrow values.
+ * Converts part of a structural schema to JSON Schema. With `closed`, unknown fields are flagged, because the API server prunes them. That
+ * does not apply inside allOf, anyOf, oneOf and not, which only constrain values.
  */
 function convert(schema: Loose, closed: boolean): JSONSchema {
   const description = describe(schema);
@@ -109,7 +108,7 @@ function fieldsOf(schema: Loose, closed: boolean): JSONSchema {
   };
 }
 
-/** OpenAPI says by a flag that a bound is not itself allowed; JSON Schema has another word for such a bound. */
+/** OpenAPI marks an exclusive bound with a boolean flag, while JSON Schema uses a separate numeric keyword. */
 function boundsOf(schema: Loose): JSONSchema {
   const { minimum, maximum } = schema;
   return {
@@ -118,7 +117,7 @@ function boundsOf(schema: Loose): JSONSchema {
   };
 }
 
-/** Some of Go's regular expressions are none here; the API server checks those. */
+/** Some Go regular expressions are invalid in JavaScript. Those are left to the API server. */
 function isPattern(pattern: unknown): pattern is string {
   if (typeof pattern !== 'string') return false;
   try {
@@ -143,11 +142,11 @@ export function definitionTexts(text: string): readonly string[] {
   return text.includes(DEFINITION) ? text.split(DOCUMENT_START).filter((part) => part.includes(DEFINITION)) : [];
 }
 
-/** The definitions in documents; undefined while one of them cannot be read, as in the middle of a word. */
+/** Parses CRD documents. Returns undefined while any of them has a syntax error, as happens during typing. */
 export function readDefinitions(texts: readonly string[]): readonly unknown[] | undefined {
   const documents = texts.map((text) => parseDocument(text, { logLevel: 'silent' }));
   if (documents.some((document) => document.errors.length > 0)) return undefined;
-  // Aliases can make a schema endless: such a definition waits for what the API server makes of it.
+  // Aliases can make a schema infinitely recursive, so such a CRD is used only after the API server has accepted it.
   return documents
     .filter((document) => !hasAlias(document))
     .map((document): unknown => document.toJS())
@@ -165,7 +164,7 @@ function hasAlias(document: ReturnType<typeof parseDocument>): boolean {
   return found;
 }
 
-/** All kinds, the first of those with the same name and version. */
+/** Removes duplicate kinds, keeping the first with each name and version. */
 export function distinctKinds(kinds: readonly EditorKind[]): readonly EditorKind[] {
   const byName = new Map<string, EditorKind>();
   for (const each of kinds) {

@@ -13,7 +13,7 @@ export interface FilesState {
   readonly activeId: string | undefined;
 }
 
-/** A closed file and where it stood, enough to bring it back. */
+/** A closed file and its tab position, for reopening it. */
 export interface ClosedFile {
   readonly file: EditorFile;
   readonly index: number;
@@ -95,7 +95,7 @@ export function activateFile(id: string): void {
   useFiles.setState({ activeId: id });
 }
 
-/** Activates the neighbour of the active file, around the end. */
+/** Activates the next or previous file, wrapping around. */
 export function activateNeighbour(step: 1 | -1): void {
   useFiles.setState((state) => {
     const index = state.files.findIndex((file) => file.id === state.activeId);

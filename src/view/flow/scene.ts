@@ -112,7 +112,7 @@ export function anchorOf(scene: Scene, actor: string): Anchor | undefined {
   return { box: part ? inScene(part.box, tile, scene.nearness) : tile, tile };
 }
 
-/** The zoom factors at which tiles are laid out again. Text grows between two of them and never shrinks below 12 px. */
+/** The zoom factors at which tiles are laid out again. Between two factors text scales up, so it is never smaller than 12 px. */
 const NEARNESSES = [1, 1.4, 2, 3, 4.5, 6.5, 9.5, 14, 20, 28, 40, 56] as const;
 
 /** Returns the nearness for a zoom; `whole` is the zoom that shows the whole scene. */
@@ -121,7 +121,7 @@ export function nearnessAt(zoom: number, whole: number): number {
 }
 
 const EDGE = 12;
-/** The least nearness at which pods show what is inside them. */
+/** The lowest nearness at which pods show their contents. */
 const INSIDE_FROM = 1.4;
 
 /** Returns the viewport that fills a space of `width` × `height` screen px with one tile. */

@@ -1,4 +1,4 @@
-// The inside of a node's tile, in tile px. From near, a tile is drawn with more px than it has in the scene and scaled down.
+// The layout inside a node's tile, in tile px. When zoomed in, a tile is laid out larger than its scene size and scaled down.
 import { clamp } from './curve.ts';
 import type { Box } from './curve.ts';
 

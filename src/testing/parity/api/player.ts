@@ -1,4 +1,4 @@
-// Plays recorded exchanges against a simulated API server, through the translation that real HTTP clients reach it by.
+// Replays recorded exchanges against a simulated API server, through the same HTTP translation that real clients use.
 import { isObject } from '../../../base/is-object.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { HttpResponse } from '../../../sim/rest/present.ts';
@@ -23,7 +23,7 @@ export interface Difference {
   readonly text: string;
 }
 
-/** An API server alone, as the recorded one was: nothing else changes objects. It listens where that one did. */
+/** Creates a standalone API server at the recorded server's address. As in the recording, nothing else changes objects. */
 export function recordedServer(): WorldServer {
   return new WorldServer({
     seed: 1,
@@ -34,7 +34,7 @@ export function recordedServer(): WorldServer {
   });
 }
 
-/** All steps of a scenario on a server that has not seen it before, and what differs. */
+/** Runs a scenario on a server that has not run it before, and returns the differences. */
 export function playScenario(world: WorldServer, scenario: Scenario): readonly Difference[] {
   const variables = new Map<string, unknown>();
   const comparison = new Comparison();
@@ -158,7 +158,7 @@ function valueAt(value: unknown, path: string): unknown {
   }, value);
 }
 
-/** Puts variables in: `${name}`, `{$from: name, $merge: patch}`; and long text, `{$repeat: [text, times]}`. */
+/** Expands variables (`${name}`, `{$from: name, $merge: patch}`) and repeated text (`{$repeat: [text, times]}`). */
 function expand(value: unknown, variables: ReadonlyMap<string, unknown>): unknown {
   if (typeof value === 'string') {
     const whole = /^\$\{(\w+)\}$/.exec(value)?.[1];

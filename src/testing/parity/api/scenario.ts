@@ -5,10 +5,10 @@ import { gunzipSync } from 'node:zlib';
 export interface RecordedRequest {
   readonly method: string;
   readonly path: string;
-  /** null takes a header out that is sent otherwise. */
+  /** null removes a default header. */
   readonly headers?: Readonly<Record<string, string | null>>;
   readonly as?: { readonly user: string; readonly groups?: readonly string[]; readonly uid?: string };
-  /** '' is anonymous, absent the administrator. */
+  /** '' sends an anonymous request. If absent, the administrator's token is used. */
   readonly token?: string;
   /** JSON, or text that is sent as it is; with `${variables}`. */
   readonly body?: unknown;
@@ -20,14 +20,14 @@ export interface Answer {
   readonly warnings?: readonly string[];
   readonly allow?: string;
   readonly retryAfter?: string;
-  /** Of a watch: the list of its events. */
+  /** For a watch, the list of events. */
   readonly body: unknown;
 }
 
 export interface Step {
   readonly name: string;
   readonly request: RecordedRequest;
-  /** How long the recorder waited before the request, for controllers of the server itself. */
+  /** How long the recorder waited before the request, to let the API server's internal controllers run. */
   readonly settleMs?: number;
   readonly watch?: { readonly events: number; readonly timeoutMs?: number };
   /** Variables that the answer sets, by their paths in it. */
@@ -47,7 +47,7 @@ export interface Scenario {
   readonly steps: readonly Step[];
 }
 
-/** What was recorded first, and what was added where the two servers once differed. `file` is for programs that are bundled, and so stand elsewhere. */
+/** Loads the original recordings and those added for later discrepancies. Bundled programs pass `file`, because their location differs. */
 export function loadScenarios(file: string | URL = new URL('fixtures/exchanges.ndjson.gz', import.meta.url)): readonly Scenario[] {
   const packed = readFileSync(file);
   return gunzipSync(packed)

@@ -1,5 +1,5 @@
-// Recorded answers are templates: what changes from run to run is a token. A numbered one, `<uid:1>`, stands for one value
-// throughout a scenario, and equal values have equal numbers; others, `<time>`, for any value of their form.
+// Recorded responses are templates, with tokens for values that vary between runs. A numbered token such as `<uid:1>` matches one value
+// throughout a scenario, and equal values share a number. Others, such as `<time>`, match any value of their format.
 import { isObject } from '../../../base/is-object.ts';
 import type { Plain } from '../controllers/json.ts';
 import type { Step } from './scenario.ts';
@@ -50,7 +50,7 @@ export class Comparison {
   private readonly values = new Map<string, string>();
   private readonly tokens = new Map<string, string>();
 
-  /** The first difference, in words; undefined if there is none. `ignored` has paths of which only the presence counts. */
+  /** Describes the first difference, or returns undefined. For paths in `ignored`, only presence is compared. */
   difference(expected: unknown, actual: unknown, ignored: ReadonlySet<string> = new Set(), path = '$'): string | undefined {
     const differs = `${path}: expected ${short(expected)}, got ${short(actual)}`;
     if (ignored.has(path)) return (expected === undefined) === (actual === undefined) ? undefined : differs;
@@ -110,8 +110,8 @@ function short(value: unknown): string {
 const SCENARIO_GROUP = /\.example\.com(\/|$)/;
 
 /**
- * An answer without what is never compared: managed fields, the projected source that the recorded build adds to service
- * account volumes, groups of other scenarios; and with random orders sorted.
+ * Normalizes a response for comparison. Removes managed fields, other scenarios' API groups and the projected source that the recorded
+ * build adds to service account volumes, and sorts lists whose order is random.
  */
 export function comparable(
   body: unknown,

@@ -31,9 +31,9 @@ const RECORDED_FLAGS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The recording program was a Node process beside the cluster: it needs a moment to react and to send. Several clusters were
- * recorded at once on a busy machine, so links were uneven, and which of two controllers is faster differed from run to run:
- * of five seeds the first has even links, so that what it shows hangs on nothing else, and each further one doubles the jitter.
+ * Models the latencies of the recordings. The recorder was a Node process outside the cluster, so it reacts with a delay. Several clusters
+ * were recorded at once on a busy machine, so races between controllers varied. Of every five seeds, the first has no jitter, as a
+ * baseline, and each further one doubles it.
  */
 function latencyOf(seed: number): LatencyTable {
   const unevenness = (seed - 1) % 5;
@@ -55,9 +55,11 @@ function latencyOf(seed: number): LatencyTable {
 
 export const MS = 1000;
 const BOOT_STEPS_US = 4_000_000;
-/** Nodes are ready when the controllers look at them, and the first step follows: this brings it near the second it is meant for, so that little is waited for. */
+/**
+ * Shifts the clock so that the nodes become Ready close to the point in the second at which the first step runs. This shortens the wait.
+ */
 const EPOCH_SHIFT_US = 660_000;
-/** No step of a scenario takes more; a world that sends messages in a circle must not hang the tests. */
+/** More events than any step needs. It stops a message loop from hanging the tests. */
 const EVENT_BUDGET = 3_000_000;
 
 /** `--node-monitor-period=1s` → `controller-manager.node-monitor-period`: `1s` */
@@ -133,7 +135,7 @@ export class Cluster {
     return true;
   }
 
-  /** Runs on until something that the recorder saw makes the condition hold. Cheaper than `until`. */
+  /** Runs until the condition holds, checking only when the recorder has seen something new. Cheaper than `until`. */
   untilSeen(condition: () => boolean, limitMs: number): boolean {
     let checked = -1;
     return this.until(() => {
@@ -167,14 +169,14 @@ export class Cluster {
     this.kernel.input(METRICS_SERVER, { type: 'start' });
   }
 
-  /** What the pods of a namespace use from now on. */
+  /** Sets the CPU usage of a namespace's pods. */
   setLoad(namespace: string, load: Load): void {
     const input: FakeMetricsInput = { type: 'load', namespace, load };
     this.kernel.input(METRICS_SERVER, input);
     this.kernel.step();
   }
 
-  /** Tells the fake kubelet something, and waits until it has written what follows at once. */
+  /** Sends an input to the fake kubelet and waits for its immediate writes. */
   operate(input: FakeKubeletInput): void {
     this.kernel.input(FAKE_KUBELET, input);
     this.kernel.step();

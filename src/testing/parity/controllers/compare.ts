@@ -30,7 +30,7 @@ const EXACT: Verdict = { how: 'exact', failures: [] };
 const failed = (...failures: readonly string[]): Verdict => ({ how: 'exact', failures });
 const passed = (how: How): Verdict => ({ how, failures: [] });
 
-/** One verdict for all: the weakest way of passing, and every failure. */
+/** Combines verdicts into the weakest kind of pass and all failures. */
 function together(verdicts: readonly Verdict[]): Verdict {
   const rank = Math.max(0, ...verdicts.map(({ how, failures }) => (failures.length > 0 ? 0 : HOW.indexOf(how))));
   return { how: HOW[rank] ?? 'exact', failures: verdicts.flatMap(({ failures }) => failures) };
@@ -43,14 +43,14 @@ function shown(value: unknown): string {
   return text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text;
 }
 
-/** Which members of two states differ, in words. */
+/** Describes the fields in which two states differ. */
 function stateDifference(want: unknown, got: unknown): string {
   if (!isObject(want) || !isObject(got)) return `${shown(want)}, got ${shown(got)}`;
   const keys = [...new Set([...Object.keys(want), ...Object.keys(got)])].filter((key) => !equal(want[key], got[key]));
   return keys.map((key) => `${key}=${shown(want[key])} (got ${shown(got[key])})`).join(', ');
 }
 
-/** The first place where two sequences differ, in words. */
+/** Describes the first difference between two sequences. */
 function sequenceDifference(want: Sequence, got: Sequence): string {
   const length = Math.max(want.length, got.length);
   for (let index = 0; index < length; index++)
@@ -114,7 +114,7 @@ function compareEvent(want: ExpectedEvent, got: RecordedEvent | undefined, unkno
     return `missing ${eventText(want)}: ${want.message}${instead}`;
   }
   const { count } = want;
-  // Where real runs differ in the count, any count is one that a cluster can show.
+  // If the count varied between real runs, it need not match exactly.
   const right = typeof count === 'number' ? got.count === count : count[1] <= 1 || got.count >= 1;
   return right ? undefined : `count of ${eventText(want)}: want ${shown(count)}, got ${got.count}: ${want.message}`;
 }
@@ -156,7 +156,7 @@ function comparePodGroups({ expect: { podGroups, podGroupVariants = {} } }: Scen
 function compareGroup(want: readonly PodGroup[], got: readonly PodGroup[]): Verdict {
   if (equal(want, got)) return EXACT;
   const counts = `want ${want.map(({ n }) => n).join()} pods, got ${got.map(({ n }) => n).join()}`;
-  // The most telling difference is between a story that only the real cluster told and one that only we tell.
+  // The most useful comparison is between a sequence seen only in the real cluster and one seen only in the simulator.
   const missed = want.find(({ seq }) => !got.some((other) => equal(other.seq, seq))) ?? want[0];
   const invented = got.find(({ seq }) => !want.some((other) => equal(other.seq, seq))) ?? got[0];
   return failed(missed && invented ? `${counts}; ${sequenceDifference(missed.seq, invented.seq)}` : counts);
@@ -200,7 +200,7 @@ function compareOrder({ expect: { order, orderNodes, orderVariants } }: Scenario
   return failed(`other creations or deletions: ${sequenceDifference(orderVariants[0] ?? [], anonymousGot)}`);
 }
 
-/** What follows from a free choice among equal nodes. */
+/** Fields that depend on an arbitrary choice among equal nodes. */
 const FREE_CHOICE: ReadonlySet<string> = new Set(['nodeName', 'hostIP', 'zone']);
 
 function compareFinal({ expect: { final, finalSometimes }, nodesMatter }: Scenario, recording: Recording): Verdict {

@@ -8,7 +8,7 @@ export function delayMs(pod: Pod, name: string, otherwise: number): number {
   return text === undefined ? otherwise : Number(text);
 }
 
-/** `CODE@MS`: how this run of the container ends; by completion index before by number of the run before for all runs. */
+/** Returns how this container run exits, as `CODE@MS`. Precedence: by completion index, then by run number, then the default. */
 export function exitPlan(runsOfOwners: Map<string, number>, pod: Pod): string | undefined {
   let plan = annotation(pod, 'exit');
   const byRun = annotation(pod, 'exit-nth');

@@ -100,7 +100,7 @@ function phaseOf({ creating, exit }: Situation): string {
   return creating === undefined ? 'Running' : 'Pending';
 }
 
-/** Conditions keep their transition time while their status stays. */
+/** A condition keeps its transition time while its status is unchanged. */
 function conditions(pod: Pod, situation: Situation, ready: boolean, time: string): readonly Plain[] {
   const old = new Map((pod.status?.conditions ?? []).map((condition) => [condition.type as string, condition]));
   const condition = (type: string, status: string, reason: string | null = null, message: string | null = null): Plain => {

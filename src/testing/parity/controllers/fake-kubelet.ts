@@ -46,7 +46,7 @@ interface FakeNode {
   readonly pods: number;
 }
 
-/** What goes on when an answer comes: the queue's own write, or a step of a node's registration or return. */
+/** Identifies what to continue when a response arrives: a queued transition, or a step of a node's registration or recovery. */
 type Tag =
   | { readonly step: 'transition'; readonly transition: Transition }
   | {
@@ -210,7 +210,7 @@ function nextHeartbeat(state: FakeKubeletState, name: string, ctx: Context): voi
   if (node) ctx.after(state.timing.leaseMs * MS, beat);
 }
 
-/** The series of heartbeats ends with its node; one of the same name that came later has its own. */
+/** Heartbeats stop when their node is removed. A later node of the same name has its own. */
 function heartbeat(state: FakeKubeletState, { node: name, index }: Heartbeat, ctx: Context): void {
   const node = state.nodes.get(name);
   if (node?.index !== index) return;
@@ -233,7 +233,7 @@ function restoreNode(state: FakeKubeletState, node: string, ctx: Context): void 
   state.client.request(ctx, patchRequest(NODES, '', node, 'strategic', patch, 'status'), { step: 'node-restored', node });
 }
 
-/** A kubelet that is back writes its own view of its pods, and goes on with what it had to leave. */
+/** A restarted kubelet reports its pods' status again and resumes the transitions that it missed. */
 function restorePods(state: FakeKubeletState, node: string, ctx: Context): void {
   for (const pod of state.seen.values()) {
     if (pod.spec?.nodeName !== node) continue;
@@ -263,7 +263,7 @@ function enqueue(state: FakeKubeletState, delay: number, uid: string, action: Ac
   pump(state, ctx);
 }
 
-/** Does what is due, one write at a time, and sets the timer for the next. */
+/** Runs due transitions one write at a time, and sets the timer for the next. */
 function pump(state: FakeKubeletState, ctx: Context): void {
   if (state.timer !== 0) ctx.cancel(state.timer);
   state.timer = 0;
@@ -300,7 +300,7 @@ function perform(state: FakeKubeletState, transition: Transition, ctx: Context):
 }
 
 function write(state: FakeKubeletState, local: PodState, pod: Pod, situation: Situation, tag: Tag, ctx: Context): void {
-  // Through text, as over HTTP: members that are undefined do not travel.
+  // Round-trips through JSON to drop undefined fields, as HTTP would.
   const status = JSON.parse(
     JSON.stringify(podStatus(pod, local, state.nodes.get(local.node)?.index ?? 0, situation, ctx.unixUs)),
   ) as unknown;
@@ -313,7 +313,7 @@ function write(state: FakeKubeletState, local: PodState, pod: Pod, situation: Si
 
 const RUNNING: Situation = {};
 
-/** Changes the local state and says what to write; undefined if the transition no longer applies. */
+/** Updates the local state and returns the status to write, or undefined if the transition no longer applies. */
 function transit(
   local: PodState,
   pod: Pod,
@@ -382,7 +382,7 @@ function terminate(local: PodState, pod: Pod, state: FakeKubeletState, ctx: Cont
   return { exit: code };
 }
 
-/** What follows from a transition after it has been written. */
+/** Runs the follow-up of a transition once it has been written. */
 function onTransitionDone(state: FakeKubeletState, { uid, action }: Transition, ctx: Context): void {
   state.busy = false;
   state.lastUs = ctx.nowUs;
@@ -451,7 +451,7 @@ function onPod(state: FakeKubeletState, pod: Pod, ctx: Context): void {
   if (pod.metadata.deletionTimestamp && !local.terminating) beginTermination(state, local, pod, ctx);
 }
 
-/** A pod that was bound to one of our nodes, or that an earlier life of the kubelet had. */
+/** Starts tracking a pod that was bound to one of our nodes, or that existed before the kubelet restarted. */
 function takeOver(state: FakeKubeletState, pod: Pod, uid: string, ctx: Context): PodState {
   const { namespace = '', name = '', deletionTimestamp } = pod.metadata;
   const phase = pod.status?.phase;

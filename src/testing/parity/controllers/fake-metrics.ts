@@ -1,4 +1,4 @@
-// The metrics API of the recordings as an actor: the processor use of ready pods, as a scenario sets it for a namespace.
+// An actor that replaces the metrics API of the recordings. It reports the CPU usage of ready pods that a scenario sets per namespace.
 import { formatTime } from '../../../base/time.ts';
 import { isConditionTrue } from '../../../sim/api/conditions.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
@@ -11,7 +11,7 @@ import { ApiClient } from '../../../sim/client/client.ts';
 import type { ClientMessage, Identity } from '../../../sim/client/client.ts';
 import type { Actor, StartMessage } from '../../../sim/kernel/actor.ts';
 
-/** CPU in thousandths: shared evenly by the ready pods, or the same for each; `missing`: the API knows no pods. */
+/** CPU in millicores, either split evenly among the ready pods or per pod. With `missing`, the API returns no pods. */
 export interface Load {
   readonly totalMilli?: number;
   readonly perPodMilli?: number;

@@ -1,4 +1,4 @@
-// Which fields of an object tell its story. A trajectory is the sequence of distinct consecutive values of these.
+// The fields compared for each kind. An object's trajectory is the sequence of their distinct consecutive values.
 import type {
   APIService,
   ConfigMap,
@@ -308,7 +308,7 @@ function custom(object: ApiObject & { readonly spec?: unknown; readonly status?:
 }
 
 const present = (): Plain => ({ present: true });
-/** A reader of one kind behind the type of all objects; the table's key says which kind it is. */
+/** Reads the key fields of one kind. It accepts any object; the table's key determines the actual kind. */
 type Reader = (object: ApiObject) => Plain;
 const reader =
   <T extends ApiObject>(read: (object: T) => Plain): Reader =>
@@ -349,7 +349,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   apiservices: reader((object: APIService) => ({ conditions: conditions(object) })),
 };
 
-/** The telling fields of an object, without those that are unset or empty. */
+/** Returns an object's key fields, omitting unset and empty ones. */
 export function keyFields(plural: string, object: ApiObject): Plain {
   const fields = (READERS[plural] ?? custom)(object);
   return Object.fromEntries(

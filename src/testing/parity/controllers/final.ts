@@ -38,7 +38,7 @@ function cleaned(value: unknown, names: Names): unknown {
 const child = (object: Mutable, key: string): Mutable | undefined => (isObject(object[key]) ? (object[key] as Mutable) : undefined);
 const list = (object: Mutable | undefined, key: string): Mutable[] => (object?.[key] ?? []) as Mutable[];
 
-/** Keeps the members of a list that pass; a list that becomes empty disappears. */
+/** Filters a list, and removes it if it becomes empty. */
 function keep(object: Mutable, key: string, passes: (member: Mutable) => boolean): void {
   const kept = list(object, key).filter(passes);
   if (kept.length > 0) object[key] = kept;

@@ -1,4 +1,4 @@
-// What differs from run to run (generated names, hashes, addresses, times, uids) becomes a placeholder that says what it is.
+// Replaces values that vary between runs (generated names, hashes, addresses, times, uids) with descriptive placeholders.
 import { isObject } from '../../../base/is-object.ts';
 import type { OwnerReference, Pod, Service, Node } from '../../../sim/api/generated/types.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
@@ -7,7 +7,7 @@ import type { LogEntry } from './scenario.ts';
 const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
 const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z| \+0000 UTC(?: m=\S+)?)/g;
 const TOKEN_VOLUME = /kube-api-access-[a-z0-9]{5}/g;
-/** A pod that was refused: its generated name appears in a message only, so no object tells where it comes from. */
+/** The generated name of a rejected pod appears only in a message, so it cannot be learned from an object. */
 const REFUSED_POD = /(pods ")([a-z0-9.<>-]+)-[bcdfghjklmnpqrstvwxz2456789]{5}(" is forbidden|" not found|" already exists|" is invalid)/g;
 
 const trimDash = (generateName: string): string => generateName.replace(/-$/, '');
@@ -126,7 +126,7 @@ export class Names {
     this.placeholders.set(name, `${base}-<p${this.next(`pod ${base}`)}>`);
   }
 
-  /** One pattern for all that is known, longest first, matching whole words only. */
+  /** Builds one pattern that matches all known values as whole words, longest first. */
   private compile(): RegExp | undefined {
     const raws = [...this.placeholders.keys()].filter((raw) => raw !== '').sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
     return raws.length === 0 ? undefined : new RegExp(`(?<![A-Za-z0-9.])(${raws.map(escaped).join('|')})(?![A-Za-z0-9])`, 'g');

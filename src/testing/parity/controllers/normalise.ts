@@ -12,7 +12,7 @@ import { Names, idOf } from './names.ts';
 import { WATCHED } from './resources.ts';
 import type { CheckedInvariant, Include, Invariant, LogEntry, PodGroup, PodOperation, RecordedEvent, Recording, Step } from './scenario.ts';
 
-/** All that a played scenario left behind. */
+/** The raw results of running a scenario. */
 export interface Run {
   readonly namespace: string;
   readonly include: Include;
@@ -24,7 +24,7 @@ export interface Run {
   readonly timing: Readonly<Record<string, number>>;
 }
 
-/** What all sections are made from. */
+/** The data from which all sections of a recording are built. */
 interface Story {
   readonly run: Run;
   readonly log: readonly LogEntry[];
@@ -113,7 +113,7 @@ class Lives {
     return life;
   }
 
-  /** A second object of the same name goes on with the story of the first; pods without names of their own are told by group. */
+  /** A recreated object continues the trajectory of its predecessor. Pods with generated names are recorded by group. */
   private sequenceFor(entry: LogEntry): unknown[] {
     const key = `${kindOf(entry)}/${nameOf(this.story, entry.object)}`;
     const known = this.trajectories.get(key);
@@ -174,7 +174,7 @@ function isArtefact({ involvedObject, reason }: Event, initialNodes: ReadonlySet
   );
 }
 
-/** The last state of each Event object, those with the same words added up. */
+/** Returns the last state of each Event, summing the counts of those with the same text. */
 function events({ log, names }: Story): readonly RecordedEvent[] {
   const nodeNames = (entries: readonly LogEntry[]): Set<string> =>
     new Set(entries.filter(({ plural }) => plural === 'nodes').map(({ object }) => object.metadata.name ?? ''));
@@ -248,7 +248,7 @@ function weight({ what, selector }: Invariant, pod: Pod): number {
   return Number(!['Succeeded', 'Failed'].includes(pod.status?.phase ?? ''));
 }
 
-/** Adds up after every write between two marks; marks are resourceVersions, so that every earlier write counts. */
+/** Recomputes the sum after every write between two marks. Marks are resourceVersions, so every earlier write is included. */
 function checkInvariant(invariant: Invariant, { log, run }: Story): CheckedInvariant {
   const from = invariant.from === undefined ? -Infinity : (run.marksRv[invariant.from] ?? NaN);
   const to = invariant.to === undefined ? Infinity : (run.marksRv[invariant.to] ?? NaN);
@@ -276,7 +276,7 @@ function checkInvariant(invariant: Invariant, { log, run }: Story): CheckedInvar
   };
 }
 
-/** Makes the recording of a run: what was seen, in words that are the same in every run. */
+/** Converts a run to a recording, with placeholders for values that vary between runs. */
 export function normalise(run: Run): Recording {
   const log = run.log.filter((entry) => belongs(entry, run.namespace, run.include)).sort((a, b) => a.rv - b.rv || a.t - b.t);
   const story: Story = { run, log, names: new Names(log) };

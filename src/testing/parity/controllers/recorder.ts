@@ -1,4 +1,4 @@
-// The actor through which a scenario speaks to the API server and sees what happens: it watches every resource.
+// The actor through which a scenario sends API requests. It also watches every resource.
 import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { byResource } from '../../../sim/api/kinds/index.ts';
 import { keyFor } from '../../../sim/api/meta.ts';
@@ -63,7 +63,7 @@ function record(state: RecorderState, { type, informer: plural, object }: Change
   state.log.push({ t: nowUs / 1000, rv, type: LOG_TYPE[type], plural, object });
 }
 
-/** What the recorder believes to exist. */
+/** Lists the objects in the recorder's cache. */
 export function listed(state: RecorderState, plural: string): readonly ApiObject[] {
   return [...(state.client.informers.get(plural)?.objects.values() ?? [])];
 }

@@ -18,13 +18,13 @@ export interface Played extends Run {
 
 const WAIT_MS = 30_000;
 const SETTLE_MAX_MS = 20_000;
-/** The recording program looked this often whether it had become quiet. */
+/** The interval at which the recorder checked whether the cluster had settled. */
 const SETTLE_POLL_MS = 25.5;
 const CATCH_UP_MS = 1000;
 const CATCH_UP_POLL_MS = 10.5;
-/** Between the nodes' being Ready and the first step. */
+/** The delay between the nodes becoming Ready and the first step. */
 const BEFORE_START_MS = 150;
-/** Into the second in which the first step is done. */
+/** The offset within a second at which the first step runs. */
 const START_MS = 900;
 
 type Labels = Readonly<Record<string, string>>;
@@ -47,7 +47,7 @@ class Player {
   private readonly timing: Record<string, number> = {};
   /** What `${name}` in later steps stands for. */
   private readonly names = new Map<string, string>();
-  /** The part of the recorder's log that is before the first step. */
+  /** The number of log entries from before the first step. */
   private before = 0;
   /** How far `lastChangeUs` has looked into the log. */
   private looked = 0;
@@ -61,8 +61,8 @@ class Player {
 
   play(): Played {
     this.setUp();
-    // Timestamps have whole seconds, and real runs began anywhere in one. Beginning shortly before a full one makes what they
-    // say about ages the same in every run, and what takes half a second ends in another one than it began, as it often did.
+    // Timestamps have one-second resolution, and real runs started at any point in a second. Starting just before a full second makes ages
+    // the same in every run, and makes a half-second operation cross into the next second, as it often did.
     this.cluster.pass((1000 + START_MS - (this.cluster.unixMs % 1000)) % 1000);
     const initial = listed(this.cluster.recorder, 'nodes').map((object): LogEntry => ({
       t: this.cluster.nowMs,
@@ -113,7 +113,7 @@ class Player {
     });
     this.require({ resource: 'serviceaccounts', namespace, name: 'default' });
     this.require({ resource: 'configmaps', namespace, name: 'kube-root-ca.crt' });
-    // The recorded build had a controller more than Kubernetes, which put this into the namespace: quotas count it.
+    // The recorded build had an extra controller that created this ConfigMap in every namespace, and quotas count it.
     const metadata = { name: 'openshift-service-ca.crt', namespace };
     this.cluster.request({
       method: 'POST',
@@ -192,7 +192,7 @@ class Player {
     };
   }
 
-  /** Later waits must see this write: looks from time to time whether the watch has brought it. An answer comes before the watch. */
+  /** Polls until the watch has delivered this write, because the response arrives first and later waits must see the write. */
   private catchUp(path: string, body: ApiResponse['body']): void {
     const version = Number((body as ApiObject).metadata?.resourceVersion);
     const plural = requestSpec({ method: 'GET', path }).gvr.resource;
@@ -295,7 +295,7 @@ class Player {
   }
 }
 
-/** Plays a scenario in a fresh world. Throws if the world cannot begin it. */
+/** Runs a scenario in a new cluster. Throws if the setup fails. */
 export function playScenario(scenario: Scenario, seed: number): Played {
   return new Player(new Cluster(seed, scenario.cluster.kcmFlags), scenario).play();
 }

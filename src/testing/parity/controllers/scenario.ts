@@ -66,7 +66,7 @@ export interface Ref {
   readonly owner?: string;
 }
 
-/** One step: exactly one of the first members says what to do. */
+/** One step. Exactly one of the leading fields specifies the action. */
 export interface Step {
   readonly request?: RecordedRequest;
   readonly response?: RecordedResponse;

@@ -38,7 +38,7 @@ function holds(value: unknown, wanted: unknown, object: unknown): boolean {
   return value === wanted;
 }
 
-/** Whether an object fulfils all conditions; 0, null and false also hold where nothing is. */
+/** Whether an object meets all conditions. A missing field matches 0, null and false. */
 export function fulfils(object: unknown, where: Where = {}): boolean {
   return Object.entries(where).every(([path, wanted]) => holds(valueAt(object, path), wanted, object));
 }

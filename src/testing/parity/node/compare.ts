@@ -1,4 +1,4 @@
-// Where two recordings differ, as lines to read.
+// Reports the differences between two recordings as readable diffs.
 import { createTwoFilesPatch } from 'diff';
 import { withoutVolatile } from './normalise.ts';
 import type { Output, Recording } from './scenario.ts';
@@ -18,7 +18,7 @@ function difference(part: string, real: string, simulated: string): readonly Dif
   return [{ part, patch: lines.slice(HEADER_LINES).join('\n').trimEnd() }];
 }
 
-/** A drain treats all pods at once, and tells in any order why it does not want some of them. */
+/** A drain handles all pods concurrently, so its reasons for refusing pods come in any order. */
 const inOrder = (text: string): string =>
   text
     .split(/\n|; |, |[[\]]|Warning: /)

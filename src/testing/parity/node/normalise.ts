@@ -1,4 +1,4 @@
-// What watches saw of pods and events, as lines without what differs from run to run.
+// Converts watched pods and events to lines of text, without the values that vary between runs.
 import type { ContainerState, ContainerStatus, Event, Node, Pod } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Output, Recording } from './scenario.ts';
@@ -8,13 +8,13 @@ export interface Seen {
   readonly object: ApiObject;
 }
 
-/** Patterns of what is another one in every run, in the order in which they are replaced. */
+/** Patterns for values that vary between runs, in the order in which they are replaced. */
 const VOLATILE: readonly (readonly [RegExp, string])[] = [
   [/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '<uid>'],
   [/\b(sha256:)?[0-9a-f]{64}\b/g, '<id>'],
   [/\b10\.244\.\d+\.\d+\b/g, '<pod-ip>'],
   [/\b(10\.96|192\.0|192\.168|172\.18)\.\d+\.\d+\b/g, '<ip>'],
-  // Whatever else runs on a node that is shared.
+  // Depends on what else was running on the shared node.
   [/\bused: \d+/g, 'used: <n>'],
   [/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '<time>'],
   [
@@ -22,10 +22,10 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
     'in <duration> (<duration> including waiting). Image size: <n> bytes',
   ],
   [/\b(\d+h)?(\d+m\d+s|\d+[ms])\b(?= *(<|$|\n|ago|v1\.))/g, '<age>'],
-  // The recorded containerd had its transfer service pull, as it does by default. Ours says what one with use_local_image_pull says.
+  // The recorded containerd pulled through its transfer service, the default. Ours prints the message of use_local_image_pull.
   [/failed to resolve reference "[^"]+": /g, 'failed to resolve image: '],
   [/(?<=last seen active )\S+/g, '<duration>'],
-  // Columns are as wide as what stands in them.
+  // Column widths depend on their content.
   [/ {3,}/g, '   '],
   [/\bkube-api-access-[a-z0-9]{5}\b/g, 'kube-api-access-<x>'],
 ];
@@ -47,7 +47,7 @@ function containerText({ state, lastState, ready, started, restartCount }: Conta
   return `${stateText(state ?? {})}${ready ? ', ready' : ''}${started ? ', started' : ''}, ${restartCount} restarts${last}`;
 }
 
-/** What a pod's status says, by the name of the condition or container; the phase and what concerns the whole pod by `pod`. */
+/** Summarizes a pod's status by condition or container name. The phase and other pod-level facts are under `pod`. */
 function facts({ metadata, status = {} }: Pod): ReadonlyMap<string, string> {
   const deleting = metadata.deletionTimestamp === undefined ? '' : `, deleting in ${metadata.deletionGracePeriodSeconds}s`;
   const containers = [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses].flatMap(
@@ -62,9 +62,9 @@ function facts({ metadata, status = {} }: Pod): ReadonlyMap<string, string> {
   ]);
 }
 
-/** What can be seen of a node: whether pods may come to it, and its conditions. */
+/** Summarizes a node's schedulability and conditions. */
 function nodeFacts({ spec, status }: Node): ReadonlyMap<string, string> {
-  // Of a node that is lost or not ready there are two taints, which come and go in any order.
+  // An unreachable or not-ready node gets two taints, which are added and removed in any order.
   const taints = (spec?.taints ?? []).map(({ key, value, effect }) =>
     key.startsWith('node.kubernetes.io/') ? key : `${key}${value === undefined ? '' : `=${value}`}:${effect}`,
   );
@@ -82,7 +82,7 @@ function nodeFacts({ spec, status }: Node): ReadonlyMap<string, string> {
   ]);
 }
 
-/** What each pod and node went through: of every state the facts that the one before did not have. */
+/** Lists the states of each pod and node, keeping only the facts that changed from the previous state. */
 function podStates(seen: readonly Seen[]): Recording['pods'] {
   const last = new Map<string, ReadonlyMap<string, string>>();
   const states: Record<string, string[][]> = {};
@@ -98,10 +98,10 @@ function podStates(seen: readonly Seen[]): Recording['pods'] {
   return states;
 }
 
-/** What a kubelet says of the machine on which it was recorded, or only if it was quicker than the machine's first figures. */
+/** Events that depend on the recording machine, or on the kubelet starting before its first disk statistics. */
 const OF_THE_MACHINE: ReadonlySet<string | undefined> = new Set(['CgroupV1', 'InvalidDiskCapacity']);
 
-/** Events by the object that they are about; how often they came is only told as one or more. */
+/** Groups events by involved object. Counts are reduced to once or more than once. */
 function eventLines(seen: readonly Seen[]): Recording['events'] {
   const last = new Map<string, Event>();
   for (const { type, object } of seen)
@@ -110,7 +110,7 @@ function eventLines(seen: readonly Seen[]): Recording['events'] {
   const lines: Record<string, string[]> = {};
   for (const { involvedObject: about, type, reason, message, source, reportingComponent, count, series } of last.values()) {
     const list = (lines[`${about.kind}/${about.name}${about.fieldPath ? ` ${about.fieldPath}` : ''}`] ??= []);
-    // What names no uid is counted together with what was said in earlier scenarios.
+    // Events without a uid share their count with those of earlier scenarios.
     const isOwn = about.uid !== undefined && about.kind !== 'Node';
     const often = isOwn && (series?.count ?? count ?? 1) > 1 ? ' (more than once)' : '';
     const line = withoutVolatile(`${type} ${reason} from ${source?.component ?? reportingComponent}: ${message}`);
@@ -119,7 +119,7 @@ function eventLines(seen: readonly Seen[]): Recording['events'] {
   return lines;
 }
 
-/** What controllers have named at random, and what stands for it: `web-<hash-1>-<1>`. */
+/** Maps generated names to placeholders such as `web-<hash-1>-<1>`. */
 function madeNames(seen: readonly Seen[]): readonly (readonly [string, string])[] {
   const names = new Map<string, string>();
   const hashes = new Map<string, string>();

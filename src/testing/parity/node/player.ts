@@ -12,14 +12,14 @@ import type { Output, Recording, Scenario, Step } from './scenario.ts';
 /** A cluster with one node, `node-1`, or a second one, as a scenario needs it. */
 export interface Driver {
   kubectl(args: readonly string[], stdin: string): Promise<Omit<Output, 'command'>>;
-  /** A machine, and a command that is run there. */
+  /** Takes a machine's name followed by the command to run there. */
   ssh(args: readonly string[]): Promise<void>;
-  /** A machine, and `on` or `off`. */
+  /** Takes a machine's name and `on` or `off`. */
   power(args: readonly string[]): Promise<void>;
   sleep(seconds: number): Promise<void>;
   /** Waits until `isReached` holds for what was seen, at most `seconds`; false if it does not. */
   until(isReached: () => boolean, seconds: number): Promise<boolean>;
-  /** Waits until what has happened was seen. */
+  /** Waits for the watches to catch up. */
   settle?(): Promise<void>;
   /** Everything that watches of pods and events have brought, in order. */
   readonly seen: readonly Seen[];

@@ -1,4 +1,4 @@
-// What commands print, without what depends on the moment at which they run.
+// Removes time-dependent values from command output.
 import { withoutVolatile } from './normalise.ts';
 
 /** `5s`, `2m10s`, as a column or at the end of one. */
@@ -15,10 +15,10 @@ const PATTERNS: readonly (readonly [RegExp, string])[] = [
   [new RegExp(`(?<=node-debugger-\\S+)-${RANDOM}{5}\\b`, 'g'), '-<random>'],
   // Some distributions give each pod one more certificate.
   [/ +ConfigMapName: +\S+-service-ca\.crt\n +Optional: +false\n/g, ''],
-  // What a machine is.
+  // Machine-specific details.
   [/(?<=(Machine ID|System UUID|Kernel Version|OS Image|ephemeral-storage): +)\S.*/g, '<machine>'],
   [/Debian GNU\/Linux \d+ \(\w+\) +\S+(?= \(amd64\))/g, '<machine>'],
-  // Columns are as wide as what stands in them.
+  // Column widths depend on their content.
   [/(?<=\S) {2,}/g, '  '],
   [/ +$/gm, ''],
 ];

@@ -1,4 +1,4 @@
-// A real cluster as a scenario needs it, through the real kubectl.
+// Drives a real cluster for a scenario, through the real kubectl.
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
@@ -25,7 +25,7 @@ const ABOUT_SECOND = [
   '/api/v1/namespaces/default/events?watch=true&resourceVersion=0&fieldSelector=involvedObject.name=node-2',
 ];
 
-/** Nothing is told any more of what the second node did before. */
+/** Resets the second node, so that its earlier activity does not appear in the next recording. */
 export async function forgetSecondNode(): Promise<void> {
   await runKubectl(['uncordon', 'node-2']);
   await runKubectl(['delete', 'events', '-n', 'default', '--field-selector', 'involvedObject.name=node-2']);
@@ -45,7 +45,7 @@ export class RealCluster implements Driver {
     });
   }
 
-  /** What the command has brought about is seen a little later. */
+  /** Waits briefly afterwards, so that the watches see the command's effects. */
   async kubectl(args: readonly string[], stdin: string): ReturnType<Driver['kubectl']> {
     const output = await runKubectl(args, stdin);
     await delay(SEEN_MS);
@@ -56,7 +56,7 @@ export class RealCluster implements Driver {
     await runProgram('ssh', args);
   }
 
-  /** By a program `power`, which whoever has the machines must bring. */
+  /** Runs a program called `power`, which the owner of the machines must provide. */
   async power(args: readonly string[]): Promise<void> {
     await runProgram('power', args);
   }
@@ -74,7 +74,7 @@ export class RealCluster implements Driver {
     return true;
   }
 
-  /** Events come late from a busy node: waits for them, and leaves out what pods do meanwhile. */
+  /** Waits for late events from a busy node, and ignores pod changes during the wait. */
   async settle(): Promise<void> {
     const count = this.seen.length;
     await delay(SETTLED_MS);

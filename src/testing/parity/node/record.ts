@@ -44,7 +44,7 @@ async function compare(scenario: Scenario): Promise<void> {
   }
 }
 
-/** There is but one second node. */
+/** Records one at a time, because the scenarios share the second node. */
 async function recordInTurn(scenarios: readonly Scenario[]): Promise<void> {
   for (const scenario of scenarios) await record(scenario);
 }

@@ -1,4 +1,4 @@
-// Scenarios of what happens on a node: command lines of a person, and what is waited for between them.
+// Node scenarios: user commands, and the conditions to wait for between them.
 import { readFileSync, readdirSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import type { Where } from '../controllers/scenario.ts';
@@ -11,7 +11,7 @@ export interface Step {
   readonly kubectl?: string;
   /** What that command reads, with `-i`. */
   readonly stdin?: string;
-  /** A pod, and what has to become true of it; with nothing else, until it is gone. */
+  /** Waits until a pod meets the conditions or, if none are given, until it is gone. */
   readonly until?: { readonly pod: string } & Where;
   readonly sleep?: number;
   /** A command on a machine: `node-2 systemctl stop kubelet`. */
@@ -24,16 +24,16 @@ export interface Scenario {
   /** Also the namespace: letters, digits, dashes. */
   readonly name: string;
   readonly steps: readonly Step[];
-  /** Its pods only have to run: how they get there is told by other scenarios, and left out. */
+  /** Omits pod states from the comparison. The pods only need to run, and other scenarios cover their startup. */
   readonly pods?: 'left out';
-  /** Only what commands print is compared, not how pods and events came to that. */
+  /** Compares only command output, not pod states or events. */
   readonly isAboutOutput?: true;
   /**
-   * There is a second node, `node-2`, to which the scenario may do whatever it likes: what becomes of it is compared too. It
-   * has the taint `only=nodes:NoSchedule`.
+   * Adds a second node, `node-2`, which the scenario may disrupt and whose states are also compared. It has the taint
+   * `only=nodes:NoSchedule`.
    */
   readonly hasSecondNode?: true;
-  /** What the simulated cluster shows otherwise (`pods app`, `kubectl logs app`), and why that has to be. */
+  /** The parts in which the simulator is known to differ (`pods app`, `kubectl logs app`), and why. */
   readonly differs?: { readonly parts: readonly string[]; readonly why: string };
 }
 
@@ -44,10 +44,10 @@ export interface Output {
   readonly stderr: string;
 }
 
-/** What a cluster showed, without what differs from run to run. */
+/** A cluster's observed behaviour, without the values that vary between runs. */
 export interface Recording {
   readonly outputs: readonly Output[];
-  /** The states that each pod (and the second node) went through: of each the facts that are new. */
+  /** The states of each pod and of the second node. Each state lists only the facts that changed. */
   readonly pods: Readonly<Record<string, readonly (readonly string[])[]>>;
   /** By object, in the order in which they came first. */
   readonly events: Readonly<Record<string, readonly string[]>>;

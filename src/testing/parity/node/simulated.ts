@@ -1,4 +1,4 @@
-// The simulated cluster as a scenario needs it, on virtual time.
+// Drives the simulated cluster for a scenario, on virtual time.
 import type { Event } from '../../../sim/api/generated/types.ts';
 import { kubectlActor, outputOf } from '../../../kubectl/actor.ts';
 import type { KubectlState } from '../../../kubectl/actor.ts';
@@ -18,7 +18,7 @@ import type { Scenario } from './scenario.ts';
 
 const S = 1_000_000;
 const COMMAND_LIMIT_S = 600;
-/** As kubectl calls what it reads from there. */
+/** kubectl's file name for standard input. */
 const FILE = 'STDIN';
 /** The machine on which the recordings were made. */
 const MACHINE = { name: 'node-1', cpu: '2', memory: '24683716Ki', pods: 110, zone: '' };

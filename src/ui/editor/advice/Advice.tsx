@@ -9,7 +9,7 @@ import type { TextRange } from '../../../base/text-range.ts';
 import { adviceAt } from './advice.ts';
 import { remedyFor } from './remedies.ts';
 
-/** What to do about words that belong to no place in the text. */
+/** Shows a remedy for an error that has no position in the text. */
 export function Remedy({ said }: { readonly said: string }): React.JSX.Element | null {
   const remedy = remedyFor(said);
   return remedy === undefined ? null : (
@@ -25,7 +25,7 @@ interface AdviceProps {
   readonly problem: FieldProblem;
 }
 
-/** What was meant, or what to do, where the words of a problem do not say it; for as long as the text still has it. */
+/** Shows a likely fix for a problem whose message gives none, for as long as the mistake is still in the text. */
 export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Element | null {
   const { t } = useTranslation('advice');
   const { message: said, field } = problem;

@@ -1,4 +1,4 @@
-// What to do about a problem whose words say only what is wrong.
+// Suggests fixes for errors whose message only says what is wrong.
 import type { TextRange } from '../../../base/text-range.ts';
 import { type Advice, meantAt } from './documents.ts';
 import { sentenceOf, slipNear } from './slips.ts';

@@ -1,4 +1,4 @@
-// What was probably meant at a place of a file, as far as the schema of the editor knows.
+// Uses the editor's schema to guess what was meant at a position in a file.
 import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
@@ -36,7 +36,7 @@ class Known {
 
 let known: Known | undefined;
 
-/** Tells what the cluster serves; until then nothing is known to be wrong. */
+/** Sets the schema of the kinds that the cluster serves. Nothing is reported until it is set. */
 export function setSchema(schema: JSONSchema): void {
   known = new Known(schema);
   readings.clear();
@@ -44,7 +44,7 @@ export function setSchema(schema: JSONSchema): void {
 
 const IDENTITY = ['apiVersion', 'kind'] as const;
 
-/** An object whose kind is missing, or one that nobody serves: nothing else of it can be checked. */
+/** Reports a missing or unserved kind, in which case the rest of the object cannot be checked. */
 function identityOf(text: string, map: YAMLMap, { kinds }: Known): Misfit | undefined {
   const within = spanOf(map);
   const [apiVersion, kind] = IDENTITY.map((name) => map.get(name, true));
@@ -91,10 +91,10 @@ function misfitsOf(text: string, schema: Known): readonly Misfit[] {
   return [...identities, ...reading.found];
 }
 
-/** A longer document is not written by hand, and reading it would make the page wait. */
+/** Longer documents are not written by hand, and parsing them would block the page. */
 const READ_AT_MOST = 50_000;
 
-/** What was found in documents, by language and text: for each of their problems, and while other documents change. */
+/** Caches findings by language and document text, for reuse across a document's problems and while other documents are edited. */
 const readings = new Map<string, readonly Misfit[]>();
 const REMEMBERED = 50;
 
@@ -106,17 +106,20 @@ function read(text: string, schema: Known): readonly Misfit[] {
   return misfits;
 }
 
-/** What to do about a problem whose words say only what is wrong. */
+/** A suggested fix for an error. */
 export interface Advice {
   /** In the visitor's language. */
   readonly sentence: string;
-  /** The words that are wrong. */
+  /** The range of the incorrect text. */
   readonly range: TextRange;
-  /** Makes the text that was meant; absent where only its author knows. */
+  /** Returns the corrected text. Absent if the fix cannot be inferred. */
   readonly mended?: () => string;
 }
 
-/** Whether a field is missing or empty because what was meant to be it, or above or in it, is elsewhere; of some only the name is known. */
+/**
+ * Whether a schema error explains why `field` is missing or empty: the field, an ancestor or a descendant was written elsewhere. For some
+ * errors only the field's name is known, not its path.
+ */
 const isMissed = ({ misses }: Misfit, field: string): boolean =>
   misses !== undefined && (`${field}.`.startsWith(`${misses}.`) || misses.startsWith(`${field}.`) || misses.endsWith(`.${field}`));
 

@@ -1,4 +1,4 @@
-// Changes of a text that leave everything else in it as it was.
+// Text edits that preserve the rest of the document.
 import { isMap, isScalar, type YAMLMap } from 'yaml';
 
 export interface Edit {
@@ -7,7 +7,7 @@ export interface Edit {
   readonly text: string;
 }
 
-/** The text after changes that do not overlap. */
+/** Applies non-overlapping edits to a text. */
 export function edited(text: string, edits: readonly Edit[]): string {
   return edits
     .toSorted((a, b) => b.start - a.start)
@@ -19,13 +19,13 @@ interface Place {
   readonly column: number;
 }
 
-/** Both count from 0. */
+/** Returns the zero-based line and column of an offset. */
 function placeOf(text: string, offset: number): Place {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   return { line: text.slice(0, start).split('\n').length - 1, column: offset - start };
 }
 
-/** The line after a field that begins in `line`: what is further in belongs to it, and so do dashes below its name. */
+/** Returns the first line after a field. Deeper-indented lines belong to the field, as do list dashes aligned with its key. */
 function endOfField(lines: readonly string[], { line, column }: Place): number {
   let end = line + 1;
   for (let next = end; next < lines.length; next++) {
@@ -42,17 +42,17 @@ const keyStart = (map: YAMLMap, at: number): number | undefined => {
   return isScalar(key) ? key.range?.[0] : undefined;
 };
 
-/** Where a field goes: into fields that are there, or below a name that has none yet. */
+/** The destination of a moved field: an existing map, or a key that has no fields yet. */
 export interface Target {
   readonly map: YAMLMap | undefined;
-  /** Where the name begins that stands above; undefined if it is missing too. */
+  /** The offset of the parent key; undefined if that key is missing too. */
   readonly nameAt: number | undefined;
-  /** Each name that is missing above the field. */
+  /** The parent key, which is added if it is missing. */
   readonly name: string;
   readonly inList: boolean;
 }
 
-/** Moves the lines of the field whose name begins at `offset`; undefined where fields do not have lines of their own. */
+/** Moves the field whose key starts at `offset`. Returns undefined if the fields are not on separate lines. */
 export function moveField(text: string, offset: number, { map, nameAt, name, inList }: Target): (() => string) | undefined {
   const from = placeOf(text, offset);
   const lines = text.split('\n');
@@ -79,7 +79,7 @@ export function moveField(text: string, offset: number, { map, nameAt, name, inL
   };
 }
 
-/** Makes fields the only entry of a list. */
+/** Turns a map into the only item of a list. */
 export function asEntry(text: string, map: YAMLMap): readonly Edit[] {
   const [start, end] = map.range ?? [0, 0];
   if (map.flow) return [insert(start, '['), insert(end, ']')];
@@ -88,7 +88,7 @@ export function asEntry(text: string, map: YAMLMap): readonly Edit[] {
   return [insert(start, '- '), ...further];
 }
 
-/** Makes entries with a name and a value of the fields of an object. */
+/** Turns a map's fields into list items with `name` and `value`. */
 export function asPairs(text: string, map: YAMLMap): readonly Edit[] | undefined {
   const pairs = map.items.flatMap(({ key, value }) =>
     isScalar(key) && isScalar(value) && key.range && value.range ? [{ key: key.range, value }] : [],
@@ -102,7 +102,7 @@ export function asPairs(text: string, map: YAMLMap): readonly Edit[] | undefined
   });
 }
 
-/** Takes the dashes away from entries, if all of them together are fields of one object. */
+/** Removes the dashes from list items that together form one object. */
 export function withoutDashes(text: string, entries: readonly unknown[]): readonly Edit[] | undefined {
   const maps = entries.filter(isMap).filter(({ flow }) => !flow);
   const names = maps.flatMap(({ items }) => items.map(({ key }) => String(key)));

@@ -1,8 +1,8 @@
-// Which kind was meant by one that nobody serves: the schema alone would list every kind that there is.
+// Suggests the intended kind for one that is not served. The schema's own error would list every kind.
 import i18next from 'i18next';
 import { nearest } from './near.ts';
 
-/** A kind and where it is served. */
+/** A kind and the API version that serves it. */
 export interface KnownKind {
   readonly apiVersion: string;
   readonly kind: string;
@@ -10,7 +10,7 @@ export interface KnownKind {
 
 export interface ExplainedKind {
   readonly sentence: string;
-  /** Absent where nobody knows. */
+  /** Absent if there is no likely match. */
   readonly meant?: KnownKind;
 }
 
@@ -25,7 +25,7 @@ export function explainKind({ apiVersion, kind }: KnownKind, served: readonly Kn
   const say = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone', all: readonly string[] = []): string =>
     i18next.t(`unknownKind.${key}`, { ns: 'advice', apiVersion, kind, all: [...new Set(all)].join(', ') });
   const beside = served.filter((each) => each.apiVersion === apiVersion).map((each) => each.kind);
-  // Another project's kind may have the name of one that is served here.
+  // A third-party kind may have the same name as a served one.
   const near = served.filter((each) => beside.length > 0 || isOwn(group) || groupOf(each.apiVersion) === group);
   const elsewhere = near.filter((each) => each.kind === kind).map((each) => each.apiVersion);
   const newest = elsewhere.toSorted().at(-1);

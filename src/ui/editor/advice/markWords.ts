@@ -1,4 +1,4 @@
-// What the editor marks while one types, in the words of the page: its YAML services speak English only.
+// Translates the editor's live diagnostics, because the YAML language service reports only in English.
 import i18next from 'i18next';
 import { SHOWN_AT_MOST } from '../answers.ts';
 import { adviceAt } from './advice.ts';
@@ -15,7 +15,7 @@ export interface Mark {
   readonly code?: string | { readonly value: string };
 }
 
-/** A mark in words, with what would take it away. */
+/** A marker with its translated message and an optional fix. */
 export type Worded<M extends Mark> = M & Pick<Advice, 'mended'>;
 
 const fields: readonly (readonly [RegExp, 'type' | 'missing' | 'unknown' | 'values'])[] = [
@@ -26,7 +26,7 @@ const fields: readonly (readonly [RegExp, 'type' | 'missing' | 'unknown' | 'valu
 ];
 
 const OF_SYNTAX = 'YAML';
-/** Of a text that is no YAML, the services and kubectl say the same in other words. */
+/** Maps the language service's syntax errors to kubectl's wording. */
 const syntax: readonly (readonly [RegExp, string])[] = [
   [/^Implicit (?:map )?keys/, "could not find expected ':'"],
   [/^Nested mappings/, 'mapping values are not allowed in this context'],
@@ -34,7 +34,7 @@ const syntax: readonly (readonly [RegExp, string])[] = [
   [/^Missing closing/, 'found unexpected end of stream'],
 ];
 
-/** What kubectl says of a value that is of another kind than its field, as a slip can make it. */
+/** kubectl's wording for a value of the wrong type, which a syntax mistake can cause. */
 const OTHER_TYPE = 'cannot unmarshal';
 
 function worded<M extends Mark>(mark: M, text: string, lines: readonly string[] | undefined): Worded<M> {
@@ -61,7 +61,10 @@ function worded<M extends Mark>(mark: M, text: string, lines: readonly string[] 
   };
 }
 
-/** The marks of a file in plain words; of very many only the first get advice, which is looked for in the text. What the services found in several places and was one mistake is told once. */
+/**
+ * Rewords a file's markers and merges those caused by one mistake. If there are many, only the first ones get advice, because it requires
+ * searching the text.
+ */
 export function withWords<M extends Mark>(marks: readonly M[], text: () => string): readonly Worded<M>[] {
   if (marks.length === 0) return marks;
   const whole = text();

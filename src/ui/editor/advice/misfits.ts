@@ -1,4 +1,4 @@
-// Where a document does not fit the schema of its kind, and what was probably meant.
+// Finds schema violations in a document and guesses what was meant.
 import i18next from 'i18next';
 import type { JSONSchema } from 'monaco-yaml';
 import { isMap, isNode, isScalar, isSeq, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
@@ -6,18 +6,18 @@ import { asEntry, asPairs, type Edit, edited, insert, withoutDashes } from './ed
 import { nearest, sameInOtherWords } from './near.ts';
 import { fieldsOf, fits, has, homeOf, pathIn, type Resolve, type Spot, typesOf } from './spots.ts';
 
-/** Offsets. */
+/** Start and end offsets in the text. */
 export type Span = readonly [start: number, end: number];
 
 export interface Misfit {
-  /** What is wrong. */
+  /** The incorrect text. */
   readonly at: Span;
-  /** Whoever has a problem here means this one. */
+  /** A problem reported within this span is attributed to this violation. */
   readonly within: Span;
   readonly sentence: string;
   /** The field that is missing because of this. */
   readonly misses?: string;
-  /** Makes the document that was meant; absent where only its author knows. */
+  /** Returns the corrected document. Absent if the fix cannot be inferred. */
   readonly mend?: () => string;
 }
 
@@ -32,7 +32,7 @@ interface Field {
 export const spanOf = (node: unknown): Span => (isNode(node) && node.range ? [node.range[0], node.range[1]] : [0, 0]);
 export const isText = (value: unknown): value is string => typeof value === 'string';
 
-/** Reads one document. What it finds are guesses, which count only where somebody else has found a problem. */
+/** Checks one document. Its findings are guesses, used only where kubectl, the API server or the editor has reported a problem. */
 export class Reading {
   readonly found: Misfit[] = [];
   private readonly text: string;
@@ -83,7 +83,7 @@ export class Reading {
     }
   }
 
-  /** A field that its object does not have. */
+  /** Reports a field that is not in its object's schema. */
   private unknown(pair: Pair, found: string, spot: Spot): void {
     const at = spanOf(pair.key);
     const spans = [at, [at[0], Math.max(at[1], spanOf(pair.value)[1])]] as const;

@@ -1,17 +1,20 @@
-// Which of several words somebody meant.
+// Finds the intended word among candidates.
 import { editDistance } from '../../../base/edit-distance.ts';
 
-/** Capitals, hyphens and underscores are what people remember least, as in `image_pull_policy`; Chinese keyboards have wide letters. */
+/**
+ * Ignores case, hyphens and underscores, which are often misremembered (`image_pull_policy`), and full-width letters from Chinese input
+ * methods.
+ */
 const plain = (word: string): string =>
   word
     .normalize('NFKC')
     .toLowerCase()
     .replaceAll(/[-_\s]/g, '');
 
-/** So many letters of a word may be wrong; more would be another word. */
+/** The number of typos tolerated in a word. More would make it a different word. */
 const slipsIn = ({ length }: string): number => (length < 3 ? 0 : length < 6 ? 1 : length < 11 ? 2 : 3);
 
-/** The first of the words that differ least from the written one; undefined where none is near. */
+/** Returns the first of the closest candidates, or undefined if none is close. */
 export function nearest(written: string, words: readonly string[]): string | undefined {
   const typed = plain(written);
   let [best, least]: [string | undefined, number] = [undefined, slipsIn(typed) + 1];
@@ -25,10 +28,10 @@ export function nearest(written: string, words: readonly string[]): string | und
 
 const partsOf = (word: string): readonly string[] => word.split(/[-_]|(?<=[a-z])(?=[A-Z])/).map((part) => part.toLowerCase());
 
-/** Shorter beginnings of a word could be those of many. */
+/** The minimum prefix length. Shorter prefixes would match too many words. */
 const BEGINNING = 3;
 
-/** The only one of the words that says the same with more parts or fewer, or in full: `claimName` for `name`, `metadata` for `meta`. */
+/** Finds the only candidate that adds or drops word parts, or completes a prefix: `claimName` for `name`, `metadata` for `meta`. */
 export function sameInOtherWords(written: string, words: readonly string[]): string | undefined {
   const parts = partsOf(written);
   const holds = (all: readonly string[], some: readonly string[]): boolean =>

@@ -1,4 +1,4 @@
-// What to do about a refusal whose words say only what is wrong.
+// Remedies for rejections whose message only says what is wrong.
 import i18next from 'i18next';
 
 type Remedy = 'stopped' | 'immutable' | 'namespace' | 'unknownField' | 'asText' | 'asNumber' | 'name';
@@ -13,7 +13,7 @@ const remedies: readonly (readonly [RegExp, Remedy])[] = [
   [/resource name may not be empty/, 'name'],
 ];
 
-/** In the visitor's language; undefined where the refusal itself says what to do, or nobody knows. */
+/** Returns a translated remedy, or undefined if the message already has one or none is known. */
 export function remedyFor(said: string): string | undefined {
   for (const [pattern, remedy] of remedies) {
     const match = pattern.exec(said);

@@ -1,5 +1,4 @@
-// Slips that people make when they type or paste YAML. kubectl says in the words of its parser that a line makes no sense, often
-// of the line after it; here stands what it was, and how to put it right.
+// Detects and fixes common mistakes in typed or pasted YAML. kubectl reports only a parser error, often for the following line.
 import i18next from 'i18next';
 
 export type SlipKind =
@@ -20,29 +19,26 @@ export interface Slip {
   readonly kind: SlipKind;
   /** Counts from 1. */
   readonly line: number;
-  /** The characters that are wrong; '' where they cannot be seen. */
+  /** The incorrect characters; '' if they are invisible. */
   readonly found: string;
-  /** Makes the text that was meant; absent where only its author knows. */
+  /** Returns the corrected text. Absent if the fix cannot be inferred. */
   readonly mended?: () => string;
 }
 
 interface Rule {
   readonly kind: SlipKind;
   readonly pattern: RegExp;
-  /** Only where kubectl says this: elsewhere such a line can be right. */
+  /** The rule applies only if kubectl's error matches, because such a line can otherwise be valid. */
   readonly said?: RegExp;
-  /** The line as it was meant; undefined: it does not belong there. */
+  /** Returns the corrected line, or undefined to delete it. */
   readonly mend?: (line: string) => string | undefined;
-  /** Whoever makes this slip makes it in every line. */
+  /** This mistake is usually repeated, so the fix applies to every line. */
   readonly everywhere?: true;
-  /**
-   * The text can be read with it, and the API server is the first to stumble: over the line itself or, where a whole field gets
-   * lost, over one beside it.
-   */
+  /** The YAML still parses, so the API server reports the error: on this line (`here`), or on a nearby one if a field is lost (`near`). */
   readonly readable?: 'here' | 'near';
 }
 
-/** What looks like a space and is none for YAML: of copied pages, and of Chinese and Japanese keyboards. */
+/** Characters that look like spaces but are not YAML whitespace. They come from web pages and Chinese or Japanese input methods. */
 const ODD_SPACE = /[\u00a0\u1680\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/;
 const KEY = String.raw` *(?:- +)*[\w./-]+`;
 const BEFORE_VALUE = new RegExp(String.raw`^(?:[ -]|${ODD_SPACE.source})*(?:[\w./-]+:?(?: |${ODD_SPACE.source})*)?`, 'u');
@@ -94,7 +90,7 @@ const OPEN_QUOTE: Rule = {
 
 const WRONG_COLUMN = /mapping values are not allowed|did not find expected (?:key|'-' indicator)/;
 
-/** Longer lines are those of certificates and machines; some patterns would take long over them. */
+/** Longer lines hold certificates or generated data, and some patterns would be slow on them. */
 const LINE_AT_MOST = 1000;
 
 const matchOf = (pattern: RegExp, line = ''): RegExpExecArray | null => (line.length > LINE_AT_MOST ? null : pattern.exec(line));
@@ -108,7 +104,7 @@ function slipIn(lines: readonly string[], line: number, { kind, pattern, mend, e
   return { ...slip, mended: () => lines.flatMap((text, at) => (isMeant(text, at) ? [text] : (mend(text) ?? []))).join('\n') };
 }
 
-/** The text could not be read at all; whatever else is refused was read as it stands. */
+/** Matches parse errors. Any other error means that the text was parsed. */
 const UNREADABLE = /yaml: |invalid Yaml|cannot unmarshal/;
 
 /**
@@ -117,7 +113,7 @@ const UNREADABLE = /yaml: |invalid Yaml|cannot unmarshal/;
  * @param said the words of the problem
  */
 export function slipNear(lines: readonly string[], line: number, said: string): Slip | undefined {
-  // The quote that was not closed is somewhere before the end, where it is noticed.
+  // An unclosed quote is reported at the end of the text, so search for the line that opens it.
   if (said.includes('end of stream')) {
     const opened = lines.findIndex((each) => matchOf(OPEN_QUOTE.pattern, each));
     return opened < 0 ? undefined : slipIn(lines, opened + 1, OPEN_QUOTE);
@@ -133,12 +129,12 @@ export function slipNear(lines: readonly string[], line: number, said: string): 
   return WRONG_COLUMN.test(said) ? misplaced(lines, line) : undefined;
 }
 
-/** A line further in than a field that has its value goes on with that value: then it is the one that is wrong. */
+/** A line indented below a field that already has a value continues that value, so that line is the mistake. */
 function misplaced(lines: readonly string[], line: number): Slip | undefined {
   const columnOf = (number: number): number => (lines[number - 1] ?? '').search(/\S/) + 1;
   const wrong = columnOf(line + 1) > columnOf(line) && /: +\S/.test(lines[line - 1] ?? '') ? line + 1 : line;
   return columnOf(wrong) > 0 ? { kind: 'column', line: wrong, found: String(columnOf(wrong)) } : undefined;
 }
 
-/** What it was, and what to do, in the visitor's language. */
+/** Returns the translated explanation and fix for a mistake. */
 export const sentenceOf = ({ kind, line, found }: Slip): string => i18next.t(`slip.${kind}`, { ns: 'advice', line, found });

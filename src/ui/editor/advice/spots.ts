@@ -1,20 +1,20 @@
-// Objects in a text with what their schema allows, and the one among them where a misplaced field belongs.
+// Pairs the objects in a text with their schemas, and finds the object in which a misplaced field belongs.
 import type { JSONSchema } from 'monaco-yaml';
 import { isCollection, isMap, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml';
 import { moveField } from './edits.ts';
 
-/** A schema without references: those of `definitions`, and what stands around them. */
+/** Resolves a schema's references to `definitions`, including any wrapper around them. */
 export type Resolve = (schema: JSONSchema | boolean | undefined) => JSONSchema;
 
 /** An object that is in the text, or could be. */
 export interface Spot {
-  /** As Kubernetes writes it; lists count as their entries. */
+  /** The Kubernetes field path, without list indexes. */
   readonly path: string;
   readonly schema: JSONSchema;
   /** Undefined where nothing is written yet. */
   readonly map: YAMLMap | undefined;
   readonly above?: Spot;
-  /** Its name in the object above. */
+  /** Its key in the parent object. */
   readonly name: string;
   readonly inList: boolean;
 }
@@ -23,14 +23,14 @@ export const pathIn = ({ path }: Spot, name: string): string => (path === '' ? n
 
 export const typesOf = ({ type }: JSONSchema): readonly string[] => (type === undefined ? [] : [type].flat());
 
-/** The fields that people write, with their schemas. */
+/** Lists the user-writable fields with their schemas. */
 export function fieldsOf({ properties = {} }: JSONSchema): readonly (readonly [string, JSONSchema])[] {
   return Object.entries(properties).flatMap(([name, schema]) =>
     typeof schema === 'object' && !('doNotSuggest' in schema) ? [[name, schema] as const] : [],
   );
 }
 
-/** Whether a value can be meant for a field: fields and lists are easily mixed up, but not with a single word. */
+/** Whether a value is plausible for a field. Maps and lists are easily confused with each other, but not with scalars. */
 export function fits(value: unknown, schema: JSONSchema): boolean {
   const types = typesOf(schema);
   if (types.length === 0 || value === null || (isScalar(value) && value.value === null)) return true;
@@ -42,7 +42,7 @@ const pairOf = (map: YAMLMap | undefined, name: string): Pair | undefined =>
 
 export const has = ({ map }: Spot, name: string): boolean => pairOf(map, name) !== undefined;
 
-/** The objects right below one; `written`: those that are in the text or have to be. */
+/** Lists an object's direct children. `written` selects those that are in the text or are required. */
 function below(spot: Spot, resolve: Resolve, written: boolean): readonly Spot[] {
   return fieldsOf(spot.schema).flatMap(([name, field]) => {
     const whole = resolve(field);
@@ -56,10 +56,10 @@ function below(spot: Spot, resolve: Resolve, written: boolean): readonly Spot[] 
   });
 }
 
-/** So many steps up or down a field may be from where it belongs. */
+/** The maximum number of levels between a misplaced field and its correct place. */
 const FAR = 3;
 
-/** The nearest objects that lack such a field; of those that are not in the text only one below, if there is no other. */
+/** Finds the nearest objects that allow this field but lack it. Falls back to a direct child that is not in the text yet. */
 function homesOf(field: Pair, name: string, from: Spot, resolve: Resolve): readonly Spot[] {
   const lacks = (spot: Spot): boolean => {
     const schema = fieldsOf(spot.schema).find(([each]) => each === name)?.[1];
@@ -84,11 +84,11 @@ function homesOf(field: Pair, name: string, from: Spot, resolve: Resolve): reado
 
 export interface Home {
   readonly path: string;
-  /** Puts the field there; absent where it could go into several places, or there is no simple way. */
+  /** Moves the field there. Absent if there are several candidates or no simple edit. */
   readonly mend?: () => string;
 }
 
-/** Where a field belongs that is unknown in its object; undefined where nothing near by has one of that name. */
+/** Finds where an unknown field belongs. Returns undefined if no nearby object has a field of that name. */
 export function homeOf(text: string, field: Pair, name: string, from: Spot, resolve: Resolve): Home | undefined {
   const homes = homesOf(field, name, from, resolve);
   const [home] = homes;

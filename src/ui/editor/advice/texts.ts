@@ -1,4 +1,4 @@
-// The English texts of advice come with it; the Chinese ones are part of that language's download.
+// The English advice texts load with this module. The Chinese ones are in that language's bundle.
 import i18next from 'i18next';
 import en from '../../../i18n/en/advice.ts';
 

@@ -1,4 +1,4 @@
-// What a field is for, in the words one would use beside a learner. Our own texts; keys are `Type.field` or a kind.
+// Beginner-level hover texts, written for this project. Keys are `Type.field` or a kind.
 import type { FieldTexts } from '../schema.ts';
 
 export const hoverEn: FieldTexts = {

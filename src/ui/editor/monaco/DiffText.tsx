@@ -7,7 +7,7 @@ import styles from './MonacoText.module.css';
 
 const SETTLED_MS = 5_000;
 
-/** The comparison takes the names of its two texts away whenever it changes another of their options. */
+/** The diff editor resets the ARIA labels of its two panes whenever it changes their options, so they are reapplied. */
 function nameText(text: monaco.editor.ICodeEditor, ariaLabel: string): void {
   const name = (): void => text.updateOptions({ ariaLabel });
   name();
@@ -59,7 +59,7 @@ export function DiffText({ live, proposed }: { readonly live: string; readonly p
     nameText(editor.getModifiedEditor(), t('diffView.proposed'));
     return () => {
       editor.updateOptions({ automaticLayout: false });
-      // A comparison that is under way still reads its texts, and parts of the editor start a moment after it was made.
+      // Dispose later: a running diff still reads the models, and parts of the editor start shortly after its creation.
       setTimeout(() => {
         editor.dispose();
         original.dispose();

@@ -46,7 +46,7 @@ const OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions = {
   contextmenu: false,
   renderFinalNewline: 'on',
   largeFileOptimizations: true,
-  // A real text area, which every key handler of the page recognises as a place where one types.
+  // Use a real textarea, so that the page's key handlers recognize it as a text input.
   editContext: false,
   wordWrap: 'on',
   wrappingIndent: 'indent',
@@ -75,7 +75,7 @@ function markerOf({ problem, range }: LocatedProblem): monaco.editor.IMarkerData
   ];
 }
 
-/** Shows the file's model and remembers where one was in it. */
+/** Shows the file's model and preserves its cursor and scroll position. */
 function useModel(editor: CodeEditor | undefined, file: EditorFile): void {
   useEffect(() => {
     if (editor === undefined) return undefined;
@@ -93,7 +93,7 @@ function useModel(editor: CodeEditor | undefined, file: EditorFile): void {
   useEffect(() => useFiles.subscribe(releaseClosed), []);
 }
 
-/** What the API server said of a line no longer holds once the line was edited; marks further down move with their lines. */
+/** Drops the API server's markers on edited lines, and shifts later markers with their lines. */
 function afterEdit(marks: readonly monaco.editor.IMarker[], { range, text }: monaco.editor.IModelContentChange): monaco.editor.IMarker[] {
   const moved = text.split('\n').length - 1 - (range.endLineNumber - range.startLineNumber);
   return marks
@@ -105,7 +105,7 @@ function afterEdit(marks: readonly monaco.editor.IMarker[], { range, text }: mon
     );
 }
 
-/** Marks what the API server refused, and goes where a problem points. */
+/** Marks the API server's errors, and scrolls to a problem on request. */
 function useAnswerMarks(editor: CodeEditor | undefined, file: EditorFile): void {
   const answer = useAnswers((state) => state.answer);
   const reveal = useAnswers((state) => state.reveal);
@@ -133,7 +133,7 @@ function useAnswerMarks(editor: CodeEditor | undefined, file: EditorFile): void 
   }, [editor, reveal, file.id]);
 }
 
-/** The full editor. It begins where the visitor was in the plain text. */
+/** The full editor. It takes over the cursor position from the plain text area. */
 export function MonacoText({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const place = useRef<HTMLDivElement>(null);

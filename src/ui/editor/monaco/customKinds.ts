@@ -4,10 +4,10 @@ import { customKinds, definitionTexts, distinctKinds, isEstablished, readDefinit
 import { activeFile, useFiles } from '../files.ts';
 import type { EditorKind } from '../schema.ts';
 
-/** While somebody types a definition its kinds are not made anew at every letter. */
+/** Debounces rebuilding the kinds while a CRD is being typed. */
 const TYPING_MS = 400;
 
-/** Definitions in a file's text; those that were read last while a word is unfinished. */
+/** Tracks the CRDs in a file, keeping the last valid ones while the text does not parse. */
 class FileKinds {
   private texts = '';
   private fileId: string | undefined;
@@ -24,7 +24,7 @@ class FileKinds {
   }
 }
 
-/** Calls with the custom kinds now and whenever they change: a file's own definition goes before the cluster's. */
+/** Calls `onChange` with the custom kinds now and on every change. A CRD in the file takes precedence over the cluster's. */
 export function followCustomKinds(onChange: (kinds: readonly EditorKind[]) => void): void {
   const inFile = new FileKinds();
   let known = '';

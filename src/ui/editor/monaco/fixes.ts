@@ -1,11 +1,11 @@
-// Below the words of a mark, a link that puts the text right.
+// Adds a quick-fix link below a marker's message.
 import i18next from 'i18next';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import type { Mark, Worded } from '../advice/markWords.ts';
 import { replaceText } from './replaceText.ts';
 
 interface Offered {
-  /** The text for which the fixes were made. */
+  /** The model version for which the fixes were computed. */
   readonly version: number;
   readonly marks: readonly Worded<Mark>[];
 }
@@ -15,14 +15,14 @@ const offered = new WeakMap<monaco.editor.ITextModel, Offered>();
 const waiting = new Set<() => void>();
 const LONGEST_WAIT_MS = 2_000;
 
-/** Remembers what would take the marks of a model away. */
+/** Stores the available fixes for a model's markers. */
 export function offerFixes(model: monaco.editor.ITextModel, marks: readonly Worded<Mark>[]): void {
   offered.set(model, { version: model.getVersionId(), marks: marks.filter(({ mended }) => mended !== undefined) });
   for (const resolve of waiting) resolve();
   waiting.clear();
 }
 
-/** Settles when the present text is checked: Monaco asks only once what it shows of a place, even if that has a mark a moment later. */
+/** Resolves once the current text has been validated. Monaco requests a hover only once, even if a marker appears just afterwards. */
 export async function marksAreThere(model: monaco.editor.ITextModel): Promise<void> {
   if (offered.get(model)?.version === model.getVersionId()) return;
   await new Promise<void>((resolve) => {
@@ -43,14 +43,14 @@ monaco.editor.registerCommand(FIX, (_, uri: string, index: number) => {
   const mended = marksOf(model)[index]?.mended;
   if (!model || !mended) return;
   replaceText(model, mended());
-  // Whoever does not want the change takes it back with the keyboard.
+  // Focus the editor, so that the fix can be undone with the keyboard.
   monaco.editor
     .getEditors()
     .find((editor) => editor.getModel() === model)
     ?.focus();
 });
 
-/** A link that puts right what is marked at a position, if anything does. */
+/** Returns a quick-fix link for the marker at a position, if it has a fix. */
 export function fixAt(model: monaco.editor.ITextModel, position: monaco.Position): readonly monaco.IMarkdownString[] {
   const index = marksOf(model).findIndex((mark) =>
     new monaco.Range(mark.startLineNumber, mark.startColumn, mark.endLineNumber, mark.endColumn).containsPosition(position),

@@ -35,8 +35,8 @@ interface ForeignWorkerOptions {
 }
 
 /**
- * monaco-yaml asks Monaco for a worker by module name, which Monaco no longer makes: hand it one that is already
- * running. The worker takes its first message as a wake-up call and the second as its settings.
+ * monaco-yaml requests a worker by module name, which Monaco no longer supports, so pass it a running one. The worker initializes on its
+ * first message and reads its settings from the second.
  */
 function createYamlWorker<T extends object>(options: ForeignWorkerOptions): monaco.editor.MonacoWebWorker<T> {
   const worker = new Worker(new URL('./yaml.worker.ts', import.meta.url), { type: 'module', name: 'yaml' });
@@ -55,8 +55,8 @@ const SOURCE_LINE = /\n*Source: \[[^\]]*\]\([^)]*\)\s*$/;
 const ONLY_TITLE = /^#### [^\n]*$/;
 
 /**
- * What would put a mark right, and what a field is: only over words, without the line that names the schema's file, and only where there
- * is more than a name.
+ * Registers hovers with quick fixes and field descriptions. They appear only over words, omit the schema's source line, and are suppressed
+ * if they hold only a title.
  */
 function registerHover(selector: monaco.languages.LanguageSelector, provider: monaco.languages.HoverProvider): monaco.IDisposable {
   return monaco.languages.registerHoverProvider(selector, {
@@ -93,7 +93,7 @@ function registerCompletion(
   });
 }
 
-/** What the services are to know now. */
+/** The desired configuration of the language services. */
 interface Wanted {
   readonly schemas: Readonly<Record<string, ApiSchema>>;
   readonly language: Language;
@@ -128,7 +128,7 @@ async function configure(wanted: () => Wanted): Promise<void> {
   else await services.update(options);
 }
 
-/** Starts the services in the visitor's language and follows it, and the custom resources of the cluster, as they change. */
+/** Starts the language services, and updates them when the UI language or the cluster's custom resources change. */
 export async function startKubernetesServices(): Promise<void> {
   let wanted: Wanted = { schemas: await loadSchemas(), language: usePreferences.getState().language, custom: [] };
   const want = (change: Partial<Wanted>): void => {

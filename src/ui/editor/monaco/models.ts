@@ -3,10 +3,10 @@ import { type EditorFile, onFlush, setText, useFiles } from '../files.ts';
 import { replaceText } from './replaceText.ts';
 import { monaco } from './setup.ts';
 
-/** Above this, language services are off and the text is handed over a little later. */
+/** Above this size, language services are disabled and updates to the store are delayed. */
 export const LARGE_BYTES = 1_000_000;
 const LARGE_DELAY_MS = 250;
-/** Monaco's own owner name for the marks of the API server. */
+/** The Monaco marker owner for the API server's errors. */
 export const SERVER_MARKS = 'api-server';
 
 interface Held {
@@ -64,7 +64,7 @@ export function modelOf(file: EditorFile): Held {
   return entry;
 }
 
-/** Lets go of the models of files that are closed. Their undo history goes with them; their text does not. */
+/** Disposes the models of closed files. This loses their undo history, but not their text. */
 export function releaseClosed(): void {
   const open = new Set(useFiles.getState().files.map((file) => file.id));
   for (const [id, entry] of held) {
