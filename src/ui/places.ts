@@ -1,4 +1,4 @@
-// Every panel in its place: one line each, loaded when the page first shows it.
+// The panel components, each loaded when it is first shown.
 import { later } from './shared/later.tsx';
 import type { Places } from './frame/places.ts';
 

@@ -1,4 +1,4 @@
-// Where the session's client plugs in: it sets these once it is ready, and every panel sees them.
+// The session's interfaces for the panels. The session client sets them once it is ready.
 import { create } from 'zustand';
 import type { EditorPort } from './editor/contract.ts';
 import type { ShellPort } from './frame/contract.ts';

@@ -1,16 +1,16 @@
-// When to load what the first view does not need.
+// Schedules the loading of code that the first view does not need.
 import { usePorts } from './ports.ts';
 
-/** A world that does not come up must not keep the rest of the page back. */
+/** A timeout, so that a cluster that fails to start does not block the rest of the page. */
 const WORLD_MS = 4_000;
 
-/** Runs when the page has nothing better to do. */
+/** Runs when the browser is idle. */
 export function whenIdle(run: () => void): void {
   const start = globalThis.requestIdleCallback ?? ((idle: () => void) => setTimeout(idle, 100));
   start(() => run());
 }
 
-/** Runs once the session is there: until then the processors belong to the world and the first view. The answer calls it off. */
+/** Runs once the session is ready, leaving the CPU to the simulation and the first view until then. Returns a cancel function. */
 export function whenWorldIsUp(run: () => void): () => void {
   const isUp = (): boolean => usePorts.getState().editor !== undefined;
   if (isUp()) {

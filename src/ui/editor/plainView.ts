@@ -1,4 +1,4 @@
-// Where the visitor was in the plain text, so that the full editor goes on from there.
+// The user's position in the plain text area, which the full editor takes over.
 
 export interface PlainView {
   readonly fileId: string;
@@ -14,7 +14,7 @@ export function leavePlainView(view: PlainView): void {
   left = view;
 }
 
-/** The view of this file if it was the last one left; it is handed over once. */
+/** Returns and clears the saved position, if it belongs to this file. */
 export function takePlainView(fileId: string): PlainView | undefined {
   const view = left?.fileId === fileId ? left : undefined;
   left = undefined;

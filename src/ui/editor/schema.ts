@@ -1,5 +1,5 @@
-// The schema that completion, hover and checks work from: every kind that a user writes, told apart by apiVersion and kind.
-// One top-level oneOf with constants makes completion offer only what fits; titles keep Go type names out of sight.
+// Builds the schema for completion, hover and validation, with every user-written kind keyed by apiVersion and kind. A top-level oneOf with
+// constants limits completion to valid values, and titles hide the Go type names.
 import type { JSONSchema } from 'monaco-yaml';
 import { by } from '../../base/order.ts';
 
@@ -22,7 +22,7 @@ export interface ApiSchema {
 export type FieldTexts = Readonly<Record<string, string>>;
 
 const REF = '#/components/schemas/';
-/** Kinds that only components write, or that answer a question and are never kept. */
+/** Kinds that only components write, or that are never stored. */
 const NOT_WRITTEN = new Set([
   'Status',
   'Scale',
@@ -81,7 +81,7 @@ class SchemaBuilder {
     return { $ref: `#/definitions/${id}` };
   }
 
-  /** `owner` is the type whose fields these are; an inner schema without a type of its own has none. */
+  /** `owner` is the type that declares these fields. It is undefined for an anonymous nested schema. */
   convert(schema: ApiSchema, owner?: string): JSONSchema {
     if (schema.$ref !== undefined) return this.refer(schema.$ref);
     const [only] = schema.allOf ?? [];
@@ -114,7 +114,7 @@ class SchemaBuilder {
     };
   }
 
-  /** The content of one kind: apiVersion and kind are told apart elsewhere, the status is left out of completion. */
+  /** Converts one kind. apiVersion and kind are matched elsewhere, and status is excluded from completion. */
   content(id: string, schema: ApiSchema): JSONSchema {
     const base = this.convert(schema, typeName(id));
     const { status, ...properties } = base.properties ?? {};
@@ -137,10 +137,10 @@ class SchemaBuilder {
 
 const IDENTITY = ['apiVersion', 'kind'];
 
-/** Not offered by completion. Around a reference, because what stands beside one may be left out. */
+/** Hides a schema from completion. It uses allOf, because keywords next to a $ref may be ignored. */
 export const unsuggested = (schema: JSONSchema): JSONSchema => ({ allOf: [schema], doNotSuggest: true });
 
-/** One kind that a document may be of, and what it then holds. */
+/** A kind that a document may have, and the schema of its content. */
 export interface EditorKind {
   readonly apiVersion: string;
   readonly kind: string;
@@ -148,14 +148,14 @@ export interface EditorKind {
   readonly content: JSONSchema;
 }
 
-/** Whether a document is of that kind. Completion reads what stands in an "if", but not below a "not". */
+/** Matches documents that are not of this kind. Completion looks inside an "if", but not inside a "not". */
 const isOther = (apiVersion: string, kind: string): JSONSchema => ({
   not: { required: IDENTITY, properties: { apiVersion: { type: 'string', const: apiVersion }, kind: { type: 'string', const: kind } } },
 });
 
 /**
- * Which kind a document is of is decided by apiVersion and kind alone; only then its content is looked at. With all of it
- * in one oneOf the checker would compare contents and mistake one kind with an error for another.
+ * Selects the kind by apiVersion and kind alone, then validates the content. With everything in one oneOf, the validator would compare
+ * contents and mistake an invalid document for another kind.
  */
 function schemaOf(kinds: readonly EditorKind[], definitions: Readonly<Record<string, JSONSchema>>): JSONSchema {
   const sorted = kinds.toSorted(by(({ kind }) => kind));
@@ -173,7 +173,7 @@ function schemaOf(kinds: readonly EditorKind[], definitions: Readonly<Record<str
   };
 }
 
-/** Several objects in one: kubectl takes it apart, and no server has it. */
+/** A List of objects. kubectl splits it up, and the API server does not serve it. */
 const LIST: EditorKind = {
   apiVersion: 'v1',
   kind: 'List',
@@ -206,7 +206,7 @@ export function editorSchema(
   return schemaOf(kinds, builder.definitions);
 }
 
-/** The kinds that a schema made here knows. */
+/** Lists the kinds in a schema built by `editorSchema`. */
 export function kindsOf({ oneOf = [] }: JSONSchema): readonly Pick<EditorKind, 'apiVersion' | 'kind'>[] {
   const constant = (schema: JSONSchema | boolean | undefined): string =>
     typeof schema === 'object' && typeof schema.const === 'string' ? schema.const : '';

@@ -30,7 +30,7 @@ function Fact({
   );
 }
 
-/** Nodes and pods. Only this part renders again when they change. */
+/** The node and pod counts. Only this component re-renders when they change. */
 export function Facts({ facts: live }: { readonly facts: Live<ClusterFacts> }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const facts = useLive(live);

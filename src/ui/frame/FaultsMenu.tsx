@@ -7,7 +7,7 @@ import { Menu, MenuHeading, MenuItem, MenuLine, SubMenu } from '../shared/Menu.t
 import type { Fault, FaultTargets, ShellPort } from './contract.ts';
 import { useInject } from './useInject.ts';
 
-/** Longer lists belong on the stage, where things can be found by place. */
+/** Longer lists are easier to browse on the stage. */
 const SHOWN_AT_MOST = 12;
 const ETCD_DELAYS_MS = [50, 250, 1_000] as const;
 
@@ -44,7 +44,7 @@ function Targets({
   );
 }
 
-/** The containers of one pod, asked for when the menu shows them. */
+/** The containers of one pod, fetched when the menu shows them. */
 function PodContainers({
   port,
   pod,
@@ -214,7 +214,7 @@ function FaultItems({ port }: { readonly port: ShellPort }): React.JSX.Element {
   );
 }
 
-/** Stop a node, kill a container, cut a link, slow etcd down: whatever can be broken right now. */
+/** The menu of available faults: stop a node, kill a container, cut a link, slow down etcd. */
 export function FaultsMenu({ port }: { readonly port: ShellPort | undefined }): React.JSX.Element {
   const { t } = useTranslation('faults');
   return (

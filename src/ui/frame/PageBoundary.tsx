@@ -1,4 +1,4 @@
-// The last resort: even where the frame of the page fails, the visitor reads what happened and gets back.
+// The top-level error boundary. If the page's frame crashes, it shows the error and a way to recover.
 import { Component, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../shared/Button.tsx';

@@ -38,7 +38,7 @@ import { TopBar } from './TopBar.tsx';
 import { useGlobalKeys } from './useGlobalKeys.ts';
 import { useViewAddress } from './useViewAddress.ts';
 
-/** Sizes live in guarded storage under the page's own prefix. */
+/** Stores panel sizes under the page's key prefix, tolerating unavailable storage. */
 const layoutStorage = {
   getItem: (key: string): string | null => readStored(key) ?? null,
   setItem: (key: string, value: string): void => {
@@ -53,7 +53,7 @@ interface RegionProps {
   readonly children: ReactNode;
 }
 
-/** A named part of the page that F6 reaches and that fails alone. */
+/** A named page region that F6 can focus, with its own error boundary. */
 function Region({ panel, className, inert, children }: RegionProps): React.JSX.Element {
   const { t } = useTranslation('shell');
   const name = t(`panels.${panel}`);
@@ -71,7 +71,7 @@ function Region({ panel, className, inert, children }: RegionProps): React.JSX.E
   );
 }
 
-/** A panel that folds with its switch and tells the switch when it is dragged shut. */
+/** Keeps a collapsible panel in sync with its toggle, including when it is dragged shut. */
 function useFold(
   folded: boolean,
   onFold: (folded: boolean) => void,
@@ -111,7 +111,7 @@ function Inspector({ place: Place }: { readonly place: ComponentType }): React.J
   );
 }
 
-/** The stage, or a scheduling decision in its place or beside it. Where three do not fit, the inspector takes the decision's place. */
+/** The stage, with a scheduling decision beside it or in its place. If three panels do not fit, the inspector replaces the decision. */
 function StageArea(): ReactNode {
   const current = useCurrentView();
   const Stage = VIEWS[useViews((state) => state.main)];
@@ -140,10 +140,10 @@ function StageArea(): ReactNode {
   );
 }
 
-/** All eight lanes of a small cluster with their labels, under the transport. */
+/** Fits the playback controls and all eight labelled lanes of a small cluster. */
 const TIMELINE_SIZE = '12rem';
 
-/** Letters grow with presenter mode, so the timeline gets as much more room, and gives it back. */
+/** Scales the timeline's height with the text size when presenter mode is toggled. */
 function usePresenterSize(ref: ReturnType<typeof usePanelRef>): void {
   const presenter = usePreferences((state) => state.presenter);
   const before = useRef(false);
@@ -165,7 +165,7 @@ function Right({ places }: { readonly places: Places }): React.JSX.Element {
   const layout = useDefaultLayout({ id: 'rows', storage: layoutStorage });
   usePresenterSize(fold.ref);
   const { narrator: Narrator, timeline: Timeline } = places;
-  // A decision in the stage's place tells its own steps; the narrator speaks of what is not to be seen then, unless something is wrong.
+  // Hide the narrator while a decision replaces the stage, because it describes hidden messages. Keep it if the worker is dead or slow.
   const decision = useScheduling(({ open, beside }) => open && !beside);
   const silent = useWorld(({ status, slow }) => decision && status !== 'dead' && !slow);
   return (
@@ -237,7 +237,7 @@ const SearchDialog = later(async () => (await import('../search/SearchDialog.tsx
 const MemoryDialog = later(async () => (await import('./MemoryDialog.tsx')).MemoryDialog);
 const ShortcutSheet = later(async () => (await import('./ShortcutSheet.tsx')).ShortcutSheet);
 
-/** The one screen: top bar, editor, stage with narrator, timeline, and the inspector that slides over. */
+/** The page layout: top bar, editor, stage with narrator, timeline, and the sliding inspector. */
 export function Shell({ places, editor }: { readonly places: Places; readonly editor: ReactNode }): React.JSX.Element {
   const { t } = useTranslation('shell');
   useGlobalKeys();

@@ -29,7 +29,7 @@ function Group({ group }: { readonly group: ShortcutGroup }): React.JSX.Element 
   );
 }
 
-/** Every key the page knows, by what it is for. */
+/** Lists all keyboard shortcuts by group. */
 export function ShortcutSheet({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shortcuts');
   return (

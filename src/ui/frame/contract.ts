@@ -1,4 +1,4 @@
-// What the frame of the page needs from a session. The worker's client provides it; the frame knows nothing of the worker.
+// The interface between the page's frame and a session. The worker client implements it, so the frame does not depend on the worker.
 import type { EtcdMembers } from '../../state/config.ts';
 import type { Live } from '../shared/live.ts';
 
@@ -16,21 +16,21 @@ export interface ClusterFacts {
   readonly podsRunning: number;
 }
 
-/** The input that undo would take back. `name` is what it was about: a file, an object, a fault in words. */
+/** The input that undo would revert. `name` is its subject: a file, an object or a description of a fault. */
 export interface UndoableInput {
   readonly what: 'apply' | 'delete' | 'fault' | 'command' | 'other';
   readonly name: string;
 }
 
-/** What can be broken now. Lists in a stable order. */
+/** The current targets for faults, in a stable order. */
 export interface FaultTargets {
   readonly nodes: readonly { readonly name: string; readonly stopped: boolean; readonly hasKubelet: boolean }[];
-  /** Pods with running containers; their names are asked for when a menu needs them. */
+  /** Pods with running containers. Container names are fetched when a menu needs them. */
   readonly pods: readonly { readonly namespace: string; readonly name: string }[];
-  /** What the control plane consists of, by the ids of its actors. */
+  /** The control plane components, by actor id. */
   readonly parts: readonly { readonly id: string; readonly stopped: boolean }[];
   readonly links: readonly { readonly from: string; readonly to: string; readonly cut: boolean }[];
-  /** What was added to each of etcd's answers. */
+  /** The delay added to each etcd response. */
   readonly etcdDelayMs: number;
 }
 
@@ -41,7 +41,7 @@ export type Fault =
   | { readonly kind: 'killContainer'; readonly namespace: string; readonly pod: string; readonly container: string }
   | { readonly kind: 'cutLink' | 'mendLink'; readonly from: string; readonly to: string }
   | { readonly kind: 'slowEtcd'; readonly delayMs: number }
-  /** No fault, but the other thing that is done to machines: one more, like those that are there. */
+  /** Not a fault: adds a node like the existing ones. */
   | { readonly kind: 'addNode' };
 
 export interface ShellPort {
@@ -55,7 +55,7 @@ export interface ShellPort {
   inject(fault: Fault): Promise<void>;
   /** An address that opens exactly this session at this moment. */
   share(): Promise<string>;
-  /** Back to the session's beginning, or to that of a cluster with so many members of etcd. */
+  /** Resets the session, optionally with another number of etcd members. */
   reset(etcdMembers?: EtcdMembers): Promise<void>;
   /** A new worker, replaying the inputs kept in this browser. */
   restore(): Promise<void>;

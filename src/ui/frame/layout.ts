@@ -1,22 +1,22 @@
-// Which panels are open. Panels of other folders call these too: the stage opens the inspector, the timeline folds itself.
+// Which panels are open. Other panels use these functions too: the stage opens the inspector, and the timeline folds itself.
 import { create } from 'zustand';
 import { useScheduling } from '../../state/scheduling.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { SMALL_BELOW } from '../shared/useMediaQuery.ts';
 
-/** What the folded editor leaves of itself, with the handle. */
+/** The width of the folded editor, including its handle. */
 const FOLDED_REM = 3.25;
 
 interface LayoutStore {
   readonly editorFolded: boolean;
   readonly terminalOpen: boolean;
-  /** The width that the editor's column was last asked to have, as a share of the page; dragging changes it too. */
+  /** The last requested width of the editor column, as a percentage of the page. Dragging also sets it. */
   readonly editorWidth: { readonly percent: number } | undefined;
   readonly timelineFolded: boolean;
   readonly inspectorOpen: boolean;
-  /** It lies over the page first; what it covers makes room for it a moment later. */
+  /** The inspector first overlays the page. This becomes true a moment later, when the covered panels make room. */
   readonly inspectorSettled: boolean;
-  /** It is drawn from its first opening on, so that the first view does not wait for it. */
+  /** The inspector is rendered only once it has been opened, so that it does not delay the first view. */
   readonly inspectorNeeded: boolean;
   readonly helpOpen: boolean;
   readonly searchOpen: boolean;
@@ -25,7 +25,7 @@ interface LayoutStore {
 /** In a lower window the timeline's lanes would push the last node off the stage. */
 const LANES_FROM_PX = 700;
 
-/** As somebody left it; until they choose, as the window has room. */
+/** Returns the user's last choice or, without one, decides by the window's height. */
 function isTimelineKeptFolded(): boolean {
   const chosen = readStored('folded.timeline');
   return chosen === undefined ? globalThis.innerHeight < LANES_FROM_PX : chosen === 'yes';
@@ -44,7 +44,7 @@ export const useLayout = create<LayoutStore>()(() => ({
 }));
 
 type Borrower = 'audience' | 'decision' | 'inspector';
-/** Who needs the editor's place for a while. It comes back when nobody does, unless somebody has moved it meanwhile. */
+/** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
 const borrowers = new Set<Borrower>();
 
 export function foldEditor(folded: boolean): void {
@@ -53,7 +53,7 @@ export function foldEditor(folded: boolean): void {
   useLayout.setState({ editorFolded: folded });
 }
 
-/** The terminal is a part of the editor's column, which comes back for it. */
+/** The terminal is in the editor's column, so opening it also unfolds the editor. */
 export function showTerminal(open: boolean): void {
   writeStored('open.terminal', open ? 'yes' : undefined);
   useLayout.setState({ terminalOpen: open });
@@ -63,12 +63,12 @@ export function showTerminal(open: boolean): void {
 const EDITOR_PERCENT = 30;
 /** Enough for the tables of kubectl. */
 const WIDE_PERCENT = 55;
-/** Gives the editor's column much room, or what it usually has. */
+/** Widens the editor column, or restores its default width. */
 export function widenEditor(wide: boolean): void {
   useLayout.setState({ editorWidth: { percent: wide ? WIDE_PERCENT : EDITOR_PERCENT } });
 }
 
-/** Folded, the timeline keeps only its first strip, where the transport is. */
+/** A folded timeline shows only the playback controls. */
 export function foldTimeline(folded: boolean): void {
   writeStored('folded.timeline', folded ? 'yes' : 'no');
   useLayout.setState({ timelineFolded: folded });
@@ -80,15 +80,15 @@ function borrowEditor(by: Borrower, wanted: boolean): void {
   useLayout.setState({ editorFolded: borrowers.size > 0 });
 }
 
-/** The stage needs so much to show all of itself in its smallest design, and a decision to show all columns of its tables. */
+/** The widths needed by the stage's smallest layout, and by all table columns of a scheduling decision. */
 const [STAGE_REM, DECISION_REM] = [33.5, 50] as const;
-/** A second click within this time means what the first one did, so nothing may have moved or covered it. */
+/** The layout must not move during this time, so that the second click of a double click hits the same target. */
 const SECOND_CLICK_MS = 300;
 let settling: ReturnType<typeof setTimeout> | undefined;
 
 export function openInspector(): void {
   if (useLayout.getState().inspectorOpen) return;
-  // Whoever asks from the editor's column goes on working there.
+  // If the inspector was opened from the editor column, the user is still working there.
   const isAskedFromEditor = [PANEL_IDS.editor, PANEL_IDS.terminal].some((id) =>
     document.getElementById(id)?.contains(document.activeElement),
   );
@@ -115,10 +115,10 @@ export function showSearch(open: boolean): void {
   useLayout.setState({ searchOpen: open });
 }
 
-/** What the stage needs for itself in presenter mode, in px of the window: with less, first the editor and then the timeline fold. */
+/** The window size in px that presenter mode needs. In a smaller one, first the editor and then the timeline fold. */
 const AUDIENCE_PX = { width: SMALL_BELOW, height: 1_200 } as const;
 let timelineFoldedForAudience = false;
-/** Presenter mode on a small screen keeps the room for what the audience looks at, and gives it back afterwards. */
+/** On a small screen, folds panels to make room for the stage in presenter mode, and restores them afterwards. */
 export function makeRoomForAudience(presenter: boolean): void {
   borrowEditor('audience', presenter && globalThis.innerWidth < AUDIENCE_PX.width);
   const fold = presenter && globalThis.innerHeight < AUDIENCE_PX.height && !useLayout.getState().timelineFolded;
@@ -128,7 +128,7 @@ export function makeRoomForAudience(presenter: boolean): void {
 
 /** Below this height a lesson, the stage and the timeline do not fit above each other. */
 const LESSON_REM = 52;
-/** The stage of a lesson keeps its room on a small screen: the timeline folds meanwhile. */
+/** On a small screen, folds the timeline during a lesson to make room for the stage. */
 export function makeRoomForLesson(lesson: boolean): void {
   useLayout.setState({ timelineFolded: isTimelineKeptFolded() || (lesson && globalThis.innerHeight < LESSON_REM * remPx()) });
 }
@@ -136,7 +136,7 @@ export function makeRoomForLesson(lesson: boolean): void {
 const remPx = (): number => Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
 const widthOf = (panel: keyof typeof PANEL_IDS): number => document.getElementById(PANEL_IDS[panel])?.clientWidth ?? 0;
 
-/** The stage needs 39 rem to show all of itself at ease, and a decision beside it as much again. */
+/** The stage needs 39 rem to fit comfortably, and a decision beside it the same. */
 const BESIDE_REM = 78;
 export function besidePx(): number {
   return BESIDE_REM * remPx();
@@ -147,13 +147,13 @@ export function hasRoomBeside(): boolean {
   return globalThis.innerWidth - FOLDED_REM * remPx() >= besidePx();
 }
 
-/** Folds the editor where the two would not fit beside it, and gives its place back when a decision is closed or alone. */
+/** Folds the editor if the stage and a decision do not fit beside it. Unfolds it once they are no longer side by side. */
 export function makeRoomBeside(beside: boolean): void {
-  // What somebody has borrowed already comes back sooner than this is over.
+  // If the editor is already folded for another feature, keep it folded: that feature may release it first.
   borrowEditor('decision', beside && (borrowers.size > 0 || widthOf('stage') < besidePx()));
 }
 
-/** A decision in the stage's place gets the editor's too where its tables would be cut; closing it gives the place back. */
+/** Folds the editor if a decision's tables would be cut off. Closing the decision unfolds it. */
 export function makeRoomForDecision(): void {
   if (widthOf('stage') < DECISION_REM * remPx()) borrowEditor('decision', true);
 }
@@ -171,7 +171,7 @@ export const PANEL_IDS = {
 /** F6 reaches it too, because the text editor keeps the Tab key. */
 export const TOP_BAR_ID = 'top-bar';
 
-/** Where Esc always gets back to. */
+/** Focuses the stage, which is where Esc always leads. */
 export function focusStage(): void {
   document.getElementById(PANEL_IDS.stage)?.focus();
 }

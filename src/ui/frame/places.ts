@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react';
 
-/** The panels that others fill. Each fills its place completely. */
+/** The panel components that other modules supply. Each fills its area completely. */
 export interface Places {
-  /** Below the editor, when it is wanted. */
+  /** Shown below the editor when open. */
   readonly terminal: ComponentType;
   readonly narrator: ComponentType;
   readonly timeline: ComponentType;

@@ -81,7 +81,7 @@ function handle(event: KeyboardEvent): boolean {
   return false;
 }
 
-/** A tooltip closes on Esc and claims the key for that; with nothing else open, Esc still leads to the stage. */
+/** A tooltip consumes Esc to close itself. If nothing else is open, Esc should still focus the stage. */
 function onlyTooltipOpen(): boolean {
   return document.querySelector('[role=tooltip]') !== null && document.querySelector('[role=dialog], [role=menu]') === null;
 }
@@ -91,7 +91,7 @@ export function useGlobalKeys(): void {
     let claimedByTooltip = false;
     const before = (event: KeyboardEvent): void => {
       claimedByTooltip = event.key === 'Escape' && onlyTooltipOpen();
-      // Before the text editor takes it for the first half of a chord.
+      // Handle Mod+K before the editor treats it as the start of a chord.
       if ((event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey && event.key.toLowerCase() === 'k') {
         showSearch(true);
         event.preventDefault();

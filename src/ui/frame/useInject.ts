@@ -31,7 +31,7 @@ function useDoneText(): (fault: Fault) => string {
   };
 }
 
-/** Breaks or mends something and says so, beside the button that takes it back; undefined until the control plane runs. */
+/** Returns a function that injects or repairs a fault and shows a notice with Undo. Undefined until the control plane runs. */
 export function useInject(): ((fault: Fault) => void) | undefined {
   const port = usePorts((ports) => ports.shell);
   const doneText = useDoneText();

@@ -8,7 +8,7 @@ import { VIEW_IDS } from '../views/registry.ts';
 const VIEW = 'scheduling';
 const TABS: readonly SchedulingTab[] = ['picture', 'steps', 'pending', 'whatIf', 'history', 'configuration'];
 
-/** Adds what the address does not follow at every step. */
+/** Adds the tab and step, which the address bar does not track continuously. */
 export function nameStep({ searchParams }: URL): void {
   const { open, place, step } = useScheduling.getState();
   if (!open) return;

@@ -11,5 +11,5 @@ export function formatVirtualTime(us: number): string {
   return hours > 0 ? `${hours}:${two(minutes % 60)}:${tail}` : `${minutes}:${tail}`;
 }
 
-/** The same where only the second is known, as in most timestamps of the API. */
+/** Formats a time that has only one-second precision, as most API timestamps do. */
 export const formatVirtualSecond = (us: number): string => formatVirtualTime(Math.max(0, us)).replace(/\.000$/, '');

@@ -9,7 +9,7 @@ import styles from './Inspector.module.css';
 
 const NODES_SHOWN = 30;
 
-/** One scheduling attempt: who was refused and why, how the others scored, and who won. */
+/** One scheduling attempt: which nodes were filtered out and why, how the others scored, and which won. */
 export function AttemptView({ explanation }: { readonly explanation: AttemptExplanation }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const { attempt, summary } = explanation;

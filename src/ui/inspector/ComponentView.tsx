@@ -38,7 +38,7 @@ const ABOUT = {
 } as const;
 const isKnown = (kind: string): kind is keyof typeof ABOUT => kind in ABOUT;
 
-/** What the component is there for. */
+/** Describes the component's purpose. */
 function About({ actor }: { readonly actor: string }): React.JSX.Element | null {
   const { t } = useTranslation('stage');
   const kind = kindOf(actor);
@@ -46,15 +46,15 @@ function About({ actor }: { readonly actor: string }): React.JSX.Element | null 
 }
 
 const RECENT_SHOWN = 12;
-/** Further back nobody looks for what a component did last. */
+/** How many recent messages are searched for the component's activity. */
 const RECENT_SEARCHED = 4_000;
 
-/** What it last heard and said, newest first. */
+/** The component's latest received and sent messages, newest first. */
 function Recent({ actor }: { readonly actor: string }): React.JSX.Element | null {
   const { t } = useTranslation('inspector');
   const marks = useWorld((state) => state.marks);
   const position = useWorld((state) => state.model.position);
-  // etcd is all of its members.
+  // `etcd` matches all of its members.
   const isOf = (other: string): boolean => other === actor || kindOf(other) === actor;
   const recent: Mark[] = [];
   const newest = marks.after(position) - 1;
@@ -80,7 +80,7 @@ function Recent({ actor }: { readonly actor: string }): React.JSX.Element | null
   );
 }
 
-/** Pairs and named columns make a table; any other row has its name on one line and the rest below it, so that nothing is cut. */
+/** Renders pairs and named columns as a table. Other rows have their name on one line and the rest below, to avoid truncation. */
 function FactRows({ rows, columns }: ComponentAnswer['facts'][number]): React.JSX.Element {
   const { t } = useTranslation('inspector');
   if (columns || rows.every((row) => row.length <= 2)) {
@@ -126,7 +126,7 @@ function FactRows({ rows, columns }: ComponentAnswer['facts'][number]): React.JS
 type Informer = ComponentAnswer['informers'][number];
 const isFilled = ({ objects }: Informer): boolean => objects > 0;
 
-/** What a component has heard from its watches; of what there is nothing only the names. */
+/** The component's informer caches. Empty ones are listed by name only. */
 function Caches({ informers }: { readonly informers: readonly Informer[] }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   return (
@@ -157,7 +157,7 @@ function Caches({ informers }: { readonly informers: readonly Informer[] }): Rea
   );
 }
 
-/** What a component knows: its caches, its queues, and what is particular to it. */
+/** Shows a component's caches, queues and component-specific state. */
 export function ComponentView({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const answer = useAnswer({ type: 'component', actor });

@@ -13,7 +13,7 @@ import { Section } from './links.tsx';
 import { StagesView } from './StagesView.tsx';
 import styles from './Inspector.module.css';
 
-/** The reason that the deciding code gave, in words. */
+/** Shows the reason that a component recorded for its decision. */
 export function ExplanationView({
   explanation,
   story,

@@ -6,10 +6,10 @@ import { useInject } from '../frame/useInject.ts';
 import styles from './Inspector.module.css';
 
 const SERVER = 'kube-apiserver';
-/** Cutting these off from the API server teaches something; the others talk to it through them. */
+/** The components whose link to the API server is instructive to cut. The others reach it through these. */
 const CUTTABLE = /^(etcd|etcd\/.+|kube-scheduler|kube-controller-manager|kubelet\/.+)$/;
 
-/** What can be broken or mended about a node. */
+/** The fault and repair actions for a node. */
 export function NodeFaults({ node }: { readonly node: string }): React.JSX.Element | null {
   const { t } = useTranslation('faults');
   const inject = useInject();
@@ -44,7 +44,7 @@ export function NodeFaults({ node }: { readonly node: string }): React.JSX.Eleme
   );
 }
 
-/** What can be broken or mended about a part of the control plane. */
+/** The fault and repair actions for a control plane component. */
 export function ComponentFaults({ actor }: { readonly actor: string }): React.JSX.Element | null {
   const isPart = useWorld(({ model }) => model.facts.parts.some(({ id }) => id === actor));
   const isCuttable = CUTTABLE.test(actor) && (isPart || kindOf(actor) === 'kubelet');

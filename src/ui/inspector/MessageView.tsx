@@ -14,7 +14,7 @@ import styles from './Inspector.module.css';
 
 const CAUSES_SHOWN = 40;
 
-/** One message: why it was sent, what stages it passed, what led to it and what came of it. */
+/** Shows why a message was sent, the stages it passed, and its causes and effects. */
 export function MessageView({ id }: { readonly id: number }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const sentence = useSentence();

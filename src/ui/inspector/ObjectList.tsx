@@ -8,7 +8,7 @@ import styles from './Inspector.module.css';
 
 const SHOWN_MAX = 200;
 
-/** Everything that etcd holds for the API server, by kind; folded, so that it stays quiet. */
+/** Lists all stored objects by kind, collapsed by default. */
 export function ObjectList(): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const objects = useWorld((state) => state.model.objects);

@@ -88,7 +88,7 @@ export function ObjectWhat({ objectKey, hasLogs }: { readonly objectKey: string;
   );
 }
 
-/** The pods of a node, as kubectl describe node lists them; a pod belongs to its node without being owned by it. */
+/** Lists a node's pods, as `kubectl describe node` does. They are not its dependents, because a node does not own them. */
 function NodePods({ node }: { readonly node: string }): React.JSX.Element | null {
   const { t } = useTranslation('stage');
   const pods = useWorld((state) => state.model.podsByNode.get(node));

@@ -3,7 +3,7 @@ import { MessageView } from './MessageView.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 
-/** Why the object is as it is: the request that made its latest version, explained. */
+/** Explains the request that wrote the object's latest version. */
 export function ObjectWhy({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const history = useAnswer({ type: 'objectHistory', key: objectKey });

@@ -6,7 +6,7 @@ import styles from './Inspector.module.css';
 
 const TOLD_SHOWN = 30;
 
-/** What became of a request: its transactions in etcd, who was told by their watches, and the answer. */
+/** Shows a request's etcd transactions, the watchers that were notified, and the response. */
 export function RequestOutcome({ story }: { readonly story: RequestStory }): React.JSX.Element | null {
   const { t } = useTranslation('inspector');
   const { transactions, told, answer } = story;
@@ -46,7 +46,7 @@ export function RequestOutcome({ story }: { readonly story: RequestStory }): Rea
   );
 }
 
-/** `if mod(key) = 0` on one line, `put key` on the next, and what etcd made of it. */
+/** Shows `if mod(key) = 0` on one line, `put key` on the next, and etcd's result. */
 function Transaction({ step }: { readonly step: EtcdStep }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const { compares, operations, revision, succeeded, messageId } = step;

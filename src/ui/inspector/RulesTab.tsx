@@ -12,10 +12,10 @@ import styles from './RulesTab.module.css';
 i18next.addResourceBundle('en', 'rules', en);
 
 const MODES: readonly ProxyMode[] = ['iptables', 'nftables', 'ipvs'];
-/** More than anybody reads. */
+/** Longer lists are truncated. */
 const SHOWN_MAX = 40;
 
-/** The rules of kube-proxy: of a node, for a Service that is chosen; of a Service, on a node that is chosen. */
+/** Shows kube-proxy's rules: on a node for a selected Service, or for a Service on a selected node. */
 export function RulesTab({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
   const { t } = useTranslation('rules');
   const nodes = useWorld((state) => state.model.nodes);
@@ -61,7 +61,7 @@ export function RulesTab({ objectKey }: { readonly objectKey: string }): React.J
   );
 }
 
-/** Chain by chain for one Service; for all of them as the tools of Linux print it. */
+/** Shows one Service's rules chain by chain, or all Services' rules as the Linux tools print them. */
 function Way({ answer: { service, services, text, chains } }: { readonly answer: ProxyRulesAnswer }): React.JSX.Element {
   const { t } = useTranslation('rules');
   if (service === '')
@@ -117,7 +117,7 @@ function More({ count }: { readonly count: number }): React.JSX.Element | null {
   return count > 0 ? <p className={shared['quiet']}>{t('more', { count })}</p> : null;
 }
 
-/** The chains of endpoints differ in their addresses alone: one shows what they all do. */
+/** Endpoint chains differ only in their address, so one represents them all. */
 const isLike = (one: ProxyChain, other: ProxyChain): boolean => addressIn(one) !== undefined && addressIn(other) !== undefined;
 const addressIn = ({ rules }: ProxyChain): string | undefined => /(?:--to-destination|dnat to) (\S+)/.exec(rules.join('\n'))?.[1];
 
@@ -147,7 +147,7 @@ function Chain({ chain, open }: { readonly chain: ProxyChain; readonly open: boo
   );
 }
 
-/** Which part of the connections a rule takes; the last of several has no chance of its own, and takes all that come to it. */
+/** Shows a rule's share of the connections. The last rule of a group has no probability and takes the remainder. */
 function Chance({ rule, before }: { readonly rule: string; readonly before: string }): React.JSX.Element | null {
   const { t } = useTranslation('rules');
   const chance = chanceOf(rule);
@@ -170,7 +170,7 @@ function chanceOf(rule: string): string | undefined {
   return probability === undefined ? undefined : `1/${Math.round(1 / Number(probability))}`;
 }
 
-/** Comments step back, and where it leads stands out. Lines end between words only: names and options are full of hyphens. */
+/** Dims comments and highlights the jump target. Lines wrap only at spaces, because names and options contain hyphens. */
 function Rule({ text }: { readonly text: string }): React.JSX.Element {
   const parts = text.split(/(-m comment --comment (?:"[^"]*"|\S+)|(?:-j|goto) \S+| )/);
   return (
@@ -192,7 +192,7 @@ function Rule({ text }: { readonly text: string }): React.JSX.Element {
 
 type About = keyof typeof en.about;
 
-/** By the beginnings of names in iptables, in nftables, and of virtual servers. */
+/** Matches the name prefixes of iptables chains, nftables chains and virtual servers. */
 const ABOUT: readonly (readonly [RegExp, About])[] = [
   [/^nat KUBE-SERVICES|^ services$/, 'services'],
   [/^nat KUBE-NODEPORTS/, 'nodePorts'],
@@ -207,7 +207,7 @@ const ABOUT: readonly (readonly [RegExp, About])[] = [
   [/^ \d/, 'server'],
 ];
 
-/** What else a name can stand for is told apart by what the rules do. */
+/** Classifies a chain by its name or, if that is ambiguous, by its rules. */
 function aboutOf({ table, name }: ProxyChain, text: string, endpoints: number): About {
   const found = ABOUT.find(([pattern]) => pattern.test(`${table} ${name}`))?.[1];
   if (endpoints === 1 && (found === 'cluster' || found === 'local')) return found === 'cluster' ? 'single' : 'singleLocal';

@@ -42,7 +42,7 @@ export function StagesView({
 
 const NO_STEPS: readonly MutationStep[] = [];
 
-/** What each admission plugin made of the object: asked for once, because the request has to be received again for it. */
+/** Fetches each admission plugin's changes to the object. It does so only once, because that replays the request. */
 function useSteps(story: RequestStory | undefined, stages: readonly StageOutcome[]): readonly MutationStep[] {
   const messageId = stages.some(({ code }) => code === 'mutated') ? (story?.messageId ?? 0) : 0;
   const [found, setFound] = useState<{ readonly messageId: number; readonly steps: readonly MutationStep[] }>();
@@ -65,7 +65,7 @@ function useSteps(story: RequestStory | undefined, stages: readonly StageOutcome
   return found?.messageId === messageId ? found.steps : NO_STEPS;
 }
 
-/** What the stage was given: what the stage before it made, else what the client sent, or changed. */
+/** Returns a stage's input: the previous stage's output, else the client's body, else the stored object. */
 function objectBefore(stages: readonly StageOutcome[], index: number, story: RequestStory | undefined): object | undefined {
   return stages.slice(0, index).findLast((each) => each.object)?.object ?? story?.sent ?? story?.before;
 }
@@ -107,7 +107,7 @@ function Mutations({ before, steps }: { readonly before: object | undefined; rea
     <div data-testid="mutations">
       {steps.map(({ plugin, object }, i) => {
         const given = steps[i - 1]?.object ?? before;
-        // One alone is named above already.
+        // A single plugin is already named above.
         return given && <Change key={plugin} title={steps.length > 1 ? plugin : ''} before={given} after={object} />;
       })}
     </div>

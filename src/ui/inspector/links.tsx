@@ -1,7 +1,7 @@
 import { select } from '../../state/selection.ts';
 import styles from './Inspector.module.css';
 
-/** The name of another object, leading to it. */
+/** A link that selects another object. */
 export function ObjectLink({ objectKey, children }: { readonly objectKey: string; readonly children: React.ReactNode }): React.JSX.Element {
   return (
     <button type="button" className={styles['link']} onClick={() => select({ type: 'object', key: objectKey })}>

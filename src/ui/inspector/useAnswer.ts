@@ -3,12 +3,12 @@ import { useWorld, world } from '../../state/store.ts';
 import type { Answer, Query } from '../../protocol/index.ts';
 
 type AnswerOf<T extends Answer['type']> = Extract<Answer, { readonly type: T }>;
-/** While playing, asking at every beat would slow the world: this often is enough to read. */
+/** The refresh interval during playback. Querying at every beat would slow down the simulation. */
 const PLAYING_MS = 400;
 
 /**
- * The answer to a question, asked again whenever the playhead moves. `undefined` until the first answer;
- * `lasting` keeps the answer to the question before until then.
+ * Runs a query, and again whenever the playhead moves. Returns `undefined` until the first result or, with `lasting`, the result of the
+ * previous query.
  */
 export function useAnswer<T extends Answer['type']>(query: Query & { readonly type: T }, lasting = false): AnswerOf<T> | undefined {
   const position = useWorld((state) => state.model.position);
@@ -19,11 +19,11 @@ export function useAnswer<T extends Answer['type']>(query: Query & { readonly ty
   const last = useRef({ id: '', askedMs: 0 });
   useEffect(() => {
     if (!ready) return undefined;
-    // From its text, because callers make a new object at each render.
+    // Rebuild the query from its JSON, because callers create a new object on each render.
     const asked = JSON.parse(id) as Query & { readonly type: T };
     const ask = (): void => {
       last.current = { id, askedMs: performance.now() };
-      // The worker answers in order, so what comes last is the newest; playing on makes no answer worthless.
+      // The worker replies in order, so the last result is the newest. Results are kept even if playback has moved on.
       world.query<T>(asked).then(
         (next) => setAnswer({ id, answer: next }),
         () => undefined,

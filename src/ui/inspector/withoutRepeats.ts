@@ -4,7 +4,7 @@ import type { PodActionsExplanation } from '../../sim/node/kubelet/pod-actions.t
 const actionsOf = (explanation: Explanation): PodActionsExplanation['actions'] =>
   explanation.about === 'podActions' ? (explanation as PodActionsExplanation).actions : [];
 
-/** A kubelet looks at a pod as often as there is news. What keeps a container from starting is told once, and not that it was to be started. */
+/** The kubelet syncs a pod on every change. Report a container's start failure only once, and omit the attempts to start it. */
 export function withoutRepeats(explanations: readonly Explanation[]): readonly Explanation[] {
   const stuck = new Set(
     explanations

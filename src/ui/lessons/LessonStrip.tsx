@@ -29,7 +29,7 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
   );
 }
 
-/** What a task has taught, and the way on. */
+/** Shows a finished task's explanation and the button to continue. */
 function Learned({ children, onNext }: { readonly children: React.ReactNode; readonly onNext: () => void }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   return (
@@ -45,7 +45,7 @@ function Learned({ children, onNext }: { readonly children: React.ReactNode; rea
   );
 }
 
-/** Help that comes in two steps, so that one may still find out oneself. */
+/** Offers help in two steps, so that learners can still work it out themselves. */
 function Help({ task, hinted }: { readonly task: Deed | Look; readonly hinted: boolean }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   if (task.hint && !hinted)
@@ -117,7 +117,7 @@ function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   );
 }
 
-/** The task of a lesson above everything that it speaks of: on the left what to do, on the right help, and then what it taught. */
+/** The lesson strip above the views: the task on the left, and help or the final explanation on the right. */
 export function LessonStrip(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);

@@ -11,11 +11,11 @@ async function runInTerminal(command: string): Promise<void> {
   start(command);
 }
 
-/** A text of a lesson in the visitor's language. Commands can be run from where they stand. */
+/** Renders a lesson text in the user's language, with runnable commands. */
 export function Words({ text }: { readonly text: Text }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  // Between backticks is every second part.
+  // Every second part is between backticks.
   const parts = text[language].split('`').map((part, index) => {
     if (index % 2 === 0) return part;
     if (!/^(?:kubectl|curl|ssh) /.test(part)) return <code key={part}>{part}</code>;

@@ -1,4 +1,4 @@
-// English texts of lessons' frame come with it; the Chinese ones are part of that language's download.
+// The English texts of the lesson UI load with it. The Chinese ones are in that language's bundle.
 import i18next from 'i18next';
 import en from '../../i18n/en/lessons.ts';
 

@@ -12,7 +12,7 @@ import styles from './SearchDialog.module.css';
 
 const FOUND_MAX = 40;
 
-/** What the cluster serves; until it is known objects are found by their kinds and names alone. */
+/** Returns the served resources. Until they load, objects match only by kind and name. */
 function useResources(): readonly Resource[] {
   const [resources, setResources] = useState<readonly Resource[]>([]);
   useEffect(() => {
@@ -21,7 +21,7 @@ function useResources(): readonly Resource[] {
   return resources;
 }
 
-/** Any object of the cluster by its kind and name: type, choose with the arrows, Enter opens it in the inspector. */
+/** Searches objects by kind and name. The arrow keys select a result, and Enter opens it in the inspector. */
 export function SearchDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const model = useWorld((state) => state.model);

@@ -1,4 +1,4 @@
-// The editor's commands as kubectl commands of the world, and their answers when they have ended in virtual time.
+// Runs the editor's actions as kubectl commands, and returns their results once they end in virtual time.
 import { useWorld, world } from '../../state/store.ts';
 import type { CommandOutput, Progress, RunOutput, UserInput } from '../../protocol/index.ts';
 import type { ApplyAnswer, ApplyRequest, DiffAnswer, EditorPort } from '../editor/contract.ts';
@@ -24,7 +24,7 @@ async function runKubectl(
   });
 }
 
-/** Asks a copy of the world: what only looks must not become part of the session. */
+/** Runs on a copy of the cluster, so that read-only commands are not recorded in the session. */
 function tryOut(args: readonly string[], file: { readonly name: string; readonly text: string }): Promise<RunOutput> {
   return world.query({ type: 'tryOut', args: [...args, '-f', file.name], files: [file] });
 }
@@ -36,14 +36,14 @@ const linesOf = (text: string, problem: boolean): ApplyAnswer['lines'] =>
     .map((line) => ({ text: line, problem }));
 
 function answerOf({ stdout, stderr, problems, exitCode }: RunOutput): ApplyAnswer {
-  // Warnings go to stderr too, and are no refusals.
+  // Warnings also go to stderr, but are not errors.
   const said = linesOf(stderr, true).map((line) => ({ ...line, problem: exitCode !== 0 && !line.text.startsWith('Warning:') }));
   return { lines: [...linesOf(stdout, false), ...said], problems };
 }
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** Without what kubectl and the API server note for themselves, as kubectl diff shows objects. */
+/** Removes the bookkeeping fields of kubectl and the API server, as `kubectl diff` does. */
 function withoutBookkeeping(object: object): object {
   const { metadata, ...rest } = object as {
     readonly metadata?: { readonly managedFields?: unknown; readonly annotations?: Readonly<Record<string, string>> };
@@ -60,7 +60,7 @@ async function diff(request: Omit<ApplyRequest, 'dryRun'>): Promise<DiffAnswer> 
   const { yamlText } = await import('../../view/yaml-text.ts');
   const yaml = (object: object | undefined): string => (object === undefined ? '' : yamlText(withoutBookkeeping(object)));
   const documents = output.diffs.map(({ object, live, merged }) => ({ object, live: yaml(live), proposed: yaml(merged) }));
-  // kubectl diff prints the difference itself, which the page shows beside each other instead.
+  // Drop the output of `kubectl diff`, because the page shows the difference side by side.
   return { documents, answer: { lines: [], problems: output.problems } };
 }
 

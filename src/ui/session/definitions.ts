@@ -1,4 +1,4 @@
-// The CustomResourceDefinitions of the cluster. The page is told that one changed, and asks for the whole object.
+// The cluster's CustomResourceDefinitions. When a summary changes, the page fetches the full object.
 import { create } from 'zustand';
 import { useWorld, world } from '../../state/store.ts';
 import type { ObjectSummary } from '../../protocol/index.ts';
@@ -8,14 +8,14 @@ const KEY = 'customresourcedefinitions.apiextensions.k8s.io/';
 
 const useDefinitions = create<{ readonly objects: readonly object[] }>()(() => ({ objects: [] }));
 
-/** Whole definitions by the summaries that they were asked for. */
+/** Caches the full CRD for each summary. */
 let asked = new Map<ObjectSummary, Promise<object | undefined>>();
 
 async function ask(key: string): Promise<object | undefined> {
   try {
     return (await world.query({ type: 'object', key })).object;
   } catch {
-    // The worker was replaced; its successor tells of every object again.
+    // The worker was replaced. The new one reports every object again.
     return undefined;
   }
 }
@@ -27,7 +27,7 @@ function look(objects: ReadonlyMap<string, ObjectSummary>): void {
   const current = new Map(summaries.map((summary) => [summary, asked.get(summary) ?? ask(summary.key)]));
   asked = current;
   void Promise.all(current.values()).then((found) => {
-    // Another change has begun its own round meanwhile.
+    // Ignore the result if a later change has started another fetch.
     if (asked === current) useDefinitions.setState({ objects: found.filter((object) => object !== undefined) });
   });
 }

@@ -1,11 +1,11 @@
-// What the frame of the page shows, taken from the model of the world. Each is computed again only when its part changed.
+// Derives the values that the page's frame shows from the model. Each is recomputed only when its inputs change.
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Model } from '../../view/model.ts';
 import type { WorldState } from '../../state/store.ts';
 import { type PodPhase, type SessionInput, isQuiet } from '../../protocol/index.ts';
 import type { ClusterFacts, FaultTargets, SessionStatus, UndoableInput } from '../frame/contract.ts';
 
-/** Remembers the last answer by the identity of what it was made from. */
+/** Caches the last result by the identity of the arguments. */
 export function memoized<A extends readonly unknown[], T>(compute: (...parts: A) => T): (...parts: A) => T {
   let last: { readonly parts: A; readonly value: T } | undefined;
   return (...parts) => {
@@ -20,7 +20,7 @@ const count = <T>(items: Iterable<T>, holds: (item: T) => boolean): number => {
   return n;
 };
 
-/** A pod that has finished is as it should be, like one that runs. */
+/** A completed pod counts as healthy, like a running one. */
 const WELL: ReadonlySet<PodPhase> = new Set(['Running', 'NotReady', 'Succeeded']);
 const podCounts = memoized((pods: Model['pods']) => ({ pods: pods.size, podsRunning: count(pods.values(), (pod) => WELL.has(pod.phase)) }));
 const nodeCounts = memoized((nodes: Model['nodes']) => ({
@@ -72,7 +72,7 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
       return `${input.a} – ${input.b}`;
     case 'schedulerConfigure':
       return 'KubeSchedulerConfiguration';
-    // Only follow on others, so that undo takes those back.
+    // These continue an earlier input, which is what undo reverts.
     case 'kubectlStop':
     case 'kubectlType':
     case 'requestSend':
@@ -81,7 +81,7 @@ function faultName(input: Exclude<Input, { readonly type: 'kubectl' | 'request' 
   }
 }
 
-/** The last input, which undo would take back. `given`: so many were there before the visitor did anything. */
+/** Returns the input that undo would revert. `given` is the number of inputs from before the user's first action. */
 export const lastInput = memoized((inputs: Model['inputs'], given: number): UndoableInput | undefined => {
   const input = inputs.slice(given).findLast((each) => !isQuiet(each.input))?.input;
   if (input === undefined) return undefined;

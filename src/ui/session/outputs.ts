@@ -1,12 +1,9 @@
-// What a kubectl command of the session says, from when it was given until it has ended in virtual time.
+// Follows a kubectl command's output from its submission until it ends in virtual time.
 import i18next from 'i18next';
 import { useWorld } from '../../state/store.ts';
 import type { CommandOutput, UserInput } from '../../protocol/index.ts';
 
-/**
- * Waits for the end of the input at `index` and tells `hear` whenever it has said more. Rejects when undoing or another
- * branch takes the input away.
- */
+/** Waits for the input at `index` to finish, calling `hear` on new output. Rejects if an undo or a fork removes the input. */
 export function ended(index: number, input: UserInput, hear?: (output: CommandOutput) => void): Promise<CommandOutput> {
   return new Promise((resolve, reject) => {
     let heard: CommandOutput | undefined;

@@ -5,7 +5,7 @@ import { Icon, type IconName } from './Icon.tsx';
 import { Tooltip } from './Tooltip.tsx';
 
 interface Look {
-  /** primary: the one thing to do here; outlined: its neighbours; quiet: everything else. */
+  /** `primary`: the main action. `outlined`: secondary actions next to it. `quiet`: everything else. */
   readonly look?: 'primary' | 'outlined' | 'quiet';
   readonly small?: boolean;
   /** Stays focusable and keeps its tooltip, which should say why it cannot be used now. */
@@ -18,7 +18,7 @@ export interface ButtonProps extends Look, Omit<ComponentProps<'button'>, 'disab
   readonly hint?: string;
 }
 
-/** A button with a word on it. */
+/** A button with a text label. */
 export function Button({
   look = 'quiet',
   small,

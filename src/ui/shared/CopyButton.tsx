@@ -6,7 +6,7 @@ import { notify } from './notices.ts';
 
 const TICK_MS = 1_500;
 
-/** Copies a text; the icon turns into a tick for a moment. `main`: copying is what one is here for, so the word stands on it. */
+/** Copies a text and briefly shows a tick. `main` adds a text label, for when copying is the main action. */
 export function CopyButton({
   text,
   main,

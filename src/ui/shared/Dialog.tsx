@@ -11,17 +11,20 @@ interface DialogProps {
   readonly onClose: () => void;
   readonly title: string;
   readonly explain?: string;
-  /** broad: two columns of a list; wide: as much as there is, for two texts side by side. */
+  /** `broad` fits a two-column list. `wide` takes the full width, for two texts side by side. */
   readonly size?: 'broad' | 'wide' | undefined;
   readonly testId?: string;
-  /** Where the focus goes afterwards, when not back to where it came from. */
+  /** The element to focus after closing. Defaults to the one that was focused before. */
   readonly focusAfter?: () => HTMLElement | null;
   /** Buttons at the lower edge, the main one last. */
   readonly actions?: ReactNode;
   readonly children?: ReactNode;
 }
 
-/** What the dialog is for, marked `data-dialog-start`, else the dialog itself: its first button would open a tooltip that takes the first Esc. */
+/**
+ * Focuses the element marked `data-dialog-start`, or else the dialog. Focusing its first button would open a tooltip that consumes the
+ * first Esc.
+ */
 function focusDialog(event: Event): void {
   event.preventDefault();
   if (event.target instanceof HTMLElement) (event.target.querySelector<HTMLElement>('[data-dialog-start]') ?? event.target).focus();

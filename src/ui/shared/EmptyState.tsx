@@ -7,11 +7,11 @@ interface EmptyStateProps {
   readonly text: string;
   /** A drawing or the first thing to do. */
   readonly action?: ReactNode;
-  /** One quiet line at the left edge, for strips such as the narrator. */
+  /** Renders a single muted, left-aligned line, for strips such as the narrator. */
   readonly quiet?: boolean;
 }
 
-/** What a panel shows before there is anything to show: it teaches the first action. */
+/** The placeholder of an empty panel, which suggests the first action. */
 export function EmptyState({ title, text, action, quiet }: EmptyStateProps): React.JSX.Element {
   return (
     <div className={cx(styles['empty'], quiet && styles['quiet'])}>

@@ -9,7 +9,7 @@ import { notify } from './notices.ts';
 import { overlays } from './overlays.ts';
 
 const radix = partOf(async () => (await import('./menu-parts.ts')).DropdownMenu);
-/** Whoever is in an open menu finds it loaded. */
+/** Menu items render only inside an open menu, so the library is loaded by then. */
 const parts = (): typeof DropdownMenu => radix.value as typeof DropdownMenu;
 
 interface MenuProps {
@@ -19,7 +19,7 @@ interface MenuProps {
   readonly children: ReactNode;
 }
 
-/** A menu under its button: arrow keys, typing ahead, Esc. It is made when it is first asked for. */
+/** A dropdown menu with arrow keys, typeahead and Esc. It is created on first use. */
 export function Menu({ trigger, align = 'start', children }: MenuProps): React.JSX.Element {
   const { t } = useTranslation('errors');
   const [isMade, setMade] = useState(false);
@@ -71,7 +71,7 @@ export function MenuItem({ icon, aside, disabled, testId, onSelect, children }: 
   );
 }
 
-/** One of several that exclude each other; the chosen one carries a tick. */
+/** A group of mutually exclusive items. The selected one has a tick. */
 export function MenuChoices<T extends string>({
   value,
   options,

@@ -1,4 +1,4 @@
-// A panel that fails says so in its own place; everything else goes on.
+// An error boundary that shows a panel's failure in its place, while the rest of the page keeps working.
 import { Component, type ErrorInfo, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from './Button.tsx';

@@ -5,11 +5,11 @@ interface PhaseGlyphProps {
   readonly phase: Phase;
   /** Side in px at 100 %; grows with presenter mode. */
   readonly size?: number;
-  /** Where the phase stands beside it in words, the glyph is decoration. */
+  /** Set if the phase is also written next to the glyph. */
   readonly decorative?: boolean;
 }
 
-/** A pod's phase as a small sign whose shape says the same as its colour. */
+/** A small glyph that shows a pod's phase by both shape and colour. */
 export function PhaseGlyph({ phase, size = 14, decorative }: PhaseGlyphProps): React.JSX.Element {
   const { t } = useTranslation('phases');
   const shape = glyphShape(phase);

@@ -2,7 +2,7 @@ import { Separator } from 'react-resizable-panels';
 import { cx } from './classNames.ts';
 import styles from './SplitHandle.module.css';
 
-/** The line between two panels: drag it, use arrow keys on it, double-click to restore. `upright` stands between columns. */
+/** The divider between two panels. Drag it or use the arrow keys; double-click to reset. `upright` is for dividers between columns. */
 export function SplitHandle({
   label,
   upright,

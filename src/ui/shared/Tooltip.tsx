@@ -5,7 +5,7 @@ import styles from './Tooltip.module.css';
 
 const DELAY_MS = 350;
 
-/** Once around the page, so that a second tooltip soon after the first appears at once. */
+/** Wraps the page once, so that a tooltip opened soon after another appears without delay. */
 export function TooltipProvider({ children }: { readonly children: ReactNode }): React.JSX.Element {
   return (
     <Radix.Provider delayDuration={DELAY_MS} skipDelayDuration={300}>

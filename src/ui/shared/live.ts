@@ -4,7 +4,7 @@ import { useSyncExternalStore } from 'react';
 export interface Live<T> {
   /** The value now; the same reference until it changes. */
   readonly get: () => T;
-  /** Calls the listener after each change; the answer ends that. */
+  /** Calls the listener after each change. Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;
 }
 
@@ -22,7 +22,7 @@ interface StoreLike<S> {
   readonly subscribe: (listener: () => void) => () => void;
 }
 
-/** A part of a zustand store. `select` must answer the same reference while its part is unchanged. */
+/** Wraps part of a zustand store. `select` must return the same reference while that part is unchanged. */
 export function liveOf<S, T>(store: StoreLike<S>, select: (state: S) => T): Live<T> {
   return {
     get: () => select(store.getState()),

@@ -1,2 +1,2 @@
-// What menus are made of; only Menu.tsx loads it.
+// The menu primitives, loaded only by Menu.tsx.
 export { DropdownMenu } from 'radix-ui';

@@ -1,18 +1,18 @@
-// Short messages in the top bar: what was done, what went wrong, and a way back.
+// Short notices in the top bar that report a result or an error, with an optional action.
 import { create } from 'zustand';
 
 export interface Notice {
   readonly kind: 'done' | 'problem';
   readonly text: string;
-  /** One way back or on, for example undoing. */
+  /** An optional action, such as Undo. */
   readonly action?: { readonly label: string; readonly run: () => void };
 }
 
-/** Enough to read; a problem and an action stay longer. */
+/** How long a notice is shown. Errors and notices with an action stay longer. */
 const SHOWN_MS = 5_000;
 const SHOWN_LONG_MS = 12_000;
 
-/** The newest: what was said before it is over. */
+/** Holds only the latest notice, which replaces the previous one. */
 export const useNotices = create<{ readonly notice: Notice | undefined }>()(() => ({ notice: undefined }));
 
 export function dismissNotice(notice: Notice): void {
@@ -31,7 +31,7 @@ export function notifyUntilRead(notice: Notice): void {
   useNotices.setState({ notice });
 }
 
-/** The words of an error, whatever was thrown. */
+/** Returns the message of any thrown value. */
 export function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

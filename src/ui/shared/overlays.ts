@@ -1,7 +1,7 @@
 /** Where menus and tooltips are drawn: inside the page's main landmark, so that screen readers find them in it. */
 export const OVERLAYS_ID = 'overlays';
 
-/** The place itself; without the frame of the page there is none and the body serves. */
+/** Returns the overlay container. Without the page's frame it is null, and the body is used. */
 export function overlays(): HTMLElement | null {
   return document.getElementById(OVERLAYS_ID);
 }

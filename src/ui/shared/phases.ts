@@ -1,5 +1,5 @@
-// The phases of pods as the page shows them, and the shape of each: one description for SVG and canvas.
-// Colour is never alone: hollow, half, solid, tick, cross, hatched, dashed; running but not ready is a core in a ring.
+// The displayed pod phases and their shapes, shared by SVG and canvas. Each has a shape as well as a colour: hollow, half, solid, tick,
+// cross, hatched or dashed. Running but not ready is a dot in a ring.
 
 export const PHASES = ['Pending', 'Creating', 'Running', 'NotReady', 'Succeeded', 'Failed', 'Terminating', 'Unknown'] as const;
 export type Phase = (typeof PHASES)[number];
@@ -10,9 +10,9 @@ export function phaseToken(phase: Phase): string {
 }
 
 export interface GlyphShape {
-  /** What is filled, as an SVG path in a square of 16. */
+  /** The filled area, as an SVG path in a 16 × 16 box. */
   readonly fill?: string;
-  /** What is drawn with a line. */
+  /** The stroked path. */
   readonly stroke?: string;
   readonly strokeWidth: number;
   /** Lengths of line and gap. */

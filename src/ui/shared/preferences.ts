@@ -1,4 +1,4 @@
-// What a visitor prefers: language, theme, presenter mode. The address wins over what was stored, the stored over the browser's.
+// User preferences: language, theme and presenter mode. URL parameters override stored values, which override browser defaults.
 import i18next from 'i18next';
 import { create } from 'zustand';
 import { LANGUAGES, type Language, setLanguage } from '../../i18n/index.ts';
@@ -10,8 +10,8 @@ export const THEMES = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof THEMES)[number];
 
 /**
- * How much larger everything is in presenter mode; tokens.css says the same. What counts at the back of a classroom is the share of
- * the picture that a letter takes, and on a small screen that is large already.
+ * The scale of presenter mode; keep in sync with tokens.css. Small screens scale less, because legibility in a classroom depends on the
+ * text's size relative to the screen.
  */
 const PRESENTER_SCALE = { usual: 1.4, small: 1.2 } as const;
 
@@ -69,7 +69,7 @@ function tellMissing(language: Language): void {
   });
 }
 
-/** Attributes and texts. A language whose texts cannot be loaded leaves the page in English, which is always there. */
+/** Applies the root attributes and loads the translations. Falls back to English if they cannot be loaded. */
 async function show(preferences: Preferences): Promise<void> {
   const root = document.documentElement;
   root.dataset['theme'] = shownTheme(preferences.theme);
@@ -91,7 +91,7 @@ function storedForm(value: Preferences[keyof Preferences]): string {
 
 export const usePreferences = create<Preferences>()(() => ({ language: LANGUAGES[0], theme: 'system', presenter: false }));
 
-/** How much larger than usual everything is now. */
+/** Returns the current UI scale factor. */
 export function useUiScale(): number {
   const presenter = usePreferences((state) => state.presenter);
   const isSmall = useMediaQuery(SMALL);

@@ -1,4 +1,4 @@
-// What the shortcut sheet lists. A panel adds its keys with one call when its module loads; acting on them is its own affair.
+// The entries of the shortcut sheet. A panel registers its keys when its module loads, and handles them itself.
 import { create } from 'zustand';
 import type en from '../../i18n/en/shortcuts.ts';
 
@@ -9,7 +9,7 @@ export interface Shortcut {
   readonly group: ShortcutGroup;
   /** Combinations joined with plus signs, such as `Mod+Enter`; several ways to do the same are several entries. */
   readonly keys: readonly string[];
-  /** Its words, by their key in the `shortcuts` texts. */
+  /** The key of its description in the `shortcuts` texts. */
   readonly text: ShortcutText;
 }
 
@@ -22,7 +22,7 @@ export function listShortcuts(added: readonly Shortcut[]): void {
   }));
 }
 
-/** True where a plain letter belongs to what is being typed. */
+/** Whether the target is a text input, where letter keys must not trigger shortcuts. */
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&

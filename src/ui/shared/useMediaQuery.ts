@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 
-/** Below this width (px) the page is a small one: menus take the place of fields, and presenter mode grows less. tokens.css says the same. */
+/** Below this width in px, menus replace fields and presenter mode scales less. Keep in sync with tokens.css. */
 export const SMALL_BELOW = 1240;
 export const SMALL = `(max-width: ${SMALL_BELOW - 1}px)`;
 

@@ -5,13 +5,13 @@ import { quote } from '../../shell/tokens.ts';
 import { submit } from './session.ts';
 import styles from './Terminal.module.css';
 
-/** The pod that there is most to say about. */
+/** Picks the most informative pod for the examples. */
 const podOf = ({ model }: WorldState): string | undefined => {
   const own = [...model.pods.values()].filter(({ namespace }) => namespace === 'default');
   return (own.find(({ phase }) => phase !== 'Running') ?? own[0])?.name;
 };
 
-/** The first commands, for what is in the cluster now. */
+/** Suggests first commands based on the cluster's current objects. */
 export function Examples(): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const pod = useWorld(podOf);

@@ -12,7 +12,7 @@ import styles from './Terminal.module.css';
 /** More lines would make the page slow; a pipe or a file takes them all. */
 const LINES_MAX = 10_000;
 
-/** In a long text nobody looks for a name, and to mark all of them takes time. */
+/** Object names are not linked in longer output, where it would be slow and of little use. */
 const MARKED_MAX = 40_000;
 
 function Text({ text, isProse }: { readonly text: string; readonly isProse: boolean }): React.JSX.Element {
@@ -32,7 +32,7 @@ function Text({ text, isProse }: { readonly text: string; readonly isProse: bool
   );
 }
 
-/** What a command says beside its output. It is an error only if the command failed; else kubectl said it before the rest. */
+/** Shows stderr. It is styled as an error only if the command failed; otherwise it holds notes that kubectl printed first. */
 function Aside({ text, failed }: { readonly text: string; readonly failed: boolean }): React.JSX.Element[] {
   const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
   return lines.map((line, index) => (
@@ -59,10 +59,10 @@ function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { r
   );
 }
 
-/** Most commands have ended before anybody would ask about them. */
+/** The delay before a command is shown as running. Most finish sooner. */
 const PATIENCE_MS = 500;
 
-/** Why nothing comes, and what to do about it. */
+/** Explains why a running command has no output yet, and what the user can do. */
 function Running({ id, reads }: { readonly id: number; readonly reads: boolean }): React.JSX.Element | null {
   const { t } = useTranslation('terminal');
   const held = useWorld((state) => state.held);
@@ -87,7 +87,7 @@ function Running({ id, reads }: { readonly id: number; readonly reads: boolean }
   );
 }
 
-/** A line that was typed and what came of it. */
+/** One command line and its output. */
 export const LogEntry = memo(function LogEntry({
   entry: { id, typed, said, state, undone },
 }: {

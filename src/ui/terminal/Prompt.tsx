@@ -15,7 +15,7 @@ function isAtEdge({ value, selectionStart, selectionEnd }: HTMLTextAreaElement, 
   );
 }
 
-/** Goes on with the word before the caret as far as is clear; answers what it could become where it is not. */
+/** Completes the word before the caret as far as it is unambiguous, and returns the remaining candidates. */
 async function goOn(field: HTMLTextAreaElement): Promise<readonly string[]> {
   const { value, selectionStart } = field;
   const { from, choices } = await complete(value.slice(0, selectionStart), await knownNow());
@@ -28,10 +28,10 @@ async function goOn(field: HTMLTextAreaElement): Promise<readonly string[]> {
 
 interface Line {
   readonly text: string;
-  /** What the word before the caret could become. */
+  /** The completion candidates for the word before the caret. */
   readonly choices: readonly string[];
   readonly type: (text: string, choices?: readonly string[]) => void;
-  /** Shows an earlier line, or a later one. */
+  /** Moves through the command history. */
   readonly look: (step: 1 | -1) => void;
   readonly renew: () => void;
 }
@@ -39,7 +39,7 @@ interface Line {
 function useLine(): Line {
   const [text, setText] = useState(draft);
   const [choices, setChoices] = useState<readonly string[]>([]);
-  /** How many lines ago the shown one was typed; 0: it is being typed. `own` is what it was before one looked back. */
+  /** `ago` is the position in the history, 0 for the current line. `own` is the text typed before browsing the history. */
   const back = useRef({ ago: 0, own: '' });
   const type = (next: string, found: readonly string[] = []): void => {
     setText(next);
@@ -65,7 +65,7 @@ interface PromptProps {
   readonly onPage: (step: 1 | -1) => void;
 }
 
-/** What a terminal does with a key; false leaves it to the field. */
+/** Handles a terminal key. Returns false to leave it to the text field. */
 function handle(
   event: React.KeyboardEvent<HTMLTextAreaElement>,
   { text, type, look, renew }: Line,
@@ -95,13 +95,13 @@ function handle(
   return true;
 }
 
-/** The line that is typed: a field as any other, so that every keyboard and every language works in it. */
+/** The command line. It is an ordinary text field, so that every keyboard layout and input method works. */
 export function Prompt(props: PromptProps): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useLine();
   const taken = useLog(isTaken);
-  // Whoever opened the panel wants to type; after a reload nobody has asked for it.
+  // Focus the prompt if the user opened the panel, but not if a reload restored it.
   useEffect(() => {
     if (globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
   }, []);

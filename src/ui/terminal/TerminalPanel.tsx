@@ -10,16 +10,16 @@ import { clearLog, useLog } from './log.ts';
 import { Prompt } from './Prompt.tsx';
 import styles from './Terminal.module.css';
 
-/** So near to its end a text is followed as it grows. */
+/** Within this distance of the end, the log keeps scrolling to new output. */
 const NEAR_PX = 40;
 
-/** A page of the log keeps a little of the one before in sight. */
+/** Paging scrolls by this fraction of the height, so that pages overlap. */
 const PAGE_SHARE = 0.85;
 
 /** A column of this share of the page counts as wide. */
 const WIDE_SHARE = 0.45;
 
-/** A click that selects nothing means the object whose name is there, else the command line. */
+/** A click without a text selection inspects the object whose name was clicked, or else focuses the prompt. */
 function onClick({ target }: MouseEvent, scroller: HTMLElement): void {
   if (globalThis.getSelection()?.isCollapsed === false || !(target instanceof HTMLElement) || target.closest('button')) return;
   const { object } = target.dataset;
@@ -27,7 +27,7 @@ function onClick({ target }: MouseEvent, scroller: HTMLElement): void {
   else inspectObject(object);
 }
 
-/** Whoever reads further up is left there, whoever is at the end stays there. */
+/** Keeps the log scrolled to the end, unless the user has scrolled up. */
 function useScroller(): React.RefObject<HTMLDivElement | null> {
   const place = useRef<HTMLDivElement>(null);
   const entries = useLog((state) => state.entries);
@@ -55,7 +55,7 @@ function useScroller(): React.RefObject<HTMLDivElement | null> {
   return place;
 }
 
-/** A terminal as plain text: it can be selected, read aloud, enlarged and typed into as anything else on the page. */
+/** The terminal, rendered as plain text so that selection, screen readers, zoom and typing work as elsewhere on the page. */
 export function TerminalPanel(): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const entries = useLog((state) => state.entries);

@@ -1,5 +1,5 @@
-// kubectl on the world of the page: what is typed becomes commands of the session, and the commands of the session are shown,
-// also those that a button gave or that a reload or a shared link brought back.
+// Connects the terminal to the session. Typed kubectl commands become inputs, and the session's commands appear in the log, including those
+// from a button, a reload or a shared link.
 import i18next from 'i18next';
 import { useLesson } from '../../lessons/state.ts';
 import { type WorldState, useWorld, world } from '../../state/store.ts';
@@ -12,7 +12,7 @@ import type { Said } from './said.ts';
 
 type Kubectl = Extract<UserInput, { readonly type: 'kubectl' }>;
 
-/** Commands of this terminal that are being given, as they are written: the session tells them among all others. */
+/** Commands that this terminal has submitted but not yet seen among the session's inputs. They are matched by their text. */
 const given: { readonly written: string; readonly entry: number; found(index: number): void }[] = [];
 /** The session's inputs as they were last seen, and the entries that show them. */
 let known: readonly SessionInput[] = [];
@@ -22,7 +22,7 @@ const writtenAs = ({ program, args }: CommandLine): string => [program ?? 'kubec
 const isSame = (a: SessionInput | undefined, b: SessionInput): boolean =>
   a !== undefined && a.position === b.position && a.atUs === b.atUs && a.input.type === b.input.type;
 
-/** What was done before a lesson began may be what is to be found out, so it is not shown. */
+/** The number of lesson setup commands. They are hidden, because they may give away the solution. */
 const presupposed = (): number => useLesson.getState().lesson?.before.length ?? 0;
 
 function follow({ model: { inputs, outputs } }: WorldState): void {
@@ -39,7 +39,7 @@ function follow({ model: { inputs, outputs } }: WorldState): void {
   for (const [index, { input }] of inputs.entries()) if (index >= first && input.type === 'kubectl') show(index, input, outputs);
 }
 
-/** Shows a new command of the session, unless the terminal itself gave it and shows it already. */
+/** Adds a new session command to the log, unless it came from this terminal and is already there. */
 function show(index: number, input: Kubectl, outputs: readonly CommandOutput[]): void {
   const at = given.findIndex(({ written }) => written === writtenAs(input));
   const [own] = at < 0 ? [] : given.splice(at, 1);
@@ -63,14 +63,14 @@ function show(index: number, input: Kubectl, outputs: readonly CommandOutput[]):
     });
 }
 
-/** Gives an input and lets the world go on, unless somebody holds it by then. */
+/** Submits an input and starts playback, unless the user has paused. */
 async function giveAlong(input: UserInput): Promise<boolean> {
   const ok = await world.input(input, false);
   if (ok && !useWorld.getState().held) world.play();
   return ok;
 }
 
-/** Gives the session a command; answers its index there. `thenPlay`: the world goes on even if somebody holds it, as for Apply. */
+/** Submits a command and returns its input index. `thenPlay` starts playback even if the user has paused, as Apply does. */
 function give(input: Kubectl, entry: number, thenPlay: boolean): Promise<number> {
   return new Promise((found, fail) => {
     const own = { written: writtenAs(input), entry, found };
@@ -83,7 +83,7 @@ function give(input: Kubectl, entry: number, thenPlay: boolean): Promise<number>
   });
 }
 
-/** ssh with a machine and no command, or with `-t`, is a terminal there. */
+/** Matches ssh arguments that open an interactive session: a host without a command, or `-t`. */
 const SSH_SESSION = /^(?:-[ilop] \S+ |-(?![ilop] )\S+ )*[^- ]\S*$|^-t /;
 
 /** Whether a command reads what is typed while it runs. */
@@ -98,16 +98,16 @@ function readsOf({ program, args: [verb = '', ...args], files }: CommandLine): S
   return !has('--stdin', 'i') ? undefined : has('--tty', 't') ? 'terminal' : 'stream';
 }
 
-/** Commands under way, by their entries; `index` is that of the session's input. */
+/** Running commands by log entry. `index` is the session's input index. */
 const going = new Map<number, { readonly index: number; readonly reads: Said['reads'] }>();
 
 const isInThePast = ({ model: { position, endPosition } }: WorldState): boolean => position < endPosition;
 
-/** How an entry's command reads what is typed, or the newest one that does. */
+/** Returns how an entry's command reads input. Without an entry, uses the newest command that reads input. */
 export const readerOf = (entry?: number): Said['reads'] =>
   (entry === undefined ? [...going.values()].findLast(({ reads }) => reads) : going.get(entry))?.reads;
 
-/** Gives the newest command that reads something to read; `end`: nothing comes after it. False if there is none, or none at this moment. */
+/** Sends text to the newest command that reads input; `end` closes its stdin. Returns false if there is none at the playhead. */
 export function typeInto(text: string, end = false): boolean {
   const [entry, reader] = [...going].findLast(([, { reads }]) => reads) ?? [];
   if (entry === undefined || !reader || isInThePast(useWorld.getState())) return false;
@@ -130,8 +130,9 @@ const interrupted = (signal: AbortSignal): Promise<undefined> =>
   });
 
 /**
- * What only reads is answered at once from a copy of the world, and is given nevertheless, so that it is seen; but not at an
- * earlier moment, where it would cut the known future off. Nor while the story is still on its way to the moment that answered.
+ * Runs kubectl. A read-only command is answered at once from a copy of the cluster, and also submitted so that its requests are animated.
+ * It is not submitted in the past, where it would discard later history, or while the story is still catching up with the moment that
+ * answered it.
  */
 export async function kubectl(entry: number, line: CommandLine, hear: (said: Said) => void, signal: AbortSignal): Promise<Said> {
   const { output, follows, changes, ahead } = await world.query({ ...line, type: 'look' });
@@ -163,7 +164,7 @@ export async function kubectl(entry: number, line: CommandLine, hear: (said: Sai
 }
 
 useWorld.subscribe(follow);
-// After a reload the session is there before the lesson.
+// After a reload, the session is restored before the lesson, so its setup commands may already be in the log.
 useLesson.subscribe(() => {
   for (const [index, entry] of entryOf) if (index < presupposed()) removeEntry(entry);
 });

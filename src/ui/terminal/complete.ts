@@ -1,8 +1,8 @@
-// What Tab offers: verbs, kinds, names that exist in the cluster, namespaces, files of the editor, flags.
+// Tab completion for verbs, kinds, object names, namespaces, editor files and flags.
 import type { Resource } from '../../state/resources.ts';
 import { VERBS } from './verbs.ts';
 
-/** What there is now. */
+/** The current sources of completions. */
 export interface Known {
   readonly resources: readonly Resource[];
   /** Names of a kind's objects, by its plural; '' as namespace means all. */
@@ -83,7 +83,7 @@ async function choicesFor(words: readonly string[], known: Known): Promise<reado
   if (before === '-f' || before === '--filename') return known.files;
   if (before === '-n' || before === '--namespace') return known.names('namespaces', '');
   if (before === '-o' || before === '--output') return FORMATS;
-  // What stands without a dash, flags' values left out: `get`, `pods`.
+  // The positional arguments, such as `get` and `pods`.
   const plain = words.slice(1, -1).filter((each, i, all) => !each.startsWith('-') && !VALUED.test(all[i - 1] ?? ''));
   if (plain.length === 0) return word.startsWith('-') ? [] : VERBS;
   let length = 1;
@@ -110,7 +110,7 @@ function objects(command: string, kind: string | undefined, word: string, namesp
   return kind === undefined ? known.resources.map(({ name }) => name) : known.names(pluralOf(kind), namespace);
 }
 
-/** What the word at the end of a text could become. */
+/** Returns the completions for the last word of a text. */
 export async function complete(text: string, known: Known): Promise<Completion> {
   const words = wordsBefore(text);
   const word = words.at(-1) ?? '';
@@ -118,7 +118,7 @@ export async function complete(text: string, known: Known): Promise<Completion> 
   return { from: text.length - word.length, choices: [...new Set(choices)].filter((choice) => choice.startsWith(word)).toSorted() };
 }
 
-/** As much as all choices have in common. */
+/** Returns the longest common prefix of the choices. */
 export function commonStart(choices: readonly string[]): string {
   const [first = '', ...others] = choices;
   let length = first.length;

@@ -1,4 +1,4 @@
-// kubectl edit needs an editor beside it, and here there is one: the object becomes a file, to be changed and applied.
+// Implements `kubectl edit` by opening the object as a file in the editor, to be changed and applied.
 import i18next from 'i18next';
 import { activeFile, addFile, useFiles } from '../editor/files.ts';
 import type { Said } from './said.ts';
@@ -9,7 +9,7 @@ interface Found {
   readonly items?: readonly Found[];
 }
 
-/** Without what only the cluster writes: with it, an apply would be refused as soon as the object has changed meanwhile. */
+/** Removes server-managed fields, which would make the apply fail if the object changed in the meantime. */
 function editable(found: Found, subresource: string): object {
   const { status, ...rest } = found;
   const object = subresource === 'status' ? { ...rest, status } : rest;
@@ -36,7 +36,7 @@ export async function edit(args: readonly string[], kubectl: (args: readonly str
   if (!first) return said;
   addFile(`${String(first.metadata?.['name'])}.yaml`, objects.map((object) => yamlText(editable(object, subresource))).join('---\n'));
   const name = activeFile(useFiles.getState())?.name ?? '';
-  // An apply goes to the object itself, which refuses what only its subresource may change.
+  // Apply targets the main resource, which does not accept changes reserved for a subresource.
   return {
     stdout: `${i18next.t(subresource === '' ? 'edit' : 'editSubresource', { ns: 'terminal', name, subresource })}\n`,
     stderr: '',

@@ -1,5 +1,5 @@
-// The terminal's files are the editor's tabs. A folder is there as soon as a name begins with it, and what an address of the web
-// names is the tab of the same name: the page loads nothing from elsewhere.
+// The terminal's files are the editor's tabs. A folder exists if a file name starts with it. A URL maps to the tab with the same file name,
+// because the page downloads nothing.
 import { readArgs } from '../../shell/programs/args.ts';
 import type { FileText } from '../../protocol/index.ts';
 import { type Ended, SILENT, failed, out } from './said.ts';
@@ -8,9 +8,9 @@ export interface Files {
   all(): readonly FileText[];
   write(name: string, text: string): void;
   remove(name: string): void;
-  /** Shows it in the editor; a new one if there is none. */
+  /** Opens the file in the editor, creating it if needed. */
   open(name: string): void;
-  /** What somebody is told whose file is in the web: it has to be put into this tab. */
+  /** The message that asks the user to paste a URL's content into this tab. */
   absent(address: string, name: string): string;
 }
 
@@ -19,7 +19,7 @@ const folderName = (path: string): string => fileName(path).replace(/^\.$|\/+$/,
 
 export const textOf = (files: Files, path: string): string | undefined => files.all().find(({ name }) => name === fileName(path))?.text;
 
-/** Whether `path` means this file: by its own name, or by that of a folder around it. */
+/** Whether `path` names this file or a folder that contains it. */
 export function isAt(path: string, { name }: FileText): boolean {
   const folder = folderName(path);
   return name === folder || folder === '' || name.startsWith(`${folder}/`);
@@ -51,13 +51,13 @@ function move(files: Files, from: string, to: string): Ended {
   return SILENT;
 }
 
-// ---- the web ----
+// ---- URLs ----
 
-/** A file in the web, and not the page of a server: it ends in a name with an extension. */
+/** Matches the URL of a file, as opposed to a server's page: it ends in a name with an extension. */
 const WEB_FILE = /^https?:\/\/[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}(?::\d+)?\/(?:\S*\/)?[^\s/?#]+\.[a-z]\w*(?:[?#]\S*)?$/i;
 const baseName = (path: string): string => /([^/?#]*)(?:[?#].*)?$/.exec(path)?.[1] ?? '';
 
-/** The text of the tab for an address; else the tab is opened, and it is said what belongs there. */
+/** Returns the text of the tab for a URL. If there is none, opens the tab and asks the user to paste the content. */
 function fromWeb(files: Files, address: string, name = baseName(address)): string | Ended {
   const text = textOf(files, name) ?? '';
   if (text !== '') return text;
@@ -65,7 +65,7 @@ function fromWeb(files: Files, address: string, name = baseName(address)): strin
   return { ...failed(files.absent(address, fileName(name))), isProse: true };
 }
 
-/** The words of kubectl, with tabs in place of addresses; or what has to be put into a tab first. */
+/** Replaces URLs in kubectl's arguments with tab names, or returns a message if a tab has to be filled first. */
 export function withTabs(files: Files, words: readonly string[]): readonly string[] | Ended {
   const end = words.indexOf('--');
   const tabs: string[] = [];
@@ -86,7 +86,7 @@ export function withTabs(files: Files, words: readonly string[]): readonly strin
   return tabs;
 }
 
-/** `wget ADDRESS -O FILE` and `curl -LO ADDRESS`; undefined where somebody asks a server. */
+/** Handles `wget URL -O FILE` and `curl -LO URL`. Returns undefined if the command is not a file download. */
 function download(files: Files, program: 'curl' | 'wget', words: readonly string[]): Ended | undefined {
   const args = readArgs(words, program === 'curl' ? 'oHXdAuem' : 'OPT', ['output']);
   const address = args.words.find((word) => WEB_FILE.test(word));

@@ -15,7 +15,7 @@ import type { Process, Stdin, Surroundings } from './programs.ts';
 import { EXIT_CODE_INTERRUPTED, type Ended, type Said, SILENT, failed } from './said.ts';
 import { Transcript, merged } from './transcript.ts';
 
-/** What stays from one line to the next. */
+/** The shell state that persists between command lines. */
 export class ShellState {
   variables = Variables.at({ environment: [], own: [], arguments: [] });
   functions: ReadonlyMap<string, ShellNode> = new Map();

@@ -1,4 +1,4 @@
-// What there is to complete with: names from the page's picture of the cluster, kinds and flags from kubectl itself.
+// Completion sources: object names from the page's model, and kinds and flags from kubectl.
 import { ask, resourcesNow } from '../../state/resources.ts';
 import { type WorldState, useWorld } from '../../state/store.ts';
 import { useFiles } from '../editor/files.ts';

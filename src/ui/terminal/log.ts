@@ -1,11 +1,11 @@
-// What the terminal shows: one entry for each line that was typed, and for each command that something else gave the session.
+// The terminal's log: one entry for each typed line, and for each command submitted from elsewhere.
 import { create } from 'zustand';
 import type { Said } from './said.ts';
 
 export interface Entry {
   readonly id: number;
   readonly typed: string;
-  /** What its commands have said so far, one after the other. */
+  /** The output of its commands so far, in order. */
   readonly said: readonly Said[];
   /** `waiting`: typed while the one before it still ran. */
   readonly state: 'waiting' | 'running' | 'ended';
@@ -31,7 +31,7 @@ export function changeEntry(id: number, change: Partial<Omit<Entry, 'id'>>): voi
   useLog.setState(({ entries }) => ({ entries: entries.map((entry) => (entry.id === id ? { ...entry, ...change } : entry)) }));
 }
 
-/** Who is spoken to stands last, where one types. */
+/** Moves an entry to the end of the log, so that the command that reads input is next to the prompt. */
 export function putLast(id: number): void {
   useLog.setState(({ entries }) => ({ entries: entries.toSorted((a, b) => Number(a.id === id) - Number(b.id === id)) }));
 }
@@ -40,7 +40,7 @@ export function removeEntry(id: number): void {
   useLog.setState(({ entries }) => ({ entries: entries.filter((entry) => entry.id !== id) }));
 }
 
-/** What still runs stays in sight, except the command that clears. */
+/** Clears the log. Running commands stay, except the `clear` command itself. */
 export function clearLog(clearing = 0): void {
   useLog.setState(({ entries }) => ({ entries: entries.filter(({ id, state }) => state !== 'ended' && id !== clearing) }));
 }

@@ -1,5 +1,5 @@
-// `minikube` as tutorials use it. The page's own cluster is there already, so what asks for it is answered, and what would start,
-// build or open something is told what does that here.
+// Emulates `minikube` as tutorials use it. The cluster already exists, so queries about it are answered, and commands that start, build or
+// open something print the equivalent in Wheelhouse.
 import type { Ended } from './said.ts';
 
 /** Texts for the user: keys below `minikube`. */

@@ -1,4 +1,4 @@
-// Names of objects in what kubectl prints, so that they lead to the inspector.
+// Finds object names in kubectl's output, to link them to the inspector.
 import type { Model } from '../../view/model.ts';
 
 /** A piece of a text; with `key` it is the name of that object. */
@@ -7,13 +7,13 @@ export interface Piece {
   readonly key?: string;
 }
 
-/** `pod/web-1`, `deployment.apps/web`, or a name alone, which only a pod or a node is known by. */
+/** Matches `pod/web-1`, `deployment.apps/web` or a bare name. Bare names identify only pods and nodes. */
 const NAME = /(?:(?<kind>[a-z]+)(?:\.[a-z0-9.-]+)?\/)?(?<name>[a-z0-9][a-z0-9.-]*[a-z0-9])/g;
 
 type Names = Pick<Model, 'pods' | 'nodes' | 'objects'>;
 let last: (Names & { readonly keys: ReadonlyMap<string, string> }) | undefined;
 
-/** Keys by the ways to write them; made anew when the cluster has changed. */
+/** Maps each spelling of a name to its object key. Rebuilt when the cluster changes. */
 function keysOf({ pods, nodes, objects }: Names): ReadonlyMap<string, string> {
   if (last?.pods === pods && last.nodes === nodes && last.objects === objects) return last.keys;
   const keys = new Map<string, string>();

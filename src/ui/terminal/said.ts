@@ -1,15 +1,15 @@
-// What commands of the terminal answer.
+// The output types of terminal commands.
 
 /** What a command has printed so far, and how it ended; exitCode is undefined while it runs. */
 export interface Said {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number | undefined;
-  /** It waits for what happens, perhaps for ever: nobody has to wait for its end. */
+  /** The command may run indefinitely, like a watch, so the next line need not wait for it. */
   readonly follows?: boolean;
-  /** It reads what is typed, at a terminal of its own or as it comes. */
+  /** The command reads typed input, either through a TTY or as a stream. */
   readonly reads?: 'terminal' | 'stream' | undefined;
-  /** Sentences and not a table: long lines are broken. */
+  /** The output is prose rather than a table, so long lines wrap. */
   readonly isProse?: boolean;
 }
 export type Ended = Said & { readonly exitCode: number };

@@ -1,4 +1,4 @@
-// The lines that are typed: run one after the other, ended by Control-C, read by the commands that want them.
+// Runs typed lines in order, handles Ctrl+C, and forwards input to commands that read it.
 import i18next from 'i18next';
 import { parseLine } from '../../shell/parser.ts';
 import type { ShellNode } from '../../shell/syntax.ts';
@@ -61,13 +61,13 @@ const files: Surroundings['files'] = {
 
 const state = new ShellState();
 
-/** Nobody outside of a cluster knows its names, or comes to addresses inside of it: curl ends with 6 or 28. */
+/** Adds a hint when curl exits with 6 or 28: cluster DNS names and internal addresses are unreachable from outside. */
 const withHint = (name: string, said: Said): Said =>
   name === 'curl' && (said.exitCode === 6 || said.exitCode === 28)
     ? { ...said, stderr: `${said.stderr}${t('fromPod', { name })}\n` }
     : said;
 
-/** Whose ports only this terminal finds. */
+/** Commands that open ports which only this terminal can reach. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
 function surroundingsOf(entry: number): Surroundings {
@@ -80,7 +80,7 @@ function surroundingsOf(entry: number): Surroundings {
     async kubectl(line, hear, signal) {
       const { program, args } = line;
       if (program) return withHint(program, await kubectl(entry, line, hear, signal));
-      // The next line may ask the port: it waits until that is open.
+      // The next line may connect to the port, so it waits until the port is open.
       const told = (said: Said): void =>
         hear(
           said.exitCode === undefined && said.stdout !== ''
@@ -98,7 +98,7 @@ function surroundingsOf(entry: number): Surroundings {
   };
 }
 
-/** What Control-C would end, the newest last. */
+/** The running lines that Ctrl+C can abort, newest last. */
 const running = new Map<number, AbortController>();
 
 function messageOf(error: unknown): string {
@@ -106,7 +106,7 @@ function messageOf(error: unknown): string {
   return error instanceof WorldFailure ? failureText({ code: error.what, detail: error.message }) : reasonOf(error);
 }
 
-/** Resolves when the next line may run: at the end, or as soon as this one only follows what happens. */
+/** Resolves when the next line may run: when this one ends, or as soon as it is only following output. */
 function run(entry: number, script: ShellNode): Promise<void> {
   const control = new AbortController();
   running.set(entry, control);
@@ -130,10 +130,10 @@ function run(entry: number, script: ShellNode): Promise<void> {
 
 let turn = Promise.resolve();
 
-/** A line for a command that reads, else one to run. False: more lines belong to it, and nothing has happened. */
+/** Sends a line to a command that reads input, or else runs it. Returns false, and does nothing, if the line is incomplete. */
 export const submit = (text: string): boolean => typeInto(`${text}\n`) || start(text);
 
-/** Runs a line after what was typed before, even if somebody is logged in somewhere; answers as `submit`. */
+/** Queues a line to run, even during an interactive session. Returns the same as `submit`. */
 export function start(text: string): boolean {
   const parsed = parseLine(text);
   if (parsed.kind === 'unfinished') return false;
@@ -149,20 +149,20 @@ export function start(text: string): boolean {
 const INTERRUPT = '\u0003';
 const END = '\u0004';
 
-/** Ends what an entry runs: a line, or a command that the session had already. */
+/** Stops an entry's typed line, or its command if that was submitted from elsewhere. */
 export function stop(entry: number | undefined): void {
   const control = running.get(entry ?? 0);
   if (control) control.abort();
   else stopCommand(entry);
 }
 
-/** Control-C: for the terminal of a container, else for the newest command that runs. */
+/** Ctrl+C goes to a container's TTY if one is attached, or else to the newest running command. */
 export function interrupt(): void {
   const newest = [...running.keys()].at(-1);
   if (readerOf(newest) !== 'terminal' || !typeInto(INTERRUPT)) stop(newest);
 }
 
-/** Control-D: there is nothing more to read. */
+/** Ctrl+D ends the input. */
 export function endInput(): void {
   const isTerminal = readerOf() === 'terminal';
   typeInto(isTerminal ? END : '', !isTerminal);

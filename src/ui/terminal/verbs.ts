@@ -1,4 +1,4 @@
-/** What follows `kubectl`; here it may stand alone. */
+/** kubectl's subcommands. This terminal also accepts them without `kubectl`. */
 export const VERBS: readonly string[] = [
   'annotate',
   'api-resources',

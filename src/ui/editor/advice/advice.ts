@@ -4,9 +4,8 @@ import { type Advice, meantAt } from './documents.ts';
 import { sentenceOf, slipNear } from './slips.ts';
 
 /**
- * What was meant where kubectl, the API server or the editor's checker found a problem.
- * @param said the words of the problem
- * @param field the one that it is about, as far as that is known
+ * Suggests a fix for a problem found by kubectl, the API server or the editor's validation. `said` is the error message, and `field` the
+ * field that it concerns, if known.
  */
 export function adviceAt(
   text: string,

@@ -123,10 +123,7 @@ export interface Advice {
 const isMissed = ({ misses }: Misfit, field: string): boolean =>
   misses !== undefined && (`${field}.`.startsWith(`${misses}.`) || misses.startsWith(`${field}.`) || misses.endsWith(`.${field}`));
 
-/**
- * What was meant where somebody has found a problem.
- * @param field the one that the problem is about, which may be missing
- */
+/** Suggests a fix for a problem reported at `range`. `field` is the field that it concerns, which may be missing from the text. */
 export function meantAt(text: string, range: TextRange, field: string): Advice | undefined {
   const [from, to] = offsetsOf(text, range);
   const [start, next] = [text.lastIndexOf('\n---', from) + 1, text.indexOf('\n---', from)];

@@ -108,9 +108,8 @@ function slipIn(lines: readonly string[], line: number, { kind, pattern, mend, e
 const UNREADABLE = /yaml: |invalid Yaml|cannot unmarshal/;
 
 /**
- * What is wrong with a text that kubectl or the API server did not understand at `line`, if it is one of the usual slips there
- * or, where the text could not even be read, in a line beside it.
- * @param said the words of the problem
+ * Identifies a common mistake at the `line` of an error or, for a parse error, on an adjacent line. `said` is the error message from
+ * kubectl or the API server.
  */
 export function slipNear(lines: readonly string[], line: number, said: string): Slip | undefined {
   // An unclosed quote is reported at the end of the text, so search for the line that opens it.

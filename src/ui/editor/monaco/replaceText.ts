@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 
-/** Changes what differs between a model and a text, as one undoable edit. */
+/** Replaces only the part of the model that differs from `text`, as one undoable edit. */
 export function replaceText(model: monaco.editor.ITextModel, text: string): void {
   const before = model.getValue();
   let start = 0;

@@ -1,4 +1,4 @@
-// Everything that Monaco needs once, before the first editor is made.
+// One-time Monaco setup, run before the first editor is created.
 import './features.ts';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
 import { startKubernetesServices } from './kubernetes.ts';

@@ -74,7 +74,7 @@ const COLORS: Readonly<Record<string, string>> = {
   'diffEditor.unchangedRegionBackground': '--surface-sunk',
   'diffEditor.unchangedRegionForeground': '--text-soft',
 };
-/** One ink in three strengths: keys, values, comments. Nothing here competes with the colour of a phase. */
+/** Keys, values and comments use three shades of one colour, so that they do not compete with the phase colours. */
 const TOKENS: readonly (readonly [string, string])[] = [
   ['', '--code-value'],
   ['type', '--code-key'],
@@ -102,7 +102,7 @@ function applyTheme(): void {
   monaco.editor.setTheme(THEME);
 }
 
-/** Sets the theme now and again whenever the page's changes. */
+/** Applies the theme now and whenever the page's theme changes. */
 export function followTheme(): void {
   applyTheme();
   new MutationObserver(applyTheme).observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
@@ -112,7 +112,7 @@ export function followTheme(): void {
 const FONT_PX = 13;
 const LINE_PX = 20;
 
-/** Font options in px at the present scale: Monaco measures for itself and knows no rem. */
+/** Returns font options in px at the current scale, because Monaco does not support rem. */
 export function fontOptions(): { fontFamily: string; fontSize: number; lineHeight: number } {
   const style = getComputedStyle(document.documentElement);
   const rootPx = Number.parseFloat(style.fontSize) || 16;

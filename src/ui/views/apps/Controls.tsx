@@ -36,7 +36,7 @@ function Control({ icon, label, testId, disabled, onClick }: ControlProps): Reac
   );
 }
 
-/** Clicks within this time count on from the last request, which the picture may not show yet. */
+/** Clicks within this time build on the last requested count, which the view may not show yet. */
 const REPEAT_MS = 5000;
 
 function Stepper({ object, replicas }: Props & { readonly replicas: number }): React.JSX.Element {

@@ -1,4 +1,4 @@
-// What clicking in the Apps view does.
+// The actions behind clicks in the Apps view.
 import { create } from 'zustand';
 import type { AppObject } from '../../../protocol/index.ts';
 import { clearSelection, select } from '../../../state/selection.ts';

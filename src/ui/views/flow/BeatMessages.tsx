@@ -15,7 +15,7 @@ import { inspectMessage } from './inspect.ts';
 import styles from './Stage.module.css';
 
 const NAMED_MAX = 6;
-/** A good enough width of a capsule in px: 13 px letters, padding and border. */
+/** The approximate size of a label in px: 13 px text, padding and border. */
 const LETTER_PX = 7.5;
 const CAPSULE_PX = { sides: 20, height: 24 } as const;
 /** Beats shorter than this are too fast to read: then only dots travel. */

@@ -6,7 +6,7 @@ import type { Scene } from '../../../view/flow/scene.ts';
 import { useInject } from '../../frame/useInject.ts';
 import styles from './Stage.module.css';
 
-/** The connections at rest: every component talks to the API server, and only the API server talks to etcd. */
+/** The idle connections: every component talks to the API server, and only the API server talks to etcd. */
 export function Links({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const faults = useWorld((state) => state.model.facts.faults);
   const member = useWorld((state) => state.model.facts.etcd.members.find(({ serves }) => serves)?.id);

@@ -9,7 +9,7 @@ import styles from './Members.module.css';
 /** Followers lag by an entry or two during every write. */
 const BEHIND_FROM = 3;
 
-/** The members of etcd side by side: who leads, who is behind, who is stopped. */
+/** The etcd members side by side, showing which one leads and which are lagging or stopped. */
 export function Members(): React.JSX.Element {
   const { t } = useTranslation('stage');
   const members = useWorld((state) => state.model.facts.etcd.members);

@@ -26,17 +26,17 @@ const HOP_MIN_MS = 220;
 const HOP_MAX_MS = 450;
 const LENGTH_OF_MAX = 700;
 const PULSE_MS = 150;
-/** Still shorter beats than readable ones leave only a streak, and the shortest nothing but counts. */
+/** Beats shorter than STREAK_MS draw only a streak, and those shorter than NOTHING_MS only update counts. */
 const STREAK_MS = 60;
 const NOTHING_MS = 12;
 
-/** How long a hop is seen: 220 to 450 ms by its length, in what the beat allows. */
+/** Returns a hop's duration: 220 to 450 ms depending on its length, limited by the beat. */
 function hopMs(curve: Curve, beatMs: number): number {
   const natural = HOP_MIN_MS + (HOP_MAX_MS - HOP_MIN_MS) * Math.min(1, lengthOf(curve) / LENGTH_OF_MAX);
   return Math.min(natural, Math.max(40, beatMs - PULSE_MS));
 }
 
-/** The ways of a beat's messages over the stage. */
+/** Returns the routes of a beat's messages. */
 function hopsOf(flight: Flight, marks: MarkStore, scene: Scene): readonly Hop[] {
   const { startedMs, durationMs: beatMs } = flight;
   return marksOf(flight, marks).flatMap((mark): readonly Hop[] => {
@@ -46,8 +46,8 @@ function hopsOf(flight: Flight, marks: MarkStore, scene: Scene): readonly Hop[] 
 }
 
 /**
- * Messages in flight, on one canvas over the stage that never takes a click. It draws only while something moves; with reduced
- * motion nothing does, and the line and its two ends are lit all the same. What has set out arrives, whatever sets out after it.
+ * Draws messages in flight on a click-through canvas over the stage, only while something moves. With reduced motion nothing moves, but the
+ * line and its ends are still highlighted. A started animation always finishes, even if others follow.
  */
 export function MessageLayer({ scene }: { readonly scene: Scene }): React.JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);

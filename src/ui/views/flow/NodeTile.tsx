@@ -16,7 +16,7 @@ import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 
-// The inside of a pod is only seen from near.
+// A pod's contents are shown only when zoomed in.
 const PodDetails = later(async () => (await import('./PodDetail.tsx')).PodDetails);
 
 const GIB = 1024 ** 3;

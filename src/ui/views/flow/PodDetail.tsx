@@ -9,7 +9,7 @@ import styles from './PodDetail.module.css';
 
 const LINES_MAX = 4;
 
-/** The pods of a node seen from near: the sandbox with its pause container and address, the containers, the volumes. */
+/** The zoomed-in pods of a node: the sandbox with its pause container and IP address, the containers and the volumes. */
 export function PodDetails({ node, pods }: { readonly node: string; readonly pods: readonly PodSummary[] }): React.JSX.Element {
   const { t } = useTranslation('stage');
   const answer = useAnswer({ type: 'node', node });

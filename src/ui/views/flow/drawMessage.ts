@@ -2,7 +2,7 @@ import type { Mark } from '../../../view/mark-store.ts';
 import { endOf, pointAt, startOf } from '../../../view/flow/curve.ts';
 import type { Curve, Point } from '../../../view/flow/curve.ts';
 
-/** The colours of the page at this moment, and how much larger than usual things are. */
+/** The page's current colours and UI scale. */
 export interface Ink {
   readonly now: string;
   readonly refused: string;
@@ -13,11 +13,11 @@ export interface Ink {
 export interface Travel {
   readonly mark: Mark;
   readonly curve: Curve;
-  /** Along the way, 0 to 1, eased. */
+  /** Eased progress along the route, from 0 to 1. */
   readonly t: number;
   /** The pulse at arrival, 0 to 1. */
   readonly arrived: number;
-  /** Its line is lit by others, or by this; at a great pace the line is all there is. */
+  /** `dot`: the line is drawn elsewhere. `dotWithLine`: this draws it too. `streak`: only the line, at high speeds. */
   readonly body: 'dot' | 'dotWithLine' | 'streak';
 }
 interface View {
