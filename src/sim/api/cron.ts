@@ -5,7 +5,7 @@ import { parseGoDuration } from '../../go/duration.ts';
 /** What a field of a schedule allows. */
 export interface CronField {
   readonly values: ReadonlySet<number>;
-  /** Written as `*` or `?`: days of the month and of the week then do not widen each other. */
+  /** Written as `*` or `?`. Day of month and day of week are then combined with AND rather than OR. */
   readonly any: boolean;
 }
 
@@ -124,7 +124,7 @@ function parseDescriptor(text: string): CronSchedule {
   return { kind: 'every', seconds: Math.max(1, Math.floor(duration.us / 1_000_000)) };
 }
 
-/** Parses a schedule; a leading `TZ=…` is looked over. The message is that of the real server. */
+/** Parses a schedule, ignoring a leading `TZ=…`. Error messages match the real server's. */
 export function parseCron(text: string): CronResult {
   try {
     if (text === '') throw new CronError('empty spec string');
@@ -143,7 +143,7 @@ export function parseCron(text: string): CronResult {
 
 const zones = zonesDocument.zones as Readonly<Record<string, readonly string[] | undefined>>;
 
-/** Whether the time zone database knows a name, in this very case. */
+/** Whether the time zone database has this name (case-sensitive). */
 export function isTimeZone(name: string): boolean {
   if (name === 'UTC' || name === 'Local' || name === '') return true;
   const slash = name.indexOf('/');

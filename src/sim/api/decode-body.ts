@@ -1,5 +1,5 @@
-// From the body of a request to an object of the kind that the path names (models the codec of
-// apiserver/pkg/endpoints/handlers: Interpret, decode, convert), with the 400 texts of the real server.
+// Decodes a request body into the kind that the path names, with the real server's 400 messages (models the codec of
+// apiserver/pkg/endpoints/handlers: Interpret, decode, convert).
 import type { ApiObject } from './meta.ts';
 import { apiVersionOf } from './meta.ts';
 import type { FieldValidation } from './decode.ts';
@@ -70,7 +70,7 @@ function decodeMatching(
   }
   const apiVersion = apiVersionOf(expected.group, expected.version);
   const value = decoded.value as unknown as ApiObject;
-  // That a custom resource is of another kind is for its validation to say.
+  // For custom resources, a wrong kind is reported by validation instead.
   const asKind = schema.decoder === undefined ? expected.kind : kind;
   const object = value.apiVersion === apiVersion && value.kind === asKind ? value : { ...value, apiVersion, kind: asKind };
   return { ok: true, object, warnings: [...yamlErrors, ...strictErrors] };
@@ -101,7 +101,7 @@ export function unrecognized(body: BodyText, expected: ExpectedKind, why: string
 
 const findKindType = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 
-/** What kind a document says it is, or why that cannot be told. */
+/** Returns a document's apiVersion and kind, or an error message. */
 export function interpret(value: ParsedJson): { readonly apiVersion: string; readonly kind: string } | string {
   const broken = "couldn't get version/kind; json parse error: json: cannot unmarshal ";
   if (value === null) return { apiVersion: '', kind: '' };

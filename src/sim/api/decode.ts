@@ -40,7 +40,7 @@ export function decodeDocument(document: ParsedDocument, schema: Schema, strict:
   return { ok: true, value: value as JsonObject, strictErrors: walk.strictErrors };
 }
 
-/** The words of a refusal under fieldValidation=Strict. */
+/** Formats the error for fieldValidation=Strict. */
 export function strictDecodingError(errors: readonly string[]): string {
   return `strict decoding error: ${errors.join(', ')}`;
 }
@@ -56,8 +56,8 @@ const remembered = new Set([
 ]);
 
 /**
- * The stored form of an object that a component inside the simulation wrote. Throws on a wrong type: that is a bug there.
- * Large immutable parts that were seen before (a pod template's spec, what `stored` has) are recognised by reference.
+ * Returns the stored form of an object written by a simulated component. Throws on a wrong type, which is a bug in that component. Large
+ * immutable parts seen before (a pod template's spec, parts of `stored`) are recognised by reference.
  */
 export function canonicalObject<T extends object>(object: T, schema: Schema, stored?: object): T {
   const known =
@@ -123,7 +123,7 @@ function zeroOf(field: Field): Json {
   }
 }
 
-/** Ends the walk at once: errors of types that decode themselves. */
+/** Aborts decoding. Thrown for errors in types with a custom unmarshaller. */
 class DecodeFault extends Error {}
 
 const maxStrictErrors = 100;
@@ -148,7 +148,7 @@ class Walk {
     this.strict = strict;
   }
 
-  /** The canonical form; undefined never, null for an absent pointer, list or map. */
+  /** Returns the canonical form: null for an absent pointer, list or map, and never undefined. */
   value(raw: ParsedJson, schema: Schema, goType: string): Json {
     switch (schema.type) {
       case 'string':
@@ -221,13 +221,13 @@ class Walk {
       this.strictError('unknown field', key);
       return undefined;
     }
-    // Go leaves a field as it is: a pointer nil, everything else zero.
+    // Go ignores null: a pointer stays nil, and other fields keep their zero value.
     if (raw === null) return field.present ? zeroOf(field) : undefined;
     this.push(key, schema);
     const value = this.value(raw, field.schema, field.goType);
     this.depth--;
     if (!isEmpty(value, field)) return value;
-    // To send no managers at all is how a client takes away those that are there.
+    // An empty managedFields is kept, because that is how a client clears the managers.
     if (!field.present) return key === 'managedFields' ? value : undefined;
     return Array.isArray(value) && keepsEmptyLists(schema) ? value : zeroOf(field);
   }
@@ -258,7 +258,7 @@ class Walk {
     if (raw === null) return null;
     if (!Array.isArray(raw)) return this.wrong(raw, goType, null);
     const items = schema.items as Schema;
-    // The type of a list knows the name of its items' type.
+    // The item type name is derived from the list's type name.
     const itemType = goType.startsWith('[]') ? goType.slice('[]'.length) : items.goType;
     let out: Json[] | undefined;
     for (let i = 0; i < raw.length; i++) {
@@ -351,7 +351,7 @@ class Walk {
     return read.text.startsWith('0001-01-01T00:00:00') ? null : read.text;
   }
 
-  /** The types around JSON schemas decode themselves: nothing unknown inside is noticed, and the first wrong type ends it all. */
+  /** JSON schema unions have custom unmarshallers, which ignore unknown fields and abort on the first type error. */
   private schemaUnion(raw: ParsedJson, schema: Schema, props: Schema): Json {
     if (raw === null) return null;
     const isObject = typeof raw === 'object' && !Array.isArray(raw) && !(raw instanceof NumberText);
@@ -436,7 +436,7 @@ function membersBefore(members: Members, stop: string): Record<string, Json> {
   return out;
 }
 
-/** Definitions are stored as JSON, which tells an empty list from none; protobuf, in which most kinds are stored, does not. */
+/** CRDs are stored as JSON, which distinguishes empty from absent lists. Protobuf, used for most kinds, does not. */
 function keepsEmptyLists({ name }: Schema): boolean {
   return name.startsWith('io.k8s.apiextensions-apiserver.');
 }

@@ -14,7 +14,7 @@ const contextLines = 3;
 /** From this length on, lines that occur in more than one percent of the text are "popular". */
 const popularFrom = 200;
 
-/** Where each line of b stands, without the popular ones. */
+/** Maps each line of b to its positions, omitting popular lines. */
 function indexLines(b: readonly string[]): Map<string, readonly number[]> {
   const positions = new Map<string, number[]>();
   b.forEach((line, i) => {

@@ -1,11 +1,10 @@
-// Go structs that others embed: their fields stand beside those of the outer struct in JSON, and the errors of Go's decoder name
-// them on the way.
+// Embedded Go structs. JSON inlines their fields, but Go's decode errors include the struct's name in the path.
 
 interface Embedded {
   readonly name: string;
   /** Fields that the outer struct has itself; all others are the embedded one's. */
   readonly own?: readonly string[];
-  /** The fields of the embedded struct, where that is shorter. */
+  /** The embedded struct's fields, used instead of `own` when this list is shorter. */
   readonly fields?: readonly string[];
 }
 

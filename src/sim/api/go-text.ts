@@ -6,7 +6,7 @@ import type { Json, JsonObject, PodTemplateSpec } from './generated/types.ts';
 interface Field {
   readonly name: string;
   readonly type: string;
-  /** Its name in JSON; undefined: its own fields lie in the outer object. */
+  /** The JSON name; undefined for an inlined struct. */
   readonly key: string | undefined;
 }
 
@@ -39,7 +39,7 @@ function typed(type: string, value: Json | undefined): string {
   return `(${type})${value === undefined ? NIL : plain(type.slice(1), value)}`;
 }
 
-/** What is empty comes as nil from the API server, whatever somebody wrote. */
+/** Empty values print as nil, because that is how the API server returns them. */
 function plain(type: string, value: Json | undefined): string {
   if (type.startsWith('[]')) {
     const items = (value ?? []) as readonly Json[];
@@ -74,7 +74,7 @@ const NANO = 9;
 const DECIMAL = 'numkMGTPE';
 const WORD_BITS = 64n;
 
-/** A quantity as ParseQuantity leaves it: in 64 bits if it surely fits; its text is kept where that cannot be written otherwise. */
+/** Prints a quantity as ParseQuantity represents it: as an int64 if it is sure to fit, with its cached text if that is canonical. */
 function quantity(text: string): string {
   const [, whole = '', part = '', suffix = ''] = /^\+?0*(\d*)\.?(\d*)(.*)$/.exec(text) ?? [];
   const digits = whole + part;
@@ -99,7 +99,7 @@ function scaleOf(suffix: string): number {
   return at < 3 ? 3 * at - NANO : 3 * (at - 2);
 }
 
-/** A large number counts billionths, in words of 64 bits. */
+/** Prints a large quantity as a count of billionths in 64-bit words. */
 function decimal(value: bigint): string {
   const words: bigint[] = [];
   for (let rest = value * 10n ** BigInt(NANO); rest > 0n; rest >>= WORD_BITS) words.push(BigInt.asUintN(64, rest));

@@ -58,7 +58,7 @@ function fnv1(text: string, hash: number): number {
   return value;
 }
 
-/** Signs that Go's encoding/json escapes, and JavaScript does not. */
+/** Escapes the characters that Go's encoding/json escapes and JavaScript does not. */
 const escaped = (json: string): string =>
   json.replaceAll(/[<>&\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
 

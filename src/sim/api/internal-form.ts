@@ -17,7 +17,7 @@ interface InternalField {
 const documents = internalDocument.types as Readonly<Record<string, string | undefined>>;
 const fieldsByType = new Map<string, readonly InternalField[]>();
 
-/** Fields whose API name is not the Go name in other case. */
+/** Fields whose API name differs from the Go name by more than case. */
 const renamed: Readonly<Record<string, string>> = {
   CephMonitors: 'monitors',
   RBDImage: 'image',
@@ -153,7 +153,7 @@ const metaOrder = [
   'managedFields',
 ];
 
-/** Types with JSON names of their own: only what is there, in their order. */
+/** Metadata has JSON tags, so only the fields that are set are written, in declaration order. */
 export function metaForm(value: unknown): unknown {
   const meta = (value ?? {}) as Readonly<Record<string, unknown>>;
   return Object.fromEntries(metaOrder.filter((key) => meta[key] !== undefined).map((key) => [key, sorted(meta[key])]));

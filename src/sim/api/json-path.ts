@@ -1,5 +1,5 @@
-// JSONPath as kubectl's templates, printer columns and selectable fields use it (models client-go/util/jsonpath, whose own ways
-// are kept: a quoted key is a path again, `..` finds containers and texts, and only equal types can be compared).
+// JSONPath for kubectl templates, printer columns and selectable fields. Keeps the quirks of client-go/util/jsonpath: a quoted key is
+// parsed as a path, `..` finds collections and strings, and only values of the same type can be compared.
 import { isObject } from '../../base/is-object.ts';
 import type { Json } from './generated/types.ts';
 import { goUnquote, goValue } from '../../go/format.ts';
@@ -17,18 +17,18 @@ export type Step =
       readonly from: number;
       readonly to: number | undefined;
       readonly by: number | undefined;
-      /** `[-1]`: the end may be that of the list. */ readonly isIndex: boolean;
+      /** A single index such as `[-1]`, whose range may end at the end of the list. */ readonly isIndex: boolean;
     }
   | { readonly kind: 'union'; readonly paths: readonly Path[] }
   | { readonly kind: 'filter'; readonly left: Path; readonly operator: string; readonly right: Path };
 
-/** What is wrong with a path, in client-go's words. */
+/** A JSONPath error with client-go's message. */
 export class JsonPathError extends Error {}
 
 /** Finds the values that a path leads to. */
 export type JsonPath = (root: Json) => readonly Json[];
 
-/** Reads a path without the braces around it, `.spec.ports[0].port`; undefined if it cannot be read. What does not fit an object finds nothing there. */
+/** Parses a path without braces, such as `.spec.ports[0].port`; undefined if invalid. Evaluation errors give an empty result. */
 export function parseJsonPath(text: string): JsonPath | undefined {
   const parts = attempt(() => parseJsonTemplate(`{${text}}`));
   return parts && ((root) => attempt(() => follow([root], parts[0] ?? [], true)) ?? []);
@@ -43,9 +43,9 @@ function attempt<T>(work: () => T): T | undefined {
   }
 }
 
-// ---- reading ----
+// ---- parsing ----
 
-/** Texts and the paths between braces, one after the other. Throws JsonPathError. */
+/** Parses a template into literal text and paths in braces. Throws JsonPathError. */
 export function parseJsonTemplate(text: string): readonly Path[] {
   const parts: Path[] = [];
   for (let at = 0; at < text.length;) {
@@ -191,9 +191,9 @@ function sliceStep(text: string): Step {
   return { kind: 'slice', from: from ?? 0, to: isIndex ? (from ?? 0) + 1 : to, by, isIndex };
 }
 
-// ---- finding ----
+// ---- evaluation ----
 
-/** The values at the end of a path. Throws JsonPathError where a step does not fit what it is taken on. */
+/** Evaluates a path. Throws JsonPathError if a step does not apply to its value. */
 export function follow(values: readonly Json[], path: Path, allowsMissing: boolean): readonly Json[] {
   return path.reduce((found, step) => take(found, step, allowsMissing), values);
 }

@@ -19,12 +19,12 @@ export type SubresourceName =
   | 'finalize'
   | 'approval';
 
-/** What a strategy may know besides the objects. Times are RFC 3339 in UTC, whole seconds. */
+/** Context passed to a strategy. Times are RFC 3339 in UTC, in whole seconds. */
 export interface StrategyContext {
   readonly now: string;
   /** True for writes that the API server refuses to persist (dryRun=All). */
   readonly dryRun: boolean;
-  /** Who creates an object. */
+  /** The user who creates the object. */
   readonly user?: {
     readonly name: string;
     readonly uid: string;
@@ -64,7 +64,7 @@ export interface Kind {
   readonly createOnUpdate: boolean;
   /** PUT without resourceVersion is accepted (AllowUnconditionalUpdate). */
   readonly unconditionalUpdate: boolean;
-  /** What a DELETE without propagationPolicy does; most kinds: background. */
+  /** The propagationPolicy of a DELETE that sets none. Most kinds use background. */
   readonly defaultPropagation: 'background' | 'orphan';
   /** False for kinds whose metadata.generation the server does not manage. */
   readonly hasGeneration: boolean;
@@ -81,16 +81,16 @@ export interface Kind {
     fromStored(object: ApiObject): ApiObject;
   };
 
-  /** Annotations that only this version has: their values are fields of the internal form, from which tables and metadata are made. */
+  /** Annotations that exist only in this version. They encode fields of the internal form, from which tables and metadata are built. */
   readonly versionAnnotations?: readonly string[];
 
-  /** `stored`: what an update changes. Its parts have their defaults already. */
+  /** `stored`: the existing object on update, whose fields are already defaulted. */
   applyDefaults(object: ApiObject, stored?: ApiObject): ApiObject;
   prepareForCreate(object: ApiObject, ctx: StrategyContext): ApiObject;
   prepareForUpdate(next: ApiObject, old: ApiObject, ctx: StrategyContext): ApiObject;
   /** Defaults that depend on what prepareForCreate did: the real server applies them when it decodes what it has stored. */
   asRead?(object: ApiObject): ApiObject;
-  /** Everything about the object; metadata included. Called on create. */
+  /** Validates the whole object, including metadata. Called on create. */
   validate(object: ApiObject): readonly FieldError[];
   validateUpdate(next: ApiObject, old: ApiObject): readonly FieldError[];
   /** Strategy of the status subresource; absent where the kind has none. */
@@ -110,9 +110,9 @@ export interface Kind {
   >;
   /** Where the scale subresource reads and writes; `selector` returns the printed selector. */
   readonly scale?: {
-    /** Where the wanted replicas stand: `['spec', 'replicas']`. */
+    /** Path of the desired replica count: `['spec', 'replicas']`. */
     readonly path: readonly string[];
-    /** undefined where a custom resource does not say. */
+    /** Returns undefined if a custom resource does not set it. */
     replicas(object: ApiObject): number | undefined;
     statusReplicas(object: ApiObject): number;
     selector(object: ApiObject): string;
@@ -122,10 +122,10 @@ export interface Kind {
   gracePeriodSeconds?(object: ApiObject, requested: number | undefined): number | undefined;
   /** Why an object of this name may not be deleted; undefined if it may. */
   refusesDeletion?(name: string): string | undefined;
-  /** Objects that are created without any name get a UUID for one. */
+  /** An object created without a name is given a UUID as its name. */
   readonly namesItself?: true;
   warnings?(object: ApiObject, old: ApiObject | undefined): readonly string[];
-  /** Said of a new object before prepareForCreate, whether it is valid or not. */
+  /** Warnings for a new object, computed before prepareForCreate and returned even if it is invalid. */
   earlyWarnings?(object: ApiObject): readonly string[];
   /** Values for field selectors, `metadata.name` and `metadata.namespace` included. */
   selectableFields(object: ApiObject): Readonly<Record<string, string>>;

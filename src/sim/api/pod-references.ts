@@ -40,7 +40,7 @@ function containersOf(spec: PodSpec): readonly ContainerRefs[] {
   return [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
 }
 
-/** What of the API a pod cannot do without, in the words that refuse it to static pods; undefined if there is nothing (HasAPIObjectReference). */
+/** Names a kind of API object that the pod references, for the error that rejects such static pods (HasAPIObjectReference). */
 export function apiReferenceOf(spec: PodSpec): string | undefined {
   if (spec.serviceAccountName) return 'serviceaccounts';
   if (secretsOf(spec).size > 0) return 'secrets';

@@ -20,7 +20,7 @@ export function columnsOf(kind: string): readonly Column[] {
   }));
 }
 
-/** `5m30s`, `4d2h`, `3y`: two figures where they matter, one where they don't (models duration.HumanDuration). */
+/** Formats a duration as `5m30s`, `4d2h` or `3y`, with one or two units (models duration.HumanDuration). */
 export function humanDuration(ms: number): string {
   const seconds = Math.trunc(ms / 1000);
   if (seconds < -1) return '<invalid>';
@@ -83,7 +83,7 @@ export function accessModes(modes: readonly string[] | undefined): string {
   return shown.join(',');
 }
 
-/** The first three of a list; the rest as a number. */
+/** Joins the first `max` items and counts the rest. */
 export function listWithMore(items: readonly string[], max: number): string {
   const shown = items.slice(0, max).join(',');
   return items.length > max ? `${shown} + ${items.length - max} more...` : shown;

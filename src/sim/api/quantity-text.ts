@@ -1,5 +1,5 @@
-// How the API server writes a quantity back: text that Go takes for canonical already stays as it was sent
-// (models the fast path of resource.ParseQuantity), anything else is written in the canonical form.
+// The stored text of a quantity. Text that Go considers canonical is kept as sent (the fast path of resource.ParseQuantity); anything else
+// is canonicalised.
 import { canonicalQuantity } from './quantity.ts';
 
 const pattern = /^[+-]?(\d*)(?:\.(\d*))?(?:([KMGTPE])i|([numkMGTPE])|[eE]([+-]?\d+))?$/;

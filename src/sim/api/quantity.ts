@@ -25,7 +25,7 @@ const ERR_NUMERIC = 'unable to parse numeric part of quantity';
 const ERR_SUFFIX = "unable to parse quantity's suffix";
 // Digits before the point, digits after it, suffix letters, signed digits of an exponent.
 const SHAPE = /^([+-]?)([0-9]*)(?:\.([0-9]*))?((?:(?:[eEinumkKMGTP]+[-+]?|[-+])[0-9]*)?)$/;
-/** Above this an exponent only burns memory: no int64 or nano amount is near it. */
+/** Larger exponents would only waste memory; they are far outside any representable amount. */
 const MAX_EXPONENT = 4096;
 
 const DECIMAL_SUFFIXES = new Map<string, number>([
@@ -80,7 +80,7 @@ function readSuffix(suffix: string): Suffix | undefined {
   return Math.abs(exponent) > MAX_EXPONENT ? undefined : { base: 10, exponent, format: 'DecimalExponent' };
 }
 
-/** |amount| in billionths, rounded away from zero: who asks for a little gets a little. */
+/** Returns the magnitude in billionths, rounded away from zero so that a tiny request does not become 0. */
 function scaleToNano(digits: bigint, scale: number): bigint {
   if (scale >= -9) return digits * 10n ** BigInt(scale + 9);
   const divisor = 10n ** BigInt(-9 - scale);

@@ -1,4 +1,4 @@
-// Which ResourceClaims a pod means, and whether they are its own (models dynamic-resource-allocation/resourceclaim).
+// Resolves a pod's ResourceClaims and checks their ownership (models dynamic-resource-allocation/resourceclaim).
 import type { Pod, PodResourceClaim, ResourceResourceClaim } from './generated/types.ts';
 import { keyFor, keyOf } from './meta.ts';
 
@@ -8,7 +8,7 @@ export const CLAIM_FINALIZER = 'resource.kubernetes.io/delete-protection';
 const MAX_CONSUMERS = 256;
 
 export interface ClaimReference {
-  /** undefined: it has been found that the pod needs none. */
+  /** Undefined if the pod turned out not to need a claim. */
   readonly name: string | undefined;
   /** Made for this pod from a template: it must be owned by it. */
   readonly isGenerated: boolean;
@@ -25,7 +25,7 @@ export function notCreatedYet(pod: Pod): string {
   return `pod "${keyOf(pod)}": ResourceClaim not created yet`;
 }
 
-/** Why the pod may not use a claim that has the name of one made for it. */
+/** Returns an error if a claim has a generated claim's name but is not owned by the pod. */
 export function foreignResourceClaim(pod: Pod, claim: ResourceResourceClaim): string | undefined {
   const isOwner = claim.metadata.ownerReferences?.some(({ controller, uid }) => controller === true && uid === pod.metadata.uid) ?? false;
   return isOwner ? undefined : `ResourceClaim ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`;
@@ -39,7 +39,7 @@ export function canBeReserved({ status }: ResourceResourceClaim): boolean {
   return (status?.reservedFor ?? []).length < MAX_CONSUMERS;
 }
 
-/** The claim with the pod among those that use it. */
+/** Adds the pod to the claim's reservedFor list. */
 export function reservedFor(claim: ResourceResourceClaim, { metadata: { name = '', uid = '' } }: Pod): ResourceResourceClaim {
   const consumers = [...(claim.status?.reservedFor ?? []), { resource: 'pods', name, uid }];
   return { ...claim, status: { ...claim.status, reservedFor: consumers } };

@@ -88,7 +88,7 @@ export function amountOf(name: string, quantity: QuantityText): number {
 }
 
 export interface RequestOptions {
-  /** What containers that name no such request count a default for. */
+  /** Resources for which containers without a request count a default. */
   readonly nonMissing: readonly DefaultedResource[];
   /** Let the pod's own spec.resources replace the sum of its containers. */
   readonly podLevel: boolean;
@@ -105,7 +105,7 @@ function largestOf(...lists: readonly (ResourceList | undefined)[]): ResourceLis
   return result;
 }
 
-/** While resources are changed in place, the larger of old and new is held; an infeasible wish is not. */
+/** During an in-place resize, counts the larger of the old and new requests, unless the resize is infeasible. */
 function heldRequests(pod: Pod, wanted: ResourceList | undefined, ...held: readonly (ResourceList | undefined)[]): ResourceList {
   const pending = findCondition(pod.status?.conditions, 'PodResizePending');
   return pending?.reason === 'Infeasible' ? largestOf(...held) : largestOf(wanted, ...held);
@@ -119,7 +119,7 @@ function containerRequests(pod: Pod, container: Container, statuses: readonly Co
   return heldRequests(pod, requests, status.resources.requests, status.allocatedResources);
 }
 
-/** The kubelet reports the very resources of the spec: nothing is under way. */
+/** Whether the status holds the same resources object as the spec, meaning that no resize is in progress. */
 function isUnresized({ resources, allocatedResources }: ContainerStatus, container: Container): boolean {
   return resources === container.resources && (allocatedResources === undefined || allocatedResources === resources?.requests);
 }
@@ -142,7 +142,7 @@ function totalOf(list: ResourceList | undefined, options: RequestOptions): Resou
   return total;
 }
 
-/** Init containers run one by one, beside the sidecars started before them: the pod needs the largest moment. */
+/** Init containers run one at a time alongside earlier sidecars, so the pod needs the peak of those sums. */
 function addInitContainers(total: Resources, pod: Pod, options: RequestOptions): void {
   const sidecars = new Resources();
   const peak = new Resources();
@@ -185,8 +185,8 @@ export function podRequests(pod: Pod, options: RequestOptions): Resources {
 }
 
 /**
- * Requests with 100m and 200Mi for containers that name none. A pod with requests of its own counts such a default only
- * for what neither it nor any of its containers names.
+ * Returns requests with 100m and 200Mi for containers that set none. With pod-level requests, a default applies only to resources that
+ * neither the pod nor any container requests.
  */
 export function nonZeroRequests(pod: Pod): Resources {
   const { resources, containers = [], initContainers = [], overhead } = pod.spec ?? {};

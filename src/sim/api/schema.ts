@@ -22,7 +22,7 @@ export type SchemaType =
   | 'intOrString'
   | 'any';
 
-/** Reads a document in a way of its own: custom resources, whose values have to fit later and not when they are read. */
+/** A custom decoder. Used for custom resources, whose values are validated after decoding. */
 export type Decoder = (document: ParsedDocument, strict: boolean) => DecodeResult;
 
 export type DecodeResult =
@@ -42,7 +42,7 @@ export interface Schema {
   readonly fields: ReadonlyMap<string, Field>;
   /** The fields that Go's encoder writes even when they are empty. */
   readonly presentFields: readonly Field[];
-  /** Of arrays and maps; of structs that keep unknown fields: what those are; of the free-form types that may hold a JSON schema: that schema. */
+  /** The element schema of an array or map, the schema of a struct's preserved unknown fields, or the JSON schema in a union type. */
   readonly items: Schema | undefined;
   readonly mapType: 'atomic' | 'granular';
   readonly decoder: Decoder | undefined;
@@ -59,13 +59,13 @@ export interface Field {
   readonly present: boolean;
   /** Written as null when absent (only with `present`). */
   readonly nullWhenAbsent: boolean;
-  /** Of lists: an empty one says something else than none. */
+  /** For lists: an empty list is distinct from an absent one. */
   readonly keepsEmpty: boolean;
   readonly required: boolean;
   readonly defaultValue: Json | undefined;
   readonly enumValues: readonly string[] | undefined;
   readonly patchStrategy: 'merge' | 'replace' | '';
-  /** A patch names the members that stay. */
+  /** The retainKeys patch strategy: a patch lists the members to keep. */
   readonly retainsKeys: boolean;
   readonly patchMergeKey: string;
   readonly listType: 'atomic' | 'set' | 'map' | undefined;
@@ -129,7 +129,7 @@ export function schemaOf(name: string): Schema {
   return resolveNamed(name, raw);
 }
 
-/** Makes a schema known by a name that tells its whole content; the same name always stands for the same schema. */
+/** Registers a schema under a content-derived name, so that one name always means the same schema. */
 export function knownSchema(name: string, make: () => Schema): Schema {
   return resolved.get(name) ?? remember(name, make());
 }
@@ -139,7 +139,7 @@ function resolveNamed(name: string, raw: RawSchema): Schema {
   const structName = parts[parts.length - 1] ?? name;
   const goType = `${parts[parts.length - 2] ?? ''}.${structName}`;
   const special = specialTypes[name];
-  // Free-form content is one piece in the server's own types.
+  // Free-form content is atomic in built-in types.
   const mapType = special === 'any' ? 'atomic' : (raw['x-kubernetes-map-type'] ?? 'granular');
   if (special !== undefined)
     return remember(name, {
@@ -222,7 +222,7 @@ function resolveType(raw: RawSchema): Schema {
   const reference = raw.$ref ?? raw.allOf?.[0]?.$ref;
   if (reference !== undefined) {
     const named = schemaOf(reference.slice(reference.lastIndexOf('/') + 1));
-    // A field may take apart what its type keeps in one piece.
+    // A field may override its type's map type.
     const mapType = raw['x-kubernetes-map-type'] ?? named.mapType;
     return mapType === named.mapType ? named : { ...named, mapType };
   }

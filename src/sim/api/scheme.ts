@@ -1,5 +1,4 @@
-// Which kinds the real server's Go schemes know. Only decode errors depend on it: a known kind at the wrong path is
-// refused with other words than an unknown one.
+// The kinds registered in the real server's Go schemes. Affects only decode errors, which differ for known and unknown kinds.
 import { openApiSchemas } from './schema.ts';
 import { apiVersionOf } from './meta.ts';
 

@@ -92,7 +92,7 @@ interface Cursor {
   next: number;
 }
 
-/** `in` and `notin` are names wherever an operator cannot stand. */
+/** `in` and `notin` are identifiers wherever an operator is not allowed. */
 function peek(cursor: Cursor): Token {
   const token = cursor.tokens[cursor.next] ?? END;
   return WORDS.has(token.text) ? { kind: 'identifier', text: token.text } : token;

@@ -282,7 +282,7 @@ export function formatFieldSelector(selector: FieldSelector): string {
   return selector.map(({ field, value, negated }) => `${field}${negated ? '!=' : '='}${value.replaceAll(/[\\,=]/g, '\\$&')}`).join(',');
 }
 
-/** Whether all of the wanted ones are among the labels. */
+/** Whether `labels` contains every entry of `wanted`. */
 export function hasLabels(labels: Labels, wanted: Labels): boolean {
   if (labels === wanted) return true;
   for (const key in wanted) if (labels[key] !== wanted[key]) return false;

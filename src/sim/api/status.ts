@@ -41,7 +41,7 @@ export class Refusal extends Error {
 /** No server knows the path: the answer is not a Status but plain text. */
 export class NoSuchPath extends Error {}
 
-/** Asks for another attempt: something that will soon exist does not exist yet. After `attempts` in all, `status` is the answer. */
+/** Requests a retry because a dependency does not exist yet. After `attempts` in total, `status` is returned. */
 export class RetryLater extends Error {
   readonly delayUs: number;
   readonly attempts: number;
@@ -116,7 +116,7 @@ export function badRequest(message: string): Status {
   return failure(400, 'BadRequest', message);
 }
 
-/** The path exists, the verb does not: what the router answers. */
+/** The router's response when the path exists but does not support the method. */
 export function methodNotAllowed(): Status {
   return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
 }
@@ -130,7 +130,7 @@ export function unsupportedMedia(accepted: readonly string[]): Status {
   );
 }
 
-/** No such path: what the router answers. */
+/** The router's response to an unknown path. */
 export function noSuchResource(): Status {
   return failure(404, 'NotFound', 'the server could not find the requested resource', {});
 }
@@ -139,7 +139,7 @@ export function internalError(message: string): Status {
   return failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes: [{ message }] });
 }
 
-/** What a Go error becomes that nobody classified: no reason. */
+/** The status of an unclassified Go error: 500 with no reason. */
 export function unclassified(message: string): Status {
   return failure(500, '', message);
 }
@@ -162,7 +162,7 @@ export function tooLargeResourceVersion(asked: number, current: number): Status 
   return failure(504, 'Timeout', `Timeout: Too large resource version: ${asked}, current: ${current}`, { causes, retryAfterSeconds: 1 });
 }
 
-/** `group` and `kind` are those of the object's kind; every error is a cause, equal ones are told once. */
+/** `group` and `kind` identify the object. Every error becomes a cause, but duplicates appear once in the message. */
 export function invalid(group: string, kind: string, name: string, errors: readonly FieldError[]): Status {
   const causes = errors.map(({ type, path, message }): StatusCause => ({ reason: type, message, field: path }));
   const texts = [...new Set(errors.map(({ path, message }) => `${path}: ${message}`))];

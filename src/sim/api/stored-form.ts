@@ -1,5 +1,5 @@
-// The stored form of what components inside the simulation send, which is nearly always in that form already or lacks
-// no more than the fields that Go writes even when they are empty. Whatever else it is, decode.ts makes the form.
+// Fast path to the stored form for objects sent by simulated components, which usually lack at most the empty fields that Go always writes.
+// Anything else falls back to decode.ts.
 import { isObject } from '../../base/is-object.ts';
 import type { Json, JsonObject } from './generated/types.ts';
 import { readMicroTime, readTime } from '../../go/time.ts';
@@ -8,12 +8,12 @@ import type { Field, Schema } from './schema.ts';
 
 type Members = { readonly [key: string]: Json | undefined };
 
-/** Of a field that is always written, when it is empty; made by decode.ts. */
+/** Returns the zero value of an always-written field. Supplied by decode.ts. */
 export type ZeroOf = (field: Field) => Json;
 
 /**
- * The stored form of a struct; undefined if decoding has to make it. Members that are those of `known`, a stored object,
- * are not looked at again. Returns the value itself where nothing is missing.
+ * Returns a struct's stored form, or undefined if it needs full decoding. Skips members shared with `known`, a stored object. Returns the
+ * value itself if nothing is missing.
  */
 export function storedForm(value: Members, schema: Schema, known: Members | undefined, zeroOf: ZeroOf): JsonObject | undefined {
   const { fields, presentFields } = schema;
@@ -42,7 +42,7 @@ function copyOf(value: Members): Record<string, Json> {
   return { ...value } as Record<string, Json>;
 }
 
-/** Pod specs, mostly: every pod of a template has the same one. */
+/** Structs this large are cached. They are mostly pod specs, which all pods of a template share. */
 const LARGE_FIELDS = 30;
 const large = new WeakMap<object, Schema>();
 
@@ -54,7 +54,7 @@ function storedStruct(value: JsonObject, schema: Schema, known: Json | undefined
   return stored;
 }
 
-/** A member of a struct, which may not be empty unless empty ones are written too. */
+/** Checks a struct member, which may be empty only if the field is written when empty. */
 function storedMember(member: Json, field: Field, known: Json | undefined, zeroOf: ZeroOf): Json | undefined {
   const { schema } = field;
   switch (schema.type) {

@@ -15,7 +15,7 @@ function ruleOf(zone: string): readonly number[] {
   return rules[ruleIndexes[prefix]?.[at] ?? -1] ?? UTC;
 }
 
-/** Seconds east of UTC at a time in seconds since 1970; UTC for a zone that there is not. */
+/** Returns the zone's offset east of UTC in seconds at a Unix time; 0 for an unknown zone. */
 export function zoneOffsetS(zone: string, unixS: number): number {
   const rule = ruleOf(zone);
   let minutes = rule[0] ?? 0;

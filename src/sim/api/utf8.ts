@@ -12,7 +12,7 @@ export function decodeUtf8(base64: string): string {
   return utf8Text(bytesOf(base64));
 }
 
-/** UTF-8 to text; bytes that are none become U+FFFD. */
+/** Decodes UTF-8. Invalid bytes become U+FFFD. */
 export function utf8Text(bytes: Uint8Array): string {
   return textOfBytes(bytes).replaceAll(/[\udc80-\udcff]/gu, '\ufffd');
 }

@@ -1,4 +1,4 @@
-// Which Kubernetes the server says it is.
+// The Kubernetes version that the server reports.
 import { metricText } from '../../base/prometheus.ts';
 import { OptionError } from '../../base/option-error.ts';
 
@@ -18,7 +18,7 @@ export const VERSION = {
   platform: 'linux/amd64',
 } as const;
 
-/** What `--version=v…` makes the server say: a name of one's own for the same release. Throws OptionError. */
+/** Applies `--version=v…`, a custom version string for the same release. Throws OptionError. */
 export function customVersion(version: string): string {
   const release = /^v?\d+\.\d+\.\d+(?=$|[-+])/.exec(version)?.[0];
   if (release?.replace('v', '') !== VERSION.gitVersion.slice(1))
@@ -28,7 +28,7 @@ export function customVersion(version: string): string {
   return version;
 }
 
-/** The metric by which every component tells of what release it is. */
+/** Returns the build info metric that every component exposes. */
 export function buildInfo(): string {
   const { buildDate, compiler, gitCommit, gitTreeState, gitVersion, goVersion, major, minor, platform } = VERSION;
   const labels = {

@@ -7,7 +7,7 @@ import { matchesSelector, selectorOf } from './selectors.ts';
 
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
-/** Where the class stood before there was a field for it. */
+/** The annotation that predates storageClassName. */
 export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 /** The claim behind a volume: its name, and whether it is made for the pod (generic ephemeral volume). */
@@ -31,7 +31,7 @@ export function claimsOfPod(pod: Pod): readonly ClaimReference[] {
   return claims;
 }
 
-/** Why a claim with the name of an ephemeral volume's is not the pod's own; undefined when it is. */
+/** Returns an error if an ephemeral volume's claim is not owned by the pod. */
 export function foreignClaim(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
   const owner = controllerOf(claim);
   if (owner?.uid !== undefined && owner.uid === pod.metadata.uid) return undefined;
@@ -65,7 +65,7 @@ export function offersAccessModes(volume: PersistentVolume, claim: PersistentVol
   return (claim.spec?.accessModes ?? []).every((mode) => volume.spec?.accessModes?.includes(mode));
 }
 
-/** Size, mode, deletion and attributes class: what any volume must satisfy to be looked at. */
+/** Checks the basic requirements for a match: size, volume mode, deletion and attributes class. */
 export function couldHold(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   if (volume.spec?.claimRef && !isBoundTo(volume, claim)) return false;
   if (compareQuantities(storageOf(volume.spec?.capacity), storageOf(claim.spec?.resources?.requests)) < 0) return false;
@@ -73,7 +73,7 @@ export function couldHold(volume: PersistentVolume, claim: PersistentVolumeClaim
   return (volume.spec?.volumeAttributesClassName ?? '') === (claim.spec?.volumeAttributesClassName ?? '');
 }
 
-/** A volume that nobody has, of the kind that the claim asks for. */
+/** Whether a volume is Available and matches the claim's class and selector. */
 export function isAvailableFor(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   if (volume.status?.phase !== 'Available' || storageClassOf(volume) !== storageClassOf(claim)) return false;
   const { selector } = claim.spec ?? {};

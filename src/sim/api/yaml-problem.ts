@@ -1,4 +1,4 @@
-// What kubectl says of a text that is no YAML (models the errors of go-yaml, whose grammar is libyaml's).
+// kubectl's error messages for invalid YAML (models the errors of go-yaml, whose grammar is libyaml's).
 import { YamlFault, YamlScanner } from './yaml-scanner.ts';
 import type { TokenType } from './yaml-scanner.ts';
 
@@ -9,14 +9,14 @@ export function yamlProblem(text: string, tokens = new YamlScanner(text)): strin
     return undefined;
   } catch (error) {
     if (!(error instanceof YamlFault)) throw error;
-    // Lines count from 0 in what stands between tokens, from 1 in the tokens themselves; the first line is never named.
+    // Parser errors have 0-based line numbers and scanner errors 1-based ones. The first line is never named.
     return error.line === 0 ? error.message : `line ${error.line + Number(error.isScanned)}: ${error.message}`;
   }
 }
 
 /**
- * kubectl does not mind how far in a quoted text goes on on its next lines, but the library that reads the values does: the same
- * with these lines further in. Undefined if there are none, or if kubectl does not take the text either.
+ * Indents the continuation lines of quoted strings: kubectl accepts any indentation there, but the `yaml` library does not. Returns
+ * undefined if there are none, or if kubectl also rejects the text.
  */
 export function withQuotesIndented(text: string): string | undefined {
   const tokens = new YamlScanner(text);
@@ -55,7 +55,7 @@ function checkNode(tokens: YamlScanner, isBlock: boolean, canBeFlat: boolean): v
   if (properties.length === 0) throw unexpected(tokens, 'did not find expected node content');
 }
 
-/** A sequence that stands no further in than the key before it. */
+/** Checks a sequence at the same indentation as its parent key. */
 function checkFlatSequence(tokens: YamlScanner): void {
   while (tokens.peek().type === '-') {
     tokens.take();

@@ -1,10 +1,10 @@
-// The tokens of a YAML text as libyaml finds them, which kubectl's own parser descends from. It reads nothing out of a text: it
-// is there to tell what is wrong with one in the words that kubectl has for it, and where kubectl sees it.
+// Tokenizes YAML as libyaml does, from which kubectl's parser descends. It extracts no values; it only reports syntax errors with kubectl's
+// wording and positions.
 
 /** `line` counts from 0, as libyaml's marks do. */
 export class YamlFault extends Error {
   readonly line: number;
-  /** Found while looking for tokens, not among them. */
+  /** True for scanner errors, false for parser errors. */
   readonly isScanned: boolean;
 
   constructor(message: string, line: number, isScanned: boolean) {
@@ -37,7 +37,7 @@ export interface Token {
   readonly line: number;
 }
 
-/** Something that turns out to be a key when a colon follows it on its line. */
+/** A possible simple key, confirmed if a colon follows on the same line. */
 interface MaybeKey {
   readonly token: number;
   readonly line: number;
@@ -52,7 +52,7 @@ const ESCAPES = '0abt\tnvfre "/\'\\N_LP';
 const DIGITS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
 
 export class YamlScanner {
-  /** Where lines begin on which a quoted text goes on, and how far in that has begun. */
+  /** The offset of each continuation line of a quoted string, and the column at which the string began. */
   readonly continued: { readonly at: number; readonly column: number }[] = [];
   private readonly text: string;
   private at = 0;
@@ -63,7 +63,7 @@ export class YamlScanner {
   private taken = 0;
   private indent = -1;
   private readonly indents: number[] = [];
-  /** One for the block, and one for each bracket that is open. */
+  /** One entry for the block context, and one per open bracket. */
   private readonly keys: (MaybeKey | undefined)[] = [undefined];
   private canBeKey = true;
   private hasEnded = false;
@@ -72,7 +72,7 @@ export class YamlScanner {
     this.text = text;
   }
 
-  /** The next token, which stays there. Throws YamlFault. */
+  /** Returns the next token without consuming it. Throws YamlFault. */
   peek(): Token {
     for (;;) {
       this.dropStaleKeys();
@@ -153,7 +153,7 @@ export class YamlScanner {
     this.keys[this.keys.length - 1] = undefined;
   }
 
-  /** Something that stands further in begins a collection. */
+  /** Deeper indentation starts a block collection. */
   private roll(column: number, type: 'sequence' | 'mapping', token = this.tokens.length, line = this.line): void {
     if (this.isInFlow || this.indent >= column) return;
     this.indents.push(this.indent);
@@ -341,7 +341,7 @@ export class YamlScanner {
     this.at += 1 + digits.length;
   }
 
-  /** `|` and `>`: lines that stand further in than what they belong to. */
+  /** Scans a block scalar (`|` or `>`): the lines indented deeper than its parent. */
   private block(): void {
     this.dropKey();
     this.canBeKey = true;
@@ -368,7 +368,7 @@ export class YamlScanner {
     }
   }
 
-  /** Words up to a colon or a comment, over as many lines as stand further in. */
+  /** Scans a plain scalar up to a colon or comment, continuing over more deeply indented lines. */
   private plain(): void {
     this.saveKey();
     this.canBeKey = false;

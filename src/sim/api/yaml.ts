@@ -7,12 +7,12 @@ import type { ParsedDocument } from '../../go/json.ts';
 import { withQuotesIndented, yamlProblem } from './yaml-problem.ts';
 
 const MAX_ALIASES = 100;
-/** Real objects are a dozen levels deep; Go gives up at 10,000, where a reader that recurses has long run out of stack. */
+/** Real objects are about a dozen levels deep. Go's limit is 10,000, but a recursive parser would overflow the stack first. */
 const MAX_DEPTH = 1_000;
 const TOO_DEEP = 'yaml: exceeded max depth of 10000';
 const CONTROL = /(?![\t\n\r\x85])\p{Cc}|[\ufffe\uffff]/u;
 
-/** Reads a YAML text as sigs.k8s.io/yaml does: YAML 1.1, the first document, and keys that stand twice are told, not refused. */
+/** Reads YAML as sigs.k8s.io/yaml does: YAML 1.1, first document only, and duplicate keys are reported but not rejected. */
 export const readYaml: YamlReader = (text) => readOnce(text, true);
 
 function readOnce(text: string, canMend: boolean): ReturnType<YamlReader> {
@@ -59,7 +59,7 @@ function isDeep(text: string): boolean {
   return /^(?:[-?] ?){500}/m.test(text) || new RegExp(`^ {${MAX_DEPTH * 2}}`, 'm').test(text);
 }
 
-/** A map or a list as a key, as `{{ .Values.name }}` makes one: JSON has no such thing. `offset` is where it stands. */
+/** Finds a map or list used as a key, as in `{{ .Values.name }}`, which JSON cannot represent. `offset` is its position. */
 export function invalidKey(parsed: Document.Parsed): { readonly offset: number; readonly message: string } | undefined {
   let found: ReturnType<typeof invalidKey>;
   visit(parsed, {
@@ -72,7 +72,7 @@ export function invalidKey(parsed: Document.Parsed): { readonly offset: number; 
   return found;
 }
 
-/** %#v of what Go's library reads into interfaces. */
+/** Formats a node as Go's %v does with the # flag after decoding into interface{}. */
 function goNode(node: unknown): string {
   if (isSeq(node)) return `[]interface {}{${node.items.map(goNode).join(', ')}}`;
   if (!isMap(node)) return goSyntax((isScalar(node) ? node.value : null) as Json);
@@ -97,7 +97,7 @@ function repeatedKeys(parsed: Document.Parsed, lines: LineCounter): readonly str
   return errors;
 }
 
-/** The name of an anchor that is used inside of what it stands for. */
+/** Returns the name of an anchor whose value refers to itself. */
 function cyclicAnchor(parsed: Document.Parsed): string | undefined {
   let found: string | undefined;
   visit(parsed, {
@@ -123,7 +123,7 @@ export function jsonTags(tags: Tags): Tags {
   });
 }
 
-/** The library also takes `e1` and `.`, which are words, for numbers. */
+/** Stricter than the library's patterns, which also read the strings `e1` and `.` as numbers. */
 const EXPONENTIAL = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)[eE][-+]?\d+$/;
 const DECIMAL = /^[-+]?(?:\.\d[\d_]*|\d[\d_]*\.[\d_]*)$/;
 

@@ -295,7 +295,7 @@ function place(state: SchedulerState, item: QueuedPod, attempt: Attempt, node: s
   startBinding(state, { item, node, writes: attempt.writes, next: 0, waitsForVolumes: false }, ctx);
 }
 
-/** True if the cycle lasts until the API server has answered. */
+/** Handles an unschedulable pod. Returns true if the cycle must wait for the API server's response. */
 function refuse(state: SchedulerState, item: QueuedPod, attempt: Attempt, ctx: Context): boolean {
   const { preemption, unschedulablePlugins } = attempt;
   const nominated = preemption?.nominated;

@@ -53,7 +53,7 @@ export function startBinding(state: SchedulerState, binding: Binding, ctx: Conte
   sendNext(state, complete, ctx);
 }
 
-/** An answer to a write of a binding cycle. */
+/** Handles the API response to a write of the binding cycle. */
 export function onBindAnswer(state: SchedulerState, key: string, uid: string, response: ApiResponse, ctx: Context): void {
   const binding = state.bindings.get(key);
   if (!binding || binding.item.pod.metadata.uid !== uid) return;
@@ -116,7 +116,7 @@ export function onVolumesCheck(state: SchedulerState, { key, uid, untilUs }: Vol
   return sendNext(state, ready, ctx);
 }
 
-/** The provisioner takes the selected node away again when it cannot make a volume there. */
+/** The provisioner removes the selected-node annotation when it cannot provision a volume on that node. */
 function wasReset(state: SchedulerState, { writes }: Binding, key: string): boolean {
   if (isBound(state, key) || !writes.some(({ resource, object }) => resource === 'persistentvolumeclaims' && keyOf(object) === key))
     return false;

@@ -1,8 +1,7 @@
-// Where the library differs from cel-go: has() takes only chains of names, but CEL the selection of a field from any
-// expression; matches() reads patterns as JavaScript does, but CEL as RE2; where both sides of || or && fail, cel-go tells the
-// first failure.
+// Corrects three differences between the CEL library and cel-go. has() must accept a field selection on any expression, not only a chain of
+// names. matches() must use RE2, not JavaScript patterns. If both sides of || or && fail, the first error must be reported.
 
-/** The method that stands for matches(). */
+/** The method that replaces matches(). */
 export const matchMethod = 'matchesRe2';
 
 interface Node {
@@ -42,7 +41,7 @@ function has(object: unknown, field: string): boolean {
   );
 }
 
-/** The selection that a call of has() asks about: `self.list[0].name`; undefined where the library can do it. */
+/** Returns the selection that a has() call tests, such as `self.list[0].name`; undefined if the library supports it natively. */
 function selectionOf({ op, args }: Node): readonly [object: Node, field: string] | undefined {
   const [name, operands] = Array.isArray(args) ? (args as readonly unknown[]) : [];
   const selection: unknown = op === 'call' && name === 'has' && Array.isArray(operands) ? operands[0] : undefined;
@@ -64,7 +63,7 @@ function widenHas(call: Call): void {
   macro.evaluate = (evaluator, _macro, context) => has(evaluator.run(object, context), field);
 }
 
-/** `decisive` on one side settles the matter whatever the other side does. */
+/** Makes the operator report its first error. `decisive` on either side decides the result, even if the other side fails. */
 function tellFirstFailure(logical: Logical, decisive: boolean): void {
   const ordinary = logical.evaluate.bind(logical);
   const [left, right] = logical.args as readonly [Node, Node];
@@ -78,7 +77,7 @@ function tellFirstFailure(logical: Logical, decisive: boolean): void {
   };
 }
 
-/** Makes a parsed expression mean what it means to cel-go. */
+/** Rewrites a parsed expression to follow cel-go's semantics. */
 export function adjust(root: unknown): void {
   if (Array.isArray(root)) root.forEach(adjust);
   if (!isNode(root)) return;

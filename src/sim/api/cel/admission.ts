@@ -1,4 +1,4 @@
-// CEL expressions of admission policies: what they may name, and what that stands for (models apiserver/pkg/admission/plugin/cel).
+// The variables available to admission policy expressions, and their values (models apiserver/pkg/admission/plugin/cel).
 import type { Environment } from '@marcbachmann/cel-js';
 import type {
   Json,
@@ -80,7 +80,7 @@ function environments(): NonNullable<typeof shared> {
   return (shared = { bare, common: bare.clone().registerVariable('object', 'dyn').registerVariable('oldObject', 'dyn') });
 }
 
-/** What expressions of policies may name, but for the objects and what the policy brings along. */
+/** Declares the policy environment, except for the objects and the policy's own variables. */
 export function environmentWithoutObjects(): Environment {
   const env = environments().bare.clone();
   declareAuthorizer(env);
@@ -90,7 +90,7 @@ export function environmentWithoutObjects(): Environment {
 interface Names {
   readonly params: boolean;
   readonly authorizer: boolean;
-  /** Whether expressions make objects and patches. */
+  /** Whether expressions may construct objects and patches. */
   readonly patches?: boolean;
   /** Types of the variables by name; undefined where there are none. */
   readonly variables: Readonly<Record<string, string>> | undefined;
@@ -105,7 +105,7 @@ function environmentOf({ params, authorizer, variables }: Names): Environment {
   return env;
 }
 
-/** `wanted`: the types that the value may have; none: any. */
+/** `wanted`: the allowed result types; empty allows any. */
 function compile(names: Names, text: string, wanted: readonly string[]): CelCompilation {
   const env = environmentOf(names);
   const { source, types: made } = names.patches === true ? readInitialisers(text) : { source: text, types: undefined };
@@ -126,7 +126,7 @@ export interface CompiledVariable {
   readonly compiled: CelCompilation;
 }
 
-/** All expressions of a policy, each in its place. */
+/** The compiled expressions common to all policies. */
 export interface CompiledCommon {
   readonly matchConditions: readonly CelCompilation[];
   readonly variables: readonly CompiledVariable[];
@@ -141,7 +141,7 @@ export interface CompiledMutatingPolicy extends CompiledCommon {
   readonly mutations: readonly CelCompilation[];
 }
 
-/** Compiles what a policy says, once; expressions that cannot be compiled say why. */
+/** Compiles a policy's expressions, memoised. An expression that fails to compile carries its error. */
 export const compilePolicy = once(({ validations = [], auditAnnotations = [], ...rest }: ValidatingAdmissionPolicySpec): CompiledPolicy => {
   const { names, ...common } = compileCommon(rest);
   return {
@@ -154,7 +154,7 @@ export const compilePolicy = once(({ validations = [], auditAnnotations = [], ..
   };
 });
 
-/** The same of a policy that changes objects. */
+/** Like `compilePolicy`, for a mutating policy. */
 export const compileMutatingPolicy = once(({ mutations = [], ...rest }: MutatingAdmissionPolicySpec): CompiledMutatingPolicy => {
   const { names, ...common } = compileCommon(rest);
   const patches = { ...names, patches: true };
@@ -221,7 +221,7 @@ export interface AdmissionInput {
   readonly ask: Ask;
 }
 
-/** The values of the names; variables are computed when something asks for them. */
+/** Binds the values that expressions can read. Policy variables are evaluated lazily. */
 export function activationOf(variables: readonly CompiledVariable[], input: AdmissionInput): Readonly<Record<string, unknown>> {
   const { object, oldObject, params, request, namespace, ask } = input;
   const {
@@ -253,7 +253,7 @@ export function activationOf(variables: readonly CompiledVariable[], input: Admi
   return activation;
 }
 
-/** The same when the object has changed; variables keep what they were found to be. */
+/** Replaces `object` in an activation. Variables keep their cached values. */
 export function withObject(activation: Readonly<Record<string, unknown>>, object: ApiObject): Readonly<Record<string, unknown>> {
   return { ...activation, object: dynamic(object) };
 }
@@ -280,7 +280,7 @@ function variablesValue(variables: readonly CompiledVariable[], activation: Read
   return value;
 }
 
-/** Only what policies may see of a namespace. */
+/** Returns the fields of a namespace that policies may read. */
 function namespaceValue({ metadata, spec, status }: Namespace): object {
   const {
     name,

@@ -1,7 +1,7 @@
 // The `authorizer` of CEL expressions: may the user, or a service account, do this? (models apiserver/pkg/cel/library/authz.go)
 import type { Environment } from '@marcbachmann/cel-js';
 
-/** What is asked; `path` instead of a resource for paths outside resources. */
+/** An authorization query. Non-resource requests set `path` instead of a resource. */
 export interface AuthorizerQuestion {
   /** undefined: the user of the request. */
   readonly serviceAccount: { readonly namespace: string; readonly name: string } | undefined;
@@ -34,7 +34,7 @@ const anything: Check = {
 };
 const prefix = 'kubernetes.authorization.';
 
-/** The library tells types by their constructor. */
+/** The CEL library identifies types by constructor. */
 class Decision {
   readonly answer: AuthorizerAnswer;
 
@@ -65,7 +65,7 @@ class Authorizer extends Asked {
   }
 }
 
-/** What `authorizer` stands for while a request is looked at; `requestResource` is what the request itself names. */
+/** Builds the value of `authorizer` for one request. `requestResource` is the resource that the request targets. */
 export function authorizerValue(
   ask: Ask,
   requestResource: Pick<Check, 'group' | 'resource' | 'subresource' | 'namespace' | 'name'>,
@@ -78,7 +78,7 @@ function filled(text: string, what: string): string {
   return text;
 }
 
-/** Makes `authorizer` known. */
+/** Declares the authorizer's types and methods. */
 export function declareAuthorizer(env: Environment): void {
   for (const [name, ctor] of [
     ['Decision', Decision],
@@ -127,7 +127,7 @@ export function declareAuthorizer(env: Environment): void {
       ({ ask, check }, text = '') => new ResourceCheck(ask, { ...check, [part]: text }),
     );
   }
-  // Permissions by label are not a thing that roles have.
+  // A no-op, because RBAC does not authorize by label.
   method<ResourceCheck>('ResourceCheck', 'labelSelector(string)', `${prefix}ResourceCheck`, (self) => self);
   for (const on of ['PathCheck', 'ResourceCheck']) {
     method<Asked>(on, 'check(string)', `${prefix}Decision`, ({ ask, check }, verb = '') => new Decision(ask({ ...check, verb })));

@@ -1,10 +1,10 @@
-// What calls of functions cost by the sizes of what they are given, and how large their results are.
+// Estimates the cost and result size of function calls from the sizes of their arguments.
 import type { Estimate } from './estimate.ts';
 import type { Range } from './ranges.ts';
 import { NOTHING, ONCE, UNKNOWN, exactly, plus, scaled, times } from './ranges.ts';
 
 const TRAVERSAL = 0.1;
-/** By the length of a regular expression. */
+/** Cost per character of a regular expression. */
 const REGEX = 0.25;
 const LONGEST_FORMAT_REGEX = 128;
 
@@ -63,7 +63,7 @@ const rules: Readonly<Record<string, Rule | undefined>> = {
   check: () => ({ cost: exactly(350_000), size: undefined }),
 };
 
-/** Without what the target and the arguments themselves cost. `items`: the sizes of a list's texts. */
+/** Excludes the cost of evaluating the target and arguments. `items`: the size range of a list's strings. */
 export function callCost(name: string, target: Estimate | undefined, args: readonly Estimate[], items: Range | undefined): Cost {
   const rule = rules[name];
   return rule

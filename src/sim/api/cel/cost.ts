@@ -1,4 +1,4 @@
-// What an expression may cost at most, before anybody runs it (models cel-go's checker/cost.go and apiserver/pkg/cel/library/cost.go).
+// Statically estimates the worst-case cost of an expression (models cel-go's checker/cost.go and apiserver/pkg/cel/library/cost.go).
 import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
 import { matchMethod } from './adjustments.ts';
@@ -20,7 +20,7 @@ export function maxCost(root: CelNode, props: Props): number {
   return new Estimator(props).estimate(root, new Map()).cost.max;
 }
 
-/** Times, numbers and truth count as one. */
+/** Timestamps, durations, numbers and booleans have size 1. */
 const scalars = new Set(['bool', 'double', 'int', 'uint', 'google.protobuf.Duration', 'google.protobuf.Timestamp']);
 
 function typeOf({ checkedType }: CelNode): string {
@@ -71,7 +71,7 @@ class Estimator {
       case '!_':
       case '-_': {
         const operand = node.args as CelNode;
-        // A negative number is one number.
+        // A negative literal is a constant, so the negation is free.
         return this.known(node, node.op === '-_' && operand.op === 'value' ? NOTHING : plus(ONCE, of(operand).cost));
       }
       case '.?':
@@ -82,7 +82,7 @@ class Estimator {
     }
   }
 
-  /** A result whose size only its type tells. */
+  /** Estimates a result whose size can be inferred only from its type. */
   private known(node: CelNode, cost: Range): Estimate {
     return { cost, size: scalars.has(typeOf(node)) ? ONCE : undefined };
   }
@@ -101,7 +101,7 @@ class Estimator {
 
   private member(node: CelNode, object: Estimate, type: string, [, name]: readonly unknown[]): Estimate {
     const cost = type === 'dyn' ? object.cost : plus(object.cost, ONCE);
-    // Where nothing says whose member it is, the real estimate begins anew at the root.
+    // If the operand has no schema location, the real estimator restarts at the root.
     if (object.place === undefined) return this.at(node, cost, this.root);
     return this.at(node, cost, typeof object.place === 'string' ? 'lost' : (propertyCalled(object.place, String(name)) ?? 'lost'));
   }
@@ -167,7 +167,7 @@ class Estimator {
   private call(node: CelNode, [name, given]: readonly [string, readonly CelNode[]], variables: Variables): Estimate {
     const [first] = given;
     if (name === 'has' && first) {
-      // Whether a field is there costs nothing; to get to where it would be does.
+      // The presence test is free; only evaluating its operand has a cost.
       return this.known(node, this.estimate((first.args as readonly CelNode[])[0] as CelNode, variables).cost);
     }
     const args = given.map((arg) => this.estimate(arg, variables));
@@ -194,7 +194,7 @@ class Estimator {
     return size ? { cost: sum, size } : this.known(node, sum);
   }
 
-  /** Macros go through a list or map; cel-go writes them as loops, and each part of the loop has its cost. */
+  /** Estimates a macro over a list or map. cel-go expands macros to loops and charges for each part of the loop. */
   private comprehension(name: string, target: CelNode, given: readonly CelNode[], variables: Variables): Estimate | undefined {
     const [variable, ...bodies] = given;
     if (!loops.has(name) || variable?.op !== 'id' || bodies.length === 0) return undefined;

@@ -1,4 +1,4 @@
-// What a selector of devices may name (models dynamic-resource-allocation/cel).
+// The CEL environment of device selectors (models dynamic-resource-allocation/cel).
 import type { Environment } from '@marcbachmann/cel-js';
 import type { Device, DeviceAttribute } from '../generated/types.ts';
 import type { CelCompilation, CelOutcome } from './expression.ts';
@@ -32,7 +32,7 @@ export function compileDeviceSelector(text: string): CelCompilation {
     : { ok: false, message: `must evaluate to bool or the unknown type, not ${outputType}` };
 }
 
-/** Names without a domain are in that of the driver. */
+/** A name without a domain belongs to the driver's domain. */
 export function qualifiedParts(name: string, driver: string): readonly [domain: string, name: string] {
   const slash = name.indexOf('/');
   return slash < 0 ? [driver, name] : [name.slice(0, slash), name.slice(slash + 1)];
@@ -41,8 +41,8 @@ export function qualifiedParts(name: string, driver: string): readonly [domain: 
 type Parts = Map<string, unknown>;
 
 /**
- * Parts by domain and name. A domain that the device does not have is empty, so that asking for it is no error; the library
- * takes nothing but a Map itself for a map.
+ * Groups values by domain and name. An unknown domain reads as empty instead of failing. `get` is patched on an instance because the CEL
+ * library accepts only a plain Map.
  */
 function byDomain<T>(parts: Readonly<Record<string, T>> | undefined, driver: string, valueOf: (part: T) => unknown): Map<string, Parts> {
   const domains = new Map<string, Parts>();
@@ -64,7 +64,7 @@ function attributeValue({ bool, int, string, version, bools, ints, strings, vers
 const programs = new Map<string, CelCompilation>();
 const MAX_PROGRAMS = 100;
 
-/** By expression. A device does not change, and belongs to one driver. */
+/** Results cached per device and expression. This is safe because a device is immutable and has one driver. */
 const answers = new WeakMap<Device, Map<string, CelOutcome>>();
 
 /** Whether the expression of a selector is true of a device. */

@@ -11,14 +11,14 @@ interface Issue {
   readonly message: string;
 }
 
-/** What is wrong with an expression, as cel-go shows it. */
+/** Formats an expression's errors as cel-go does. */
 export function celIssues(source: CelSource, error: unknown, isFunction: (name: string) => boolean): string {
   if (error instanceof ParseError) return show(source, parseIssues(source.text, error));
   if (error instanceof CelTypeError) return show(source, [typeIssue(source.text, error, isFunction)]);
   throw error;
 }
 
-/** One thing that is wrong at a place of an expression. */
+/** Formats one error at an offset in an expression. */
 export function celIssueAt(source: CelSource, offset: number, message: string): string {
   return show(source, [{ offset, message }]);
 }
@@ -80,7 +80,7 @@ function unexpectedCharacter(
   return rest === undefined ? [unknown] : [unknown, syntax(`${surplus(text, next, rest)} input '${rest}' expecting <EOF>`, next)];
 }
 
-/** A parser takes one token to be too many, more of them to be something else. */
+/** The parser calls a single surplus token "extraneous", and several "mismatched". */
 function surplus(text: string, offset: number, token: string): 'extraneous' | 'mismatched' {
   return text.slice(offset + token.length).trim() === '' ? 'extraneous' : 'mismatched';
 }
@@ -130,17 +130,17 @@ const shortTypes: Readonly<Record<string, string | undefined>> = {
   'google.protobuf.Duration': 'duration',
 };
 
-/** `list(string)` where the library has `list<string>`. */
+/** Converts the library's `list<string>` to cel-go's `list(string)`. */
 export function celTypeName(type: string): string {
   return type.replaceAll('<', '(').replaceAll('>', ')');
 }
 
-/** The same in an issue, with the short names of times. */
+/** Like `celTypeName`, with the short timestamp and duration names used in errors. */
 function celTypeText(type: string): string {
   return celTypeName(type).replaceAll(/google\.protobuf\.(?:Timestamp|Duration)/g, (name) => shortTypes[name] ?? name);
 }
 
-/** cel-go puts the place of a selection at its dot. */
+/** cel-go reports a field selection at the position of its dot. */
 function dotBefore(text: string, start: number, node: ASTNode | undefined): number {
   return node?.op === '[]' ? text.indexOf('[', node.args[0].end) : Math.max(text.lastIndexOf('.', start), 0);
 }

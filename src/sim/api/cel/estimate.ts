@@ -7,7 +7,7 @@ export interface Entries {
   readonly value: Range;
 }
 
-/** What is known of a part of an expression. */
+/** The estimated cost and size of a subexpression. */
 export interface Estimate {
   readonly cost: Range;
   /** Items, members or characters; undefined: unknown. */
@@ -16,5 +16,5 @@ export interface Estimate {
   readonly place?: Place | undefined;
 }
 
-/** The part of the schema that a value comes from; 'key': a name in a map, 'lost': the schema does not say. */
+/** The schema of a value; 'key' for a map key, 'lost' if the schema is unknown. */
 export type Place = Props | 'key' | 'lost';

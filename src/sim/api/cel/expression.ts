@@ -89,7 +89,7 @@ function runtimeMessage(error: EvaluationError): string {
   }
 }
 
-/** What a text could not be made into. */
+/** Target types of failed conversions, by error code. */
 const conversions: Readonly<Record<string, string | undefined>> = {
   int_conversion_error: 'int',
   uint_conversion_error: 'uint',
@@ -109,7 +109,7 @@ function regexProblem(pattern: string): string | undefined {
   }
 }
 
-/** Texts that stand in an expression are read when it is compiled (cel-go's literal validators). */
+/** Validates string literals at compile time (cel-go's literal validators). */
 function literalIssue(source: CelSource, node: unknown): string | undefined {
   if (Array.isArray(node)) return firstOf<unknown, string>(node, (child) => literalIssue(source, child));
   if (!isNode(node)) return undefined;

@@ -10,7 +10,7 @@ import { sameValue } from './structs.ts';
 
 type List = readonly unknown[];
 
-/** The library tells types by their constructor. */
+/** The CEL library identifies types by constructor. */
 class Ip {
   readonly address: IpAddress;
 
@@ -35,7 +35,7 @@ class Url {
   }
 }
 
-/** What `sets.contains` and the like are called on. */
+/** The receiver of `sets.contains` and related functions. */
 class Sets {}
 
 /** As net/netip reads it: neither leading zeros nor IPv4 within IPv6. */
@@ -215,7 +215,7 @@ function declareSets(env: Environment): void {
   );
 }
 
-/** What the library has for timestamps and durations. */
+/** The library's representation of timestamps and durations. */
 interface CelTime {
   toISOString(): string;
   getTime(): number;

@@ -1,5 +1,5 @@
-// Objects made in expressions, `Object.spec{replicas: 3}` and `JSONPatch{op: "remove", path: "/x"}`: the library has no syntax for
-// them, so it is given calls of functions instead (models apiserver/pkg/cel/mutation).
+// Object initialisers such as `Object.spec{replicas: 3}` and `JSONPatch{op: "remove", path: "/x"}`. The CEL library lacks this syntax, so
+// they are rewritten to function calls (models apiserver/pkg/cel/mutation).
 import type { Environment } from '@marcbachmann/cel-js';
 import { Optional } from '@marcbachmann/cel-js';
 import { firstOf } from '../../../base/first-of.ts';
@@ -10,7 +10,7 @@ import type { CelSource, Edit } from './source.ts';
 import { editedSource } from './source.ts';
 import { CelStruct } from './structs.ts';
 
-/** An object that an expression made. Its type is named by the path of the fields that it is for: `Object.spec.template`. */
+/** An object constructed by an expression. Its type name is its field path, such as `Object.spec.template`. */
 export class CelInitialised extends CelStruct {
   readonly typeName: string;
 
@@ -29,7 +29,7 @@ const TYPE = /^(?:Object(?:\.\w+)*|JSONPatch)$/;
 export function readInitialisers(written: string): { readonly source: CelSource; readonly types: readonly string[] } {
   const types: string[] = [];
   const edits: Edit[] = [];
-  /** What the open brackets are; a field's name can only come first in an initialiser, or after its comma. */
+  /** Stack of open brackets. A field name can appear only at the start of an initialiser or after one of its commas. */
   const open: ('initialiser' | 'other')[] = [];
   let before: { readonly text: string; readonly at: number } | undefined;
   let startsField = false;
@@ -66,7 +66,7 @@ export function declareInitialisers(env: Environment, types: readonly string[]):
     key.replaceAll('~', '~0').replaceAll('/', '~1'),
   );
   for (const type of new Set(['Object', 'JSONPatch', ...types])) {
-    // The library tells types by their constructor.
+    // The CEL library identifies types by constructor.
     const ctor = class extends CelInitialised {};
     env.registerType(type, ctor);
     if (types.includes(type))
@@ -88,7 +88,7 @@ function present(fields: object): readonly (readonly [string, unknown])[] {
   });
 }
 
-/** Why an object does not fit its place: each part has to be named by the fields that lead to it (CheckTypeNamesMatchFieldPathNames). */
+/** Returns an error if a nested object's type name does not match its field path (CheckTypeNamesMatchFieldPathNames). */
 export function misnamed(value: unknown, path: string): string | undefined {
   if (Array.isArray(value)) return firstOf<unknown, string>(value, (item) => misnamed(item, path));
   if (!(value instanceof CelInitialised))
@@ -98,10 +98,10 @@ export function misnamed(value: unknown, path: string): string | undefined {
   return firstOf(value, ([name, member]) => misnamed(member, `${path}.${name}`));
 }
 
-/** A computed value as JSON. Throws for what JSON does not have. */
+/** Converts a CEL value to JSON. Throws if it has no JSON form. */
 export function jsonOf(value: unknown): Json {
   if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') return value;
-  // An unsigned number is an object that stands for one.
+  // The library wraps unsigned integers in objects.
   if (typeof (value as object).valueOf() === 'bigint') return Number(value);
   if (isTimestamp(value)) return formatTime(value.getTime() * 1000);
   if (value instanceof Uint8Array) return encodeBytes(value);

@@ -1,5 +1,5 @@
-// CEL as Kubernetes has it: the library's standard functions and the most used ones of Kubernetes' own
-// (models apiserver/pkg/cel/library: lists, regex, quantity; and cel-go's strings extension).
+// The Kubernetes CEL environment: the standard functions and the most used Kubernetes extensions (models apiserver/pkg/cel/library: lists,
+// regex, quantity; and cel-go's strings extension).
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import type { Quantity, QuantityText } from '../quantity.ts';
@@ -141,7 +141,7 @@ export function isCelFunction(name: string): boolean {
 const quantityType = 'kubernetes.Quantity';
 const nanosPerUnit = 1_000_000_000n;
 
-/** The library tells types by their constructor. */
+/** The CEL library identifies types by constructor. */
 class CelQuantity {
   readonly quantity: Quantity;
 

@@ -16,7 +16,7 @@ class NamedFormat {
   }
 }
 
-/** What `format.named` and the like are called on. */
+/** The receiver of `format.named` and related functions. */
 class Formats {}
 
 const simple =

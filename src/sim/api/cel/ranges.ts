@@ -1,4 +1,4 @@
-// Costs and sizes that are known to lie between two numbers (models cel-go's CostEstimate and SizeEstimate).
+// Lower and upper bounds of costs and sizes (models cel-go's CostEstimate and SizeEstimate).
 export interface Range {
   readonly min: number;
   readonly max: number;
@@ -7,7 +7,7 @@ export interface Range {
 export const NOTHING: Range = { min: 0, max: 0 };
 export const ONCE: Range = { min: 1, max: 1 };
 export const UNKNOWN: Range = { min: 0, max: Number.POSITIVE_INFINITY };
-/** What looking at one character costs. */
+/** Cost of scanning one character. */
 const PER_CHARACTER = 0.1;
 
 export function exactly(value: number): Range {

@@ -1,4 +1,4 @@
-/** Words of the language, and those that it keeps for later: nothing can be named by them. */
+/** CEL's keywords and reserved words, which cannot be identifiers. */
 export const reservedWords: ReadonlySet<string> = new Set([
   'true',
   'false',

@@ -13,7 +13,7 @@ import { declareStruct, newStructClass } from './structs.ts';
 const text: Props = { type: 'string' };
 const metaProps: PropsMap = { apiVersion: text, kind: text, metadata: { type: 'object', properties: { name: text, generateName: text } } };
 
-/** How a property is called in CEL; undefined for names that cannot be. */
+/** Escapes a property name for CEL; undefined if it cannot be escaped. */
 function celName(name: string): string | undefined {
   if (reservedWords.has(name)) return `__${name}__`;
   if (!/^[A-Za-z_./-][A-Za-z0-9_./-]*$/.test(name)) return undefined;
@@ -29,7 +29,7 @@ export function propertyCalled({ properties = noProps }: Props, field: string): 
   return Object.hasOwn(properties, field) ? properties[field] : Object.entries(properties).find(([name]) => celName(name) === field)?.[1];
 }
 
-/** A schema with what all resources have. */
+/** Adds apiVersion, kind and metadata to a schema. */
 export function resourceProps(props: Props): Props {
   return { ...props, properties: propertiesOf(props, true) };
 }
@@ -38,7 +38,7 @@ function isResourceRoot(props: Props): boolean {
   return props['x-kubernetes-embedded-resource'] === true;
 }
 
-/** Whose values are objects of a class. */
+/** The class that represents each object schema's values. */
 const classes = new WeakMap<Props, StructClass>();
 
 function classOf(props: Props): StructClass {
@@ -50,7 +50,7 @@ function classOf(props: Props): StructClass {
 /** Names of the types of objects that an environment knows already. */
 type Declared = Map<Props, string>;
 
-/** Declares the types of a schema; returns the name of its own, undefined where CEL cannot see the value. */
+/** Declares a schema's types and returns the name of its root type; undefined if the value is not accessible from CEL. */
 export function declareType(
   env: Environment,
   props: Props,
@@ -145,12 +145,12 @@ export function celDynamic(value: Json | undefined): unknown {
 
 const readers = new Map<string, ParseResult>();
 
-/** CEL's timestamp for an RFC 3339 text. Throws where it is none. */
+/** Converts an RFC 3339 string to a CEL timestamp. Throws if it is invalid. */
 export function timestampValue(text: string): unknown {
   return converted('timestamp', text);
 }
 
-/** What CEL's own conversion makes of a text. */
+/** Converts a string with CEL's own conversion function. */
 function converted(to: 'timestamp' | 'duration', text: string): unknown {
   let reader = readers.get(to);
   if (reader === undefined) readers.set(to, (reader = celEnvironment().registerVariable('text', 'string').parse(`${to}(text)`)));

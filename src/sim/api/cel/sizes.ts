@@ -7,7 +7,7 @@ export const MAX_REQUEST_BYTES = 3 * 1024 * 1024;
 /** A character has up to 4 bytes. */
 const BYTES_PER_CHARACTER = 4;
 
-/** Longest and shortest JSON forms of texts with a format; others have up to a whole request, and at least their quotes. */
+/** Longest and shortest JSON encodings by string format. Other strings range from two quotes to the request size limit. */
 const formats: Readonly<Record<string, { readonly longest: number; readonly shortest: number } | undefined>> = {
   duration: { longest: 32, shortest: 3 },
   date: { longest: 12, shortest: 12 },
@@ -37,7 +37,7 @@ export function leastBytes(props: Props): number {
   }
 }
 
-/** The most items, members or bytes that a value has; 0 for what is counted as one. */
+/** Returns the maximum number of items, members or bytes in a value; 0 for scalars. */
 export function mostElements(props: Props): number {
   const { type, maxLength, maxItems, maxProperties, format = '' } = props;
   if (props['x-kubernetes-int-or-string'] === true || type === 'string') {

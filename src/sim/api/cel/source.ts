@@ -1,8 +1,8 @@
-/** An expression as somebody wrote it, and as the library reads it. */
+/** An expression's original text, and the rewritten text that the library parses. */
 export interface CelSource {
   readonly written: string;
   readonly text: string;
-  /** Where a place of `text` is in `written`. */
+  /** Maps an offset in `text` to the offset in `written`. */
   readonly offsetOf: (offset: number) => number;
 }
 
@@ -11,14 +11,14 @@ export function plainSource(text: string): CelSource {
   return { written: text, text, offsetOf: (offset) => offset };
 }
 
-/** `text` takes the place of what is written from `start` to `end`. */
+/** Replaces the original text from `start` to `end` with `text`. */
 export interface Edit {
   readonly start: number;
   readonly end: number;
   readonly text: string;
 }
 
-/** An expression that is read with these edits, which come in their order. */
+/** Applies edits, which must be sorted by position. */
 export function editedSource(written: string, edits: readonly Edit[]): CelSource {
   let text = '';
   let from = 0;

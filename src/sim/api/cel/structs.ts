@@ -1,4 +1,4 @@
-// Objects whose fields a schema declares, as CEL values. The library tells types by their constructor, so that each has a class.
+// CEL values for objects with schema-declared fields. Each type needs its own class, because the library identifies types by constructor.
 import type { Environment, Optional, ParseResult } from '@marcbachmann/cel-js';
 import { Environment as NewEnvironment } from '@marcbachmann/cel-js';
 

@@ -1,5 +1,5 @@
-// What is wrong with a policy's expressions if they are read with the types of the objects that the policy is about (models
-// admission/plugin/policy/validating: TypeChecker). The policy itself takes every object as it comes.
+// Type-checks a policy's expressions against the kinds that it matches (models admission/plugin/policy/validating: TypeChecker). At run
+// time the policy treats objects as untyped.
 import type { Environment } from '@marcbachmann/cel-js';
 import type { Props } from '../custom/props.ts';
 import type { ExpressionWarning, ValidatingAdmissionPolicySpec, Variable } from '../generated/types.ts';
@@ -66,11 +66,11 @@ export function propsOf(schema: Schema): Props {
   return props;
 }
 
-/** Not looked into. */
+/** A placeholder whose contents are not type-checked. */
 const anything: Props = { 'x-kubernetes-int-or-string': true };
 
 function newProps({ structName, type, fields, items }: Schema): Props {
-  // JSON schemas contain themselves.
+  // JSONSchemaProps is recursive.
   if (structName === 'JSONSchemaProps') return anything;
   switch (type) {
     case 'struct':

@@ -9,7 +9,7 @@ import { age, columnsOf } from '../printing.ts';
 
 const [nameColumn, createdColumn] = columnsOf('');
 
-/** What a definition without columns has. */
+/** The default columns of a definition that declares none. */
 const ageOnly: readonly CustomResourceColumnDefinition[] = [
   { name: 'Age', type: 'date', description: createdColumn?.description ?? '', jsonPath: '.metadata.creationTimestamp' },
 ];
@@ -19,7 +19,7 @@ interface Printer {
   readonly find: JsonPath;
 }
 
-/** Columns and rows. Columns from the first path on that cannot be read are left out, as the real server does. */
+/** Builds the columns and row printer. Like the real server, drops all columns from the first invalid JSONPath on. */
 export function tableOfKind(defined: readonly CustomResourceColumnDefinition[] | undefined): Pick<Kind, 'columns' | 'row'> {
   const printers: Printer[] = [];
   for (const column of defined === undefined || defined.length === 0 ? ageOnly : defined) {

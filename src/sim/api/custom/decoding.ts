@@ -1,4 +1,4 @@
-// Custom resources as they are read, and their types (models the decoders of apiextensions-apiserver's customresource_handler).
+// Decodes custom resources and builds their types (models the decoders of apiextensions-apiserver's customresource_handler).
 import { isObject } from '../../../base/is-object.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { fnv1a32, canonicalJson } from '../hash.ts';
@@ -14,7 +14,7 @@ import { additionalOf, itemsOf, noProps } from './props.ts';
 
 const objectMeta = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 
-/** The name of the schema of a version's objects; `schemaOf` knows it from then on. */
+/** Registers a version's schema with `schemaOf` and returns its name. */
 export function customSchema(kind: string, props: Props, preservesUnknown: boolean): string {
   const content = bytesOfText(canonicalJson([kind, preservesUnknown, props]));
   const name = `custom.${kind}.${content.length.toString(36)}.${fnv1a32(content).toString(36)}.${fnv1a32(content, content.length).toString(36)}`;
@@ -127,7 +127,7 @@ function typeOf(props: Props, isResource: boolean): Schema {
   if (additional !== undefined) return { ...base, type: 'map', items: typeOf(additional, isEmbedded(additional)) };
   const preserves = props['x-kubernetes-preserve-unknown-fields'] === true;
   if (preserves && props.properties === undefined && !isResource) return base;
-  // A plain `type: object` may hold anything, until what it keeps is pruned.
+  // A plain `type: object` accepts any content until it is pruned.
   const isFree = preserves || (!isResource && Object.keys(props.properties ?? noProps).length === 0);
   return { ...base, type: 'struct', fields: fieldsOf(props, isResource), items: isFree ? base : undefined };
 }

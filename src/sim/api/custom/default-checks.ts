@@ -13,7 +13,7 @@ import { runRulesOnDefault } from './rules.ts';
 import { validateValue } from './values.ts';
 
 interface Place {
-  /** The object that a default stands in: the default in its place, everything else missing. */
+  /** Wraps a default in an otherwise empty object, at the default's path. */
   surround(value: Json): Json;
   /** The schema of that object. */
   readonly root: Props;
@@ -29,7 +29,7 @@ function rootPlace(root: Props): Place {
   };
 }
 
-/** Complains about the defaults of a resource's schema. */
+/** Validates the defaults in a resource's schema. */
 export function validateDefaults(props: Props, requirePruned: boolean, path: Path, errors: Errors): void {
   walk(props, true, rootPlace(props), requirePruned, path, errors);
 }

@@ -154,7 +154,7 @@ function validateClient(
   const { url, service, caBundle = '' } = client;
   if ((url === undefined) === (service === undefined)) errors.required(path, 'exactly one of url or service is required');
   else if (url !== undefined) validateWebhookUrl(url, path.child('url'), errors);
-  // The real server mixes up the service's name and namespace here, so that errors name the other one.
+  // The real server swaps the service's name and namespace here, so errors name the wrong field.
   else if (service !== undefined)
     validateWebhookService(service.name ?? '', service.namespace ?? '', service.path, service.port ?? 0, path.child('service'), errors);
   if (caBundle !== '' && !allowInvalidCaBundle) validateCaBundle(caBundle, path.child('caBundle'), errors);

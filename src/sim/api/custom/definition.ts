@@ -60,7 +60,7 @@ const createOptions: Options = {
   tooManySelectable: new Set(),
 };
 
-/** What was wrong already may stay wrong. */
+/** Relaxes the checks that the old definition already failed. */
 function updateOptions(next: CustomResourceDefinition, old: CustomResourceDefinition): Options {
   const { spec } = old;
   const reviewVersions = spec.conversion?.webhook?.conversionReviewVersions ?? [];
@@ -132,7 +132,7 @@ function validateStoredVersions({ spec, status }: CustomResourceDefinition, erro
     return;
   }
   const versions = spec.versions ?? [];
-  // A name counts once, also where two versions have it.
+  // Each name is checked once, even if two versions share it.
   const left = new Set(stored);
   for (const { name, storage } of versions)
     if (!left.delete(name) && storage) errors.invalid(path, stored, `must have the storage version ${name}`);
@@ -279,7 +279,7 @@ function validateSelectable(
   validateSelectableFields(fields, schema, tooManyBefore, path.child('selectableFields'), errors);
 }
 
-/** Members of a schema's root that a status subresource rules out, in Go's order; `type` stands between them. */
+/** Root schema fields that are forbidden with a status subresource, in Go's order. `type` is checked between them. */
 const notAtRoot = [
   'id',
   '$schema',

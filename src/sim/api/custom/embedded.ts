@@ -10,7 +10,7 @@ import { isEmbedded, mapItems, mapMembers, memberPath, readMetadata } from './ob
 import type { Props } from './props.ts';
 import { additionalOf, itemsOf } from './props.ts';
 
-/** Ends the walk: what cannot be read. */
+/** Aborts the walk on a value that cannot be decoded. */
 export class CoerceFault extends Error {
   readonly path: string;
   readonly value: Json;
@@ -50,7 +50,7 @@ function coerceObject(object: JsonObject, unknown: string[], path: string): Json
   });
 }
 
-/** Complains about apiVersion, kind and metadata of embedded objects. */
+/** Validates the apiVersion, kind and metadata of embedded objects. */
 export function validateEmbedded(value: Json, props: Props | undefined, embedded: boolean, path: string, errors: Errors): void {
   if (props === undefined) return;
   if (Array.isArray(value)) {

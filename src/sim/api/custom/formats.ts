@@ -125,7 +125,7 @@ const checks: Readonly<Record<string, ((text: string) => boolean) | undefined>> 
   k8slongname: (text) => text.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(text),
 };
 
-/** Whether a text has the format; undefined for formats that nobody checks. */
+/** Whether a string has the format; undefined for formats that are not validated. */
 export function hasFormat(text: string, format: string): boolean | undefined {
   return checks[format.replaceAll('-', '')]?.(text);
 }
@@ -146,7 +146,7 @@ export function knownFormat({ format = '', type = '' }: Props): string {
   }
 }
 
-/** Formats in a schema that nobody checks. */
+/** Lists the unrecognised formats in a schema. */
 export function unrecognizedFormats(props: Props): readonly string[] {
   const found: string[] = [];
   schemaHas(props, (part) => {

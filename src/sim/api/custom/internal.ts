@@ -1,4 +1,4 @@
-// A CustomResourceDefinition's spec as the server holds it: what all versions have alike stands at the top.
+// The internal form of a CustomResourceDefinition's spec: fields that are equal in all versions move to the top level.
 import type {
   CustomResourceColumnDefinition,
   CustomResourceDefinitionSpec,
@@ -14,7 +14,7 @@ import { schemaHas } from './props.ts';
 
 export interface InternalSpec {
   readonly spec: CustomResourceDefinitionSpec;
-  /** Without what stands at the top. */
+  /** The versions, without the fields moved to the top level. */
   readonly versions: readonly CustomResourceDefinitionVersion[];
   /** Name of the first version. */
   readonly version: string;

@@ -27,7 +27,7 @@ import { hasRules, runRules } from './rules.ts';
 import { scaleOfKind, validateScaleSpec, validateScaleStatus } from './scale.ts';
 import { validateValue } from './values.ts';
 
-/** A version of a definition, seen from all sides that its strategy needs. */
+/** Everything that the strategy needs to know about one version of a definition. */
 interface Version {
   readonly group: string;
   readonly kind: string;
@@ -106,7 +106,7 @@ function objectOf(value: Json): ApiObject {
   return value as unknown as ApiObject;
 }
 
-/** What is stored by the schema of today: a field that it lost is gone, a default that it got is there. */
+/** Applies the current schema to a stored object: prunes removed fields and applies new defaults. */
 function shownAs(stored: ApiObject, { props, preservesUnknown, apiVersion }: Version): ApiObject {
   const object = jsonOf(stored.apiVersion === apiVersion ? stored : { ...stored, apiVersion });
   const known = preservesUnknown ? object : pruneNulls(prune(object, props, true, []), props);
@@ -179,7 +179,7 @@ function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
   };
 }
 
-/** Kind and version first, then what the write has to pass, then lists and rules. */
+/** Validates kind and version first, then the write's own checks, then list types and CEL rules. */
 function validated(
   object: ApiObject,
   old: ApiObject | undefined,
@@ -206,7 +206,7 @@ function validated(
   });
 }
 
-/** After these errors rules would only find the same again, or fail. */
+/** These errors skip the CEL rules, which would only repeat them or fail. */
 const blocking: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -215,7 +215,7 @@ const blocking: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
   'FieldValueTypeInvalid',
 ]);
 
-/** What rules find in parts that the update left as they were. */
+/** Returns rule violations in unchanged fields as warnings (ratcheting). */
 function ratchetingWarnings(object: ApiObject, old: ApiObject | undefined, { props }: Version): readonly string[] {
   if (old === undefined || !hasRules(props)) return [];
   const unchanged = new Errors();

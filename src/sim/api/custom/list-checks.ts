@@ -1,4 +1,4 @@
-// Lists that are maps, in JSON schemas of CustomResourceDefinitions.
+// Validates map-type lists in the JSON schemas of CustomResourceDefinitions.
 import type { Path } from '../validation/field.ts';
 import { Errors } from '../validation/field.ts';
 import { Path as FieldPath } from '../validation/field.ts';
@@ -76,7 +76,7 @@ function validateKeyFields(props: Props, path: Path, errors: Errors): void {
 
 const anywhere = new FieldPath('');
 
-/** Whether the keys of a list break the rules of today. */
+/** Whether a list's map keys violate the current rules. */
 export function hasBadKeyFields(props: Props): boolean {
   const errors = new Errors();
   validateKeyFields(props, anywhere, errors);

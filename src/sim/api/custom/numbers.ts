@@ -8,7 +8,7 @@ const int32Max = 2_147_483_647;
 const int64Max = 2 ** 63;
 const float32Max = 3.402_823_466_385_288_6e38;
 
-/** Whether a number has the declared type; Go's words if it has not. `what` is the value or one of its limits. */
+/** Returns Go's error if a number does not fit the declared type. `what` names the value or one of its limits. */
 function rangeProblem(value: number, type: string, format: string, what: string, path: string): ValueProblem | undefined {
   if (fitsType(value, type, format)) return undefined;
   return problem(`${what} value must be of type ${type}${format === '' ? ' (default format)' : ` with format ${format}`} in ${path}`);
@@ -28,8 +28,8 @@ function goFloat(value: number): string {
 }
 
 /**
- * What is wrong with a number: its type, then multipleOf, minimum, maximum. `type` is empty where a schema allows several.
- * A limit that is no value of the type itself is complained about, and checked as a float.
+ * Validates a number's type, then multipleOf, minimum and maximum. `type` is empty if the schema allows several. A limit that does not
+ * itself fit the type is reported, and then checked as a float.
  */
 export function numberProblems(value: number, props: Props, type: string, format: string, path: string): readonly ValueProblem[] {
   const numericType = type === 'integer' || type === 'number' ? type : '';

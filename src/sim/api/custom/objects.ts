@@ -1,5 +1,5 @@
-// Custom resources by their schema: what is unknown goes, defaults come, embedded metadata is read
-// (models apiextensions-apiserver's pkg/apiserver/schema/{pruning,defaulting,objectmeta,listtype}).
+// Prunes and defaults custom resources by their schema, and decodes embedded metadata (models apiextensions-apiserver's
+// pkg/apiserver/schema/{pruning,defaulting,objectmeta,listtype}).
 import { isObject } from '../../../base/is-object.ts';
 import { decodeValue } from '../decode.ts';
 import type { Json, JsonObject, ObjectMeta } from '../generated/types.ts';
@@ -48,7 +48,7 @@ export function memberPath(path: string, name: string): string {
   return path === '' ? name : `${path}.${name}`;
 }
 
-/** Without the fields that the schema does not know; their paths are added to `unknown`. `embedded`: the value is an object of its own. */
+/** Removes fields that are not in the schema, adding their paths to `unknown`. `embedded`: the value is an embedded resource. */
 export function prune(value: Json, props: Props | undefined, embedded: boolean, unknown: string[], path = ''): Json {
   const preserves = props?.['x-kubernetes-preserve-unknown-fields'] === true;
   if (isList(value)) {
@@ -144,7 +144,7 @@ export function validateListTypes(value: Json, props: Props, path: string, error
   }
 }
 
-/** The second place of each value that occurs more than once. */
+/** Returns the index of the second occurrence of each duplicated value. */
 function repeated(values: readonly Json[]): readonly number[] {
   const times = new Map<string, number>();
   const found: number[] = [];

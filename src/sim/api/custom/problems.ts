@@ -1,9 +1,9 @@
-// What is found wrong with values of custom resources.
+// Validation errors for values of custom resources.
 import type { Json } from '../generated/types.ts';
 
 export interface ValueProblem {
   readonly code: 'required' | 'enum' | 'tooLong' | 'tooMany' | 'type' | 'other';
-  /** Where, `spec.size`; undefined for problems that belong to no place. */
+  /** The field path, such as `spec.size`; undefined if the error is not about one field. */
   readonly name?: string;
   readonly text: string;
   readonly value?: Json;
@@ -20,7 +20,7 @@ export function problemAt(name: string, code: ValueProblem['code'], text: string
   return value === undefined ? { code, name, text: `${name} in body ${text}` } : { code, name, text: `${name} in body ${text}`, value };
 }
 
-/** Problems, each text once, and how many checks were made: alternatives are compared by that. */
+/** Deduplicated errors and the number of checks run, which is used to rank alternatives. */
 export class Result {
   readonly problems: ValueProblem[] = [];
   matches = 0;
@@ -50,7 +50,7 @@ export class Result {
     this.matches += other.matches;
   }
 
-  /** The same count without the problems. */
+  /** Returns a result with the same check count and no errors. */
   asWarnings(): Result {
     const result = new Result();
     result.matches = this.matches;

@@ -1,4 +1,4 @@
-// JSON schemas of custom resources: the parts that have several forms.
+// Accessors for the union-typed fields of custom resource schemas.
 import type { JSONSchemaProps } from '../generated/types.ts';
 
 export type Props = JSONSchemaProps;
@@ -47,7 +47,7 @@ function childrenOf(props: Props): readonly Props[] {
   ];
 }
 
-/** Whether a schema or one inside it is as asked. */
+/** Whether a schema or any nested schema satisfies the predicate. */
 export function schemaHas(props: Props | undefined, is: (props: Props) => boolean): boolean {
   return props !== undefined && (is(props) || childrenOf(props).some((child) => schemaHas(child, is)));
 }

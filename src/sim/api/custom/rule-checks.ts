@@ -1,4 +1,4 @@
-// The texts of x-kubernetes-validations rules in CustomResourceDefinitions, apart from what the expressions mean.
+// Validates the fields of x-kubernetes-validations rules, without compiling the expressions.
 import type { ValidationRule } from '../generated/types.ts';
 import type { Errors, Path } from '../validation/field.ts';
 import { fieldPath } from './field-path.ts';

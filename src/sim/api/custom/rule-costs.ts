@@ -11,7 +11,7 @@ const EXPRESSION_LIMIT = 10_000_000;
 const TOTAL_LIMIT = 100_000_000;
 const SHOWN = 4;
 
-/** How many values of a part there can be in one resource, by those of the part around it; undefined: nothing limits them. */
+/** Returns the maximum number of child values per resource, given the parent's; undefined if unbounded. */
 export function cardinalityInside(props: Props, around: number | undefined): number | undefined {
   const most = props.type === 'array' ? props.maxItems : props.type === 'object' && additionalOf(props) ? props.maxProperties : 1;
   return around === undefined || most === undefined ? undefined : around * Math.max(0, most);
@@ -27,7 +27,7 @@ export class RuleCosts {
     this.errors = errors;
   }
 
-  /** Counts an expression about each value of `props`, of which there are `cardinality`; what is too expensive by itself is refused. */
+  /** Adds the cost of running an expression on `cardinality` values of `props`. Rejects an expression over the per-rule limit. */
   add(compiled: CelCompilation, props: Props, isResource: boolean, cardinality: number | undefined, path: Path): void {
     if (!compiled.ok) return;
     const each = maxCost(compiled.program.root, isResource ? resourceProps(props) : props);
@@ -38,7 +38,7 @@ export class RuleCosts {
     );
   }
 
-  /** The same for a messageExpression, which runs once. */
+  /** Like `add`, for a messageExpression, which runs once. */
   addMessage(compiled: CelCompilation | undefined, props: Props, isResource: boolean, path: Path): void {
     if (compiled?.ok)
       this.note(maxCost(compiled.program.root, isResource ? resourceProps(props) : props), 'estimated messageExpression cost', path);

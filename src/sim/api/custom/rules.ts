@@ -1,5 +1,5 @@
-// The rules of custom resources (x-kubernetes-validations): checked when the CustomResourceDefinition is written, run when
-// a resource is (models apiextensions-apiserver's pkg/apiserver/schema/cel).
+// CEL validation rules (x-kubernetes-validations): compiled when the CustomResourceDefinition is written, and run when a resource is
+// written (models apiextensions-apiserver's pkg/apiserver/schema/cel).
 import { Optional } from '@marcbachmann/cel-js';
 import { isObject } from '../../../base/is-object.ts';
 import type { CelCompilation } from '../cel/expression.ts';
@@ -65,7 +65,7 @@ function wanting(compiled: CelCompilation, type: string, prefix: string, otherwi
   return compiled.program.outputType === type ? compiled : { ok: false, message: otherwise };
 }
 
-/** Complains about rules of a definition's schema that cannot be compiled. Parts that already have errors are left out. */
+/** Reports rules that fail to compile, skipping parts of the schema that already have errors. */
 export function validateRules(props: Props, path: Path, errors: Errors): void {
   const found = errors.list.map((error) => error.path);
   const costs = new RuleCosts(errors);
@@ -73,7 +73,7 @@ export function validateRules(props: Props, path: Path, errors: Errors): void {
   costs.close(path);
 }
 
-/** A part of a schema; `uncorrelatable`: the list around it whose items have no old ones. */
+/** A schema node. `uncorrelatable`: the enclosing list whose items cannot be matched with their old values. */
 interface Part {
   readonly props: Props;
   readonly isResource: boolean;
@@ -125,13 +125,13 @@ interface Subject {
   readonly value: Json;
   readonly props: Props;
   readonly old: Json | undefined;
-  /** Whether the value, or the nearest part around it that has an old one, is as before: its errors do not count. */
+  /** Whether the value, or its nearest ancestor with an old value, is unchanged. Its errors are then ratcheted. */
   readonly unchanged: boolean;
   /** Empty at the root. */
   readonly path: string;
 }
 
-/** Where errors of rules go: what an update left as it was is only told. */
+/** Collects rule violations. Those in unchanged values become warnings. */
 interface Found {
   readonly errors: Errors;
   readonly unchanged: Errors;
@@ -142,7 +142,7 @@ export function runRules(value: Json, props: Props, old: Json | undefined, error
   runAt({ value, props, old, unchanged: old !== undefined && jsonEqual(old, value), path: '' }, true, { errors, unchanged });
 }
 
-/** Runs the rules on a default: as the value that was there before, and as a new one. */
+/** Runs the rules on a default twice: as an unchanged value and as a new one. */
 export function runRulesOnDefault(value: Json, props: Props, isResource: boolean, path: string, errors: Errors): void {
   const before = errors.length;
   for (const old of [value, undefined])
@@ -210,7 +210,7 @@ function runRule(compiled: CompiledRule, self: unknown, oldSelf: unknown, subjec
     errors.invalid(at, type, `rule compile error: ${compiled.compiled.message}`);
     return;
   }
-  // Rules about changes wait for something to compare with.
+  // Transition rules are skipped when there is no old value.
   if (isTransition && oldSelf === undefined && !isOptional) return;
   const variables = { self, oldSelf: isOptional ? optional(oldSelf) : oldSelf };
   const outcome = compiled.compiled.program.run(variables);
@@ -267,7 +267,7 @@ function isComposite({ type }: Props): boolean {
   return type === 'object' || type === 'array';
 }
 
-/** What the messageExpression says, unless it fails or says nothing usable. */
+/** Evaluates the messageExpression; undefined if it fails or its result is unusable. */
 function madeMessage(message: CelCompilation | undefined, variables: Readonly<Record<string, unknown>>): string | undefined {
   const made = message?.ok === true ? message.program.run(variables) : undefined;
   if (made?.ok !== true || typeof made.value !== 'string') return undefined;

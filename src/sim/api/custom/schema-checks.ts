@@ -15,13 +15,13 @@ export interface SchemaOptions {
   readonly requireMapListKeys: boolean;
 }
 
-/** What surrounds a part of a schema. */
+/** The context in which a schema node is validated. */
 export interface Surroundings {
   readonly options: SchemaOptions;
   /** Why defaults are forbidden here, if they are. */
   readonly noDefaults?: string;
   readonly insideMeta: boolean;
-  /** Where the old value cannot be found again. */
+  /** Path of the enclosing node in which old values cannot be correlated. */
   readonly uncorrelatable?: Path;
 }
 
@@ -140,7 +140,7 @@ function wantType(props: Props, wanted: 'object' | 'array', because: string, pat
   else errors.invalid(path.child('type'), type, detail);
 }
 
-/** A set whose items may change in part. */
+/** Whether this is a set whose items are not atomic. */
 export function isNonAtomicSet(props: Props): boolean {
   const items = itemsOf(props);
   if (props['x-kubernetes-list-type'] !== 'set' || items === undefined) return false;

@@ -58,7 +58,7 @@ function unsupported(props: Props): string | undefined {
   return found && `OpenAPIV3Schema '${found[0]}' is not supported`;
 }
 
-/** What is wrong with a schema that has no unstructuredReason; sorted as the real server does. */
+/** Returns structural errors, sorted as the real server does. Requires a schema with no unstructuredReason. */
 export function structuralProblems(props: Props, path: Path): readonly FieldError[] {
   const errors = new Errors();
   invariants(props, 'root', path, errors);

@@ -1,5 +1,5 @@
-// Values of custom resources against their schema (models kube-openapi's pkg/validation/validate, whose words and order
-// these are, and the ratcheting of apiextensions-apiserver: what an update leaves as it was is not complained about).
+// Validates custom resource values against their schema, with the messages and order of kube-openapi's pkg/validation/validate. Also models
+// apiextensions-apiserver's ratcheting: errors in values that an update leaves unchanged are ignored.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { goQuote } from '../../../go/format.ts';
@@ -21,8 +21,8 @@ interface Before {
 const typeMetaFields = ['apiVersion', 'kind'];
 
 /**
- * Complains about a value. `prefix` is the path of the value itself, undefined at the root of an object. On update, `before`
- * holds the old value: errors in unchanged parts do not count.
+ * Validates a value. `prefix` is its path, undefined at the root. On update, `before` holds the old value, and errors in unchanged parts
+ * are ignored.
  */
 export function validateValue(value: Json, props: Props, prefix: string | undefined, errors: Errors, before?: Before): void {
   const result = validated(value, props, '', before);
@@ -178,7 +178,7 @@ function items(list: readonly Json[], props: Props, path: string, before: Before
   return result;
 }
 
-/** Only the items of lists that are maps have an old one. */
+/** Only items of map-type lists can be matched with an old value. */
 function itemBefore(item: Json, props: Props, before: Before | undefined): Before | undefined {
   const keys = props['x-kubernetes-list-map-keys'] ?? [];
   if (before === undefined || props['x-kubernetes-list-type'] !== 'map' || !Array.isArray(before.value) || !isObject(item))
@@ -219,7 +219,7 @@ function memberBefore(name: string, path: string, before: Before | undefined): B
   return value === undefined ? undefined : { value };
 }
 
-/** anyOf, oneOf, allOf and not. Of alternatives that all fail, the one with most that fits explains itself. */
+/** Validates anyOf, oneOf, allOf and not. If all alternatives fail, reports the errors of the closest match. */
 function junctors(value: Json, props: Props, path: string, before: Before | undefined): Result {
   const result = new Result();
   const run = (child: Props): Result => validatedAll(value, child, path, before);

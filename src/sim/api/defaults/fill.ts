@@ -1,4 +1,4 @@
-// Building blocks of defaulting: they return the same object where nothing is missing.
+// Defaulting helpers. Each returns the same object if nothing changes.
 
 /** Sets the members that are absent. */
 export function fill<T extends object>(object: T, values: Partial<T>): T {

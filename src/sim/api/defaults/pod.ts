@@ -23,7 +23,7 @@ import { defaultPodResources, requestsFromLimits, roundResources } from './resou
 
 const defaultedSpecs = new WeakSet<object>();
 
-/** What every pod spec gets, in a pod or in a template. */
+/** Applies the defaults common to pods and pod templates. */
 export function defaultPodSpec(before: PodSpec): PodSpec {
   if (defaultedSpecs.has(before)) return before;
   let spec = fill(withoutDisabledFields(before), {
@@ -69,7 +69,7 @@ export function defaultPod(pod: Pod): Pod {
   return spec === pod.spec ? pod : { ...pod, spec };
 }
 
-/** What was made of a spec: pods of one template share theirs. */
+/** Caches defaulted specs, which pods of one template share. */
 const defaultedPods = new WeakMap<PodSpec, PodSpec>();
 
 function defaultSpecOfPod(before: PodSpec): PodSpec {
@@ -86,7 +86,7 @@ function defaultRequests(container: Container): Container {
   return container.resources?.limits === undefined ? container : change(container, 'resources', requestsFromLimits);
 }
 
-/** With the host's network, ports of containers are ports of the host. */
+/** With hostNetwork, hostPort defaults to containerPort. */
 function defaultHostPorts(spec: PodSpec): PodSpec {
   const withHostPorts = (container: Container): Container =>
     change(container, 'ports', (ports) =>

@@ -1,4 +1,4 @@
-// Defaults of resource requirements: whole milli-units, requests from limits, and the pod's own from its containers'.
+// Defaults for resources: rounding to milli-units, requests from limits, and pod-level values from the containers.
 import type { Container, PodSpec, ResourceRequirements } from '../generated/types.ts';
 import type { Quantity, QuantityText } from '../quantity.ts';
 import { addQuantities, compareQuantities, formatQuantity, parseQuantity } from '../quantity.ts';
@@ -29,7 +29,7 @@ function roundList(list: ResourceList | undefined): ResourceList | undefined {
   return out ?? list;
 }
 
-/** A limit without a request is the request as well. */
+/** A missing request defaults to the limit. */
 export function requestsFromLimits(resources: ResourceRequirements): ResourceRequirements {
   const { limits, requests } = resources;
   if (limits === undefined) return resources;
@@ -63,7 +63,10 @@ export function defaultPodResources(spec: PodSpec): PodSpec {
   return { ...spec, resources: { ...own, limits, ...(Object.keys(requests).length > 0 ? { requests } : {}) } };
 }
 
-/** What the containers need together: all that run at once, or the largest init container with the sidecars before it (models AggregateContainerRequests). */
+/**
+ * Returns the larger of all concurrently running containers, or the largest init container plus earlier sidecars (models
+ * AggregateContainerRequests).
+ */
 export function aggregateResources(spec: PodSpec, kind: 'limits' | 'requests'): Totals {
   const running: Totals = {};
   for (const container of spec.containers ?? []) add(running, container.resources?.[kind]);

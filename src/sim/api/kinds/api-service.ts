@@ -1,4 +1,4 @@
-// Which server answers for a group and version (models kube-aggregator's pkg/registry/apiservice). All are local here.
+// APIServices (models kube-aggregator's pkg/registry/apiservice). All are served locally.
 import { findCondition } from '../conditions.ts';
 import type { APIService, APIServiceSpec } from '../generated/types.ts';
 import { byteLength as decodedLength } from '../../../base/base64.ts';

@@ -1,5 +1,5 @@
-// CertificateSigningRequests (models pkg/registry/certificates/certificates): who asks is written down by the server, and
-// the decision about a request has a subresource of its own.
+// CertificateSigningRequests (models pkg/registry/certificates/certificates). The server records the requester, and approval has its own
+// subresource.
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { decodeUtf8 } from '../utf8.ts';
@@ -42,7 +42,7 @@ function validateConditions(next: CertificateSigningRequest, errors: Errors): vo
     errors.invalid(conditionsPath, types[types.length - 1] ?? '', 'Approved and Denied conditions are mutually exclusive');
 }
 
-/** A decision stays: it can be neither taken back nor changed. */
+/** An Approved or Denied condition cannot be removed or changed. */
 function validateDecision(next: CertificateSigningRequest, old: CertificateSigningRequest, errors: Errors): void {
   for (const type of decisions) {
     const before = conditionsOf(old).filter((condition) => condition.type === type);
@@ -52,7 +52,7 @@ function validateDecision(next: CertificateSigningRequest, old: CertificateSigni
   }
 }
 
-/** Times that the client left out are now. */
+/** Defaults missing condition timestamps. */
 function withTimes(next: CertificateSigningRequest, old: CertificateSigningRequest, now: string): CertificateSigningRequest {
   const conditions = conditionsOf(next).map((condition) => {
     const before = conditionsOf(old).find(({ type }) => type === condition.type);

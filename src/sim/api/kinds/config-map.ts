@@ -28,7 +28,7 @@ function validateData(map: ConfigMap, errors: Errors): void {
   if (size > maxDataBytes) errors.tooLong('', maxDataBytes);
 }
 
-/** Refuses changes of parts of an object that is marked immutable: ConfigMaps and Secrets. */
+/** Rejects changes to a ConfigMap or Secret that is marked immutable. */
 export function frozenParts<T extends { readonly immutable?: boolean }>(
   next: T,
   old: T,

@@ -1,4 +1,4 @@
-// ControllerRevisions: what StatefulSets and DaemonSets looked like (models pkg/registry/apps/controllerrevision).
+// ControllerRevisions: the revision history of StatefulSets and DaemonSets (models pkg/registry/apps/controllerrevision).
 import type { ControllerRevision } from '../generated/types.ts';
 import { goJson } from '../../../go/format.ts';
 import { age, ownerCell } from '../printing.ts';

@@ -38,7 +38,7 @@ function emptyStatus(): CustomResourceDefinitionStatus {
   return { conditions: nothing, acceptedNames: { plural: '', kind: '' }, storedVersions: nothing } as CustomResourceDefinitionStatus;
 }
 
-/** Formats that nobody checks, of all schemas; a schema that all versions share counts once. */
+/** Lists unrecognised formats in all schemas. A schema shared by all versions counts once. */
 function unknownFormats(spec: CustomResourceDefinitionSpec): readonly string[] {
   const { validation, versions } = internalSpec(spec);
   return [validation, ...versions.map(({ schema }) => schema)].flatMap((schema) =>

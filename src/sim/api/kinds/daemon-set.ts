@@ -29,7 +29,7 @@ import { annotationsOf, defineKind, keep } from './define.ts';
 const specPath = new Path('spec');
 const statusPath = new Path('status');
 const templatePath = specPath.child('template');
-/** The old count of template changes, which only this annotation shows. */
+/** The deprecated template generation, exposed only through this annotation. */
 const templateGeneration = 'deprecated.daemonset.template.generation';
 
 function generationOf(set: DaemonSet): number {
@@ -45,7 +45,7 @@ function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
 
 function defaultStrategy(before: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
   const strategy = fill(before, { type: 'RollingUpdate' });
-  // The server's own type has plain numbers here: what is left out is 0.
+  // The internal type has non-pointer fields here, so missing values become 0.
   if (strategy.type !== 'RollingUpdate')
     return change(strategy, 'rollingUpdate', (rolling) => fill(rolling, { maxUnavailable: 0, maxSurge: 0 }));
   return change(fill(strategy, { rollingUpdate: {} }), 'rollingUpdate', (rolling) => fill(rolling, { maxUnavailable: 1, maxSurge: 0 }));

@@ -18,11 +18,11 @@ import {
   validateStandardFinalizer,
 } from '../validation/metadata.ts';
 
-/** The parts that validations of updates are made of, in an order that differs by kind. */
+/** Reusable steps of update validation. Each kind calls them in its own order. */
 export interface UpdateChecks {
   /** Metadata and everything else, as on create. */
   all(): void;
-  /** What an update may not do to metadata. */
+  /** Checks for forbidden metadata changes. */
   metadata(): void;
   /** Only the new metadata, as on create. */
   names(): void;
@@ -30,7 +30,7 @@ export interface UpdateChecks {
 
 /** The strategy of a subresource that writes the object. */
 export interface WriteStrategy<T extends ApiObject> {
-  /** What of `next` is taken over. */
+  /** Selects the parts of `next` that this subresource may write. */
   prepareForUpdate(next: T, old: T, ctx: StrategyContext): T;
   validateUpdate(next: T, old: T, errors: Errors, checks: UpdateChecks): void;
 }
@@ -57,7 +57,7 @@ export interface KindDescription<T extends ApiObject> {
   readonly createOnUpdate?: boolean;
   readonly unconditionalUpdate?: boolean;
   readonly defaultPropagation?: 'background' | 'orphan';
-  /** The parts whose change counts up metadata.generation; generation starts at 1. Absent: not managed. */
+  /** Fields whose change increments metadata.generation, which starts at 1. Absent if the generation is not managed. */
   readonly generation?: readonly (keyof T)[];
   /** The form of names. */
   readonly nameRule: NameRule;
@@ -65,15 +65,15 @@ export interface KindDescription<T extends ApiObject> {
   readonly checksMetadata?: boolean;
   /** For kinds whose validation leaves out the core group's own rules: finalizers need no domain. */
   readonly anyFinalizers?: boolean;
-  /** `stored`: what an update changes. Its parts have their defaults already. */
+  /** `stored`: the existing object on update, whose fields are already defaulted. */
   defaults?(object: T, stored?: T): T;
   prepareForCreate?(object: T, ctx: StrategyContext): T;
   prepareForUpdate?(next: T, old: T, ctx: StrategyContext): T;
-  /** What reading it back fills in after the strategy has changed it. */
+  /** Applies the defaults that decoding from storage would add after the strategy has run. */
   asRead?(object: T): T;
-  /** What the kind checks after metadata. */
+  /** Kind-specific validation, run after the metadata checks. */
   validate?(object: T, errors: Errors): void;
-  /** What the kind checks on update, after the checks that all kinds share. */
+  /** Kind-specific update validation, run after the common checks. */
   validateUpdate(next: T, old: T, errors: Errors, checks: UpdateChecks): void;
   readonly status?: WriteStrategy<T>;
   readonly writeSubresources?: Partial<Record<SubresourceName, WriteStrategy<T>>>;
@@ -88,9 +88,9 @@ export interface KindDescription<T extends ApiObject> {
   readonly namesItself?: true;
   warnings?(object: T, old: T | undefined): readonly string[];
   earlyWarnings?(object: T): readonly string[];
-  /** Besides metadata.name and metadata.namespace, which are written into what it returns. */
+  /** Fields for field selectors. metadata.name and metadata.namespace are added to the returned object. */
   selectableFields?(object: T): Record<string, string>;
-  /** Whose columns: the kind's own unless it says otherwise; '' for kinds without a printer. */
+  /** The kind whose table columns to use, by default this one; '' for kinds without a printer. */
   readonly columnsLike?: string;
   row?(object: T, nowMs: number): readonly Cell[];
   /** How the rows of a list are sorted, where not by name. */
@@ -194,7 +194,7 @@ function validateNames<T extends ApiObject>(description: KindDescription<T>, { m
   validateFinalizers(description, metadata, errors);
 }
 
-/** All kinds' metadata is checked once more (rest.BeforeCreate): where the kind has checked it already, only the rule for names is another one. */
+/** rest.BeforeCreate validates every kind's metadata again. If the kind has already done so, only the name rule differs. */
 function validateAgain<T extends ApiObject>(description: KindDescription<T>, metadata: ObjectMeta, errors: Errors): void {
   if (description.checksMetadata === false) validateObjectMeta(metadata, description.namespaced, pathSegmentName, metadataPath, errors);
   else validateName(metadata, pathSegmentName, metadataPath, errors);
@@ -245,13 +245,13 @@ export function annotationsOf(object: ApiObject): Readonly<Record<string, string
 
 const noAnnotations: Readonly<Record<string, string>> = {};
 
-/** One more than before if one of the parts changed. */
+/** Increments the generation if any of the given fields changed. */
 export function countUp<T extends ApiObject>(next: T, old: T, parts: readonly (keyof T)[]): T {
   const changed = parts.some((part) => !jsonEqual(next[part], old[part]));
   return changed ? withGeneration(next, (old.metadata.generation ?? 0) + 1) : next;
 }
 
-/** Keeps the old value of some members: what a client may not write here. */
+/** Restores the old values of fields that the client may not write here. */
 export function keep<T extends object>(next: T, old: T, ...parts: readonly (keyof T)[]): T {
   let out = next;
   for (const part of parts) {

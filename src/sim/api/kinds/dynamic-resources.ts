@@ -1,4 +1,4 @@
-// Devices for pods: classes of them, claims to them, and slices of what there is (models pkg/registry/resource).
+// DeviceClasses, ResourceClaims and ResourceSlices (models pkg/registry/resource).
 import { change, each, fill } from '../defaults/fill.ts';
 import type {
   DeviceClaim,

@@ -73,7 +73,7 @@ function validateHints({ forZones = [], forNodes = [] }: EndpointHints, path: Pa
     validateHintNames(forNodes, path.child('forNodes'), dns1123Subdomain, errors);
 }
 
-/** Endpoints are immutable and shared between versions of a slice: those found good for an address type are not looked at again. */
+/** Caches endpoints that passed validation for an address type. They are immutable and shared between versions of a slice. */
 const goodEndpoints = new WeakMap<Endpoint, string>();
 
 function validateEndpoint(endpoint: Endpoint, type: string, path: Path, errors: Errors): void {
@@ -124,7 +124,7 @@ function validateSlice(slice: EndpointSlice, old: EndpointSlice | undefined, err
   const count = errors.length;
   if (endpoints.length > limits.endpoints) errors.tooMany(endpointsPath, endpoints.length, limits.endpoints);
   else for (let i = 0; i < endpoints.length; i++) validateEndpoint(endpoints[i] as Endpoint, type, endpointsPath.index(i), errors);
-  // What was accepted before stays accepted as long as nobody touches it.
+  // Errors are ignored if the endpoints are unchanged.
   if (errors.length > count && old !== undefined && jsonEqual(old.endpoints ?? [], endpoints)) errors.list.length = count;
 }
 

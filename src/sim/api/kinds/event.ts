@@ -9,7 +9,7 @@ import { dns1123Subdomain, pathSegmentName, qualifiedName } from '../validation/
 import { collect } from '../validation/metadata.ts';
 import { defineKind } from './define.ts';
 
-/** What both groups check; `controllerField` is what the sender's group calls the reporting controller. */
+/** Validation common to both Event groups. `controllerField` is the reporting controller's field name in the sender's group. */
 export function validateLegacyEvent(event: Event, controllerField: string, errors: Errors): void {
   const namespace = event.metadata.namespace ?? '';
   const involved = event.involvedObject.namespace ?? '';
@@ -61,7 +61,7 @@ export function eventRow(event: Event, nowMs: number): readonly Cell[] {
 
 /** Fields that events can be selected by. */
 export function eventFields(event: Event): Readonly<Record<string, string>> {
-  // Asked for its field names alone, an event has no object.
+  // involvedObject is missing when the caller only wants the field names.
   const involvedObject: Partial<Event['involvedObject']> = (event.involvedObject as Event['involvedObject'] | undefined) ?? {};
   return {
     'involvedObject.kind': involvedObject.kind ?? '',

@@ -13,7 +13,7 @@ import { eventFields, eventRow, validateLegacyEvent } from './event.ts';
 
 type Draft<T> = { -readonly [member in keyof T]: T[member] };
 
-/** In the core group's form. Member by member: events are made all the time, and to filter a list of members takes ten times as long. */
+/** Converts to a core Event. Copies fields one by one, because events are frequent and filtering a field list is ten times slower. */
 export function toCoreEvent(event: EventsEvent): Event {
   const { reason, note, deprecatedCount, type, series, action, related } = event;
   const core = {

@@ -1,4 +1,4 @@
-// The FlowSchemas and PriorityLevelConfigurations that every API server makes (models pkg/apis/flowcontrol/bootstrap).
+// The default FlowSchemas and PriorityLevelConfigurations (models pkg/apis/flowcontrol/bootstrap).
 import type { FlowSchemaSpec, FlowcontrolSubject, PolicyRulesWithSubjects, PriorityLevelConfigurationSpec } from '../generated/types.ts';
 
 export interface DefaultFlowSchema {
@@ -69,7 +69,7 @@ function level(
   };
 }
 
-/** Nobody may change these. */
+/** These cannot be modified. */
 export const MANDATORY_FLOW_SCHEMAS: readonly DefaultFlowSchema[] = [
   schema('exempt', 'exempt', 1, undefined, everything([group('system:masters')])),
   schema('catch-all', 'catch-all', 10_000, 'ByUser', everything(EVERYBODY)),

@@ -10,7 +10,7 @@ import type { KindDescription } from './define.ts';
 
 const conditionsPath = new Path('status').child('conditions');
 
-/** Conditions have types, each once. */
+/** Each condition needs a unique type. */
 export function validateFlowConditions(conditions: readonly { readonly type?: string }[], errors: Errors): void {
   const seen = new Set<string>();
   conditions.forEach(({ type = '' }, i) => {

@@ -141,7 +141,7 @@ export const flowSchemaKind = defineFlowControlKind<FlowSchema>({
   defaults: (schema) =>
     change(schema, 'spec', (spec) => (spec.matchingPrecedence ? spec : { ...spec, matchingPrecedence: DEFAULT_PRECEDENCE })),
   validate,
-  // As they are tried.
+  // Sorted in matching order.
   rowOrder: (a, b) =>
     (a.spec?.matchingPrecedence ?? 0) - (b.spec?.matchingPrecedence ?? 0) || compare(a.metadata.name ?? '', b.metadata.name ?? ''),
   row: ({ metadata, spec, status }, nowMs) => [

@@ -1,5 +1,5 @@
-// HorizontalPodAutoscalers in their first version, which knows nothing but a share of CPU: anything else stands in
-// annotations (models pkg/apis/autoscaling/v1/conversion.go). They are stored in the second version.
+// HorizontalPodAutoscaler v1, which has fields only for CPU utilisation and keeps the rest in annotations (models
+// pkg/apis/autoscaling/v1/conversion.go). Objects are stored as v2.
 import { isObject } from '../../../base/is-object.ts';
 import type {
   AutoscalingHorizontalPodAutoscaler,
@@ -115,7 +115,7 @@ function statusToFirst({ type, object, external, pods, resource, containerResour
   });
 }
 
-/** The members of an object of the annotation, whatever they are. */
+/** An untyped object parsed from an annotation. */
 type Loose = Readonly<Record<string, Json | undefined>>;
 
 function loose(value: Json | undefined): Loose | undefined {
@@ -199,7 +199,7 @@ function statusFromFirst(status: Json): JsonObject {
   });
 }
 
-/** The behaviour stands there in its Go form. */
+/** The annotation holds the behaviour with its Go field names. */
 function rulesToFirst(rules: HPAScalingRules | undefined): Json {
   if (rules === undefined) return null;
   return {
@@ -279,7 +279,7 @@ function annotation(object: First, part: string): Json | undefined {
   try {
     return JSON.parse(text) as Json;
   } catch {
-    // What cannot be read counts as not there.
+    // An unparsable annotation is treated as absent.
     return undefined;
   }
 }

@@ -24,7 +24,7 @@ const specPath = new Path('spec');
 const statusPath = new Path('status');
 
 export const roundTripPrefix = 'autoscaling.alpha.kubernetes.io/';
-/** In these the first version holds what it has no fields for; no version takes them from a client as annotations. */
+/** v1 uses these to round-trip the fields it lacks. No version stores them as ordinary annotations. */
 export const roundTripAnnotations = [
   'metrics',
   'current-metrics',
@@ -34,7 +34,7 @@ export const roundTripAnnotations = [
   'scale-up-tolerance',
 ].map((part) => roundTripPrefix + part);
 
-/** The annotations that are really some. */
+/** Returns the annotations other than the round-trip ones. */
 export function ownAnnotations({ annotations = {} }: ObjectMeta): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(annotations).filter(([name]) => !roundTripAnnotations.includes(name)));
 }

@@ -35,7 +35,7 @@ const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];
 const badSequences = ['//', '/./', '/../', '%2f', '%2F'];
 const badSuffixes = ['/..', '/.'];
 
-/** What stored Ingresses may keep that new ones may not have. */
+/** Relaxations that apply to existing Ingresses but not to new ones. */
 interface Rules {
   readonly anySecretName: boolean;
   readonly anyWildcardRule: boolean;
@@ -138,7 +138,7 @@ const maxHosts = 3;
 function hostsCell(rules: readonly IngressRule[]): string {
   const hosts: string[] = [];
   for (const { host } of rules) {
-    // Whatever follows the third host counts as more, even a rule without a host.
+    // Every rule after the third host counts towards "more", even one without a host.
     if (hosts.length === maxHosts) return `${hosts.join(',')} + ${rules.length - maxHosts} more...`;
     if (host) hosts.push(host);
   }

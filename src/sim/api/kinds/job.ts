@@ -28,7 +28,7 @@ const emptySpec = {} as JobSpec;
 const nameLabels = ['job-name', 'batch.kubernetes.io/job-name'];
 const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'];
 
-/** What the specs of Jobs and the templates of CronJobs get: templates only the pod's part. */
+/** Defaults common to Jobs and CronJob templates. Templates get only the pod-related defaults. */
 export function defaultJobTemplate(before: JobSpec): JobSpec {
   const spec = change(before, 'podFailurePolicy', (policy) =>
     change(policy, 'rules', (rules) =>
@@ -61,7 +61,7 @@ function withLabels(job: Job): Job {
   return labels === undefined || Object.keys(job.metadata.labels ?? {}).length > 0 ? job : withMeta(job, { labels });
 }
 
-/** The labels and the selector that make sure that a Job sees no pods but its own. */
+/** Generates the selector and labels that match only this Job's pods. */
 function withSelector(job: Job): Job {
   const { spec } = job;
   if (spec === undefined || spec.manualSelector === true) return job;
@@ -72,7 +72,7 @@ function withSelector(job: Job): Job {
   const metadata = { ...spec.template?.metadata, labels: { ...labels, ...spec.template?.metadata?.labels } };
   const template: PodTemplateSpec = { ...spec.template, metadata };
   const selector = { ...spec.selector, matchLabels: { 'batch.kubernetes.io/controller-uid': uid, ...spec.selector?.matchLabels } };
-  // Labels that the Job took from its template are the template's, so that it gets the new ones, too.
+  // If the Job's labels were defaulted from its template they are the same map, so the Job gets the new labels too.
   const shared = job.metadata.labels !== undefined && job.metadata.labels === spec.template?.metadata?.labels;
   return { ...(shared ? withMeta(job, { labels: metadata.labels }) : job), spec: { ...spec, selector, template } };
 }

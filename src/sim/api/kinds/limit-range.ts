@@ -24,7 +24,7 @@ function rounded(item: LimitRangeItem): LimitRangeItem {
   return out;
 }
 
-/** For containers the maximum is the default limit, which is the default request; else the minimum is. */
+/** For containers, the default limit falls back to max, and the default request to the default limit, then to min. */
 function defaultItem(before: LimitRangeItem): LimitRangeItem {
   const item = rounded(before);
   if (item.type !== 'Container') return item;

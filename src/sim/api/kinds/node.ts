@@ -14,7 +14,7 @@ const rolePrefix = 'node-role.kubernetes.io/';
 const roleLabel = 'kubernetes.io/role';
 const rangesPath = new Path('spec').child('podCIDRs');
 
-/** podCIDR is the first of podCIDRs; where they differ the single one counts. */
+/** podCIDR must be the first of podCIDRs. If they differ, podCIDR wins. */
 function agreeOnRanges(spec: NodeSpec): NodeSpec {
   const { podCIDR, podCIDRs = [] } = spec;
   if (podCIDR) return podCIDRs[0] === podCIDR ? spec : { ...spec, podCIDRs: [podCIDR] };
@@ -43,7 +43,7 @@ function withoutConfig(node: Node): Node {
   return change(node, 'spec', (spec) => without(spec, 'configSource'));
 }
 
-/** What a node is for, as its labels say. */
+/** Returns a node's roles from its labels. */
 export function rolesOf({ metadata }: Node): string {
   const found = new Set<string>();
   for (const [key, value] of Object.entries(metadata.labels ?? {})) {

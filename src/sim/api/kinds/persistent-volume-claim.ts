@@ -38,7 +38,7 @@ function withoutForeignSource(spec: PersistentVolumeClaimSpec, old: PersistentVo
   return isKnown ? spec : without(spec, 'dataSource');
 }
 
-/** dataSource and dataSourceRef say the same unless both are set. */
+/** If only one of dataSource and dataSourceRef is set, copies it to the other. */
 function agreeOnSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   const { dataSource, dataSourceRef } = spec;
   if (dataSource !== undefined && dataSourceRef === undefined) return { ...spec, dataSourceRef: dataSource };
@@ -79,7 +79,7 @@ function storageOf(spec: PersistentVolumeClaimSpec): QuantityText | undefined {
   return spec.resources?.requests?.['storage'];
 }
 
-/** The new spec with what may change put back. */
+/** Returns the new spec with its mutable fields reset to their old values, for comparison. */
 function withoutChanges(next: PersistentVolumeClaim, before: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   const after = next.spec ?? emptySpec;
   if (next.status?.phase !== 'Bound') return after;

@@ -78,7 +78,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
     validateVolumeSpec(volume.spec ?? emptySpec, volume.metadata.name ?? '', true, errors);
     validateMountOptions(volume, errors);
   },
-  // The real strategy looks at everything twice.
+  // The real strategy validates everything twice.
   validateUpdate: (next, old, errors, checks) => {
     const spec = next.spec ?? emptySpec;
     const checkLabels = !hasBadLabels(old.spec?.nodeAffinity);

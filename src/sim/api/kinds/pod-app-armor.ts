@@ -20,7 +20,7 @@ function hasAnnotations(pod: Pod): boolean {
   return false;
 }
 
-/** With the fields that the annotations stand for. */
+/** Copies the AppArmor annotations into their fields. */
 export function withAppArmorFields(pod: Pod): Pod {
   if (!hasAnnotations(pod)) return pod;
   const own = pod.spec?.securityContext?.appArmorProfile;
@@ -41,7 +41,7 @@ export function withAppArmorFields(pod: Pod): Pod {
   );
 }
 
-/** About annotations that no field says as well. */
+/** Warns about AppArmor annotations that have no matching field. */
 export function appArmorWarnings(pod: Pod): readonly string[] {
   if (!hasAnnotations(pod)) return [];
   const spec: PodSpec = pod.spec ?? { containers: [] };

@@ -76,7 +76,7 @@ function mergeLabelKeys(pod: Pod): Pod {
   });
 }
 
-/** Conditions and the status keep the generation that they were observed at, unless the writer says another. */
+/** Preserves observedGeneration in the status and its conditions unless the update sets it. */
 function keepObservedGenerations(next: PodStatus, old: PodStatus): PodStatus {
   const conditions = next.conditions && withGenerations(next.conditions, old.conditions ?? []);
   const kept = conditions === next.conditions ? next : { ...next, conditions };
@@ -94,7 +94,7 @@ function withGenerations(conditions: readonly PodCondition[], old: readonly PodC
   return out ?? conditions;
 }
 
-/** The old condition of the same type; of several the one that has the same turn. */
+/** Finds the old condition of the same type. Duplicates of a type are matched by order of occurrence. */
 function counterpart(conditions: readonly PodCondition[], i: number, old: readonly PodCondition[]): PodCondition | undefined {
   const type = conditions[i]?.type;
   let turn = 0;
@@ -103,7 +103,7 @@ function counterpart(conditions: readonly PodCondition[], i: number, old: readon
   return undefined;
 }
 
-/** What a status update may say of metadata. */
+/** Returns the metadata that a status update is allowed to write. */
 function metadataForStatus(next: ObjectMeta, old: ObjectMeta): ObjectMeta {
   if (next === old) return old;
   const { deletionTimestamp: _, ownerReferences: __, ...metadata } = next;
@@ -153,7 +153,7 @@ const finished: Readonly<Record<string, { readonly reason: string; readonly mess
   Failed: { reason: 'Failed', message: 'The pod failed.' },
 };
 
-/** podIP is the first of podIPs; where they differ the single one counts, as old kubelets know no other. */
+/** podIP must be the first of podIPs. If they differ, podIP wins, because old kubelets set only that. */
 function withBothAddresses(pod: Pod): Pod {
   const { podIP, podIPs = [] } = pod.status ?? {};
   const first = podIPs[0]?.ip;
@@ -209,7 +209,7 @@ export const podKind = defineKind<Pod>({
     'spec.hostNetwork': String(pod.spec?.hostNetwork ?? false),
     'status.phase': pod.status?.phase ?? '',
     'status.podIP': pod.status?.podIPs?.[0]?.ip ?? '',
-    // It may be asked for, and has no value.
+    // Accepted in field selectors, but always empty.
     'status.podIPs': '',
     'status.nominatedNodeName': pod.status?.nominatedNodeName ?? '',
   }),

@@ -18,7 +18,7 @@ const specPath = new Path('spec');
 const levelTypes = ['Exempt', 'Limited'];
 const responseTypes = ['Queue', 'Reject'];
 const QUEUES_MAX = 10_000_000;
-/** Of a hash that deals hands of queues. */
+/** Maximum entropy that shuffle sharding can take from a hash. */
 const HASH_BITS_MAX = 60;
 const NON_NEGATIVE = 'must be a non-negative integer';
 
@@ -107,7 +107,7 @@ function validate({ metadata, spec, status }: PriorityLevelConfiguration, errors
   const name = metadata.name ?? '';
   if (spec) validateSpec(name, spec, errors);
   const fixed = MANDATORY_PRIORITY_LEVELS.find((level) => level.name === name);
-  // How much of it may be lent is for administrators to say.
+  // Administrators may change the exempt level's lending settings.
   const compared = name === 'exempt' && spec ? { ...spec, exempt: fixed?.spec.exempt } : spec;
   if (fixed && !jsonEqual(compared, fixed.spec))
     errors.invalid(

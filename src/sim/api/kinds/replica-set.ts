@@ -23,7 +23,7 @@ function validateSpec(spec: ReplicaSetSpec | undefined, errors: Errors): void {
   validateSelectedTemplate(spec?.template ?? {}, spec?.selector, specPath, errors);
 }
 
-/** What the statuses of ReplicaSets and ReplicationControllers may say. */
+/** Validates the replica counts in the status of a ReplicaSet or ReplicationController. */
 export function validateReplicaCounts(status: Counts, names: readonly string[], errors: Errors): void {
   validateCounts(status, names, statusPath, errors);
   for (const name of ['fullyLabeledReplicas', 'readyReplicas', 'availableReplicas'])

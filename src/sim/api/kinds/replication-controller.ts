@@ -66,7 +66,7 @@ export const replicationControllerKind = defineKind<ReplicationController>({
   schema: schemaName('core.v1', 'ReplicationController'),
   defaultPropagation: 'orphan',
   generation: ['spec'],
-  // Its rules are declared: they count bytes, and leave generateName alone.
+  // Its declarative validation counts bytes and does not check generateName.
   nameRule: (name, prefix) =>
     (prefix ? [] : subdomainName(name, false)).map((message) => (message === maxLengthMessage(253) ? maxBytesMessage(253) : message)),
   defaults: (controller) =>

@@ -47,7 +47,7 @@ function suits(scope: string, resource: string): boolean {
   return !scopes.has(scope) || podResources.includes(resource);
 }
 
-/** The limited resources that a scope says nothing about. */
+/** Lists the quota's resources that the scope does not support. */
 function unsuited(spec: ResourceQuotaSpec, scope: string): readonly string[] {
   return Object.keys(spec.hard ?? {}).filter((name) => isQuotaResource(name) && !suits(scope, name));
 }

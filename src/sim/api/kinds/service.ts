@@ -79,7 +79,7 @@ function withoutOldFields(before: ServiceSpec, old: ServiceSpec): ServiceSpec {
   return spec;
 }
 
-/** The policy was once filled in where it means nothing; it is not shown there. */
+/** Drops internalTrafficPolicy from ExternalName Services, where it was once defaulted but has no meaning. */
 function withoutInternalPolicy(service: Service): Service {
   return service.spec?.type === 'ExternalName' ? change(service, 'spec', (spec) => without(spec, 'internalTrafficPolicy')) : service;
 }

@@ -106,7 +106,7 @@ function validateStrategy(spec: StatefulSetSpec, errors: Errors): void {
 
 const validated = new WeakMap<StatefulSetSpec, PodTemplateSpec>();
 
-/** The template with what the controller will put in: the claims as volumes, its own host name. */
+/** Returns the template as the controller will complete it, with claim volumes and a hostname. */
 function templateAsRun(spec: StatefulSetSpec): PodTemplateSpec {
   const { template } = spec;
   const pod = template?.spec;

@@ -38,13 +38,13 @@ export function validateParameters(parameters: Readonly<Record<string, string>>,
 }
 
 function validateTopologies(terms: readonly TopologySelectorTerm[], path: Path, errors: Errors): void {
-  // The real list of what was seen begins with an empty term for each one to come.
+  // The real validation pre-fills its list of seen terms with one empty term per input term.
   const seen = terms.map(() => '{}');
   terms.forEach((term, i) => {
     const values: Record<string, readonly string[]> = {};
     term.matchLabelExpressions?.forEach((requirement, j) => {
       const at = path.index(i).child('matchLabelExpressions').index(j);
-      // Left out, it is null.
+      // `values` is null when omitted.
       const wanted = (requirement.values as readonly string[] | null) ?? [];
       if (wanted.length === 0) errors.required(at.child('values'));
       wanted.forEach((value, k) => {

@@ -1,4 +1,4 @@
-// Which webhooks the API server asks about requests (models pkg/registry/admissionregistration).
+// Admission webhook configurations (models pkg/registry/admissionregistration).
 import { change, each, fill } from '../defaults/fill.ts';
 import type {
   MutatingWebhook,

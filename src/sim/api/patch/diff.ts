@@ -33,8 +33,8 @@ export function twoWayMergePatch(original: JsonObject, modified: JsonObject, sch
 }
 
 /**
- * The strategic merge patch of kubectl apply: what differs between the live object and the new manifest, and what the
- * last applied manifest had and the new one lacks. Changes made by others to fields that neither names stay.
+ * Computes kubectl apply's strategic merge patch: changes from the live object to the new manifest, plus deletions of fields that only the
+ * last applied manifest has. Fields that neither manifest names are left alone.
  */
 export function threeWayStrategicMergePatch(original: JsonObject, modified: JsonObject, current: JsonObject, schema: Schema): JsonObject {
   const changes = diffMaps(current, modified, schema, { ...twoWay, ignoreDeletions: true });
@@ -118,7 +118,7 @@ function diffMapList(
 ): void {
   const changes: JsonObject[] = [];
   const deletions: JsonObject[] = [];
-  // Ports of a Service may have the same number and different protocols: of equal keys the first is compared with the first.
+  // Merge keys can repeat, as with Service ports that differ only in protocol. Items with equal keys are paired in order.
   const old = new Map<string, JsonObject[]>();
   for (const item of before) {
     const printed = printedKey(item, mergeKey);

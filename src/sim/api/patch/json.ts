@@ -85,7 +85,7 @@ function childOf(parent: Json, key: string): Json | undefined {
   return parent !== null && typeof parent === 'object' ? (parent as JsonObject)[key] : undefined;
 }
 
-/** A writable copy of the container at all but the last part of the path, and what puts it back; undefined if there is none. */
+/** Copies the parent container of a path for writing, and returns it with a function that stores it back; undefined if missing. */
 function openParent(
   root: Json,
   path: string,

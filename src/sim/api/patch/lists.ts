@@ -1,4 +1,4 @@
-// Lists in strategic merge patches, and the directives for them: what their items are, by which key two are the same, and in which order they stand.
+// List handling for strategic merge patches: element types, merge keys, ordering and directives.
 import { isObject } from '../../../base/is-object.ts';
 import type { Json, JsonObject } from '../generated/types.ts';
 import { goValue } from '../../../go/format.ts';
@@ -9,7 +9,7 @@ export const retainKeysDirective = '$retainKeys';
 export const deleteListPrefix = '$deleteFromPrimitiveList';
 export const elementOrderPrefix = '$setElementOrder';
 
-/** As reflect.TypeOf tells JSON values apart. */
+/** Returns the Go type name of a JSON value, as reflect.TypeOf does. */
 export function typeName(value: Json): string {
   if (value === null) return 'nil';
   if (Array.isArray(value)) return '[]interface {}';
@@ -80,7 +80,7 @@ function memberKeys(items: readonly Json[], mergeKey: string): readonly (Json | 
   });
 }
 
-/** Interleaves: patched items in the patch's order, the others in the server's, and both as the server had them where that is possible. */
+/** Interleaves patched items (in patch order) with the others (in server order), preserving the server's order where possible. */
 export function normalizeOrder(
   patched: readonly Json[],
   serverOnly: readonly Json[],
@@ -127,7 +127,7 @@ export function sortByOrder(items: readonly Json[], order: readonly Json[], merg
   return [...placed.map(({ item }) => item), ...deleted];
 }
 
-/** Whether the items are in the order's order already, as those that the kubelet sends are; nothing is to be deleted. */
+/** Whether the items already follow `order` and none is a delete directive, as is usual in kubelet patches. */
 function isSorted(items: readonly Json[], order: readonly Json[], mergeKey: string): boolean {
   let at = 0;
   for (const item of items) {
@@ -139,7 +139,7 @@ function isSorted(items: readonly Json[], order: readonly Json[], mergeKey: stri
   return true;
 }
 
-/** As the real one does it: a duplicate is overwritten by the last item. */
+/** Matches the real implementation, which overwrites a duplicate with the last item. */
 export function deduplicateScalars(items: Json[]): readonly Json[] {
   let last = items.length - 1;
   for (let i = 0; i < last; i++) {

@@ -48,7 +48,7 @@ function isNull(_: string, value: Json): boolean {
   return value === null;
 }
 
-/** Whether a value has, at any depth, a member that is to be removed; what has none can be shared. */
+/** Whether a value contains an unwanted member at any depth. A value without one can be shared. */
 export function needsCleaning(value: Json, unwanted: (key: string, member: Json) => boolean): boolean {
   if (Array.isArray(value)) return value.some((item: Json) => typeof item === 'object' && item !== null && needsCleaning(item, unwanted));
   if (!isObject(value)) return false;

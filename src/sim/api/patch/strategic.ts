@@ -28,7 +28,7 @@ import {
 type Mutable = Record<string, Json | undefined>;
 
 export interface MergeOptions {
-  /** Merging into an object: parallel lists are consumed. Otherwise the original is a patch itself and they are kept. */
+  /** True when merging into an object, which consumes parallel-list directives. False when merging two patches, which keeps them. */
   readonly mergeParallelList: boolean;
   /** Nulls without a counterpart vanish; otherwise they stay, to be sent as deletions. */
   readonly ignoreUnmatchedNulls: boolean;
@@ -82,7 +82,7 @@ export function mergeMap(originalMap: JsonObject, patchMap: JsonObject, schema: 
   return definedOnly(original);
 }
 
-/** A patch can name what is there only to make sure: the kubelet sends the pod's uid. */
+/** A patch may repeat existing values as a precondition, as the kubelet does with the pod's UID. */
 function changesNothing(original: JsonObject, patch: JsonObject): boolean {
   for (const key in patch) if (patch[key] !== original[key]) return false;
   return true;
@@ -96,7 +96,7 @@ function hasDirectives(patch: JsonObject): boolean {
 
 const DOLLAR = 36;
 
-/** A copy where something is missing: deleting members would make the object slow for all who read it. */
+/** Copies the object if any member is undefined. `delete` would make later property access slow. */
 function definedOnly(object: Mutable): JsonObject {
   let complete = true;
   for (const key in object) if (object[key] === undefined) complete = false;
@@ -223,8 +223,8 @@ function mergeOrderedList(
 }
 
 /**
- * What the kubelet's patches nearly always are: maps without directives, of which the order names each one once. The
- * result is in that order then. undefined: something is otherwise, and the whole procedure has to look at it.
+ * Fast path for typical kubelet patches: maps without directives, each named once by the order list, which gives the result's order.
+ * Returns undefined if the general algorithm is needed.
  */
 function mergeComplete(
   before: readonly Json[],

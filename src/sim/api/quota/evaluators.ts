@@ -1,4 +1,4 @@
-// What objects count against quotas (models pkg/quota/v1/evaluator/core and the generic object count).
+// Computes the quota usage of objects (models pkg/quota/v1/evaluator/core and the generic object count).
 import { byKey } from '../../../base/order.ts';
 import { parseTime } from '../../../base/time.ts';
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../generated/types.ts';
@@ -16,7 +16,7 @@ const ZERO = quantityFromValue(0);
 /** Billionths in one. */
 const NANO = 1_000_000_000n;
 
-/** Plain counts, by the names that were there before `count/…`. */
+/** Object count names that predate `count/…`. */
 const legacyNames: Readonly<Record<string, string>> = {
   configmaps: 'configmaps',
   resourcequotas: 'resourcequotas',
@@ -41,7 +41,7 @@ const POD_REQUIRED = new Set(['cpu', 'memory', 'requests.cpu', 'requests.memory'
 const SERVICE_NAMES = ['count/services', 'services', 'services.nodeports', 'services.loadbalancers'];
 const CLASS_SUFFIX = '.storageclass.storage.k8s.io/';
 
-/** `resource` is `pods` or `deployments.apps`; what of a quota's names concerns it. */
+/** Returns the names in `hard` that apply to `resource`, such as `pods` or `deployments.apps`. */
 export function namesFor(resource: string, hard: Iterable<string>): readonly string[] {
   const names = [...hard];
   switch (resource) {
@@ -59,7 +59,7 @@ export function namesFor(resource: string, hard: Iterable<string>): readonly str
   }
 }
 
-/** How much an object counts; at `unixUs` (µs since 1970), by which a pod may be overdue to go. */
+/** Returns an object's usage. `unixUs` decides whether a deleted pod's grace period has expired. */
 export function usageOf(resource: string, object: ApiObject, unixUs = 0): Amounts {
   switch (resource) {
     case 'pods':
@@ -75,7 +75,7 @@ export function usageOf(resource: string, object: ApiObject, unixUs = 0): Amount
   }
 }
 
-/** A pod that takes up nothing any more: it has ended, or should be gone by now (the opposite of QuotaV1Pod). */
+/** Whether a pod has terminated or outlived its deletion grace period, and so uses no quota (the opposite of QuotaV1Pod). */
 export function hasEnded({ status, metadata }: Pod, unixUs: number): boolean {
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') return true;
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata;
@@ -131,7 +131,7 @@ function claimUsage(claim: PersistentVolumeClaim): Amounts {
   return usage;
 }
 
-/** A claim counts with what is being allocated to it, if that is more than it asks for now; in whole bytes. */
+/** A claim uses the larger of its requested and allocated storage, in whole bytes. */
 function largest(requested: Quantity, allocated: string | number | undefined): Quantity {
   const other = allocated === undefined ? requested : parseQuantity(allocated);
   const most = compareQuantities(other, requested) > 0 ? other : requested;
@@ -153,7 +153,7 @@ export function counts(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELET
   }
 }
 
-/** What a pod leaves open that a quota wants to know: `must specify limits.cpu for: app`; '' if nothing. */
+/** Reports requests and limits that the quota requires and the pod omits: `must specify limits.cpu for: app`; '' if none. */
 export function missingOf(resource: string, object: ApiObject, names: readonly string[]): string {
   if (resource !== 'pods') return '';
   const { spec } = object as Pod;
@@ -191,7 +191,7 @@ export function inScopes(resource: string, quota: ResourceQuota, object: ApiObje
   return resource === 'pods' && terms.every((term) => podInScope(term, object as Pod));
 }
 
-/** By the classes of attributes that a claim asks for, has, or is changing to. */
+/** Matches a claim's requested, current and target VolumeAttributesClass. */
 function claimInScope(term: ScopeTerm, { spec, status }: PersistentVolumeClaim): boolean {
   if (term.scopeName !== 'VolumeAttributesClass') return false;
   const classes = [
@@ -202,7 +202,7 @@ function claimInScope(term: ScopeTerm, { spec, status }: PersistentVolumeClaim):
   return classes.length === 0 ? matchesClass(term, '') : classes.some((name) => matchesClass(term, name ?? ''));
 }
 
-/** What the scope Terminating means: the pod may run so long and no longer. */
+/** The Terminating scope: pods with activeDeadlineSeconds. */
 export function isTimeLimited({ spec }: Pod): boolean {
   return (spec?.activeDeadlineSeconds ?? -1) >= 0;
 }

@@ -1,4 +1,4 @@
-// What a pod asks for in all (models component-helpers resource.PodRequests and PodLimits).
+// A pod's total requests and limits (models component-helpers resource.PodRequests and PodLimits).
 import type { Container, ContainerStatus, Pod, PodSpec } from '../generated/types.ts';
 import { add, amountsOf, listOf, max } from './resource-list.ts';
 import type { Amounts } from './resource-list.ts';
@@ -24,7 +24,7 @@ export function podAmounts(spec: PodSpec, part: Part): Amounts {
   return addOverhead(total, spec, part);
 }
 
-/** The same of a pod that may be resized in place: while it is, the larger of what a container has and will have counts. */
+/** Like `podAmounts`, but during an in-place resize counts the larger of each container's current and desired resources. */
 export function heldAmounts({ spec, status }: Pod, part: Part): Amounts {
   if (!spec) return new Map();
   const isInfeasible = status?.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible') ?? false;

@@ -41,7 +41,7 @@ const maxValueExpressionBytes = 5 * 1024;
 const specPath = new Path('spec');
 const needsOne = 'validations or auditAnnotations must contain at least one item';
 
-/** `old`: what an update starts from; match conditions that stay are not looked at again. */
+/** `old` is the previous spec on update. Unchanged match conditions are not revalidated. */
 export function validatePolicy(
   name: string,
   spec: ValidatingAdmissionPolicySpec,
@@ -71,7 +71,7 @@ export function validatePolicy(
 
 type CommonSpec = Pick<MutatingAdmissionPolicySpec, 'failurePolicy' | 'paramKind' | 'matchConstraints' | 'matchConditions' | 'variables'>;
 
-/** What policies of both kinds have. */
+/** Validates the fields common to validating and mutating policies. */
 function validateCommon(spec: CommonSpec, old: CommonSpec | undefined, compiled: CompiledCommon, errors: Errors): void {
   const { failurePolicy, paramKind, matchConstraints, matchConditions = [], variables = [] } = spec;
   const failurePath = specPath.child('failurePolicy');
@@ -86,7 +86,6 @@ function validateCommon(spec: CommonSpec, old: CommonSpec | undefined, compiled:
   );
 }
 
-/** The same for policies that change objects. */
 export function validateMutatingPolicy(
   spec: MutatingAdmissionPolicySpec,
   old: MutatingAdmissionPolicySpec | undefined,
@@ -103,7 +102,7 @@ export function validateMutatingPolicy(
   else if (!reinvocationPolicies.includes(reinvocationPolicy)) errors.notSupported(at, reinvocationPolicy, reinvocationPolicies);
 }
 
-/** What is deleted cannot be changed. */
+/** DELETE requests cannot be mutated. */
 function validateMutatingOperations(match: MatchResources | undefined, path: Path, errors: Errors): void {
   const at = path.child('resourceRules').child('operations');
   for (const { operations: asked = [] } of match?.resourceRules ?? []) {

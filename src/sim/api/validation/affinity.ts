@@ -1,4 +1,4 @@
-// Where pods want to be: node affinity, affinity to other pods, topology spread, tolerations.
+// Validates node affinity, pod affinity, topology spread constraints and tolerations.
 import type {
   Affinity,
   LabelSelector,
@@ -80,7 +80,7 @@ function validateKeys(keys: readonly string[], selector: LabelSelector | undefin
   else keys.forEach((key, i) => errors.invalidAll(path.index(i), key, qualifiedName(key)));
 }
 
-/** Keys whose values are the pod's own; the merged requirements are in the selector already. */
+/** Validates matchLabelKeys and mismatchLabelKeys, whose requirements are already merged into the selector. */
 function validateLabelKeys(
   matching: readonly string[],
   mismatching: readonly string[],

@@ -11,7 +11,7 @@ export const accessModes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'R
 export const volumeModes = ['Block', 'Filesystem'];
 
 export interface ClaimRules {
-  /** For claims that were stored with such values before. */
+  /** Set for existing claims that already have invalid values. */
   readonly allowInvalidSelectorValues?: boolean;
   readonly allowInvalidApiGroup?: boolean;
 }

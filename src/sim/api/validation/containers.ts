@@ -16,7 +16,7 @@ import { validateLifecycle, validateProbe } from './probes.ts';
 import { validateContainerResourceName, validateRequirements } from './resources.ts';
 import { validateContainerSecurity } from './security.ts';
 
-/** What containers are checked against. */
+/** The pod-level context for validating containers. */
 export interface PodContext {
   readonly spec: PodSpec;
   readonly volumes: ReadonlyMap<string, Volume>;
@@ -123,7 +123,7 @@ function validateProbes(container: Container, graceSeconds: number | undefined, 
   validateProbe(container.startupProbe, 'startupProbe', graceSeconds, path, errors);
 }
 
-/** No port of the host twice. */
+/** Rejects duplicate host ports. */
 function validateHostPorts(containers: readonly Container[], path: Path, errors: Errors): void {
   let seen: Set<string> | undefined;
   containers.forEach((container, i) => {
@@ -232,7 +232,7 @@ export function validateEphemeralContainers(pod: PodContext, path: Path, errors:
   });
 }
 
-/** Images of pods, unlike those of templates, may not be padded. */
+/** A pod's images may not have surrounding whitespace; a template's may. */
 export function validateImageText(container: Container, path: Path, errors: Errors): void {
   const image = container.image ?? '';
   if (image.trim() !== image) errors.invalid(path.child('image'), image, 'must not have leading or trailing whitespace');

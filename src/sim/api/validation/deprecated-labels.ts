@@ -1,6 +1,6 @@
 // Labels of nodes that have been replaced (models pkg/api/node).
 
-/** What is said about an old label of nodes; undefined for all others. */
+/** Returns the deprecation message for a node label, if any. */
 export function deprecatedNodeLabel(label: string): string | undefined {
   return messages.get(label);
 }

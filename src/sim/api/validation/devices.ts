@@ -1,4 +1,4 @@
-// Claims to devices, their classes, and the slices in which drivers publish devices (models pkg/apis/resource/validation).
+// Validates ResourceClaims, DeviceClasses and ResourceSlices (models pkg/apis/resource/validation).
 import { compileDeviceSelector } from '../cel/device.ts';
 import type {
   CounterSet,
@@ -40,7 +40,7 @@ const max = {
 } as const;
 const effects = ['NoExecute', 'NoSchedule', 'None'];
 
-/** Every item, unless there are too many of them to look at. */
+/** Validates each item, unless the list exceeds its maximum length. */
 function validateList<T>(
   items: readonly T[] | null | undefined,
   most: number,
@@ -281,7 +281,7 @@ function validatePool({ name, resourceSliceCount, generation }: ResourceSliceSpe
 
 const exactlyOnePlace = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
 
-/** Where the devices are. */
+/** Validates the fields that select a slice's nodes. */
 function validatePlace({ nodeName, nodeSelector, allNodes, perDeviceNodeSelection }: ResourceSliceSpec, path: Path, errors: Errors): void {
   if (nodeName === '') errors.invalid(path.child('nodeName'), nodeName, 'must be either unset or set to a non-empty string');
   else if (nodeName !== undefined) errors.invalidAll(path.child('nodeName'), nodeName, dns1123Subdomain(nodeName));

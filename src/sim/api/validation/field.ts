@@ -2,7 +2,7 @@
 import { goJson, goQuote } from '../../../go/format.ts';
 import type { FieldError } from '../meta.ts';
 
-/** Where a value stands: `spec.containers[0].ports[1].name`. Built on the way down, written out only for errors. */
+/** A field path such as `spec.containers[0].ports[1].name`. It is formatted only when an error needs it. */
 export class Path {
   private readonly parent: Path | undefined;
   private readonly part: string | number;
@@ -27,7 +27,7 @@ export class Path {
     return new Path(name, this, true);
   }
 
-  /** A warning about this place. */
+  /** Formats a warning for this path. */
   note(text: string): string {
     return `${this.toString()}: ${text}`;
   }

@@ -13,7 +13,7 @@ const invalidCidr = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::
 
 const [DOT, ZERO, NINE] = [46, 48, 57];
 
-/** Character by character: every pod has addresses, and to split texts takes many times as long. */
+/** Parses by character, because every pod has addresses and splitting strings is many times slower. */
 function parseIpv4(text: string): IpAddress | undefined {
   const bytes: number[] = [];
   let leadingZeros = false;
@@ -139,7 +139,7 @@ export function parseCidr(text: string): IpRange | undefined {
   return { ip, prefix, network: { ...ip, bytes: masked(ip, prefix) }, prefixZeros: digits.length > 1 && digits.startsWith('0') };
 }
 
-/** Whether a network holds another one; an address is one with all of its bits. */
+/** Whether a CIDR contains another network. A single address has a full-length prefix. */
 export function cidrContains(text: string, ip: IpAddress, prefix: number): boolean {
   const outer = parseCidr(text);
   return outer !== undefined && outer.prefix <= prefix && outer.network.bytes.join() === masked(ip, outer.prefix).join();
@@ -175,7 +175,7 @@ export function validateCidr(text: string, path: Path, errors: Errors): void {
     errors.invalid(path, text, `must be in canonical form ("${formatCidr(range)}")`);
 }
 
-/** What is said about an address that is accepted but not canonical. */
+/** Returns warnings for a valid but non-canonical address. */
 export function ipWarnings(text: string, path: Path): readonly string[] {
   const ip = parseIp(text);
   if (ip === undefined) return [];
@@ -203,7 +203,7 @@ export function cidrWarnings(text: string, path: Path): readonly string[] {
   return warnings;
 }
 
-/** Addresses that no endpoint may have. */
+/** Rejects addresses that are not allowed in endpoints. */
 export function validateEndpointIp(text: string, path: Path, errors: Errors): void {
   const ip = parseIp(text);
   if (ip === undefined) {

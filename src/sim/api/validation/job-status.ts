@@ -1,5 +1,5 @@
-// Statuses of Jobs: what a controller may and may not write (models validateJobStatus and ValidateJobStatusUpdate).
-// Most rules look only at what the update changes, so that a status with a flaw can still be written.
+// Validates Job status updates (models validateJobStatus and ValidateJobStatusUpdate). Most rules check only changed fields, so that an
+// already invalid status can still be updated.
 import { parseTime } from '../../../base/time.ts';
 import type { Job, JobStatus } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';

@@ -304,7 +304,7 @@ function withScheduling(old: PodTemplateSpec, next: PodTemplateSpec): PodTemplat
   };
 }
 
-/** The old pod with the resources of the new one's containers, as long as these are the same ones. */
+/** Returns the old spec with the new containers' resources, provided that the containers match. */
 function withResources(old: PodSpec, next: PodSpec): PodSpec {
   const copied = (before: readonly Container[] | undefined, after: readonly Container[] | undefined): readonly Container[] | undefined =>
     before?.length !== after?.length

@@ -13,7 +13,7 @@ export const fieldImmutable = 'field is immutable';
 const negativeMessage = 'must be greater than or equal to 0';
 const maxAnnotationBytes = 256 * 1024;
 
-/** Everything about metadata at creation; the name must have been generated already. */
+/** Validates metadata on create. The name must already have been generated. */
 export function validateObjectMeta(meta: ObjectMeta, namespaced: boolean, nameRule: NameRule, path: Path, errors: Errors): void {
   validateName(meta, nameRule, path, errors);
   if (namespaced) {
@@ -28,14 +28,14 @@ export function validateObjectMeta(meta: ObjectMeta, namespaced: boolean, nameRu
   if (meta.managedFields) validateManagedFields(meta.managedFields, path.child('managedFields'), errors);
 }
 
-/** The name, and what it was generated from. */
+/** Validates name and generateName. */
 export function validateName({ generateName, name }: ObjectMeta, nameRule: NameRule, path: Path, errors: Errors): void {
   if (generateName) invalidText('generateName', generateName, nameRule(generateName, true), path, errors);
   if (!name) errors.required(path.child('name'), 'name or generateName is required');
   else invalidText('name', name, nameRule(name, false), path, errors);
 }
 
-/** Most texts are valid, and need no path. */
+/** Builds the path only on error, because most values are valid. */
 function invalidText(field: string, text: string, messages: readonly string[], path: Path, errors: Errors): void {
   if (messages.length > 0) errors.invalidAll(path.child(field), text, messages);
 }
@@ -127,7 +127,7 @@ function isUntouched(next: ObjectMeta, old: ObjectMeta): boolean {
   return true;
 }
 
-/** What an update may not do to metadata. */
+/** Rejects forbidden metadata changes. */
 export function validateObjectMetaUpdate(next: ObjectMeta, old: ObjectMeta, path: Path, errors: Errors): void {
   if (isUntouched(next, old)) return;
   if (old.deletionTimestamp !== undefined) {
@@ -167,7 +167,7 @@ export function positive(value: number | undefined, path: Path, errors: Errors):
 }
 
 export interface SelectorRules {
-  /** For objects that were stored with such values before. */
+  /** Set for existing objects that already have invalid values. */
   readonly allowInvalidValues?: boolean;
 }
 

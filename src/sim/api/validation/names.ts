@@ -1,5 +1,4 @@
-// The forms that names, keys and values may have, and what is said when they don't
-// (models apimachinery/pkg/util/validation and api/validate/content).
+// Format rules and error messages for names, keys and values (models apimachinery/pkg/util/validation and api/validate/content).
 import { byteLength } from './field.ts';
 
 /** Returns what is wrong with a text; empty if nothing is. */
@@ -188,7 +187,7 @@ export const percent: TextRule = (text) =>
 const httpPathFormat = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
 const httpPathPattern = new RegExp(`^${httpPathFormat}$`);
 
-/** `acme.io/foo`: reports at most one thing per part, with the part that is wrong. */
+/** Validates a path such as `acme.io/foo`. Reports at most one error per part, with the invalid part. */
 export function domainPrefixedPathProblems(text: string): readonly { readonly value: string; readonly message: string }[] {
   const slash = text.indexOf('/');
   const host = text.slice(0, Math.max(0, slash));
@@ -236,7 +235,7 @@ export const configMapKey: TextRule = (text) => {
   return messages;
 };
 
-/** A name that ends in a dash is judged as if the dash were followed by more. */
+/** Masks a trailing dash in a generateName prefix, which a suffix will follow. */
 function maskTrailingDash(name: string): string {
   return name.length > 1 && name.endsWith('-') ? `${name.slice(0, -2)}a` : name;
 }
@@ -244,7 +243,7 @@ function maskTrailingDash(name: string): string {
 export const subdomainName: NameRule = (name, prefix) => dns1123Subdomain(prefix ? maskTrailingDash(name) : name);
 export const labelName: NameRule = (name, prefix) => dns1123Label(prefix ? maskTrailingDash(name) : name);
 
-/** What every name must be, so that it can stand in a URL: RBAC and other free names. */
+/** The minimum rule for any name: it must be a valid URL path segment. RBAC and some other kinds require only this. */
 export const pathSegmentName: NameRule = (name, prefix) => {
   if (!prefix && (name === '.' || name === '..')) return [`may not be '${name}'`];
   const messages: string[] = [];

@@ -17,7 +17,7 @@ const statusPath = new Path('status');
 const rangesPath = specPath.child('podCIDRs');
 const onlyOnce = (name: string): string => `node updates may not change ${name} except from "" to valid`;
 
-/** What holds at creation and on every update besides metadata. */
+/** Validates everything except metadata, on create and update. */
 export function validateNode(node: Node, errors: Errors): void {
   const { spec = {}, status } = node;
   if (spec.taints) validateTaints(spec.taints, metadataPath.child('taints'), errors);
@@ -27,7 +27,7 @@ export function validateNode(node: Node, errors: Errors): void {
   validateRanges(spec, errors);
 }
 
-/** What an update may not change, for the node and for its status. */
+/** Rejects forbidden changes in node and node status updates. */
 export function validateNodeChanges(next: Node, old: Node, errors: Errors): void {
   const after = next.spec ?? {};
   const before = old.spec ?? {};

@@ -4,7 +4,7 @@ import { goQuote } from '../../../go/format.ts';
 
 interface File {
   readonly path: string;
-  /** What it comes from, and that one's name where it has one. */
+  /** The kind of source that provides the file, and its name if it has one. */
   readonly source: string;
   readonly name?: string | undefined;
 }
@@ -26,7 +26,7 @@ function overlaps(a: File, b: File): boolean {
   return a.path !== '' && b.path !== '' && (isWithin(a.path, b.path) || isWithin(b.path, a.path));
 }
 
-/** Tells what each file of a volume has in common with those before it. */
+/** Warns about each file that overlaps an earlier one in the volume. */
 function compare(list: readonly File[], volume: string, what: string, warnings: string[]): void {
   list.forEach((file, i) => {
     for (let j = 0; j < i; j++) {

@@ -130,7 +130,7 @@ function validateSources(spec: PersistentVolumeSpec, name: string, at: Path, err
   let count = 0;
   for (const source of sources) {
     if (spec[source.name] === undefined) continue;
-    // Whatever comes before it, a flexVolume is looked into.
+    // A flexVolume is validated even if another source precedes it.
     if (count > 0 && source.name !== 'flexVolume')
       errors.forbidden(at.child(source.surplus ?? source.name), 'may not specify more than 1 volume type');
     else source.check(spec, at.child(source.inside ?? source.name), errors, at, name);
@@ -161,7 +161,7 @@ export function validateVolumeSpec(spec: PersistentVolumeSpec, name: string, che
 
 const INLINE = 'in the context of inline volumes';
 
-/** The spec of a volume that an attachment brings itself: only CSI's are made that way. */
+/** Validates the inline volume spec of a VolumeAttachment, which must be a CSI volume. */
 export function validateInlineVolumeSpec(spec: PersistentVolumeSpec, at: Path, errors: Errors): void {
   const refuse = (name: keyof PersistentVolumeSpec): void => {
     if (spec[name] !== undefined) errors.forbidden(at.child(name), `may not be specified ${INLINE}`);
@@ -221,7 +221,7 @@ function sourceOf(spec: PersistentVolumeSpec): Partial<PersistentVolumeSpec> {
   return Object.fromEntries(sources.flatMap(({ name }) => (spec[name] === undefined ? [] : [[name, spec[name]]])));
 }
 
-/** What may not change once a volume exists. */
+/** Rejects changes to a volume's immutable fields. */
 export function validateVolumeChanges(after: PersistentVolumeSpec, before: PersistentVolumeSpec, errors: Errors): void {
   const addsSecret =
     before.csi !== undefined && before.csi.controllerExpandSecretRef === undefined && after.csi?.controllerExpandSecretRef !== undefined;

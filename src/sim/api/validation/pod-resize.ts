@@ -1,4 +1,4 @@
-// What the resize subresource may change: cpu and memory, and nothing may be taken away (models ValidatePodResize).
+// Validates the resize subresource: only cpu and memory may change, and none may be removed (models ValidatePodResize).
 import { jsonEqual } from '../json-equal.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../generated/types.ts';
@@ -108,7 +108,7 @@ function sameWithoutCompute(after: ResourceRequirements | undefined, before: Res
   );
 }
 
-/** Apart from cpu and memory of its resources; claims are dropped on the way, so that containers with claims differ. */
+/** Compares containers, ignoring cpu and memory. Resource claims are dropped in the comparison, so containers with claims differ. */
 function sameContainer(after: Container, before: Container): boolean {
   const claims = (before.resources?.claims ?? []).length;
   return (

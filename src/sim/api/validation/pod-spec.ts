@@ -71,7 +71,7 @@ function validateName(name: string | undefined, rule: (name: string) => readonly
   if (name) errors.invalidAll(path, name, rule(name));
 }
 
-/** Single names and numbers, and what follows them. */
+/** Validates the spec's simple name and number fields. */
 function validateNames(spec: PodSpec, path: Path, errors: Errors): void {
   validateName(spec.serviceAccountName, dns1123Subdomain, path.child('serviceAccountName'), errors);
   validateName(spec.nodeName, dns1123Subdomain, path.child('nodeName'), errors);
@@ -200,7 +200,7 @@ function validateSchedulingGates(spec: PodSpec, path: Path, errors: Errors): voi
   });
 }
 
-/** A pod with users of its own cannot share the host's namespaces. */
+/** A pod in a user namespace cannot share the host's namespaces. */
 function validateOwnUsers(spec: PodSpec, path: Path, errors: Errors): void {
   const detail = 'when `hostUsers` is false';
   if (spec.hostNetwork) errors.forbidden(path.child('hostNetwork'), detail);

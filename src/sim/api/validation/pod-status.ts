@@ -1,4 +1,4 @@
-// What a status update of a pod may say (models ValidatePodStatusUpdate).
+// Validates pod status updates (models ValidatePodStatusUpdate).
 import type { UpdateChecks } from '../kinds/define.ts';
 import type { Container, ContainerStatus, Pod, PodSpec } from '../generated/types.ts';
 import type { Errors } from './field.ts';
@@ -44,7 +44,7 @@ function validateNominatedNode(name: string, before: string, boundTo: string, er
   if (boundTo !== '') errors.forbidden(path, 'may not be set on pods that are already bound to a node');
 }
 
-/** Containers that have ended for good stay ended. */
+/** A terminated container that will not restart cannot leave the terminated state. */
 function validateContainerStates(next: Pod, old: Pod, errors: Errors): void {
   const spec: PodSpec = old.spec ?? { containers: [] };
   const before = old.status;

@@ -1,4 +1,4 @@
-// What may change in a pod once it exists (models ValidatePodUpdate and its relatives).
+// Validates pod updates (models ValidatePodUpdate and related functions).
 import type { Container, EphemeralContainer, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../generated/types.ts';
 import { unifiedDiff } from '../difflib.ts';
 import { indentedInternal, internalForm } from '../internal-form.ts';
@@ -57,7 +57,7 @@ export function validateAnnotationUpdates(next: Pod, old: Pod, errors: Errors): 
   }
 }
 
-/** False if containers came or went: then nothing else is compared. */
+/** Returns false if containers were added or removed, in which case nothing else is compared. */
 function validateContainerUpdates(
   next: readonly Container[] | null | undefined,
   old: readonly Container[] | null | undefined,
@@ -109,7 +109,7 @@ function validateDeletedGates(after: PodSpec, before: PodSpec, errors: Errors): 
   });
 }
 
-/** The new spec with everything that may change put back. */
+/** Returns the new spec with its mutable fields reset to their old values, for comparison. */
 function withoutUpdates(after: PodSpec, before: PodSpec): PodSpec {
   const oldImages = (containers: readonly Container[], old: readonly Container[] | undefined): readonly Container[] =>
     containers.map((container, i) => ({ ...container, image: old?.[i]?.image }));
@@ -128,7 +128,7 @@ function withoutUpdates(after: PodSpec, before: PodSpec): PodSpec {
   };
 }
 
-/** While a pod waits at its gates its node selector and node affinity may become narrower. */
+/** While a pod has scheduling gates, its node selector and node affinity may be narrowed. */
 function withoutGatedUpdates(after: PodSpec, before: PodSpec, errors: Errors): PodSpec {
   const selectorKept = Object.entries(before.nodeSelector ?? {}).every(([key, value]) => after.nodeSelector?.[key] === value);
   if (!selectorKept)
@@ -167,7 +167,7 @@ function validateNodeAffinityUpdate(after: NodeAffinity | undefined, before: Nod
   });
 }
 
-/** The old requirements must still be there, first and in their order; a term without any may not get some. */
+/** The old requirements must be a prefix of the new ones. An empty term must stay empty. */
 function hasOnlyAdditions(after: NodeSelectorTerm | undefined, before: NodeSelectorTerm): boolean {
   const count = (term: NodeSelectorTerm | undefined): number => (term?.matchExpressions ?? []).length + (term?.matchFields ?? []).length;
   if (count(before) === 0) return count(after) === 0;

@@ -30,7 +30,7 @@ type AnyContainer = Container | EphemeralContainer;
 type Annotations = NonNullable<ObjectMeta['annotations']>;
 
 const emptySpec: PodSpec = { containers: [] };
-/** What is counted in whole bytes. */
+/** Resources measured in whole bytes. */
 const byteResources = ['memory', 'ephemeral-storage'];
 const nanoPerMilli = 1_000_000n;
 const maxInt64 = 9_223_372_036_854_775_807n;
@@ -46,7 +46,7 @@ export function templateWarnings(template: PodTemplateSpec | undefined, path: Pa
     : warningsOf(template.spec ?? emptySpec, template.metadata ?? {}, path.child('spec'), path.child('metadata'), true);
 }
 
-/** Every pod is looked at, and nearly none gets a warning: places are named only for what is wrong. */
+/** Runs for every pod and rarely warns, so paths are built only when needed. */
 function warningsOf(spec: PodSpec, meta: ObjectMeta, path: Path, metaPath: Path, isTemplate: boolean): readonly string[] {
   const warnings: string[] = [];
   nodeLabelWarnings(spec, path, warnings);
@@ -149,7 +149,7 @@ function volumeWarnings(volume: Volume, i: number, path: Path, warnings: string[
   }
 }
 
-/** Amounts of storage with parts of bytes. */
+/** Warns about fractional byte values in storage amounts. */
 export function claimWarnings({ resources }: PersistentVolumeClaimSpec, path: Path): readonly string[] {
   const warnings: string[] = [];
   const at = path.child('resources');
@@ -158,14 +158,14 @@ export function claimWarnings({ resources }: PersistentVolumeClaimSpec, path: Pa
   return warnings;
 }
 
-/** Whether the thousandths are no multiple of 1000, as Go's 64 bits see them: large amounts wrap around, or are 0 with a decimal suffix. */
+/** Whether the milli-value is not a multiple of 1000 in Go's int64 arithmetic. Large amounts overflow, or are 0 with a decimal suffix. */
 function hasFraction(amount: Quantity, text: QuantityText): boolean {
   const milli = amount.nano / nanoPerMilli;
   if (milli <= maxInt64) return milli % 1000n !== 0n;
   return (amount.format === 'BinarySI' || /^\d+$/.test(String(text))) && BigInt.asIntN(64, milli) % 1000n !== 0n;
 }
 
-/** `list` is the member `member` of what stands at `path`. */
+/** `list` is the field `member` of the value at `path`. */
 function fractionWarning(list: ResourceList | undefined, name: string, path: Path, member: string, warnings: string[]): void {
   const text = list?.[name];
   if (text === undefined) return;

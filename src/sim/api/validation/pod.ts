@@ -28,7 +28,7 @@ export function validatePod(pod: Pod, errors: Errors): void {
   validateProfileAgreement(pod.metadata.annotations, spec, specPath, errors);
 }
 
-/** What holds for pods at creation and ever after. */
+/** Validation common to pod creation and updates. */
 export function validatePodParts(pod: Pod, errors: Errors): void {
   const spec = pod.spec ?? emptySpec;
   if (pod.metadata.annotations) validatePodAnnotations(pod.metadata.annotations, spec, annotationsPath, errors);
@@ -140,7 +140,7 @@ function compareProfiles(
 
 const goodTemplates = new WeakSet<object>();
 
-/** A template of pods. Templates are immutable and shared: one that was found good is not looked at again. */
+/** Validates a pod template. Templates are immutable and shared, so valid ones are cached. */
 export function validatePodTemplateSpec(template: PodTemplateSpec, path: Path, errors: Errors): void {
   if (goodTemplates.has(template)) return;
   const count = errors.length;

@@ -22,7 +22,7 @@ function validateHttpGet(action: HTTPGetAction, path: Path, errors: Errors): voi
   for (const header of action.httpHeaders ?? []) errors.invalidAll(path.child('httpHeaders'), header.name, httpHeaderName(header.name));
 }
 
-/** Exactly one way of asking or acting; the first is checked, the others are refused. */
+/** Requires exactly one handler type. The first is validated and any others are rejected. */
 function validateHandler(handler: Handler, graceSeconds: number | undefined, path: Path, errors: Errors): void {
   let found = false;
   const one = (name: 'exec' | 'httpGet' | 'tcpSocket' | 'grpc' | 'sleep', check: (at: Path) => void): void => {

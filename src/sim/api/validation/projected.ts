@@ -74,7 +74,7 @@ function validateTrustBundle(bundle: ClusterTrustBundleProjection, path: Path, e
   localNonReservedPath(bundle.path, path.child('path'), errors);
 }
 
-/** Several sources in one directory: no file twice. */
+/** Validates a projected volume, rejecting duplicate file paths. */
 export function validateProjected(source: ProjectedVolumeSource, path: Path, errors: Errors): void {
   validateFileMode(source.defaultMode, path.child('defaultMode'), errors);
   const files = new Set<string>();

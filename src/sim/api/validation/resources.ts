@@ -35,7 +35,7 @@ const quotaResources = new Set([
   'limits.ephemeral-storage',
   ...countedResources,
 ]);
-/** What containers may ask for more of than there is. */
+/** Standard resources whose amounts must be integers. */
 const integerResources = new Set(countedResources);
 const podLevelResources = ['cpu', 'hugepages-', 'memory'];
 
@@ -61,7 +61,7 @@ function isIntegerResource(name: string): boolean {
   return integerResources.has(name) || isExtendedResource(name);
 }
 
-/** What a quota can limit of Kubernetes' own resources. */
+/** Whether this is a standard resource that a quota can limit. */
 export function isQuotaResource(name: string): boolean {
   return quotaResources.has(name) || isHugePage(name) || isHugePage(name.replace(/^requests\./, ''));
 }
@@ -91,7 +91,7 @@ export function validatePodResourceName(name: string, path: Path, errors: Errors
   if (name !== 'cpu' && name !== 'memory' && !isHugePage(name)) errors.notSupported(path, name, podLevelResources);
 }
 
-/** Not negative, and whole where halves make no sense. */
+/** Amounts must be non-negative, and integers for countable resources. */
 export function validateResourceAmount(name: string, amount: QuantityText, path: Path, errors: Errors): void {
   const quantity = parseQuantity(amount);
   if (quantity.nano < 0n) errors.invalid(path, amount, 'must be greater than or equal to 0');
@@ -106,7 +106,7 @@ function hugePageProblem(name: string, amount: QuantityText): string | undefined
     const wanted = quantityValue(quantity);
     if (page > 0 && wanted >= 0 && wanted % page === 0) return undefined;
   } catch {
-    // A page size that is no quantity: nothing is a multiple of it.
+    // An unparsable page size fails the check.
   }
   return `${amount} is not positive integer multiple of ${name}`;
 }

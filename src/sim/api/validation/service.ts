@@ -243,7 +243,7 @@ function validateTraffic(spec: ServiceSpec, errors: Errors): void {
     errors.notSupported(specPath.child('trafficDistribution'), distribution, distributions);
 }
 
-/** What may not change once it is set. */
+/** Rejects changes to a Service's immutable fields. */
 export function validateServiceChanges(after: ServiceSpec, before: ServiceSpec, errors: Errors): void {
   const isExternal = after.type === 'ExternalName' || before.type === 'ExternalName';
   if (!isExternal) {

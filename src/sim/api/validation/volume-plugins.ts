@@ -1,4 +1,4 @@
-// Volume sources of the plugins for storage systems: what each of them needs.
+// Validates the volume sources of in-tree storage plugins.
 import type {
   AzureDiskVolumeSource,
   FCVolumeSource,
@@ -16,7 +16,7 @@ import { noBacksteps } from './paths.ts';
 
 const hostPathTypes = ['', 'BlockDevice', 'CharDevice', 'Directory', 'DirectoryOrCreate', 'File', 'FileOrCreate', 'Socket'];
 
-/** Members that must not be empty, in the order in which they are asked for. */
+/** Requires non-empty fields, checked in the given order. */
 export function requireMembers(source: object, names: readonly string[], path: Path, errors: Errors): void {
   const members = source as Readonly<Record<string, unknown>>;
   for (const name of names) {
@@ -53,7 +53,7 @@ const initiatorPatterns: Readonly<Record<string, RegExp | undefined>> = {
   naa: /^naa.[0-9A-Fa-f]{32}$/,
 };
 
-/** In persistent volumes the prefix is not told apart from the rest. */
+/** For persistent volumes, the error message does not mention the allowed prefixes. */
 export function validateIscsi(source: ISCSIVolumeSource, persistent: boolean, path: Path, errors: Errors): void {
   const prefixDetail = persistent ? 'must be valid format' : 'must be valid format starting with iqn, eui, or naa';
   if (source.targetPortal === '') errors.required(path.child('targetPortal'));
@@ -172,14 +172,14 @@ export function validateStorageOs(
 
 export interface VolumeSource<N extends string> {
   readonly name: N;
-  /** How the path is written where it differs from the name: inside, and when it is one too many. */
+  /** Path segments that differ from the name: for errors inside the source, and for the "more than 1 volume type" error. */
   readonly inside?: string;
   readonly surplus?: string;
   /** `holder` has the source under its name. */
   readonly check: (holder: object, path: Path, errors: Errors) => void;
 }
 
-/** A source of which only some members are looked at. */
+/** Describes a source whose only check is for required fields. */
 export function needs<N extends string>(name: N, ...members: readonly string[]): VolumeSource<N> {
   return { name, check: (holder, path, errors) => requireMembers((holder as Readonly<Record<N, object>>)[name], members, path, errors) };
 }
@@ -204,7 +204,7 @@ const disk =
     validatePartition(source, path, errors);
   };
 
-/** Those that pods and persistent volumes have alike. */
+/** Sources common to pods and persistent volumes. */
 export const PLUGINS = {
   awsElasticBlockStore: checked('awsElasticBlockStore', disk('volumeID')),
   azureDisk: checked('azureDisk', validateAzureDisk),

@@ -25,7 +25,7 @@ interface Source extends Omit<VolumeSource<SourceName>, 'check'> {
   readonly check: Check;
 }
 
-/** In the order in which they are looked at: the first one counts. */
+/** In validation order. The first source that is set wins. */
 const sources: readonly Source[] = [
   PLUGINS.hostPath,
   { name: 'gitRepo', check: checkGitRepo },

@@ -1,4 +1,4 @@
-// Webhooks that the API server asks about requests (models pkg/apis/admissionregistration/validation).
+// Validates admission webhook configurations (models pkg/apis/admissionregistration/validation).
 import { compileConditions } from '../cel/admission.ts';
 import type { MutatingWebhook, WebhookClientConfig } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -10,14 +10,14 @@ import { dns1035Label, dns1123Subdomain } from './names.ts';
 import { validateWebhookService, validateWebhookUrl } from './webhooks.ts';
 
 const reviewVersions = ['v1', 'v1beta1'];
-/** Those of a webhook that changes nothing outside when it is only tried. */
+/** The allowed classes, which have no side effects on a dry run. */
 const sideEffectClasses = ['None', 'NoneOnDryRun'];
 const MAX_TIMEOUT_SECONDS = 30;
 const webhooksPath = new Path('webhooks');
 
 type Webhook = Partial<MutatingWebhook>;
 
-/** `old`: what an update starts from; match conditions that stay are not looked at again. */
+/** `old` holds the previous webhooks on update. Unchanged match conditions are not revalidated. */
 export function validateWebhooks(webhooks: readonly Webhook[], old: readonly Webhook[] | undefined, errors: Errors): void {
   const sameConditions =
     old?.length === webhooks.length && webhooks.every(({ matchConditions }, i) => jsonEqual(matchConditions, old[i]?.matchConditions));
@@ -77,7 +77,7 @@ function validateQualified(name: string, path: Path, errors: Errors): void {
 function validateClient({ url, service }: WebhookClientConfig, path: Path, errors: Errors): void {
   if ((url === undefined) === (service === undefined)) errors.required(path, 'exactly one of url or service is required');
   else if (url !== undefined) validateWebhookUrl(url, path.child('url'), errors);
-  // The real server hands name and namespace over in the wrong order, so that each is said to be missing for the other.
+  // The real server swaps name and namespace here, so errors name the wrong field.
   else if (service !== undefined)
     validateWebhookService(service.name, service.namespace, service.path, service.port ?? 0, path.child('service'), errors);
 }

@@ -6,7 +6,7 @@ import { dns1123Subdomain, portNumber } from './names.ts';
 
 const form = '; desired format: https://host[/path]';
 
-/** Scheme, user, host, query and fragment of a URL; a text if Go's url.Parse refuses it. */
+/** Splits a URL into scheme, user, host, query and fragment, or returns the error from Go's url.Parse. */
 function splitUrl(
   text: string,
 ):

@@ -1,4 +1,4 @@
-// What pods for Windows may and may not say.
+// Validates Windows-specific pod fields.
 import type { PodSpec, SecurityContext, WindowsSecurityContextOptions } from '../generated/types.ts';
 import type { Errors, Path } from './field.ts';
 import { byteLength } from './field.ts';
@@ -43,7 +43,7 @@ function userNameProblems(name: string): readonly string[] {
   return problems;
 }
 
-/** Containers that run as processes of the host: all of them or none, and on the host's network. */
+/** Either all containers are HostProcess containers or none, and they require hostNetwork. */
 export function validateHostProcess(spec: PodSpec, path: Path, errors: Errors): void {
   const ofPod = spec.securityContext?.windowsOptions?.hostProcess;
   let containers = 0;
@@ -97,7 +97,7 @@ const containerParts: readonly (keyof SecurityContext)[] = [
   'runAsGroup',
 ];
 
-/** Parts that only one of the systems knows. Names with @ belong to the spec itself. */
+/** Rejects fields that the pod's OS does not support. Names with @ are fields of the spec itself. */
 export function validateOperatingSystem(spec: PodSpec, path: Path, errors: Errors): void {
   const name = spec.os?.name;
   if (name === undefined) return;

@@ -1,4 +1,4 @@
-// What the kinds that make pods from templates have in common (models pkg/apis/apps/validation).
+// Validation shared by workload kinds (models pkg/apis/apps/validation).
 import { sortedMembers } from '../../../base/order.ts';
 import type { LabelSelector, PodTemplateSpec } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';
@@ -31,7 +31,7 @@ export function validateAtMost100Percent(value: IntOrString | undefined, path: P
   if (value !== undefined && (percentOf(value) ?? 0) > 100) errors.invalid(path, value, 'must not be greater than 100%');
 }
 
-/** Whether Kubernetes can turn a selector of the API into one that selects. */
+/** Whether a LabelSelector converts to a valid selector. */
 export function isUsableSelector(selector: LabelSelector | undefined): boolean {
   for (const [key, value] of Object.entries(selector?.matchLabels ?? {})) {
     if (qualifiedName(key).length > 0 || labelValue(value).length > 0) return false;
@@ -69,7 +69,7 @@ export function selectorText(selector: LabelSelector | undefined): string {
   return formatSelector(selectorOf(selector ?? undefined));
 }
 
-/** Pods that are replaced when they end: always restarted, without a deadline. */
+/** Templates of long-running workloads need restartPolicy Always and no activeDeadlineSeconds. */
 export function validateLastingTemplate(template: PodTemplateSpec, owner: string, path: Path, errors: Errors): void {
   const spec = path.child('spec');
   const policy = template.spec?.restartPolicy ?? '';
@@ -110,7 +110,7 @@ export function validateCollisionCount(next: number | undefined, old: number | u
     errors.invalid(path.child('collisionCount'), next ?? 0, 'cannot be decremented');
 }
 
-/** What the owner of a pod template hears when it is new, or when its spec has changed. */
+/** Returns pod template warnings for a workload that is new or whose spec has changed. */
 export function workloadWarnings(
   next: ApiObject,
   old: ApiObject | undefined,

@@ -162,7 +162,7 @@ function isTolerated({ key, value = '', effect }: DeviceTaint, tolerations: read
   );
 }
 
-/** An allocation for each of the claims, in their order; undefined if the node does not have what they ask for. */
+/** Returns one allocation per claim, in order; undefined if the node cannot satisfy them. */
 export function allocate(claims: readonly ResourceResourceClaim[], means: Means): readonly AllocationResult[] | undefined {
   const chosen = new Search(means, claims.flatMap(tasksOf)).run();
   return (

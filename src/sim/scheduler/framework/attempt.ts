@@ -32,7 +32,7 @@ export interface Collision {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-/** A summand or a factor of a raw score: `{code: 'LeastAllocated', params: {resource: 'cpu', requested: 1500, capacity: 4000, score: 62}}`. */
+/** One term of a raw score: `{code: 'LeastAllocated', params: {resource: 'cpu', requested: 1500, capacity: 4000, score: 62}}`. */
 export interface ScoreTerm {
   readonly code: string;
   readonly params: Readonly<Record<string, string | number>>;

@@ -21,7 +21,7 @@ export interface NominatedPods {
   podsFor(nodeName: string): readonly PodInfo[];
 }
 
-/** What plugins may look at (framework.Handle). */
+/** The cluster state available to plugins (framework.Handle). */
 export interface Handle {
   readonly cache: SchedulerCache;
   readonly listers: Listers;
@@ -58,7 +58,7 @@ export interface PostFilterResult {
   readonly detail?: PreemptionDetail;
 }
 
-/** What PostFilter plugins may do after no node was found. */
+/** The operations available to PostFilter plugins. */
 export interface PostFilterContext {
   readonly handle: Handle;
   readonly pod: PodInfo;
@@ -132,7 +132,7 @@ export interface Plugin<F = unknown, S = unknown> {
   preBind?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): readonly BindWrite[];
   bind?(pod: PodInfo, nodeName: string): BindWrite;
 
-  /** EventsToRegister: what may make a pod schedulable that this plugin refused. */
+  /** EventsToRegister: the events that may make a pod that this plugin rejected schedulable. */
   readonly events?: readonly EventRegistration[];
 }
 

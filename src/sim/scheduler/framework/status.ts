@@ -1,5 +1,4 @@
-// What a plugin says about a pod or a node (framework.Status). Success is `undefined`, so that the common answer costs
-// nothing; statuses are shared constants wherever their text is fixed.
+// A plugin's result (framework.Status). Success is `undefined`, to avoid allocation; statuses with fixed text are shared constants.
 
 export type Code = 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnresolvable' | 'Wait' | 'Skip' | 'Pending';
 
