@@ -254,7 +254,10 @@ export class WorldHost {
     this.inputMessages.push(this.session.kernel.lastId);
   }
 
-  /** Handles an external client's request. Plain reads run on a copy of the cluster; others become inputs at the latest moment. */
+  /**
+   * Handles an external client's request as an input at the latest moment. Non-resource requests, and reads while rewound, run on
+   * a copy of the cluster instead.
+   */
   private request(connection: string, http: HttpRequest): Update {
     const { terminal, session } = this;
     const translated = translateHttp(http);

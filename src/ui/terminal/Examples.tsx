@@ -5,7 +5,7 @@ import { quote } from '../../shell/tokens.ts';
 import { submit } from './session.ts';
 import styles from './Terminal.module.css';
 
-/** Picks the most informative pod for the examples. */
+/** Picks a pod for the examples, preferring one that is not running. */
 const podOf = ({ model }: WorldState): string | undefined => {
   const own = [...model.pods.values()].filter(({ namespace }) => namespace === 'default');
   return (own.find(({ phase }) => phase !== 'Running') ?? own[0])?.name;
