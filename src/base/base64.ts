@@ -42,7 +42,7 @@ export function encodeBytes(bytes: Uint8Array): string {
   return encodeDigits(digits);
 }
 
-/** How many bytes a canonical base64 text stands for. */
+/** Returns the decoded length of canonical base64. */
 export function byteLength(text: string): number {
   return (text.length / 4) * 3 - (text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0);
 }

@@ -10,7 +10,7 @@ const MAX_REPAIRS = 5;
 /** This many swaps during pivot selection mean that the range is descending. */
 const ALL_SWAPPED = 12;
 
-/** A sorted copy. `less` says whether the first has to stand before the second. */
+/** Returns a sorted copy. `less` reports whether its first argument sorts before the second. */
 export function goSort<T>(items: readonly T[], less: (a: T, b: T) => boolean): readonly T[] {
   const sorter = new Sorter([...items], less);
   sorter.sort(0, items.length, bitLength(items.length));
@@ -73,7 +73,7 @@ class Sorter<T> {
     for (let i = start + 1; i < end; i++) this.sink(i, start);
   }
 
-  /** Moves an element towards the front as long as it has to stand before its neighbour. */
+  /** Moves an element towards the front until it is in order. */
   private sink(from: number, start: number): void {
     for (let i = from; i > start && this.less(i, i - 1); i--) this.swap(i, i - 1);
   }

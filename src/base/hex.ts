@@ -5,7 +5,7 @@ const DASH = '-'.charCodeAt(0);
 /** Indices of the UUID digits that follow a dash. */
 const DASHED: ReadonlySet<number> = new Set([8, 12, 16, 20]);
 
-/** Where each digit of a UUID stands. */
+/** The position of each hex digit in a UUID string. */
 const UUID_PLACES = Array.from({ length: 32 }, (_, digit) => digit + [...DASHED].filter((dashed) => dashed <= digit).length);
 const ID_PLACES = Array.from({ length: 64 }, (_, digit) => digit);
 /** Reused character buffers: allocating one per call would cost more than building the string. */

@@ -18,8 +18,8 @@ interface Slice {
 const PARSE_LIMIT = 1_000_000;
 
 /**
- * The documents of a YAML stream as slices of it, counted as the `yaml` library counts them: what stands before the
- * first `---` is a document only if it has more than comments and directives.
+ * Splits a YAML stream into documents, counted as the `yaml` library does: text before the first `---` is a document only if it has more
+ * than comments and directives.
  */
 export function splitDocuments(text: string): readonly Slice[] {
   const slices: Slice[] = [];
@@ -86,9 +86,9 @@ function firstLineOf(text: string, slice: Slice): readonly [number, number] {
 }
 
 /**
- * Where in `text` the field `fieldPath` of the document `documentIndex` (from 0) stands: its value, or its key where
- * the value is a block or `byName`, or its nearest parent where it is missing, or the document's first line.
- * Undefined only when the file has no such document.
+ * Locates `fieldPath` in document `documentIndex` (0-based). Returns the range of its value, or of its key if the value is a block or
+ * `byName` is set. A missing field falls back to its nearest parent, then to the document's first line. Returns undefined only if the
+ * document does not exist.
  */
 export function locateField(text: string, documentIndex: number, fieldPath: string, byName = false): Located | undefined {
   const slice = splitDocuments(text)[documentIndex];

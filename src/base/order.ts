@@ -14,7 +14,7 @@ export function byKey([a]: readonly [string, ...unknown[]], [b]: readonly [strin
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** The same members in the order of their names, as Go writes maps. */
+/** Copies an object with its keys sorted, as Go serialises maps. */
 export function sortedMembers<T>(members: Readonly<Record<string, T>>): Record<string, T> {
   return Object.fromEntries(Object.entries(members).sort(byKey));
 }

@@ -16,7 +16,7 @@ const LONGEST_US = 2 ** 63 / 1000;
 
 export type GoDuration = { readonly ok: true; readonly us: number } | { readonly ok: false; readonly message: string };
 
-/** The microseconds that a text stands for, or the message of Go's error. */
+/** Parses a duration into microseconds, or returns Go's error message. */
 export function parseGoDuration(text: string): GoDuration {
   const invalid = (why = 'invalid duration', detail = ''): GoDuration => ({ ok: false, message: `time: ${why} ${detail}${goQuote(text)}` });
   const negative = text.startsWith('-');

@@ -11,7 +11,7 @@ export class NumberText {
   }
 }
 
-/** What the exact parser yields in place of plain JSON. */
+/** JSON as the exact parser returns it, with some numbers kept as text. */
 export type ParsedJson =
   | null
   | boolean

@@ -8,7 +8,7 @@ export interface ImageReference {
   readonly tag: string;
   /** `sha256:…` or ''. */
   readonly digest: string;
-  /** With everything that was implied: `docker.io/library/nginx:latest`. */
+  /** The fully qualified name: `docker.io/library/nginx:latest`. */
   readonly familiar: string;
 }
 

@@ -10,7 +10,7 @@ import { unescaped } from './printf.ts';
 import { expressionSource, runSed } from './sed.ts';
 import { sha256Hex } from '../../base/sha256.ts';
 
-/** What such a program printed, and its exit code. */
+/** A filter's output and exit code. */
 export interface Filtered {
   readonly text: string;
   readonly exitCode: number;

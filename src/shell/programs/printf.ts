@@ -71,7 +71,7 @@ export function filled(format: string, take: () => string): string {
   });
 }
 
-/** What the program printf prints: the format is filled again as long as there are values. */
+/** Returns the output of the printf command, which reuses the format until all values are consumed. */
 export function formatted([format = '', ...values]: readonly string[]): string {
   const plain = unescaped(format);
   let next = 0;

@@ -29,7 +29,7 @@ const ITEMS_MAX = 100_000;
 
 export const isTrue = (value: Value): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value));
 
-/** What `print` and `str` make of a value. */
+/** Formats a value as `print` and `str` do. */
 export function textOf(value: Value): string {
   return typeof value === 'string' ? value : inside(value);
 }

@@ -2,7 +2,7 @@
 import zonesDocument from './generated/time-zones.json';
 import { parseGoDuration } from '../../go/duration.ts';
 
-/** What a field of a schedule allows. */
+/** The values that one schedule field matches. */
 export interface CronField {
   readonly values: ReadonlySet<number>;
   /** Written as `*` or `?`. Day of month and day of week are then combined with AND rather than OR. */

@@ -83,7 +83,7 @@ function readAs(value: Json, schema: Schema): JsonObject {
 
 const emptyValues = new WeakMap<Schema, JsonObject>();
 
-/** What Go writes for the zero value of a struct: `{}` and the fields that are always present. */
+/** Returns Go's encoding of a zero-value struct, which has only the always-written fields. */
 export function emptyOf(schema: Schema): JsonObject {
   let value = emptyValues.get(schema);
   if (value === undefined) {
@@ -388,7 +388,7 @@ class Walk {
     this.savedField = this.path();
   }
 
-  /** Where the walk is, as `spec.containers[0].image`. */
+  /** Returns the current path, such as `spec.containers[0].image`. */
   path(): string {
     let path = '';
     for (let i = 0; i < this.depth; i++) {

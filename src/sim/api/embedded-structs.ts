@@ -45,7 +45,7 @@ const embedded: Readonly<Record<string, Embedded | undefined>> = {
   DeviceAllocationConfiguration: device,
 };
 
-/** Where a field stands in its struct: `name`, or `LocalObjectReference.name` if an embedded struct has it. */
+/** Returns a field's path within its struct: `name`, or `LocalObjectReference.name` if it belongs to an embedded struct. */
 export function fieldInStruct(struct: string, field: string): string {
   const inner = embedded[struct];
   if (inner === undefined) return field;

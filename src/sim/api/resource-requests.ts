@@ -1,4 +1,4 @@
-// How much a pod asks for: models component-helpers' resource.PodRequests and the scheduler's framework.Resource.
+// Computes a pod's resource requests (models component-helpers' resource.PodRequests and the scheduler's framework.Resource).
 import { findCondition } from './conditions.ts';
 import type { Container, ContainerStatus, Pod } from './generated/types.ts';
 import type { QuantityText } from './quantity.ts';
@@ -6,7 +6,7 @@ import { milliValue, value } from './quantity.ts';
 
 export type ResourceList = { readonly [name: string]: QuantityText };
 
-/** What a container without a request counts for when nodes are scored (GetNonzeroRequests). */
+/** The requests assumed in scoring for a container that sets none (GetNonzeroRequests). */
 const DEFAULT_REQUESTS = { cpu: 100, memory: 200 * 1024 * 1024 } as const;
 type DefaultedResource = keyof typeof DEFAULT_REQUESTS;
 /** Count 100m and 200Mi for every container that names no cpu or memory request. */

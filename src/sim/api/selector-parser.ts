@@ -28,7 +28,7 @@ const SUBDOMAIN_RULE =
   " end with an alphanumeric character (e.g. 'example.com', regex used for validation is" +
   " '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
 
-/** What is wrong with a label key (validation.IsQualifiedName); empty when it is fine. */
+/** Returns the errors in a label key (validation.IsQualifiedName). */
 export function labelKeyProblems(key: string): readonly string[] {
   const parts = key.split('/');
   if (parts.length > 2) {
@@ -48,7 +48,7 @@ export function labelKeyProblems(key: string): readonly string[] {
   return problems;
 }
 
-/** What is wrong with a label value (validation.IsValidLabelValue); empty when it is fine. */
+/** Returns the errors in a label value (validation.IsValidLabelValue). */
 function labelValueProblems(value: string): readonly string[] {
   const problems: string[] = [];
   if (value.length > 63) problems.push('must be no more than 63 bytes');

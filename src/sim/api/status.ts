@@ -175,7 +175,7 @@ export function invalid(group: string, kind: string, name: string, errors: reado
   });
 }
 
-/** What a DELETE answers for kinds that do not return the object. */
+/** The response to a DELETE for kinds that do not return the object. */
 export function deletedStatus(of: GroupResource, name: string, uid: string | undefined): Status {
   const details: StatusDetails = { ...detailsOf(of, name), ...(uid === undefined ? {} : { uid }) };
   return { kind: 'Status', apiVersion: 'v1', metadata: EMPTY, status: 'Success', details };

@@ -88,7 +88,7 @@ function checkMapping(tokens: YamlScanner): void {
   tokens.take();
 }
 
-/** `[…]` and `{…}`; a pair may stand in either. */
+/** Checks a flow collection, `[…]` or `{…}`. Both may contain key-value pairs. */
 function checkFlow(tokens: YamlScanner, end: ']' | '}'): void {
   tokens.take();
   for (let isFirst = true; tokens.peek().type !== end; isFirst = false) {

@@ -72,7 +72,7 @@ export function invalidKey(parsed: Document.Parsed): { readonly offset: number; 
   return found;
 }
 
-/** Formats a node as Go's %v does with the # flag after decoding into interface{}. */
+/** Formats a node as Go's `%#v` prints it after decoding into interface{}. */
 function goNode(node: unknown): string {
   if (isSeq(node)) return `[]interface {}{${node.items.map(goNode).join(', ')}}`;
   if (!isMap(node)) return goSyntax((isScalar(node) ? node.value : null) as Json);

@@ -1,4 +1,4 @@
-// How the metrics of nodes and pods stand in tables (models metrics-server's pkg/api/table.go).
+// Table printers for node and pod metrics (models metrics-server's pkg/api/table.go).
 import type { Cell, Column } from '../api/kind.ts';
 import { addQuantities, formatQuantity, parseQuantity, ZERO_QUANTITY } from '../api/quantity.ts';
 import type { Printer } from './table.ts';

@@ -25,7 +25,7 @@ import { includeObjectOf } from './table.ts';
 
 export interface HttpRequest {
   readonly method: string;
-  /** With its query. */
+  /** The URL, including its query string. */
   readonly url: string;
   /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string | undefined>>;
@@ -33,7 +33,7 @@ export interface HttpRequest {
   readonly credentials: Credentials;
 }
 
-/** How the answer is to be written. */
+/** The requested response format. */
 export interface Presentation {
   readonly form: OutputForm;
   readonly query: Query;

@@ -2,7 +2,7 @@
 import type { GroupVersionResource } from '../api/meta.ts';
 import type { PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 
-/** What a method and a path ask for. */
+/** The API request that an HTTP method and path describe. */
 export interface RequestInfo {
   readonly isResource: boolean;
   readonly path: string;

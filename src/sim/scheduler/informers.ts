@@ -1,5 +1,4 @@
-// What kube-scheduler watches, and the listers that its plugins read: informers with sorted lists that cost nothing
-// until something changes.
+// The scheduler's informers, and listers for plugins that cache sorted lists until something changes.
 import { byKey } from '../../base/order.ts';
 import type { ApiObject, GroupVersionResource } from '../api/meta.ts';
 import {

@@ -24,7 +24,7 @@ export interface ScheduleInput {
   readonly random: Prng;
   /** Breaks ties by the pod's UID and the node's name instead of `random`. */
   readonly tiesByIdentity?: boolean;
-  /** Where the search starts among the nodes; goes on from one attempt to the next. */
+  /** Index of the node at which the search starts. It carries over between attempts. */
   readonly startNodeIndex: number;
   /** 0: adapt to the size of the cluster. */
   readonly percentageOfNodesToScore: number;
@@ -32,7 +32,7 @@ export interface ScheduleInput {
   readonly detail: boolean;
 }
 
-/** How many feasible nodes are enough (numFeasibleNodesToFind): with 5,000 nodes 500. */
+/** Returns the number of feasible nodes at which the search stops (numFeasibleNodesToFind), such as 500 of 5,000. */
 export function feasibleNodesToFind(nodes: number, configuredPercentage: number): number {
   if (nodes < MIN_FEASIBLE_NODES) return nodes;
   let percentage = configuredPercentage;

@@ -1,5 +1,5 @@
-// How full a node may be: the scoring strategies of NodeResourcesFit and the balance of NodeResourcesBalancedAllocation.
-// All integers are int64 with truncation in the real code; products here stay below 2^53 up to 80 TB.
+// The scoring strategies of NodeResourcesFit, and the balance score of NodeResourcesBalancedAllocation. The real code uses truncating int64
+// arithmetic; products here stay below 2^53 for up to 80 TB.
 import type { ScoreTerm } from './framework/attempt.ts';
 import { MAX_NODE_SCORE } from './framework/plugin.ts';
 import type { NodeInfo } from './node-info.ts';

@@ -210,7 +210,7 @@ function typesOf(variables: readonly CompiledVariable[]): Readonly<Record<string
   return Object.fromEntries(variables.map(({ name, compiled }) => [name, compiled.ok ? compiled.program.outputType : 'dyn']));
 }
 
-/** What an admission plugin knows about a request. */
+/** The request data available to admission expressions. */
 export interface AdmissionInput {
   readonly object: ApiObject | undefined;
   readonly oldObject: ApiObject | undefined;

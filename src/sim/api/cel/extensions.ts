@@ -38,7 +38,7 @@ class Url {
 /** The receiver of `sets.contains` and related functions. */
 class Sets {}
 
-/** As net/netip reads it: neither leading zeros nor IPv4 within IPv6. */
+/** Parses like net/netip, rejecting leading zeros and IPv4-mapped IPv6 addresses. */
 function strictIp(text: string): IpAddress | undefined {
   const ip = parseIp(text);
   return ip === undefined || ip.leadingZeros || ip.mapped ? undefined : ip;
@@ -153,7 +153,7 @@ function partsOf({ text }: Url): UrlParts {
   return { scheme: scheme.toLowerCase(), host: authority.slice(authority.lastIndexOf('@') + 1), path, query };
 }
 
-/** Without its port, an IPv6 address without its brackets. */
+/** Splits a host into name and port, removing the brackets of an IPv6 address. */
 function splitHost(host: string): readonly [name: string, port: string] {
   const [, name = host, port = ''] = /^(.*?)(?::(\d*))?$/.exec(host) ?? [];
   return [name.replace(/^\[(.*)\]$/, '$1'), port];

@@ -15,7 +15,7 @@ class SemanticVersion {
   }
 }
 
-/** Without a leading v, without leading zeros, with all three numbers. */
+/** Strips a leading v and leading zeros, and pads the version to three numbers. */
 function normalized(text: string): string {
   const [core = '', rest = ''] = /^v?([\d.]*)(.*)$/s.exec(text)?.slice(1) ?? [];
   const parts = core.split('.').map((part) => part.replace(/^0+(?=\d)/, ''));

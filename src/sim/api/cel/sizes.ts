@@ -1,4 +1,4 @@
-// How large the values of a schema can be, for estimates of what an expression may cost (models apiserver/pkg/cel/common/schemas.go).
+// Size bounds of a schema's values, used to estimate expression costs (models apiserver/pkg/cel/common/schemas.go).
 import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
 

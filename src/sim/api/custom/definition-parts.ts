@@ -177,7 +177,7 @@ export function hasKnownReviewVersion(versions: readonly string[]): boolean {
   return versions.some((version) => reviewVersions.includes(version));
 }
 
-/** What is wrong with the warning of a deprecated version. */
+/** Validates a version's deprecation warning. */
 export function deprecationProblems(deprecated: boolean, warning: string | undefined): readonly string[] {
   if (warning === undefined) return [];
   if (!deprecated) return ['can only be set for deprecated versions'];

@@ -22,7 +22,7 @@ export class CoerceFault extends Error {
   }
 }
 
-/** With metadata in stored form. Unknown metadata fields are added to `unknown`. Throws a CoerceFault for wrong types. */
+/** Converts metadata to its stored form, adding unknown fields to `unknown`. Throws a CoerceFault for wrong types. */
 export function coerceMetadata(value: Json, props: Props | undefined, embedded: boolean, unknown: string[], path = ''): Json {
   if (Array.isArray(value)) {
     const items = props === undefined ? undefined : itemsOf(props);

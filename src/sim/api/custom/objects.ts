@@ -86,7 +86,7 @@ function childProps(props: Props | undefined, name: string): Props | undefined {
   return props === undefined ? undefined : (props.properties?.[name] ?? additionalOf(props));
 }
 
-/** Without nulls where the schema allows none and has no default either. */
+/** Removes nulls from fields that are neither nullable nor defaulted. */
 export function pruneNulls(value: Json, props: Props | undefined): Json {
   if (isList(value)) return mapItems(value, (item) => pruneNulls(item, props && itemsOf(props)));
   if (!isObject(value)) return value;
@@ -101,7 +101,7 @@ function needsDefault(value: Json | undefined, props: Props | undefined): boolea
   return value === undefined || (value === null && props !== undefined && props.nullable !== true);
 }
 
-/** With the defaults of the schema, inside given and defaulted values alike. */
+/** Applies the schema's defaults recursively, including inside defaulted values. */
 export function applySchemaDefaults(value: Json, props: Props | undefined): Json {
   if (props === undefined) return value;
   if (isList(value)) {

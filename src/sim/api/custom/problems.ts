@@ -8,7 +8,7 @@ export interface ValueProblem {
   readonly text: string;
   readonly value?: Json;
   readonly limit?: number;
-  /** What an enum allows. */
+  /** The allowed values of an enum. */
   readonly values?: readonly Json[];
 }
 

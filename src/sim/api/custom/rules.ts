@@ -120,7 +120,7 @@ function checkRule(compiled: CompiledRule, uncorrelatable: Path | undefined, pat
   }
 }
 
-/** What a rule runs on. */
+/** The value that a rule is evaluated against. */
 interface Subject {
   readonly value: Json;
   readonly props: Props;

@@ -93,7 +93,7 @@ export interface KindDescription<T extends ApiObject> {
   /** The kind whose table columns to use, by default this one; '' for kinds without a printer. */
   readonly columnsLike?: string;
   row?(object: T, nowMs: number): readonly Cell[];
-  /** How the rows of a list are sorted, where not by name. */
+  /** Sort order of table rows, if not by name. */
   rowOrder?(a: T, b: T): number;
   rowCondition?(object: T): { readonly reason: string; readonly message: string } | undefined;
 }

@@ -1,4 +1,4 @@
-// What FlowSchemas and PriorityLevelConfigurations have in common (pkg/registry/flowcontrol).
+// Validation shared by FlowSchemas and PriorityLevelConfigurations (pkg/registry/flowcontrol).
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/types.ts';
 import type { Kind } from '../kind.ts';
 import { schemaName } from '../schema.ts';

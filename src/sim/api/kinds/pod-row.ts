@@ -73,7 +73,7 @@ function hasCondition(pod: Pod, type: string): boolean {
   return isConditionTrue(pod.status?.conditions, type);
 }
 
-/** What stands in the STATUS column, with ready containers and restarts. */
+/** Computes the STATUS column, the number of ready containers and the restart count. */
 export function podSummary(pod: Pod): {
   readonly reason: string;
   readonly ready: number;

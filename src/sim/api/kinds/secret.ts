@@ -64,7 +64,7 @@ function validateJson(base64: string, path: Path, errors: Errors): void {
   errors.invalid(path, hidden, `json: cannot unmarshal ${found} into Go value of type map[string]interface {}`);
 }
 
-/** What is wrong with the PEM texts of a TLS Secret; certificates themselves are not looked into. */
+/** Warns about malformed PEM data in a TLS Secret. The certificates themselves are not parsed. */
 function tlsWarnings({ type, data }: Secret): readonly string[] {
   if (type !== 'kubernetes.io/tls') return [];
   for (const [key, name] of [

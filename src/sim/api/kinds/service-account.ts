@@ -9,7 +9,7 @@ import { defineKind } from './define.ts';
 const mountableAnnotation = 'kubernetes.io/enforce-mountable-secrets';
 const mountableWarning = `metadata.annotations[${mountableAnnotation}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`;
 
-/** Of the references to secrets only the names are kept. */
+/** Keeps only the names in secret references. */
 function namesOnly(account: ServiceAccount): ServiceAccount {
   if (account.secrets === undefined) return account;
   const secrets = each(account.secrets, (secret) =>

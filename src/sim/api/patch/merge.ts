@@ -31,7 +31,7 @@ function mergeObjects(document: JsonObject, patch: JsonObject): JsonObject {
   return out as JsonObject;
 }
 
-/** Without members that are null, at any depth; nulls in lists stay. What has none is shared. */
+/** Removes null members at any depth, but keeps nulls in lists. Unchanged parts are shared. */
 export function withoutNulls(value: Json): Json {
   if (typeof value !== 'object' || value === null || !needsCleaning(value, isNull)) return value;
   if (Array.isArray(value)) return value.map((item: Json) => withoutNulls(item));

@@ -43,7 +43,7 @@ export function applyStrategicMergePatch(document: JsonObject, patch: Json, sche
   return mergeMap(document, patch, schema, { mergeParallelList: true, ignoreUnmatchedNulls: true });
 }
 
-/** How a field of a struct merges; fields that the schema lacks merge as plain JSON does. */
+/** Returns a struct field's patch strategy. Fields not in the schema merge as plain JSON. */
 export function patchMeta(
   schema: Schema | undefined,
   key: string,

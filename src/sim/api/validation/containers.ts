@@ -64,7 +64,7 @@ function validateResizePolicy(policies: readonly ContainerResizePolicy[], podRes
   });
 }
 
-/** What all containers have in common. */
+/** Validation common to regular, init and ephemeral containers. */
 function validateCommon(container: Container, pod: PodContext, path: Path, errors: Errors): void {
   if (container.name === '') errors.required(path.child('name'));
   else errors.invalidAll(path.child('name'), container.name, dns1123Label(container.name));

@@ -95,7 +95,7 @@ export class Errors {
     this.withValue('FieldValueInvalid', path, value, detail);
   }
 
-  /** Without the value, which would be too long to show. */
+  /** Like `invalid`, but omits a value that is too long to show. */
   invalidPart(path: Path | string, detail: string): void {
     this.withoutValue('FieldValueInvalid', path, detail);
   }
@@ -109,7 +109,7 @@ export class Errors {
     this.withoutValue('FieldValueForbidden', path, detail);
   }
 
-  /** Without a value if that would be too long to show. */
+  /** Pass undefined to omit a value that is too long to show. */
   duplicate(path: Path | string, value: unknown, detail = ''): void {
     if (value === undefined) this.withoutValue('FieldValueDuplicate', path, detail);
     else this.withValue('FieldValueDuplicate', path, value, detail);

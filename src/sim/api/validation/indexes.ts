@@ -18,7 +18,7 @@ function parseInterval(text: string, completions: number): Interval | string {
   return limits.length > 1 && first >= last ? `non-increasing order, previous: ${first}, current: ${last}` : [first, last];
 }
 
-/** How many indexes a text names, or what is wrong with it. */
+/** Returns the number of indexes in the list, or an error message. */
 export function countIndexes(text: string, completions: number): number | string {
   if (text === '') return 0;
   let previous: number | undefined;

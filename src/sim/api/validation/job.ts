@@ -43,7 +43,7 @@ function validValues(values: readonly string[]): string {
   return `valid values: [${values.map(goQuote).join(' ')}]`;
 }
 
-/** What a Job's spec and a CronJob's template have in common. */
+/** Validation common to a Job's spec and a CronJob's template. */
 export function validateJobTemplate(spec: JobSpec, path: Path, errors: Errors): void {
   for (const name of [
     'parallelism',
@@ -227,7 +227,7 @@ export function validateJobSpec(spec: JobSpec, allowInvalidValues: boolean, path
   );
 }
 
-/** What an update may change depends on whether the Job is suspended. */
+/** The fields that an update may change, which depend on whether the Job is suspended. */
 export interface JobUpdateRules {
   readonly allowInvalidValues: boolean;
   /** Node affinity, node selector, tolerations, gates, labels and annotations of the template. */

@@ -87,7 +87,7 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: Pa
   }
 }
 
-/** With its members in the order in which Go writes them. */
+/** Reorders the fields to match Go's output. */
 function orderedReference({ apiVersion, kind, name, uid, controller, blockOwnerDeletion }: OwnerReference): OwnerReference {
   return { apiVersion, kind, name, uid, controller, blockOwnerDeletion };
 }
@@ -200,7 +200,7 @@ export function isEmptySelector(selector: LabelSelector | undefined): boolean {
   return Object.keys(selector?.matchLabels ?? {}).length + (selector?.matchExpressions?.length ?? 0) === 0;
 }
 
-/** With its members in the order in which Go writes them. */
+/** Reorders the fields to match Go's output. */
 export function orderedSelector(selector: LabelSelector | null | undefined): unknown {
   if (selector === undefined || selector === null) return null;
   return {

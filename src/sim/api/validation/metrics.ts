@@ -22,7 +22,7 @@ const selections = ['Disabled', 'Max', 'Min'];
 const policyTypes = ['Percent', 'Pods'];
 const rawOrUtilization = 'must set either a target raw value or a target utilization';
 
-/** How an apiVersion is judged. */
+/** How strictly an apiVersion is validated. */
 export type ApiVersionRule = 'any' | 'valid' | 'with group';
 
 export function apiVersionProblem(apiVersion: string, rule: ApiVersionRule): string | undefined {

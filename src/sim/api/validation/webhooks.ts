@@ -1,4 +1,4 @@
-// How to reach a webhook (models apiserver/pkg/util/webhook/validation.go).
+// Validates a webhook's URL, service reference and CA bundle (models apiserver/pkg/util/webhook/validation.go).
 import { decodeBytes, latin1Text } from '../../../base/base64.ts';
 import { goQuote } from '../../../go/format.ts';
 import type { Errors, Path } from './field.ts';

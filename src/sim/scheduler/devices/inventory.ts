@@ -9,7 +9,7 @@ export interface PlacedDevice {
   readonly driver: string;
   readonly pool: string;
   readonly device: Device;
-  /** Where it can be used from: one node, those that are selected, or (without both) every node. */
+  /** The nodes that can use the device: one by name, several by selector, or all if both are unset. */
   readonly nodeName: string | undefined;
   readonly nodeSelector: NodeSelector | undefined;
 }

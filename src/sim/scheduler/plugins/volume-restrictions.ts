@@ -34,7 +34,7 @@ function bothReadOnly(a: { readonly readOnly?: boolean }, b: { readonly readOnly
   return a.readOnly === true && b.readOnly === true;
 }
 
-/** The same disk twice, unless both only read (an EBS volume: never). */
+/** Two mounts of the same disk conflict unless both are read-only. EBS volumes always conflict. */
 function conflict(a: Volume, b: Volume): boolean {
   if (
     a.gcePersistentDisk &&
