@@ -30,10 +30,6 @@ export const firstPod: Lesson = {
         'zh-CN':
           '控制平面（API server、etcd、controller manager、scheduler）负责决策；工作节点各有一个 kubelet，把程序放在 Pod 中运行。应用 `hello.yaml`，启动一个 Pod。',
       },
-      hint: {
-        en: 'Apply is below the editor. In the terminal it is one line: `kubectl run hello --image=nginx:1.27`',
-        'zh-CN': '“应用”按钮在编辑器下方。在终端里只要一行：`kubectl run hello --image=nginx:1.27`',
-      },
       goal: { command: 'kubectl get pods hello -o jsonpath={.status.phase}', prints: /^Running$/ },
       solution: { apply: 'hello.yaml' },
       learned: {
