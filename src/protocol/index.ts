@@ -9,6 +9,7 @@ export type { Sent } from '../sim/wire/streams.ts';
 export type * from './apps.ts';
 export type * from './causes.ts';
 export type * from './commands.ts';
+export * from './game.ts';
 export * from './inputs.ts';
 export * from './marks.ts';
 export type * from './picture.ts';

@@ -5,6 +5,7 @@ import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
+import type { GameAnswer, GameQuery } from './game.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
 
@@ -16,6 +17,7 @@ export type Query =
   /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
   | DiagnosisQuery
+  | GameQuery
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
@@ -157,4 +159,5 @@ export type Answer =
   | AttemptAnswer
   | NodeObjectAnswer
   | WhatIfAnswer
+  | GameAnswer
   | ConfigurationAnswer;

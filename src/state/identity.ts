@@ -14,6 +14,11 @@ export function identityOf(workload: string): number {
   return colour;
 }
 
+/** Frees the colours of a namespace's workloads. */
+export function releaseIdentities(namespace: string): void {
+  for (const workload of assigned.keys()) if (workload.startsWith(`${namespace}/`)) assigned.delete(workload);
+}
+
 /** Starts again with the first colour, for another cluster. */
 export function resetIdentities(): void {
   assigned.clear();

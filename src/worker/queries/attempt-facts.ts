@@ -95,7 +95,7 @@ function roomOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
 }
 
 /** All nodes in the order in which that attempt looked at them. */
-export function nodesOf({ cache }: SchedulerState, pod: Pod): readonly AttemptNode[] {
+export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): readonly AttemptNode[] {
   const keys = labelKeysOf(pod);
   const selectors = [...countedBy(pod)];
   const count = (pods: readonly PodInfo[], selector: LabelSelector | undefined): number =>

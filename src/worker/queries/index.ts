@@ -20,6 +20,7 @@ import { rolloutAnswer } from './apps-rollout.ts';
 import { appsAnswer } from './apps.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
+import { gameAnswer } from './game.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { requestStory, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
@@ -77,6 +78,8 @@ export function answer(session: Session, picture: Picture, query: Exclude<Query,
       return nodeObjectAnswer(session, query.messageId, query.node);
     case 'whatIf':
       return whatIfAnswer(session, query.messageId, query.edits);
+    case 'game':
+      return gameAnswer(query);
     case 'configuration':
       return configurationAnswer(query.yaml);
   }

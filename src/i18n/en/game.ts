@@ -1,0 +1,28 @@
+export default {
+  title: 'Be the scheduler',
+  leave: 'Leave the game',
+  rounds: 'Rounds',
+  round: { resources: 'Requests', taints: 'Taints and labels', affinity: 'Affinity and spread' },
+  next: 'Up next',
+  ask: 'Drag {{pod}} onto a node, click a node, or use Tab and Enter. This is a practice cluster; yours stays as it is.',
+  place: 'Place {{pod}} on {{node}}',
+  skip: 'No node fits',
+  undo: 'Undo',
+  again: 'Play again',
+  nextRound: 'Next round',
+  illegal: '{{pod}} cannot run on {{node}}.',
+  stillFits: 'At least one node can still take {{pod}}. Look again.',
+  move: {
+    best: '{{pod}} → {{node}}: the scheduler rates no node higher.',
+    lower: '{{pod}} → {{node}} is allowed, but {{best}} scored {{behind}} more, mostly for “{{score}}” ({{plugin}}).',
+    pending: '{{pod}} stays Pending: no node can take it.',
+  },
+  student: 'You: {{placed}} of {{all}} placed',
+  scheduler: 'The scheduler: {{placed}} of {{all}} placed',
+  pending: 'Pending: {{pods}}',
+  result: {
+    more: 'You placed more pods than the scheduler. It takes one pod at a time and never looks ahead in the queue.',
+    same: 'You placed as many pods as the scheduler.',
+    fewer: 'The scheduler placed more pods. An earlier move of yours took room that a later pod needed.',
+  },
+} as const;

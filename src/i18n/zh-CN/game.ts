@@ -1,0 +1,28 @@
+export default {
+  title: '我来当调度器',
+  leave: '退出游戏',
+  rounds: '关卡',
+  round: { resources: '资源请求', taints: '污点与标签', affinity: '亲和性与分布' },
+  next: '排队中',
+  ask: '把 {{pod}} 拖到节点上，也可以点击节点，或用 Tab 和 Enter 选择。这是练习用的集群，不会影响你的集群。',
+  place: '把 {{pod}} 放到 {{node}}',
+  skip: '没有合适的节点',
+  undo: '撤销',
+  again: '再玩一次',
+  nextRound: '下一关',
+  illegal: '{{pod}} 不能在 {{node}} 上运行。',
+  stillFits: '还有节点能容纳 {{pod}}，再找找看。',
+  move: {
+    best: '{{pod}} → {{node}}：这也是调度器的首选。',
+    lower: '{{pod}} → {{node}} 可行，但 {{best}} 的得分高 {{behind}} 分，主要差在“{{score}}”（{{plugin}}）。',
+    pending: '{{pod}} 保持 Pending：没有节点能容纳它。',
+  },
+  student: '你：已放置 {{placed}}/{{all}}',
+  scheduler: '调度器：已放置 {{placed}}/{{all}}',
+  pending: 'Pending：{{pods}}',
+  result: {
+    more: '你放下的 Pod 比调度器还多。调度器每次只考虑一个 Pod，不会看队列后面还有什么。',
+    same: '你放下的 Pod 和调度器一样多。',
+    fewer: '调度器放下的 Pod 更多。你之前的某一步占用了后面的 Pod 需要的空间。',
+  },
+} as const;

@@ -1,0 +1,54 @@
+// "Be the scheduler": the student places a queue of pods on a practice cluster.
+import type { Collision } from '../sim/scheduler/framework/attempt.ts';
+import type { AttemptNode, FoundAttempt } from './scheduling.ts';
+
+/** The namespace of the practice pods. It is not a valid name, so no workload of the user's shares it. */
+export const GAME_NAMESPACE = '(practice)';
+
+export type GameRound = 'resources' | 'taints' | 'affinity';
+
+export interface GameQuery {
+  readonly type: 'game';
+  readonly round: GameRound;
+  /** The node chosen for each pod of the queue so far; '' leaves the pod pending. */
+  readonly moves: readonly string[];
+}
+
+export interface GameObjection {
+  readonly plugin: string;
+  readonly reason: string;
+  readonly collision: Collision | undefined;
+}
+
+export interface GameMove {
+  readonly pod: string;
+  /** Empty for a pod that stays pending. */
+  readonly node: string;
+  /** The nodes that the scheduler rated highest in the same position. */
+  readonly best: readonly string[];
+  /** How many points `node` was behind them, and the Score plugin that cost it the most. */
+  readonly behind: number;
+  readonly plugin: string;
+}
+
+export interface GameBoard {
+  readonly nodes: readonly AttemptNode[];
+  readonly moves: readonly GameMove[];
+}
+
+export interface GameTurn extends Pick<FoundAttempt, 'pod' | 'requests' | 'asks'> {
+  /** By node: why the Filter plugins reject it. Empty for a feasible node. */
+  readonly objections: Readonly<Record<string, readonly GameObjection[]>>;
+}
+
+export interface GameAnswer {
+  readonly type: 'game';
+  /** The student's board, up to the first illegal move. */
+  readonly student: GameBoard;
+  /** The pods still to be placed. */
+  readonly queue: readonly Pick<FoundAttempt, 'pod' | 'requests'>[];
+  /** The first of them; undefined when the round is over. */
+  readonly turn: GameTurn | undefined;
+  /** The scheduler's own placement of the whole queue, once the round is over. */
+  readonly scheduler: GameBoard | undefined;
+}

@@ -1,0 +1,32 @@
+import { workloadOf } from '../../../../base/workload.ts';
+import type { AttemptNode, GameTurn } from '../../../../protocol/index.ts';
+import { NodeCard } from '../picture/NodeCard.tsx';
+import styles from './Game.module.css';
+
+interface Props {
+  readonly nodes: readonly AttemptNode[];
+  readonly turn?: GameTurn;
+  /** Nodes that the student has tried in vain during this turn. */
+  readonly tried?: readonly string[];
+  readonly overlay?: (node: string) => React.ReactNode;
+}
+
+const NO_GHOST = { workload: '', cpu: 0, memory: 0 };
+
+/** The nodes of the practice cluster. A rejection shows only after the student has tried that node. */
+export function Board({ nodes, turn, tried, overlay }: Props): React.JSX.Element {
+  const ghost = turn ? { ...turn.requests, workload: workloadOf(turn.pod) } : NO_GHOST;
+  return (
+    <div className={styles['board']}>
+      {nodes.map((node) => {
+        const rejection = tried?.includes(node.name) ? turn?.objections[node.name]?.[0] : undefined;
+        const verdict = rejection ? 'rejected' : 'pending';
+        return (
+          <NodeCard key={node.name} ghost={ghost} scene={{ node, verdict, rejection, scores: [], victims: [] }}>
+            {overlay?.(node.name)}
+          </NodeCard>
+        );
+      })}
+    </div>
+  );
+}

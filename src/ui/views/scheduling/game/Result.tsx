@@ -1,0 +1,57 @@
+import { useTranslation } from 'react-i18next';
+import type { GameBoard } from '../../../../protocol/index.ts';
+import { Board } from './Board.tsx';
+import { useMoveText } from './texts.ts';
+import styles from './Game.module.css';
+
+interface Props {
+  readonly student: GameBoard;
+  readonly scheduler: GameBoard;
+  readonly children: React.ReactNode;
+}
+
+const pendingPods = ({ moves }: GameBoard): readonly string[] => moves.filter(({ node }) => node === '').map(({ pod }) => pod);
+
+/** The button that made the last move is gone, so the result takes the focus. */
+const focusOnMount = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
+
+function Side({ player, board }: { readonly player: 'student' | 'scheduler'; readonly board: GameBoard }): React.JSX.Element {
+  const { t } = useTranslation('game');
+  const [pending, all] = [pendingPods(board), board.moves.length];
+  return (
+    <div className={styles['side']} data-testid={`game-${player}`}>
+      <h3>
+        {t(player, { placed: all - pending.length, all })} {pending.length > 0 && <small>{t('pending', { pods: pending.join(', ') })}</small>}
+      </h3>
+      <Board nodes={board.nodes} />
+    </div>
+  );
+}
+
+/** The student's placement beside the scheduler's own. */
+export function Result({ student, scheduler, children }: Props): React.JSX.Element {
+  const { t } = useTranslation('game');
+  const moveText = useMoveText();
+  const lead = pendingPods(scheduler).length - pendingPods(student).length;
+  return (
+    <>
+      <section className={styles['stage']} tabIndex={0} aria-label={t('title')}>
+        <div className={styles['sides']}>
+          <Side player="student" board={student} />
+          <Side player="scheduler" board={scheduler} />
+        </div>
+        <ul className={styles['moves']}>
+          {student.moves.map((move) => (
+            <li key={move.pod}>{moveText(move)}</li>
+          ))}
+        </ul>
+      </section>
+      <div className={styles['caption']}>
+        <p ref={focusOnMount} tabIndex={-1} data-testid="game-result">
+          {t(`result.${lead > 0 ? 'more' : lead < 0 ? 'fewer' : 'same'}`)}
+        </p>
+        {children}
+      </div>
+    </>
+  );
+}
