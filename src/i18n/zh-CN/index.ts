@@ -4,6 +4,7 @@ export { default as apps } from './apps.ts';
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';
+export { default as game } from './game.ts';
 export { default as lessons } from './lessons.ts';
 export { default as phases } from './phases.ts';
 export { default as rules } from './rules.ts';

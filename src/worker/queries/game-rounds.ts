@@ -7,7 +7,7 @@ export interface Round {
   readonly queue: readonly Pod[];
 }
 
-const HOSTNAME = 'kubernetes.io/hostname';
+export const HOSTNAME = 'kubernetes.io/hostname';
 const ZONE = 'topology.kubernetes.io/zone';
 const GPU: Taint = { key: 'gpu', effect: 'NoSchedule' };
 

@@ -1,6 +1,6 @@
 // "Be the scheduler": replays the student's moves on a practice cluster and lets the default profile judge them.
 import { Prng } from '../../base/prng.ts';
-import type { GameAnswer, GameBoard, GameMove, GameObjection, GameQuery } from '../../protocol/index.ts';
+import type { AttemptNode, GameAnswer, GameBoard, GameMove, GameObjection, GameQuery } from '../../protocol/index.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import { SchedulerCache } from '../../sim/scheduler/cache.ts';
 import type { Attempt, FilterRow } from '../../sim/scheduler/framework/attempt.ts';
@@ -10,7 +10,7 @@ import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
 import { asksOf, nodesOf } from './attempt-facts.ts';
-import { type Round, ROUNDS } from './game-rounds.ts';
+import { HOSTNAME, type Round, ROUNDS } from './game-rounds.ts';
 
 function moveOf(pod: Pod, node: string, { detail }: Attempt): GameMove {
   const best = detail?.best ?? [];
@@ -19,6 +19,16 @@ function moveOf(pod: Pod, node: string, { detail }: Attempt): GameMove {
   const behind = (top?.total ?? 0) - (chosen?.total ?? 0);
   const [plugin = ''] = behind > 0 ? Object.keys(top?.plugins ?? {}).toSorted((a, b) => loss(b) - loss(a)) : [];
   return { pod: pod.metadata.name ?? '', node, best: best.toSorted(), behind, plugin };
+}
+
+/** The nodes by name. They show their labels on every turn, so that the student can plan ahead. */
+function nodesFor(cache: SchedulerCache, pod: Pod): readonly AttemptNode[] {
+  return nodesOf({ cache }, pod)
+    .map((node) => {
+      const { [HOSTNAME]: _name, ...labels } = cache.node(node.name)?.labels ?? {};
+      return { ...node, labels };
+    })
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 interface Position {
@@ -33,7 +43,7 @@ function play({ nodes, queue }: Round, choose: (attempt: Attempt, index: number)
   const handle = { cache, nominated: new Nominator(), listers: new ObjectListers(), unixUs: 0 };
   const [framework, random] = [defaultFramework(), Prng.stream(1, 'game')];
   const moves: GameMove[] = [];
-  const boardFor = (pod: Pod): GameBoard => ({ moves, nodes: nodesOf({ cache }, pod).toSorted((a, b) => (a.name < b.name ? -1 : 1)) });
+  const boardFor = (pod: Pod): GameBoard => ({ moves, nodes: nodesFor(cache, pod) });
   for (const [index, pod] of queue.entries()) {
     const info = podInfoOf(pod);
     const attempt = schedulePod({ framework, handle, pod: info, random, startNodeIndex: 0, percentageOfNodesToScore: 100, detail: true });
@@ -50,8 +60,7 @@ function play({ nodes, queue }: Round, choose: (attempt: Attempt, index: number)
 function objectionsOf({ plugins, why }: FilterRow): readonly GameObjection[] {
   return Object.entries(plugins).flatMap(([plugin, verdict]) => {
     if (verdict === 'passed') return [];
-    const collisions = why?.[plugin]?.length ? why[plugin] : [undefined];
-    return collisions.map((collision) => ({ plugin, reason: verdict.reasons.join(', '), collision }));
+    return [{ plugin, reason: verdict.reasons.join(', '), collision: why?.[plugin]?.[0] }];
   });
 }
 

@@ -30,16 +30,15 @@ function useOutcome(): (summary: AttemptSummary) => string {
   return ({ outcome, node }) => t(`outcome.${outcome}`, { node });
 }
 
-/** Which pod and which of its attempts; what came of it; and the ways back. */
-export function Header({
-  pod,
-  attempts,
-  shown,
-}: {
+interface HeaderProps {
   readonly pod: string;
   readonly attempts: readonly AttemptSummary[];
   readonly shown: AttemptSummary | undefined;
-}): React.JSX.Element {
+  readonly children: React.ReactNode;
+}
+
+/** Which pod and which of its attempts; what came of it; and the ways back. */
+export function Header({ pod, attempts, shown, children }: HeaderProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const keys = usePodKeys(pod);
   const told = useWalk(isTold);
@@ -97,6 +96,7 @@ export function Header({
         </p>
       )}
       <span className={styles['spring']} />
+      {children}
       <PaneButtons />
     </header>
   );

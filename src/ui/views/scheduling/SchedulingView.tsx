@@ -1,5 +1,5 @@
 import './texts.ts';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
 import { openScheduling, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
@@ -12,6 +12,7 @@ import { usePreferences } from '../../shared/preferences.ts';
 import { AddNode } from './AddNode.tsx';
 import { ConfigurationTab } from './ConfigurationTab.tsx';
 import { useAttempt, useAttempts } from './data.ts';
+import { Game, GameButton } from './game/Game.tsx';
 import { Header } from './Header.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
 import { PendingTab } from './PendingTab.tsx';
@@ -41,9 +42,18 @@ export function SchedulingView(): React.JSX.Element {
   const presenter = usePreferences((state) => state.presenter);
   // Larger letters want more room.
   useEffect(makeRoomAcross, [presenter]);
+  const [game, setGame] = useState<'closed' | 'open' | 'left'>('closed');
+  if (game === 'open')
+    return (
+      <div className={styles['view']} data-testid="scheduling">
+        <Game onLeave={() => setGame('left')} />
+      </div>
+    );
   return (
     <div className={styles['view']} data-testid="scheduling">
-      <Header pod={pod} attempts={pod === '' ? [] : (answer?.attempts ?? [])} shown={shown} />
+      <Header pod={pod} attempts={pod === '' ? [] : (answer?.attempts ?? [])} shown={shown}>
+        <GameButton focused={game === 'left'} onClick={() => setGame('open')} />
+      </Header>
       {answer && answer.attempts.length === 0 ? (
         <NoAttempts pod={pod} place={answer.place} />
       ) : (

@@ -21,7 +21,8 @@ function Side({ player, board }: { readonly player: 'student' | 'scheduler'; rea
   return (
     <div className={styles['side']} data-testid={`game-${player}`}>
       <h3>
-        {t(player, { placed: all - pending.length, all })} {pending.length > 0 && <small>{t('pending', { pods: pending.join(', ') })}</small>}
+        {t(player, { placed: all - pending.length, all })}{' '}
+        {pending.length > 0 && <small>{t('pending', { pods: pending.join(', ') })}</small>}
       </h3>
       <Board nodes={board.nodes} />
     </div>
@@ -35,17 +36,19 @@ export function Result({ student, scheduler, children }: Props): React.JSX.Eleme
   const lead = pendingPods(scheduler).length - pendingPods(student).length;
   return (
     <>
-      <section className={styles['stage']} tabIndex={0} aria-label={t('title')}>
+      <div className={styles['stage']}>
         <div className={styles['sides']}>
           <Side player="student" board={student} />
           <Side player="scheduler" board={scheduler} />
         </div>
         <ul className={styles['moves']}>
-          {student.moves.map((move) => (
-            <li key={move.pod}>{moveText(move)}</li>
-          ))}
+          {student.moves
+            .filter(({ node, behind }) => node === '' || behind > 0)
+            .map((move) => (
+              <li key={move.pod}>{moveText(move)}</li>
+            ))}
         </ul>
-      </section>
+      </div>
       <div className={styles['caption']}>
         <p ref={focusOnMount} tabIndex={-1} data-testid="game-result">
           {t(`result.${lead > 0 ? 'more' : lead < 0 ? 'fewer' : 'same'}`)}

@@ -23,16 +23,23 @@ function Queue({ game, turn }: Omit<Props, 'onMoves'>): React.JSX.Element {
   const { t } = useTranslation('game');
   return (
     <div className={styles['queue']}>
-      <div className={styles['hand']} draggable data-testid="game-pod" onDragStart={(event) => event.dataTransfer.setData(DRAG_TYPE, 'pod')}>
+      <div
+        className={styles['hand']}
+        draggable
+        data-testid="game-pod"
+        onDragStart={(event) => event.dataTransfer.setData(DRAG_TYPE, 'pod')}
+      >
         <PodCard pod={turn.pod} requests={turn.requests} asks={turn.asks} />
       </div>
-      {game.queue.length > 1 && <span>{t('next')}</span>}
-      {game.queue.slice(1).map(({ pod, requests }) => (
-        <span key={pod.metadata.name} className={styles['waiting']} data-identity={identityOf(workloadOf(pod))}>
-          <strong>{pod.metadata.name}</strong>
-          {amountText('cpu', requests.cpu)} · {amountText('memory', requests.memory)}
-        </span>
-      ))}
+      <div className={styles['upcoming']}>
+        {game.queue.length > 1 && <span>{t('next')}</span>}
+        {game.queue.slice(1).map(({ pod, requests }) => (
+          <span key={pod.metadata.name} className={styles['waiting']} data-identity={identityOf(workloadOf(pod))}>
+            <strong>{pod.metadata.name}</strong>
+            {amountText('cpu', requests.cpu)} · {amountText('memory', requests.memory)}
+          </span>
+        ))}
+      </div>
     </div>
   );
 }
