@@ -25,6 +25,10 @@ test('a decision is drawn on the nodes and stepped with the arrow keys', async (
   await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', 'chosen');
   await expect(page.getByTestId('decision-caption')).toContainText('You were right.');
   await page.getByTestId('decision-what-if').click();
+  await page.getByTestId('decision-node-node-1').getByRole('button', { name: 'taint gpu:NoSchedule' }).click();
+  await expect(page.getByTestId('decision-node-node-1')).toHaveAttribute('data-verdict', /feasible|chosen/);
   await page.getByTestId('decision-request-cpu').fill('4500');
   await expect(page.getByTestId('decision-node-node-3')).toContainText('0.5 CPU short');
+  await page.getByTestId('decision-apply').click();
+  await expect(page.getByText('node/node-1 untainted').first()).toBeAttached();
 });

@@ -46,13 +46,26 @@ export interface NodeRoom {
   readonly free: number;
   readonly all: number;
 }
+interface Resident {
+  readonly key: string;
+  readonly workload: string;
+  readonly cpu: number;
+  readonly memory: number;
+  readonly priority?: number;
+  /** Whether the pod being scheduled seeks this one, avoids it, or counts it for its first spread constraint. */
+  readonly relations?: readonly ('near' | 'away' | 'spread')[];
+}
 /** A node as it was just before the attempt. Taints as kubectl writes them; of the labels those that the pod speaks of, empty where it has none. */
 export interface AttemptNode {
   readonly name: string;
   readonly zone: string;
   readonly pods: number;
   /** The pods on the node, with their requests in millicores and bytes. */
-  readonly residents: readonly { readonly key: string; readonly workload: string; readonly cpu: number; readonly memory: number }[];
+  readonly residents: readonly Resident[];
+  /** The node's value of the topology key that matters to the pod, usually its zone. */
+  readonly region?: string | undefined;
+  /** The host ports that the pod wants and that are in use here. */
+  readonly ports?: readonly number[];
   readonly cpu: NodeRoom;
   readonly memory: NodeRoom;
   readonly taints: readonly string[];

@@ -6,7 +6,7 @@ import { unpackCases } from '../../sim/scheduler/fixtures/unpack.ts';
 import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
-import { sceneOf, sceneSteps } from './scene.ts';
+import { preemptionStory, sceneOf, sceneSteps } from './scene.ts';
 
 const cases = unpackCases(readFileSync(new URL('../../sim/scheduler/fixtures/recorded-cases.json', import.meta.url), 'utf8'));
 const ROOM = { free: 0, all: 0 };
@@ -32,4 +32,17 @@ test("the drawn verdicts and winner are the scheduler's, and the first step show
     expect(drawn).toEqual(rows.map(({ node, first }) => [id, node === attempt.node ? 'chosen' : feasible(node), first?.plugin]));
     expect(sceneOf(attempt, nodes, steps.slice(0, 1)).filter(({ verdict }) => verdict !== 'pending')).toEqual([]);
   }
+});
+
+test('every attempt from the preemption to the binding belongs to one story', () => {
+  const attempts = [
+    { messageId: 50, node: 'node-1', victims: [] },
+    { messageId: 40, node: 'node-2', victims: [] },
+    { messageId: 30, node: '', victims: [] },
+    { messageId: 20, node: '', victims: ['default/batch'] },
+    { messageId: 10, node: '', victims: [] },
+  ];
+  const story = { first: 20, landing: 40 };
+  expect(attempts.map(({ messageId }) => preemptionStory(attempts, messageId))).toEqual([undefined, story, story, story, undefined]);
+  expect(preemptionStory(attempts.slice(2), 30)).toEqual({ first: 20, landing: undefined });
 });

@@ -1,9 +1,9 @@
 // The picture of a scheduling attempt, as a pure function of the attempt and a step.
-import type { AttemptNode } from '../../protocol/index.ts';
+import type { AttemptNode, AttemptSummary } from '../../protocol/index.ts';
 import type { Attempt, Collision } from '../../sim/scheduler/framework/attempt.ts';
 
 export interface SceneStep {
-  readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'result';
+  readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'retry' | 'result';
   readonly plugin: string;
 }
 export interface SceneNode {
@@ -60,6 +60,45 @@ export function sceneOf(attempt: Attempt, nodes: readonly AttemptNode[], done: r
       victims: kinds.has('preempt') && preemption?.nominated?.node === node.name ? preemption.nominated.pods.map(({ key }) => key) : [],
     };
   });
+}
+
+/**
+ * Finds the preemption that an attempt is part of: the attempt that names the victims, and the one that then binds the pod.
+ * `attempts` are one pod's, newest first.
+ */
+export function preemptionStory(
+  attempts: readonly Pick<AttemptSummary, 'messageId' | 'node' | 'victims'>[],
+  messageId: number,
+): { readonly first: number; readonly landing: number | undefined } | undefined {
+  const first = attempts.find((each) => each.messageId <= messageId && (each.victims.length > 0 || (each.node !== '' && each.messageId < messageId)));
+  // An earlier binding belongs to an earlier pod of the same name.
+  if (!first || first.node !== '') return undefined;
+  const next = attempts.findLast((each) => each.messageId > first.messageId && (each.node !== '' || each.victims.length > 0));
+  return { first: first.messageId, landing: next?.node ? next.messageId : undefined };
+}
+
+export interface Region {
+  /** Empty for nodes outside every region. */
+  readonly name: string;
+  readonly nodes: readonly SceneNode[];
+  /** The pods that the first spread constraint counts here, and the skew if the pod joined them. */
+  readonly count: number;
+  readonly skew: number;
+}
+
+/** Groups nodes by region. Where the scheduler reports its own counts, which leave out ineligible nodes, those are used. */
+export function regionsOf(attempt: Attempt, scene: readonly SceneNode[]): readonly Region[] {
+  const reported = (attempt.detail?.filter ?? [])
+    .flatMap(({ why }) => why?.['PodTopologySpread'] ?? [])
+    .filter(({ code, pod }) => code === 'skew' && pod?.includes('[0]'))
+    .map(({ params }) => params);
+  const regions = [...new Set(scene.map(({ node }) => node.region ?? ''))].sort().map((name) => {
+    const nodes = scene.filter(({ node }) => (node.region ?? '') === name);
+    const counted = nodes.flatMap(({ node }) => node.residents).filter(({ relations }) => relations?.includes('spread'));
+    return { name, nodes, count: Number(reported.find(({ domain }) => domain === name)?.['count'] ?? counted.length) };
+  });
+  const least = Number(reported[0]?.['least'] ?? Math.min(...regions.filter(({ name }) => name !== '').map(({ count }) => count)));
+  return regions.map((region) => ({ ...region, skew: Math.max(0, region.count + Number(reported[0]?.['self'] ?? 1) - least) }));
 }
 
 /** The score plugin that put the winner furthest ahead of the runner-up. */

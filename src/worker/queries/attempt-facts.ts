@@ -11,7 +11,7 @@ import type {
 } from '../../sim/api/generated/types.ts';
 import { formatLabelSelector, formatSelector, matchesLabelSelector, selectorOf } from '../../sim/api/selectors.ts';
 import type { NodeInfo } from '../../sim/scheduler/node-info.ts';
-import type { PodInfo } from '../../sim/scheduler/pod-info.ts';
+import { type PodInfo, podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import type { SchedulerState } from '../../sim/scheduler/state.ts';
 import type { AttemptNode, PodAsk } from '../../protocol/index.ts';
 
@@ -89,6 +89,33 @@ function countedBy({ spec }: Pod): ReadonlyMap<string, LabelSelector | undefined
 
 const ZONE = 'topology.kubernetes.io/zone';
 
+const HOSTNAME = 'kubernetes.io/hostname';
+
+/** The node label by which the picture groups nodes, if one matters to the pod. */
+function regionKeyOf(info: PodInfo): string | undefined {
+  const terms = [...info.requiredAffinity, ...info.requiredAntiAffinity, ...info.preferredAffinity, ...info.preferredAntiAffinity];
+  return (
+    info.pod.spec?.topologySpreadConstraints?.[0]?.topologyKey ??
+    terms.find(({ topologyKey }) => topologyKey !== HOSTNAME)?.topologyKey ??
+    (info.claimKeys.length > 0 || labelKeysOf(info.pod).includes(ZONE) ? ZONE : undefined)
+  );
+}
+
+function relationsOf({ metadata, spec }: Pod, other: PodInfo): readonly ('near' | 'away' | 'spread')[] {
+  const matches = ({ labelSelector, namespaces, namespaceSelector }: Omit<PodAffinityTerm, 'topologyKey'>): boolean =>
+    (namespaceSelector && !namespaces ? Object.keys(namespaceSelector).length === 0 : (namespaces ?? [metadata.namespace]).includes(other.namespace)) &&
+    matchesLabelSelector(labelSelector, other.labels);
+  const [near, away] = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].map((each) =>
+    [
+      ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+      ...(each?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) => podAffinityTerm),
+    ].some(matches),
+  );
+  const constraint = spec?.topologySpreadConstraints?.[0];
+  const holds = { near, away, spread: constraint && !other.terminating && matches(constraint) };
+  return (['near', 'away', 'spread'] as const).filter((relation) => holds[relation]);
+}
+
 function roomOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
   const all = info.allocatable(resource);
   return { free: all - info.requested(resource), all };
@@ -97,6 +124,8 @@ function roomOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
 /** All nodes in the order in which that attempt looked at them. */
 export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): readonly AttemptNode[] {
   const keys = labelKeysOf(pod);
+  const waiting = podInfoOf(pod);
+  const regionKey = regionKeyOf(waiting);
   const selectors = [...countedBy(pod)];
   const count = (pods: readonly PodInfo[], selector: LabelSelector | undefined): number =>
     pods.filter((each) => each.namespace === pod.metadata.namespace && matchesLabelSelector(selector, each.labels)).length;
@@ -107,11 +136,17 @@ export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): rea
       name,
       zone: labels[ZONE] ?? '',
       pods: pods.length,
-      residents: pods.map(({ key, pod: resident, requests }) => ({
-        key,
-        workload: workloadOf(resident),
-        cpu: requests.get('cpu'),
-        memory: requests.get('memory'),
+      region: regionKey && labels[regionKey],
+      ports: waiting.hostPorts
+        .filter(({ port, protocol }) => pods.some(({ hostPorts }) => hostPorts.some((used) => used.port === port && used.protocol === protocol)))
+        .map(({ port }) => port),
+      residents: pods.map((resident) => ({
+        key: resident.key,
+        workload: workloadOf(resident.pod),
+        cpu: resident.requests.get('cpu'),
+        memory: resident.requests.get('memory'),
+        priority: resident.priority,
+        relations: relationsOf(pod, resident),
       })),
       cpu: roomOn(info, 'cpu'),
       memory: roomOn(info, 'memory'),

@@ -1,8 +1,10 @@
 // Links the editor to the shared selection: the selected object's lines are highlighted, and the cursor selects the object it is in.
 import { useEffect } from 'react';
 import { useLesson } from '../../../lessons/state.ts';
+import { useBlamedFields } from '../../../state/blamed-fields.ts';
 import { selectFromEditor, useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
+import { linesOfField } from '../fieldLines.ts';
 import { type EditorFile, activateFile, useFiles } from '../files.ts';
 import { keyAtLine, linesOfObject } from '../objectLines.ts';
 import { LARGE_BYTES } from './models.ts';
@@ -45,9 +47,25 @@ function openFileOf(key: string): void {
   if (defining[0] && !defining.some(({ id }) => id === activeId) && !useLesson.getState().lesson) activateFile(defining[0].id);
 }
 
+/** Highlights the fields for which the scheduling view shows nodes being rejected. */
+function useBlamedLines(editor: CodeEditor | undefined, file: EditorFile): void {
+  const { key, paths } = useBlamedFields();
+  useEffect(() => {
+    if (!editor || paths.length === 0) return undefined;
+    const text = editor.getValue();
+    const object = findLines({ text }, key);
+    const ranges = paths.flatMap((path) => (object && linesOfField(text, object, path)) ?? []).map(({ start, end }) => new monaco.Range(start, 1, end, 1));
+    const options = { isWholeLine: true, className: styles['selected'] ?? '', linesDecorationsClassName: styles['selectedMargin'] ?? '' };
+    const highlight = editor.createDecorationsCollection(ranges.map((range) => ({ range, options })));
+    if (ranges[0]) editor.revealRangeInCenterIfOutsideViewport(ranges[0]);
+    return () => highlight.clear();
+  }, [editor, key, paths, file.id]);
+}
+
 export function useSelectionLink(editor: CodeEditor | undefined, file: EditorFile): void {
   const key = useSelection(({ selection, fromEditor }) => (selection?.type === 'object' && !fromEditor ? selection.key : undefined));
   useCursorSelection(editor);
+  useBlamedLines(editor, file);
   useEffect(() => {
     if (key !== undefined) openFileOf(key);
   }, [key]);

@@ -7,21 +7,24 @@ import styles from './Picture.module.css';
 interface Props {
   readonly scene: SceneNode;
   /** The pod to be placed, drawn as a ghost block. */
-  readonly ghost: { readonly workload: string; readonly cpu: number; readonly memory: number };
+  readonly ghost: { readonly workload: string; readonly cpu: number; readonly memory: number; readonly priority?: number };
 }
 
 function Column({ scene, ghost, resource }: Props & { readonly resource: Resource }): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
   const { all, free } = scene.node[resource];
-  const block = (workload: string, amount: number, state: string, key: string): React.ReactNode =>
+  const block = (workload: string, amount: number, state: string, key: string, priority = 0): React.ReactNode =>
     amount > 0 && (
       <span
         key={key}
         className={styles['block']}
         data-state={state}
+        data-incoming={key === '' || undefined}
         data-identity={identityOf(workload)}
         style={{ height: `${Math.min(120, (100 * amount) / (all || 1))}%` }}
       >
         <span>{workload.split('/')[1]}</span>
+{!!ghost.priority && resource === 'cpu' && <small>{t('picture.priority', { priority })}</small>}
       </span>
     );
   const overflows = scene.rejection?.plugin === 'NodeResourcesFit' && ghost[resource] > free;
@@ -30,10 +33,10 @@ function Column({ scene, ghost, resource }: Props & { readonly resource: Resourc
       <div className={styles['clip']}>
         <div className={styles['tank']}>
           {scene.node.residents.map((pod) =>
-            block(pod.workload, pod[resource], scene.victims.includes(pod.key) ? 'victim' : 'placed', pod.key),
+            block(pod.workload, pod[resource], scene.victims.includes(pod.key) ? 'victim' : 'placed', pod.key, pod.priority),
           )}
-          {(!scene.rejection || overflows) &&
-            block(ghost.workload, ghost[resource], overflows ? 'overflow' : scene.verdict === 'chosen' ? 'placed' : 'ghost', '')}
+          {(!scene.rejection || scene.rejection.plugin === 'NodeResourcesFit') &&
+            block(ghost.workload, ghost[resource], overflows ? 'overflow' : scene.verdict === 'chosen' ? 'placed' : 'ghost', '', ghost.priority)}
         </div>
       </div>
       {amountText(resource, all)}
@@ -41,7 +44,40 @@ function Column({ scene, ghost, resource }: Props & { readonly resource: Resourc
   );
 }
 
-export function NodeCard({ scene, ghost, children }: Props & { readonly children?: React.ReactNode }): React.JSX.Element {
+const MAX_NAMED = 2;
+
+function Tags({ scene: { node, rejection } }: Pick<Props, 'scene'>): React.ReactNode {
+  const { t } = useTranslation('scheduling');
+  const { plugin, collision } = rejection ?? {};
+  const tags = [
+    ...node.taints.map((taint, i) => ({ text: `taint ${taint}`, blamed: collision?.node === `spec.taints[${i}]` })),
+    ...Object.entries(node.labels)
+      .filter(([, value]) => value !== '')
+      .map(([key, value]) => ({ text: `${key.split('/').at(-1)}=${value}`, blamed: plugin === 'NodeAffinity' && !!collision?.node?.includes(`"${key}"`) })),
+    ...(node.ports ?? []).map((port) => ({ text: t('picture.portTaken', { port }), blamed: plugin === 'NodePorts' })),
+  ];
+  return tags.map(({ text, blamed }) => (
+    <code key={text} data-blamed={blamed || undefined}>
+      {text}
+    </code>
+  ));
+}
+
+/** The pods here that the waiting pod seeks, or the barrier raised by those it avoids. */
+function Related({ scene, relation }: Pick<Props, 'scene'> & { readonly relation: 'near' | 'away' }): React.ReactNode {
+  const { t } = useTranslation('scheduling');
+  const names = scene.node.residents.filter(({ relations }) => relations?.includes(relation)).map(({ key }) => key.split('/')[1]);
+  const pods = names.slice(0, MAX_NAMED).join(', ') + (names.length > MAX_NAMED ? ` +${names.length - MAX_NAMED}` : '');
+  return names.length > 0 && <code data-relation={relation}>{t(`picture.related.${relation}`, { pods })}</code>;
+}
+
+interface CardProps extends Props {
+  /** Replaces the taints and labels. */
+  readonly tags?: React.ReactNode;
+  readonly children?: React.ReactNode;
+}
+
+export function NodeCard({ scene, ghost, tags, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const { node, verdict, rejection, scores } = scene;
@@ -49,18 +85,13 @@ export function NodeCard({ scene, ghost, children }: Props & { readonly children
   const shortage =
     (resource === 'cpu' || resource === 'memory') &&
     t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
-  const tags = [
-    ...node.taints,
-    ...Object.entries(node.labels).flatMap(([key, value]) => (value === '' ? [] : `${key.split('/').at(-1)}=${value}`)),
-    ...Object.entries(node.counted).map(([selector, count]) => `${node.zone} ${selector} × ${count}`),
-  ];
   return (
     <div className={styles['node']} data-testid={`decision-node-${node.name}`} data-verdict={verdict}>
       <div className={styles['tags']}>
         <strong>{node.name}</strong>
-        {tags.map((tag) => (
-          <code key={tag}>{tag}</code>
-        ))}
+        {tags ?? <Tags scene={scene} />}
+        <Related scene={scene} relation="near" />
+        <Related scene={scene} relation="away" />
       </div>
       <div className={styles['columns']}>
         <Column scene={scene} ghost={ghost} resource="cpu" />

@@ -1,64 +1,20 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { sceneOf, type SceneNode, type SceneStep, sceneSteps, winningPlugin } from '../../../../view/scheduling/scene.ts';
+import { blameFields } from '../../../../state/blamed-fields.ts';
+import { preemptionStory, sceneOf, type SceneNode, type SceneStep, sceneSteps } from '../../../../view/scheduling/scene.ts';
 import { Button, IconButton } from '../../../shared/Button.tsx';
+import { useAttempt, useAttempts } from '../data.ts';
 import { isElsewhere } from '../StepsTab.tsx';
+import { useCaption } from './caption.ts';
 import { useLabel } from './labels.ts';
-import { NodeCard } from './NodeCard.tsx';
+import { MAX_CARDS, Nodes } from './Nodes.tsx';
 import { PodCard } from './PodCard.tsx';
+import { Queue } from './Queue.tsx';
+import { Toggles } from './Toggles.tsx';
 import { WhatIf } from './WhatIf.tsx';
+import { Wires } from './Wires.tsx';
 import styles from './Picture.module.css';
-
-const MAX_CARDS = 8;
-const ENLARGED = 3;
-
-function useCaption({ attempt, pod }: FoundAttempt, step: SceneStep | undefined, scene: readonly SceneNode[]): string {
-  const { t } = useTranslation('scheduling');
-  const label = useLabel();
-  const { kind = 'start', plugin = '' } = step ?? {};
-  const { node = '', tied, total = 0, runnerUp } = attempt;
-  const nominated = attempt.preemption?.nominated?.node ?? '';
-  const best = winningPlugin(attempt);
-  const result = node ? (attempt.feasibleNodes === 1 ? 'only' : tied > 1 ? 'tie' : 'won') : nominated ? 'nominated' : 'none';
-  return t(`picture.says.${kind === 'result' ? result : kind}`, {
-    pod: pod.metadata.name ?? '',
-    node,
-    nominated,
-    plugin,
-    tied,
-    all: scene.length,
-    rejected: scene.filter(({ rejection }) => rejection?.plugin === plugin).length,
-    left: scene.filter(({ rejection }) => !rejection).length,
-    lead: total - (runnerUp?.total ?? 0),
-    score: label('score', best) ?? best,
-  });
-}
-
-function Tiles({ scene }: { readonly scene: readonly SceneNode[] }): React.ReactNode {
-  const { t } = useTranslation('scheduling');
-  const groupOf = ({ verdict, rejection }: SceneNode): string => `${t(`picture.verdict.${verdict}`)} ${rejection?.plugin ?? ''}`;
-  const groups = scene.map(groupOf);
-  return [...new Set(groups)].map((group) => {
-    const members = scene.filter((_, i) => groups[i] === group);
-    return (
-      <div key={group} className={styles['tiles']}>
-        <strong>
-          {group} × {members.length}
-        </strong>
-        {members.map(({ node, verdict }) => (
-          <span key={node.name} title={node.name} data-testid={`decision-node-${node.name}`} data-verdict={verdict} />
-        ))}
-      </div>
-    );
-  });
-}
-
-function rank({ verdict, victims, scores }: SceneNode): number {
-  if (verdict === 'chosen' || victims.length > 0) return Number.MAX_SAFE_INTEGER;
-  return scores.reduce((sum, { points }) => sum + points, { rejected: -2, pending: -1, feasible: 0 }[verdict]);
-}
 
 /** The arrow keys step through the decision instead of the session. */
 function useStep(last: number): readonly [number, (index: number) => void] {
@@ -121,12 +77,34 @@ interface Props {
   readonly messageId: number;
 }
 
-/** A scheduling attempt drawn on the nodes, one step at a time. */
-export function Picture({ found: actual, messageId }: Props): React.JSX.Element {
-  const [whatIf, setWhatIf] = useState<FoundAttempt>();
-  const found = whatIf ?? actual;
+/** Highlights in the editor the pod's fields that the current filter rejected nodes for. */
+function useBlame(pod: string, scene: readonly SceneNode[], step: SceneStep | undefined): void {
+  const paths = scene.flatMap(({ rejection }) => (rejection && rejection.plugin === step?.plugin ? (rejection.collision?.pod ?? []) : []));
+  const joined = [...new Set(paths)].join('\n');
+  useEffect(() => {
+    blameFields(`pods/${pod}`, joined === '' ? [] : joined.split('\n'));
+    return () => blameFields('', []);
+  }, [pod, joined]);
+}
+
+/** After a preemption, the last two steps draw the attempt that binds the pod. */
+function frameOf(
+  found: FoundAttempt,
+  landing: FoundAttempt | undefined,
+  done: readonly SceneStep[],
+): { readonly shown: FoundAttempt; readonly scene: readonly SceneNode[] } {
+  if (!landing || !done.some(({ kind }) => kind === 'retry')) return { shown: found, scene: sceneOf(found.attempt, found.nodes, done) };
+  const steps = sceneSteps(landing.attempt, landing.filters);
+  return { shown: landing, scene: sceneOf(landing.attempt, landing.nodes, done.at(-1)?.kind === 'retry' ? steps.slice(0, -1) : steps) };
+}
+
+function Story({ found: actual, messageId, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const steps = sceneSteps(found.attempt, found.filters);
+  const [whatIf, setWhatIf] = useState<FoundAttempt>();
+  const [nodes, setNodes] = useState(actual.nodes);
+  const found = whatIf ?? actual;
+  const own = sceneSteps(found.attempt, found.filters);
+  const steps = landing && !whatIf ? own.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : own;
   const last = steps.length - 1;
   const [step, goTo] = useStep(last);
   const index = whatIf ? last : step;
@@ -136,30 +114,28 @@ export function Picture({ found: actual, messageId }: Props): React.JSX.Element 
     setGuess(node);
     goTo(node ? 1 : 0);
   };
-  const asking = guess === '' && index === 0;
-  const scene = sceneOf(found.attempt, found.nodes, steps.slice(0, index + 1));
-  const caption = useCaption(found, steps[index], scene);
-  const many = scene.length > MAX_CARDS;
-  const ordered = scene.toSorted((a, b) => (many ? rank(b) - rank(a) : a.node.name.localeCompare(b.node.name, 'en', { numeric: true })));
-  const ghost = { ...found.requests, workload: workloadOf(found.pod) };
-  const right = guess === found.attempt.node || found.attempt.detail?.best.includes(guess ?? '');
+  const toggleWhatIf = (): void => {
+    setNodes(actual.nodes);
+    setWhatIf(whatIf ? undefined : actual);
+  };
+  const asking = guess === '' && index === 0 && !whatIf;
+  const { shown, scene } = frameOf(found, landing, steps.slice(0, index + 1));
+  const caption = useCaption(shown, steps[index], scene, found.attempt.preemption?.nominated);
+  useBlame(actual.attempt.pod, scene, steps[index]);
+  const right = guess === shown.attempt.node || shown.attempt.detail?.best.includes(guess ?? '');
+  const extras = (name: string): React.ReactNode =>
+    asking ? <button type="button" className={styles['pick']} aria-label={name} onClick={() => predict(name)} /> : guess === name && <em>{t('picture.guess')}</em>;
+  const toggles = (name: string): React.ReactNode => whatIf && <Toggles found={actual} name={name} nodes={nodes} onChange={setNodes} />;
   return (
     <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision">
-      {!whatIf && <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
-      <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
-      {whatIf && <WhatIf found={actual} messageId={messageId} onResult={setWhatIf} />}
+      {whatIf ? <WhatIf found={actual} messageId={messageId} nodes={nodes} onResult={setWhatIf} /> : <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
       <div className={styles['stage']}>
-        <div className={styles['nodes']}>
-          {ordered.slice(0, many ? ENLARGED : undefined).map((each) => (
-            <NodeCard key={each.node.name} scene={each} ghost={ghost}>
-              {asking && (
-                <button type="button" className={styles['pick']} aria-label={each.node.name} onClick={() => predict(each.node.name)} />
-              )}
-              {guess === each.node.name && <em>{t('picture.guess')}</em>}
-            </NodeCard>
-          ))}
+        <div className={styles['waiting']}>
+          <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
+          <Queue pod={actual.pod} />
         </div>
-        {many && <Tiles scene={ordered.slice(ENLARGED)} />}
+        <Nodes found={shown} scene={scene} showSkew={index > 0} extras={extras} tags={toggles} />
+        <Wires pod={actual.pod} scene={scene} />
       </div>
       <div className={styles['caption']}>
         {!whatIf && <StepButtons steps={steps} index={index} goTo={goTo} />}
@@ -167,25 +143,28 @@ export function Picture({ found: actual, messageId }: Props): React.JSX.Element 
           {asking ? t('picture.ask') : caption}{' '}
           {guess && !whatIf && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
         </p>
-        <Button
-          look="outlined"
-          aria-pressed={!!whatIf}
-          data-testid="decision-what-if"
-          onClick={() => setWhatIf(whatIf ? undefined : actual)}
-        >
+        <Button look="outlined" aria-pressed={!!whatIf} data-testid="decision-what-if" onClick={toggleWhatIf}>
           {t('tabs.whatIf')}
         </Button>
-        {!many && !whatIf && (
-          <Button
-            look="outlined"
-            aria-pressed={guess !== undefined}
-            data-testid="decision-predict"
-            onClick={() => predict(guess === undefined ? '' : undefined)}
-          >
+        {scene.length <= MAX_CARDS && !whatIf && (
+          <Button look="outlined" aria-pressed={guess !== undefined} data-testid="decision-predict" onClick={() => predict(guess === undefined ? '' : undefined)}>
             {t('picture.predict')}
           </Button>
         )}
       </div>
     </div>
   );
+}
+
+/** A scheduling attempt drawn on the nodes, one step at a time. Any attempt of a preemption shows the whole of it. */
+export function Picture({ found, messageId }: Props): React.ReactNode {
+  const answer = useAttempts(found.attempt.pod);
+  const story = preemptionStory(answer?.attempts ?? [], messageId);
+  const firstId = story?.first ?? messageId;
+  const earlier = useAttempt(firstId === messageId ? 0 : firstId);
+  const landing = useAttempt(story?.landing ?? 0);
+  if (!answer) return undefined;
+  if (firstId === messageId || earlier === 'gone')
+    return <Story found={found} messageId={messageId} landing={firstId === messageId && landing !== 'gone' ? landing : undefined} />;
+  return earlier && <Story key={firstId} found={earlier} messageId={firstId} landing={landing === 'gone' ? undefined : landing} />;
 }

@@ -1,25 +1,20 @@
+import { useTranslation } from 'react-i18next';
 import { workloadOf } from '../../../../base/workload.ts';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { identityOf } from '../../../../state/identity.ts';
 import { amountText } from './labels.ts';
 import styles from './Picture.module.css';
 
-const FIELDS = {
-  selects: 'node',
-  prefers: 'nodeAffinity',
-  tolerates: 'toleration',
-  spreads: 'spread',
-  near: 'podAffinity',
-  ratherNear: 'podAffinity',
-  away: 'podAntiAffinity',
-  ratherAway: 'podAntiAffinity',
-} as const;
-
 /** The waiting pod, with only what it asks for. */
 export function PodCard({ pod, requests, asks }: Pick<FoundAttempt, 'pod' | 'requests' | 'asks'>): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const { priority, containers = [], volumes = [] } = pod.spec ?? {};
   const tags = [
     ...(['cpu', 'memory'] as const).flatMap((resource) => (requests[resource] > 0 ? amountText(resource, requests[resource]) : [])),
-    ...asks.flatMap(({ kind, texts }) => texts.map((text) => `${FIELDS[kind]}: ${text}`)),
+    ...asks.flatMap(({ kind, texts }) => texts.map((text) => t(`picture.asks.${kind}`, { text: text.replaceAll(/(topology\.)?kubernetes\.io\//g, '') }))),
+    ...containers.flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : []))),
+    ...volumes.flatMap(({ persistentVolumeClaim: claim }) => (claim ? t('picture.volume', { claim: claim.claimName }) : [])),
+    ...(priority ? [t('picture.priority', { priority })] : []),
   ];
   return (
     <div className={`${styles['pod']} ${styles['tags']}`} data-identity={identityOf(workloadOf(pod))} data-testid="decision-pod">

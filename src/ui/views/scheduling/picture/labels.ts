@@ -8,7 +8,7 @@ export function amountText(resource: Resource, amount: number): string {
 }
 
 /** Looks up the plain words for a plugin or a rejection code; undefined where there are none. */
-export function useLabel(): (group: 'filter' | 'reason' | 'score', key: string) => string | undefined {
+export function useLabel(): (group: 'because' | 'filter' | 'reason' | 'score', key: string) => string | undefined {
   const { t } = useTranslation('scheduling');
   return (group, key) => {
     const labels: Readonly<Record<string, string>> = t(`picture.${group}`, { returnObjects: true });

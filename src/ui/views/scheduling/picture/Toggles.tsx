@@ -1,0 +1,36 @@
+import type { AttemptNode, FoundAttempt } from '../../../../protocol/index.ts';
+import { tagsOn, toggled } from '../../../../view/scheduling/scene-edits.ts';
+import styles from './Picture.module.css';
+
+/** Offered when no node has a taint. */
+const SAMPLE_TAINT = 'gpu=true:NoSchedule';
+const MAX_OFFERED = 3;
+
+interface Props {
+  readonly found: FoundAttempt;
+  readonly name: string;
+  readonly nodes: readonly AttemptNode[];
+  readonly onChange: (nodes: readonly AttemptNode[]) => void;
+}
+
+/** Switches for a node's own taints and labels, and for a few that other nodes have or the pod selects. */
+export function Toggles({ found, name, nodes, onChange }: Props): React.ReactNode {
+  const [original, node] = [found.nodes, nodes].map((list) => list.find((each) => each.name === name));
+  if (!original || !node) return undefined;
+  const selected = Object.entries(found.pod.spec?.nodeSelector ?? {}).flatMap(([key, value]) => (value === '' ? [] : `${key}=${value}`));
+  return (['taints', 'labels'] as const).flatMap((tag) => {
+    const known = [...(tag === 'labels' ? selected : []), ...found.nodes.flatMap((each) => tagsOn(each, tag))];
+    const offered = tag === 'taints' && known.length === 0 ? [SAMPLE_TAINT] : [...new Set(known)].slice(0, MAX_OFFERED);
+    return [...new Set([...offered, ...tagsOn(original, tag)])].map((text) => (
+      <button
+        key={tag + text}
+        type="button"
+        className={styles['toggle']}
+        aria-pressed={tagsOn(node, tag).includes(text)}
+        onClick={() => onChange(nodes.map((each) => (each === node ? toggled(node, tag, text) : each)))}
+      >
+        {tag === 'taints' ? `taint ${text}` : text.split('/').at(-1)}
+      </button>
+    ));
+  });
+}
