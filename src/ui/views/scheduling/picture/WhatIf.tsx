@@ -7,7 +7,8 @@ import { requestFields, withField } from '../../../../view/scheduling/fields.ts'
 import { quantity, SIZES } from '../../../../view/scheduling/fixes.ts';
 import { changesOf, commandOf, editedText } from '../../../../view/scheduling/scene-edits.ts';
 import { Button } from '../../../shared/Button.tsx';
-
+import { showTerminal } from '../../../frame/layout.ts';
+import { notify, reasonOf } from '../../../shared/notices.ts';
 import { NO_EDITS, nodeText, podText } from '../edits.ts';
 import { amountText, useLabel } from './labels.ts';
 import styles from './Picture.module.css';
@@ -46,7 +47,11 @@ function ApplyChanges({ found, nodes }: Pick<Props, 'found' | 'nodes'>): React.J
   const command = changesOf(found.nodes, nodes).map(commandOf).join('; ');
   const apply = (): void => {
     setApplied(command);
-    runInTerminal(command);
+    showTerminal(true);
+    import('../../../terminal/session.ts').then(
+      ({ start }) => start(command),
+      (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
+    );
   };
   if (command === '') return <p className={styles['apply']}>{t('picture.toggleHint')}</p>;
   if (command === applied) return <p className={styles['apply']} role="status">{t('picture.applied')}</p>;
