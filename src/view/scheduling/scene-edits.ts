@@ -28,13 +28,21 @@ export function changesOf(before: readonly AttemptNode[], after: readonly Attemp
     (['taints', 'labels'] as const).flatMap((tag) => {
       const [old, now] = [tagsOn(before[i] ?? node, tag), tagsOn(node, tag)];
       const removed = old.filter((text) => !now.some((each) => slotOf(each) === slotOf(text)));
-      return [...removed, ...now.filter((text) => !old.includes(text))].map((text) => ({ node: node.name, tag, text, added: now.includes(text) }));
+      return [...removed, ...now.filter((text) => !old.includes(text))].map((text) => ({
+        node: node.name,
+        tag,
+        text,
+        added: now.includes(text),
+      }));
     }),
   );
 }
 
 export function editedText(yaml: string, changes: readonly Change[]): string {
-  return changes.reduce((edited, { tag, text, added }) => (added ? (withTag(edited, tag, text) ?? edited) : withoutTag(edited, tag, text)), yaml);
+  return changes.reduce(
+    (edited, { tag, text, added }) => (added ? (withTag(edited, tag, text) ?? edited) : withoutTag(edited, tag, text)),
+    yaml,
+  );
 }
 
 export function commandOf({ node, tag, text, added }: Change): string {

@@ -70,7 +70,9 @@ export function preemptionStory(
   attempts: readonly Pick<AttemptSummary, 'messageId' | 'node' | 'victims'>[],
   messageId: number,
 ): { readonly first: number; readonly landing: number | undefined } | undefined {
-  const first = attempts.find((each) => each.messageId <= messageId && (each.victims.length > 0 || (each.node !== '' && each.messageId < messageId)));
+  const first = attempts.find(
+    (each) => each.messageId <= messageId && (each.victims.length > 0 || (each.node !== '' && each.messageId < messageId)),
+  );
   // An earlier binding belongs to an earlier pod of the same name.
   if (!first || first.node !== '') return undefined;
   const next = attempts.findLast((each) => each.messageId > first.messageId && (each.node !== '' || each.victims.length > 0));

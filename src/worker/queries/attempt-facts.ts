@@ -103,8 +103,9 @@ function regionKeyOf(info: PodInfo): string | undefined {
 
 function relationsOf({ metadata, spec }: Pod, other: PodInfo): readonly ('near' | 'away' | 'spread')[] {
   const matches = ({ labelSelector, namespaces, namespaceSelector }: Omit<PodAffinityTerm, 'topologyKey'>): boolean =>
-    (namespaceSelector && !namespaces ? Object.keys(namespaceSelector).length === 0 : (namespaces ?? [metadata.namespace]).includes(other.namespace)) &&
-    matchesLabelSelector(labelSelector, other.labels);
+    (namespaceSelector && !namespaces
+      ? Object.keys(namespaceSelector).length === 0
+      : (namespaces ?? [metadata.namespace]).includes(other.namespace)) && matchesLabelSelector(labelSelector, other.labels);
   const [near, away] = [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity].map((each) =>
     [
       ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
@@ -138,7 +139,9 @@ export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): rea
       pods: pods.length,
       region: regionKey && labels[regionKey],
       ports: waiting.hostPorts
-        .filter(({ port, protocol }) => pods.some(({ hostPorts }) => hostPorts.some((used) => used.port === port && used.protocol === protocol)))
+        .filter(({ port, protocol }) =>
+          pods.some(({ hostPorts }) => hostPorts.some((used) => used.port === port && used.protocol === protocol)),
+        )
         .map(({ port }) => port),
       residents: pods.map((resident) => ({
         key: resident.key,

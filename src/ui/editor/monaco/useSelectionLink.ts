@@ -54,7 +54,9 @@ function useBlamedLines(editor: CodeEditor | undefined, file: EditorFile): void 
     if (!editor || paths.length === 0) return undefined;
     const text = editor.getValue();
     const object = findLines({ text }, key);
-    const ranges = paths.flatMap((path) => (object && linesOfField(text, object, path)) ?? []).map(({ start, end }) => new monaco.Range(start, 1, end, 1));
+    const ranges = paths
+      .flatMap((path) => (object && linesOfField(text, object, path)) ?? [])
+      .map(({ start, end }) => new monaco.Range(start, 1, end, 1));
     const options = { isWholeLine: true, className: styles['selected'] ?? '', linesDecorationsClassName: styles['selectedMargin'] ?? '' };
     const highlight = editor.createDecorationsCollection(ranges.map((range) => ({ range, options })));
     if (ranges[0]) editor.revealRangeInCenterIfOutsideViewport(ranges[0]);

@@ -24,7 +24,7 @@ function Column({ scene, ghost, resource }: Props & { readonly resource: Resourc
         style={{ height: `${Math.min(120, (100 * amount) / (all || 1))}%` }}
       >
         <span>{workload.split('/')[1]}</span>
-{!!ghost.priority && resource === 'cpu' && <small>{t('picture.priority', { priority })}</small>}
+        {!!ghost.priority && resource === 'cpu' && <small>{t('picture.priority', { priority })}</small>}
       </span>
     );
   const overflows = scene.rejection?.plugin === 'NodeResourcesFit' && ghost[resource] > free;
@@ -36,7 +36,13 @@ function Column({ scene, ghost, resource }: Props & { readonly resource: Resourc
             block(pod.workload, pod[resource], scene.victims.includes(pod.key) ? 'victim' : 'placed', pod.key, pod.priority),
           )}
           {(!scene.rejection || scene.rejection.plugin === 'NodeResourcesFit') &&
-            block(ghost.workload, ghost[resource], overflows ? 'overflow' : scene.verdict === 'chosen' ? 'placed' : 'ghost', '', ghost.priority)}
+            block(
+              ghost.workload,
+              ghost[resource],
+              overflows ? 'overflow' : scene.verdict === 'chosen' ? 'placed' : 'ghost',
+              '',
+              ghost.priority,
+            )}
         </div>
       </div>
       {amountText(resource, all)}
@@ -53,7 +59,10 @@ function Tags({ scene: { node, rejection } }: Pick<Props, 'scene'>): React.React
     ...node.taints.map((taint, i) => ({ text: `taint ${taint}`, blamed: collision?.node === `spec.taints[${i}]` })),
     ...Object.entries(node.labels)
       .filter(([, value]) => value !== '')
-      .map(([key, value]) => ({ text: `${key.split('/').at(-1)}=${value}`, blamed: plugin === 'NodeAffinity' && !!collision?.node?.includes(`"${key}"`) })),
+      .map(([key, value]) => ({
+        text: `${key.split('/').at(-1)}=${value}`,
+        blamed: plugin === 'NodeAffinity' && !!collision?.node?.includes(`"${key}"`),
+      })),
     ...(node.ports ?? []).map((port) => ({ text: t('picture.portTaken', { port }), blamed: plugin === 'NodePorts' })),
   ];
   return tags.map(({ text, blamed }) => (

@@ -124,11 +124,19 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
   useBlame(actual.attempt.pod, scene, steps[index]);
   const right = guess === shown.attempt.node || shown.attempt.detail?.best.includes(guess ?? '');
   const extras = (name: string): React.ReactNode =>
-    asking ? <button type="button" className={styles['pick']} aria-label={name} onClick={() => predict(name)} /> : guess === name && <em>{t('picture.guess')}</em>;
+    asking ? (
+      <button type="button" className={styles['pick']} aria-label={name} onClick={() => predict(name)} />
+    ) : (
+      guess === name && <em>{t('picture.guess')}</em>
+    );
   const toggles = (name: string): React.ReactNode => whatIf && <Toggles found={actual} name={name} nodes={nodes} onChange={setNodes} />;
   return (
     <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision">
-      {whatIf ? <WhatIf found={actual} messageId={messageId} nodes={nodes} onResult={setWhatIf} /> : <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
+      {whatIf ? (
+        <WhatIf found={actual} messageId={messageId} nodes={nodes} onResult={setWhatIf} />
+      ) : (
+        <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />
+      )}
       <div className={styles['stage']}>
         <div className={styles['waiting']}>
           <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
@@ -147,7 +155,12 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
           {t('tabs.whatIf')}
         </Button>
         {scene.length <= MAX_CARDS && !whatIf && (
-          <Button look="outlined" aria-pressed={guess !== undefined} data-testid="decision-predict" onClick={() => predict(guess === undefined ? '' : undefined)}>
+          <Button
+            look="outlined"
+            aria-pressed={guess !== undefined}
+            data-testid="decision-predict"
+            onClick={() => predict(guess === undefined ? '' : undefined)}
+          >
             {t('picture.predict')}
           </Button>
         )}

@@ -11,7 +11,9 @@ export function PodCard({ pod, requests, asks }: Pick<FoundAttempt, 'pod' | 'req
   const { priority, containers = [], volumes = [] } = pod.spec ?? {};
   const tags = [
     ...(['cpu', 'memory'] as const).flatMap((resource) => (requests[resource] > 0 ? amountText(resource, requests[resource]) : [])),
-    ...asks.flatMap(({ kind, texts }) => texts.map((text) => t(`picture.asks.${kind}`, { text: text.replaceAll(/(topology\.)?kubernetes\.io\//g, '') }))),
+    ...asks.flatMap(({ kind, texts }) =>
+      texts.map((text) => t(`picture.asks.${kind}`, { text: text.replaceAll(/(topology\.)?kubernetes\.io\//g, '') })),
+    ),
     ...containers.flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => (hostPort ? `hostPort ${hostPort}` : []))),
     ...volumes.flatMap(({ persistentVolumeClaim: claim }) => (claim ? t('picture.volume', { claim: claim.claimName }) : [])),
     ...(priority ? [t('picture.priority', { priority })] : []),

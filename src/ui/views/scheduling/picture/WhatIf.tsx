@@ -35,10 +35,17 @@ async function decide({ found, messageId, nodes }: Omit<Props, 'onResult'>, valu
   const edited = await Promise.all(
     [...new Set(changes.map(({ node }) => node))].map(async (name) => ({
       name,
-      text: editedText(await nodeText(messageId, name), changes.filter(({ node }) => node === name)),
+      text: editedText(
+        await nodeText(messageId, name),
+        changes.filter(({ node }) => node === name),
+      ),
     })),
   );
-  return world.query({ type: 'whatIf', messageId, edits: { ...NO_EDITS, pod: editedPod(found, values), nodes: edited, weights: values.weights } });
+  return world.query({
+    type: 'whatIf',
+    messageId,
+    edits: { ...NO_EDITS, pod: editedPod(found, values), nodes: edited, weights: values.weights },
+  });
 }
 
 function ApplyChanges({ found, nodes }: Pick<Props, 'found' | 'nodes'>): React.JSX.Element {
@@ -54,7 +61,12 @@ function ApplyChanges({ found, nodes }: Pick<Props, 'found' | 'nodes'>): React.J
     );
   };
   if (command === '') return <p className={styles['apply']}>{t('picture.toggleHint')}</p>;
-  if (command === applied) return <p className={styles['apply']} role="status">{t('picture.applied')}</p>;
+  if (command === applied)
+    return (
+      <p className={styles['apply']} role="status">
+        {t('picture.applied')}
+      </p>
+    );
   return (
     <p className={styles['apply']}>
       <code>{command}</code>

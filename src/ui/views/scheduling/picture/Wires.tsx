@@ -23,7 +23,8 @@ function measure(overlay: HTMLElement): Paths {
   const [pod] = boxes('[data-testid=decision-pod]');
   const [winner] = boxes('[data-verdict=chosen]');
   const [block] = boxes('[data-verdict=chosen] [data-incoming]');
-  const curve = ({ x, top }: { x: number; top: number }): string => (pod ? `M${pod.x} ${pod.bottom}C${pod.x} ${pod.bottom + 16} ${x} ${pod.bottom} ${x} ${top}` : '');
+  const curve = ({ x, top }: { x: number; top: number }): string =>
+    pod ? `M${pod.x} ${pod.bottom}C${pod.x} ${pod.bottom + 16} ${x} ${pod.bottom} ${x} ${top}` : '';
   return {
     seeks: winner ? '' : boxes('[data-relation=near]').map(curve).join(''),
     arrow: winner ? `${curve(winner)}m-6 -7l6 7l6 -7` : '',

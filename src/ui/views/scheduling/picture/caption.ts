@@ -14,7 +14,12 @@ function resultOf({ node, feasibleNodes, tied, preemption }: Attempt): 'only' | 
 }
 
 /** One sentence about a step. `victims` are those of the preemption that the attempt is part of. */
-export function useCaption({ attempt, pod }: FoundAttempt, step: SceneStep | undefined, scene: readonly SceneNode[], victims: Victims): string {
+export function useCaption(
+  { attempt, pod }: FoundAttempt,
+  step: SceneStep | undefined,
+  scene: readonly SceneNode[],
+  victims: Victims,
+): string {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const { kind = 'start', plugin = '' } = step ?? {};
