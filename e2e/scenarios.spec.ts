@@ -10,7 +10,8 @@ const VERDICTS = {
   'anti-affinity': ['rejected', 'chosen', 'rejected'],
   spread: ['rejected', 'rejected', 'chosen'],
   volumes: ['chosen', 'rejected', 'rejected'],
-  preemption: ['rejected', 'rejected', 'rejected'],
+  // The second attempt checks only the nominated node.
+  preemption: ['pending', 'chosen', 'pending'],
   pending: ['rejected', 'rejected', 'rejected'],
   'bin-packing': ['feasible', 'chosen', 'feasible'],
 };

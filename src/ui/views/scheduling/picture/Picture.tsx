@@ -176,7 +176,10 @@ export function Picture({ found, messageId }: Props): React.ReactNode {
   const firstId = story?.first ?? messageId;
   const earlier = useAttempt(firstId === messageId ? 0 : firstId);
   const landing = useAttempt(story?.landing ?? 0);
-  if (!answer) return undefined;
+  // It opens with all its steps, and stays open if the pod lands later.
+  const [opened, setOpened] = useState(false);
+  if (!opened && answer && (!story?.landing || landing)) setOpened(true);
+  if (!opened) return undefined;
   if (firstId === messageId || earlier === 'gone')
     return <Story found={found} messageId={messageId} landing={firstId === messageId && landing !== 'gone' ? landing : undefined} />;
   return earlier && <Story key={firstId} found={earlier} messageId={firstId} landing={landing === 'gone' ? undefined : landing} />;
