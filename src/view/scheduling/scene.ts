@@ -15,7 +15,7 @@ export interface SceneNode {
 }
 
 /** The score plugins that do not give all nodes the same points. */
-function decidingScores({ detail }: Attempt): readonly { readonly plugin: string; readonly weight: number }[] {
+export function decidingScores({ detail }: Attempt): readonly { readonly plugin: string; readonly weight: number }[] {
   return (detail?.columns ?? []).filter(({ plugin }) => new Set(detail?.score?.map((row) => row.plugins[plugin]?.[2])).size > 1);
 }
 

@@ -6,6 +6,7 @@ import { world } from '../../../../state/store.ts';
 import { requestFields, withField } from '../../../../view/scheduling/fields.ts';
 import { quantity, SIZES } from '../../../../view/scheduling/fixes.ts';
 import { changesOf, commandOf, editedText } from '../../../../view/scheduling/scene-edits.ts';
+import { decidingScores } from '../../../../view/scheduling/scene.ts';
 import { Button } from '../../../shared/Button.tsx';
 import { showTerminal } from '../../../frame/layout.ts';
 import { notify, reasonOf } from '../../../shared/notices.ts';
@@ -115,7 +116,7 @@ export function WhatIf({ found, messageId, nodes, onResult }: Props): React.JSX.
             />
           </label>
         ))}
-      {found.attempt.detail?.columns?.map(({ plugin, weight }) => (
+      {decidingScores(found.attempt).map(({ plugin, weight }) => (
         <label key={plugin}>
           {label('score', plugin) ?? plugin} × {weights[plugin]}
           <input
