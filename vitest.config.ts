@@ -21,7 +21,8 @@ const needsIsolation = (path: string): boolean =>
 const ISOLATED_FILES = TEST_FILES.filter(needsIsolation);
 
 /** The simulator's layers, which Node loads itself (see tools/native-loader.mjs). `vi.mock` does not reach the imports between them. */
-const NATIVE_MODULES = /^(?!.*\/node_modules\/).*\/src\/(base|go|shell|catalog|sim|kubectl|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
+const NATIVE_MODULES =
+  /^(?!.*\/node_modules\/).*\/src\/(base|go|shell|catalog|sim|kubectl|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. */
 const LONG_FILES = [
