@@ -26,7 +26,7 @@ test(
     'a newcomer is led to the first lesson': async (page) => {
       await page.getByTestId('first-lesson').click();
       await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
-      await expect(page.getByTestId('narrator')).toContainText('Your task is at the top');
+      await expect(page.getByTestId('narrator')).toContainText('kubectl is your tool');
       await expect(page.getByTestId('first-lesson')).toHaveCount(0);
     },
   }),

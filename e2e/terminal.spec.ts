@@ -35,8 +35,11 @@ test(
       // A read does not wait for paused playback.
       await expect(page.getByTestId('play')).toContainText('Play');
       const atRest = await page.getByTestId('clock').textContent();
-      await page.getByTestId('step').click();
-      await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '');
+      // The first step may deliver only the interrupt, which takes no time.
+      await expect(async () => {
+        await page.getByTestId('step').click();
+        await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '', { timeout: 2_000 });
+      }).toPass();
       await settled(page);
       const clock = await page.getByTestId('clock').textContent();
       expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
