@@ -31,7 +31,7 @@ export function PodCard(props: CardProps): React.JSX.Element | undefined {
   const details = (
     <>
       {(shape === 'short' || isRunning) && <span className={styles['badge']}>{pod.version}</span>}
-      <span className={styles['status']}>{isRunning ? place : status}</span>
+      {(shape === 'short' || !isRunning || !pod.standIn) && <span className={styles['status']}>{isRunning ? place : status}</span>}
       {pod.standIn && (
         <span className={styles['standIn']} title={t('standInHint')}>
           {t('standIn')}
