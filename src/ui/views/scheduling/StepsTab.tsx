@@ -45,7 +45,7 @@ export function StepsTab({ found, messageId }: { readonly found: FoundAttempt; r
 }
 
 function Scene({ found, messageId }: { readonly found: FoundAttempt; readonly messageId: number }): React.JSX.Element {
-  const { t } = useTranslation('decision');
+  const { t } = useTranslation('scheduling');
   const { steps, index, question } = useWalk();
   const step = steps[index];
   const { attempt } = found;
@@ -79,7 +79,7 @@ function Scene({ found, messageId }: { readonly found: FoundAttempt; readonly me
       </div>
     );
   return (
-    <div className={styles['scene']} role="region" aria-label={t('details')} tabIndex={0}>
+    <div className={styles['scene']} role="region" aria-label={t('picture.details')} tabIndex={0}>
       {table()}
       {(step?.station === 'filter' || step?.station === 'score' || step?.station === 'normalise') && (
         <CellDetail found={found} messageId={messageId} station={step.station === 'filter' || step.part === 'only' ? 'filter' : 'score'} />
