@@ -1,4 +1,4 @@
-// What deriving the story adds to the worker's CPU time: the same rollout as a story, and at the fastest playback without one.
+// Measures the story's CPU overhead in the worker: the same rollout as a story, and at the fastest playback without one.
 import type { Command, Update } from '../src/protocol/index.ts';
 import { configOf } from '../src/state/config.ts';
 import { WorldHost } from '../src/worker/host.ts';

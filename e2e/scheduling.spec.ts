@@ -103,7 +103,7 @@ test(
         await page.getByTestId('walk-end').click();
         const question = await page.getByTestId('question').locator('legend').textContent();
         const about = /node-\d/.exec(question ?? '')?.[0] ?? '';
-        // What the pod asks for and the nodes offer is all there is to reason from.
+        // Only the pod's requests and the nodes' resources are shown.
         await expect(page.getByTestId('situation')).toContainText('disk in (ssd)');
         await expect(page.getByTestId('situation').getByRole('row')).toHaveCount(6);
         await page.locator(`[data-testid=question-choice][data-choice="${asked === 1 ? '' : right[about]}"]`).click();

@@ -244,7 +244,7 @@ test(
       await page.keyboard.press('Enter');
       await expect(page.getByTestId('inspector')).toContainText('web');
       await expect(page.getByTestId('search-dialog')).toHaveCount(0);
-      // What was asked for is where the keyboard is now.
+      // The requested element has the keyboard focus.
       await page.keyboard.press('Tab');
       await expect(page.getByTestId('inspector').locator(':focus')).toHaveCount(1);
       await page.keyboard.press('Escape');

@@ -1,7 +1,7 @@
 // The inspector's questions about an object's health and its logs, and their answers.
 
 export type DiagnosisQuery =
-  /** What is wrong with an object, and which images it runs. */
+  /** An object's problems and images. */
   | { readonly type: 'diagnosis'; readonly key: string }
   /** The log of a pod, or of one of a workload's pods. A pod or container that does not exist means the default one. */
   | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
@@ -55,7 +55,7 @@ export interface Problem {
   readonly params: Readonly<Record<string, string | number>>;
   /** The message of the component that reported it. */
   readonly message?: string;
-  /** What was probably meant: an image, or the labels of the nearest pod. */
+  /** The likely correction: an image, or the labels of the nearest pod. */
   readonly suggestion?: string;
   /** The end of a failed container's log. */
   readonly logLines?: readonly string[];

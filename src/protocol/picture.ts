@@ -10,7 +10,7 @@ export interface PodSummary {
   readonly uid: string;
   readonly node: string;
   readonly phase: PodPhase;
-  /** What kubectl get pods says: Running, ContainerCreating, CrashLoopBackOff, Init:0/1, … */
+  /** The STATUS column of kubectl get pods: Running, ContainerCreating, CrashLoopBackOff, Init:0/1, … */
   readonly status: string;
   readonly ready: number;
   readonly containers: number;
@@ -95,7 +95,7 @@ export interface ComponentSummary {
   readonly role: ComponentRole;
 }
 
-/** What is known about the components at a glance. */
+/** A summary of the components' state. */
 export interface ComponentFacts {
   /** The components outside the nodes, in drawing order. */
   readonly components: readonly ComponentSummary[];
@@ -132,7 +132,7 @@ export interface ComponentFacts {
   }[];
 }
 
-/** What changed in the picture of the cluster since the last report. */
+/** Changes to the cluster's summaries since the last report. */
 export interface PictureChange {
   /** True after opening, seeking and forking: replace the picture instead of changing it. */
   readonly full: boolean;

@@ -21,7 +21,7 @@ export type Query =
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
-  /** What kube-proxy would write on a node for a Service (`namespace/name`), for the newest if none is named, for all of them if it is ''. */
+  /** A node's kube-proxy rules for a Service (`namespace/name`). Undefined selects the newest Service, and '' all of them. */
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode }
   /** The user's objects and the links between them. */
   | { readonly type: 'apps'; readonly showSystem: boolean }
@@ -64,7 +64,7 @@ export interface ObjectAnswer {
   readonly type: 'object';
   readonly key: string;
   readonly object: ApiObject | undefined;
-  /** What \`kubectl get\` shows of it beside its name and age: Ready, Up-to-date …, or the columns of its definition. */
+  /** The columns of `kubectl get` besides its name and age: Ready, Up-to-date …, or the columns of its definition. */
   readonly cells: readonly { readonly name: string; readonly value: string }[];
   /** From the object up: Pod → ReplicaSet → Deployment. */
   readonly owners: readonly { readonly key: string; readonly kind: string; readonly name: string }[];
@@ -78,7 +78,7 @@ export interface HistoryAnswer {
   readonly compacted: boolean;
 }
 
-/** What a component knows: sizes of caches, queues, own facts as titled lists. */
+/** A component's informers, queues and other state, as titled lists. */
 export interface ComponentAnswer {
   readonly type: 'component';
   readonly actor: string;
@@ -116,7 +116,7 @@ export interface ProxyRulesAnswer {
   readonly service: string;
   /** As the tools of Linux print it. */
   readonly text: string;
-  /** What a connection to the Service meets, in this order. */
+  /** The chains that a connection to the Service passes, in order. */
   readonly chains: readonly ProxyChain[];
 }
 export interface FindAnswer {

@@ -39,7 +39,7 @@ export interface ShownStep {
 export interface WorldState {
   /** `opening`: the cluster is booting or replaying. `dead`: the worker died; `restart` recovers the saved session. */
   readonly status: 'opening' | 'ready' | 'dead';
-  /** What failed last, as a code for i18n with the technical detail, until dismissed. */
+  /** The last failure, as a code for i18n with the technical detail, until dismissed. */
   readonly failure: { readonly code: string; readonly detail: string } | undefined;
   readonly model: Model;
   /** Mutable; follow `marksVersion`. */

@@ -1,4 +1,4 @@
-// What the scheduling lessons share.
+// Helpers shared by the scheduling lessons.
 import type { Goal, Lesson } from '../lesson.ts';
 import { SCENARIOS, type ScenarioId } from '../scenarios/index.ts';
 

@@ -14,7 +14,7 @@ export type Stage =
   | 'validatingAdmission'
   | 'etcd';
 
-/** What one stage of the pipeline did to one request. */
+/** The outcome of one pipeline stage for one request. */
 export interface StageOutcome {
   readonly stage: Stage;
   readonly outcome: 'passed' | 'changed' | 'refused' | 'skipped' | 'waiting';

@@ -9,7 +9,7 @@ export interface LessonProgress {
 /** The task index while a lesson's cluster is being set up. */
 export const PREPARING = -1;
 
-/** What the list of clusters shows without replaying them. */
+/** A summary for the list of clusters, available without a replay. */
 export interface ClusterSummary {
   readonly nodes: number;
   readonly inputs: number;

@@ -13,7 +13,7 @@ import type { FilesState } from '../../ui/editor/files.ts';
 /** `full`: writes throw. `aborted`: writes seem to work, and then the transaction fails. `denied`: nothing can be read either. */
 export type Failure = 'full' | 'aborted' | 'denied';
 
-/** What Playwright's `storageState({ indexedDB: true })` writes for one origin. */
+/** The output of Playwright's `storageState({ indexedDB: true })` for one origin. */
 export interface OriginState {
   readonly localStorage: readonly { readonly name: string; readonly value: string }[];
   readonly indexedDB: readonly {
@@ -57,7 +57,7 @@ export class TestPage {
     });
   }
 
-  /** What the page does on `pagehide`, without the writes to the database, which may never finish. */
+  /** Simulates `pagehide`, without the writes to the database, which may never finish. */
   hide(): void {
     this.fileSync.writeJournal();
     this.library.leave();

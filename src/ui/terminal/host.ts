@@ -29,7 +29,7 @@ export class ShellState {
 
 type Hear = (said: Said) => void;
 
-/** What all parts of one running line share. */
+/** State shared by all commands of one running line. */
 interface Line {
   readonly around: Surroundings;
   readonly signal: AbortSignal;

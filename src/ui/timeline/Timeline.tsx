@@ -8,7 +8,7 @@ import styles from './Timeline.module.css';
 import { Transport } from './Transport.tsx';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
 
-/** What happened and when: the transport, and a lane for each component. Folded, and at the Story level, only the transport stays. */
+/** The transport, and a lane for each component. Folded, and at the Story level, only the transport stays. */
 export function Timeline(): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const folded = useLayout((state) => state.timelineFolded);

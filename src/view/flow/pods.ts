@@ -1,4 +1,4 @@
-// What the Flow view says about pods and nodes.
+// Labels and states of pods and nodes in the Flow view.
 import { isSystemNamespace } from '../../base/workload.ts';
 import type { NodeSummary, ObjectSummary, PodSummary } from '../../protocol/index.ts';
 

@@ -11,7 +11,7 @@ export class LiveStory {
   private readonly source: StorySource;
   private readonly teller: Storyteller;
   private isPlaying = false;
-  /** What commands will have printed once the story reaches their end. */
+  /** The output that commands will have once the story reaches their end. */
   private readonly previews = new WeakMap<SessionInput, RunOutput>();
 
   constructor(source: StorySource) {

@@ -48,7 +48,7 @@ export type MilestoneType =
   | 'stop'
   | 'gone';
 
-/** What a message means for the story. */
+/** The meaning of a message for the story. */
 export interface Finding {
   readonly type: MilestoneType;
   /** The object concerned, such as `pods/default/web-1`; empty if there is none. */

@@ -23,7 +23,7 @@ export interface StorySource {
 interface Segment {
   readonly inputIndex: number;
   readonly episodes: Episode[];
-  /** What the command had printed at the end of the first episode. */
+  /** The command's output at the end of the first episode. */
   output?: RunOutput | undefined;
 }
 

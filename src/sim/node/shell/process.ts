@@ -60,7 +60,7 @@ export interface ProcessEntry {
   readonly cpuUs: number;
   readonly memoryBytes: number;
 }
-/** What programs can find out about their machine. */
+/** Machine details that programs can read. */
 export interface MachineView {
   readonly cores: number;
   readonly memoryBytes: number;

@@ -33,7 +33,7 @@ interface CardFrameProps {
   readonly children: ReactNode;
 }
 
-/** What all cards of objects share: the outline, selection, the story's highlight and the menu. */
+/** The frame of every object card: the outline, selection, the story's highlight and the menu. */
 export function CardFrame({ object, shape, workload, phase, controls, children }: CardFrameProps): React.JSX.Element {
   const { key, kind, name, missing } = object;
   const isSelected = useIsSelected(key);

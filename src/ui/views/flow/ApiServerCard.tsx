@@ -33,7 +33,7 @@ function useMessageAt(actor: string): number | undefined {
   const arrived = useFocus((state) => state.arrived);
   const markId = useFocus(({ marks }) => marks.find(({ from, to }) => from === actor || to === actor)?.id);
   return useWorld(({ story, flight }) => {
-    // Nobody can read the stages of shorter beats, and asking for them would slow the worker.
+    // Shorter beats are too fast to read, and querying their stages would slow the worker.
     if (!story) return (flight?.durationMs ?? 0) >= READABLE_MS ? markId : undefined;
     const hops = story.step.waves.slice(0, arrived).flat();
     const refusal = hops.find(({ from, to, failed }) => failed && (from === actor || to === actor));

@@ -1,4 +1,4 @@
-// What the Flow view highlights: the ends of the messages on screen, and the objects of the story step.
+// The Flow view's highlights: the ends of the messages on screen, and the objects of the story step.
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { instanceOf, kindOf } from '../../../base/actor-id.ts';

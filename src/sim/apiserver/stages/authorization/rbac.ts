@@ -8,7 +8,7 @@ import type { AnyBinding, AnyRole, PolicyRule, RbacObjects } from './rules.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 
-/** What one binding grants one subject: the rules, and a lazily built decision for each. */
+/** One binding's grant to one subject: the rules, and a lazily built decision for each. */
 interface Grant {
   readonly namespace: string;
   readonly rules: readonly PolicyRule[];
