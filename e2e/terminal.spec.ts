@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, settled } from './support.ts';
-import { messageRows, openMessages, playheadSaved, pods, setSpeed } from './world.ts';
+import { messageRows, moved, openMessages, playheadSaved, pods, setSpeed } from './world.ts';
 
 /** Types a line and returns its output. */
 async function run(page: Page, line: string): Promise<string> {
@@ -34,13 +34,8 @@ test(
       await expect(watch).toHaveAttribute('data-state', 'ended');
       // A read does not wait for paused playback.
       await expect(page.getByTestId('play')).toContainText('Play');
-      const atRest = await page.getByTestId('clock').textContent();
-      // The first step may deliver only the interrupt, which takes no time.
-      await expect(async () => {
-        await page.getByTestId('step').click();
-        await expect(page.getByTestId('clock')).not.toHaveText(atRest ?? '', { timeout: 2_000 });
-      }).toPass();
       await settled(page);
+      await moved(page, () => page.getByTestId('step').click());
       const clock = await page.getByTestId('clock').textContent();
       expect(await run(page, 'k get pods -o wide')).toMatch(/^NAME +READY +STATUS.*\n(web-\S+ +1\/1 +Running .*\n){3}$/);
       expect(await run(page, 'get pods | grep -c web')).toBe('3\n');
