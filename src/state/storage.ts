@@ -1,12 +1,16 @@
 // localStorage and sessionStorage, which may be full, denied or absent. Nothing here throws.
+import { isEmbedded } from './embed.ts';
 
 const PREFIX = 'wheelhouse.';
 /** `browser` is localStorage. `tab` is sessionStorage: it survives a reload and ends with the tab. */
 type Area = 'browser' | 'tab';
 const storageOf = (area: Area): Storage => (area === 'tab' ? globalThis.sessionStorage : globalThis.localStorage);
+/** An embed keeps its values here, and leaves the browser's storage alone. */
+const memory = new Map<string, string | undefined>();
 
 /** Returns the stored text, or undefined if there is none or storage is unavailable. */
 export function readStored(key: string, area: Area = 'browser'): string | undefined {
+  if (isEmbedded) return memory.get(`${area} ${key}`);
   try {
     return storageOf(area).getItem(PREFIX + key) ?? undefined;
   } catch {
@@ -17,7 +21,8 @@ export function readStored(key: string, area: Area = 'browser'): string | undefi
 /** Stores a text, or removes it when undefined. Returns whether the browser accepted it. */
 export function writeStored(key: string, value: string | undefined, area: Area = 'browser'): boolean {
   try {
-    if (value === undefined) storageOf(area).removeItem(PREFIX + key);
+    if (isEmbedded) memory.set(`${area} ${key}`, value);
+    else if (value === undefined) storageOf(area).removeItem(PREFIX + key);
     else storageOf(area).setItem(PREFIX + key, value);
     return true;
   } catch {
@@ -26,6 +31,7 @@ export function writeStored(key: string, value: string | undefined, area: Area =
 }
 
 function storedKeys(area: Area): readonly string[] {
+  if (isEmbedded) return [];
   try {
     const keys = Object.keys(storageOf(area));
     return keys.filter((key) => key.startsWith(PREFIX)).map((key) => key.slice(PREFIX.length));
@@ -60,7 +66,7 @@ let persistenceRequested = false;
 
 /** Asks the browser not to evict this site's data. Firefox shows a prompt, so call it only after the user has changed something. */
 export function requestPersistentStorage(): void {
-  if (persistenceRequested) return;
+  if (persistenceRequested || isEmbedded) return;
   persistenceRequested = true;
   // Missing over plain http, whatever the types say.
   const manager = globalThis.navigator?.storage as Partial<StorageManager> | undefined;

@@ -6,6 +6,7 @@ import './shared/base.css';
 import i18next from 'i18next';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { isEmbedded } from '../state/embed.ts';
 import { registerServiceWorker, reloadPage } from '../state/release.ts';
 import { App } from './App.tsx';
 import { startPersistence } from './editor/persistence.ts';
@@ -29,7 +30,7 @@ export async function startPage(root: HTMLElement): Promise<void> {
 
 /** Starts what depends on the web server: offline caching and the bridge. Call it once the first view is usable. */
 export function connectToHost(): void {
-  if (import.meta.env.DEV) return;
+  if (import.meta.env.DEV || isEmbedded) return;
   void registerServiceWorker();
   const bridge = document.querySelector<HTMLMetaElement>('meta[name="wheelhouse-bridge"]');
   if (bridge) void import('./session/bridge-socket.ts').then(({ connectBridgeSocket }) => connectBridgeSocket(bridge.content));

@@ -2,6 +2,7 @@
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';
+export { default as frame } from './frame.ts';
 export { default as phases } from './phases.ts';
 export { default as release } from './release.ts';
 export { default as shell } from './shell.ts';

@@ -8,4 +8,5 @@ export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
 export { default as scenarios } from './scenarios.ts';
 export { default as scheduling } from './scheduling.ts';
+export { default as sharing } from './sharing.ts';
 export { default as terminal } from './terminal.ts';

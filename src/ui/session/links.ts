@@ -3,6 +3,7 @@ import i18next from 'i18next';
 import { lessonInAddress, setLessonInAddress } from '../../lessons/state.ts';
 import { type OpenOutcome, importCluster } from '../../state/clusters/open.ts';
 import type { LessonProgress } from '../../state/clusters/cluster.ts';
+import { isEmbedded } from '../../state/embed.ts';
 import type { SavedSession } from '../../protocol/index.ts';
 import { activateFile, addFile, useFiles } from '../editor/files.ts';
 import { filesLoaded } from '../editor/persistence.ts';
@@ -29,7 +30,8 @@ export async function takeLinkFromAddress(): Promise<DecodedLink | undefined> {
   if (!hash.startsWith(LINK_PREFIX)) return undefined;
   const { decodeSession } = await codec();
   const { pathname, search } = globalThis.location;
-  globalThis.history.replaceState(globalThis.history.state, '', pathname + search);
+  // An embed saves nothing, so a reload needs the link again.
+  if (!isEmbedded) globalThis.history.replaceState(globalThis.history.state, '', pathname + search);
   return decodeSession(hash.slice(LINK_PREFIX.length));
 }
 

@@ -1,0 +1,18 @@
+export default {
+  tabs: 'Panels',
+  view: 'View',
+  changed: 'Something new here',
+  showLesson: 'Task',
+  open: 'Open in Wheelhouse',
+  keys: {
+    label: 'Extra keys',
+    indent: 'Indent',
+    outdent: 'Outdent',
+    insert: 'Type {{text}}',
+    complete: 'Complete',
+    previous: 'Previous command',
+    next: 'Next command',
+    interrupt: 'Interrupt',
+    run: 'Run',
+  },
+};
