@@ -3,6 +3,7 @@ import { hasFinishedLessons, useLesson } from '../../lessons/state.ts';
 import { useWorld, world } from '../../state/store.ts';
 import type { WorldState } from '../../state/store.ts';
 import type { Narration, StoryFrame } from '../../protocol/index.ts';
+import { Glossed } from '../glossary/Glossed.tsx';
 import { Button } from '../shared/Button.tsx';
 import { inspectMessage } from '../views/flow/inspect.ts';
 import { BackToStory, CaptionSign, CaptionText, StoryActions } from '../story/StoryCaption.tsx';
@@ -71,7 +72,7 @@ function Caption(): React.JSX.Element {
         data-step={frame?.caption.code}
         data-result={frame?.result}
       >
-        {frame ? <CaptionText frame={frame} /> : text}
+        {frame ? <CaptionText frame={frame} /> : <Glossed text={text} />}
       </p>
       {slow && (
         <Button small look="outlined" hint={t('stopHint')} data-testid="stop-computing" onClick={() => void world.restart()}>

@@ -6,6 +6,7 @@ import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
 import { captionParts } from '../../view/story/caption.ts';
 import { openInspector } from '../frame/layout.ts';
+import { Glossed } from '../glossary/Glossed.tsx';
 import styles from '../narrator/Narrator.module.css';
 import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
@@ -20,7 +21,7 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
     <>
       {captionParts(frame.caption, i18n).map(({ text, workload }, index) =>
         workload === undefined ? (
-          text
+          <Glossed key={index} text={text} />
         ) : (
           <b key={index} className={styles['workload']} data-identity={identityOf(workload)}>
             {text}

@@ -1,0 +1,24 @@
+import { type ComponentType, useEffect } from 'react';
+import { create } from 'zustand';
+
+interface GlossedProps {
+  readonly text: string;
+}
+
+const useGlossary = create<{ readonly Terms?: ComponentType<GlossedProps> }>()(() => ({}));
+let loading: Promise<void> | undefined;
+
+/** If the download fails, texts stay plain. */
+function loadGlossary(): void {
+  loading ??= import('./TextWithTerms.tsx').then(
+    ({ TextWithTerms }) => useGlossary.setState({ Terms: TextWithTerms }),
+    () => undefined,
+  );
+}
+
+/** Renders plain text whose Kubernetes terms explain themselves. Do not use it inside a button or a link. */
+export function Glossed({ text }: GlossedProps): React.JSX.Element {
+  const { Terms } = useGlossary();
+  useEffect(loadGlossary, []);
+  return Terms ? <Terms text={text} /> : <>{text}</>;
+}
