@@ -16,7 +16,7 @@ function send(host: WorldHost, command: Exclude<Command, { readonly type: 'open'
 
 function startRollout(replicas: number, nodes: number): WorldHost {
   const host = new WorldHost(configOf(nodes));
-  host.jumped();
+  host.fullUpdate();
   const args = ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${replicas}`];
   send(host, { type: 'input', input: { type: 'kubectl', args, files: [] } });
   return host;

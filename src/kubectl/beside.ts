@@ -1,10 +1,10 @@
 // Other programs on the user's machine. They can reach nodes and load balancers by IP address, but not cluster-internal names or addresses.
 import { isStream } from '../sim/rest/query-options.ts';
 import { writeHttp } from '../sim/net/http-text.ts';
-import { answered, identityOf, notTls, refused, specOf, translated } from '../sim/node/network/api-calls.ts';
+import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from '../sim/node/network/api-calls.ts';
 import type { Dial, Dialled } from '../sim/wire/network.ts';
 import { runCommand } from '../sim/node/shell/shell.ts';
-import type { Heard } from '../sim/node/shell/past.ts';
+import type { DialRecord } from '../sim/node/shell/history.ts';
 import { KubectlError } from './errors.ts';
 import type { RunCommand } from './messages.ts';
 import type { Work } from './program.ts';
@@ -24,18 +24,18 @@ function* connect(dial: Dial): Work<Dialled | undefined> {
 function* askApi({ unixUs }: Shell, { host, asked, secure }: Dial): Work<Dialled> {
   const said = (text: string): Dialled => ({ outcome: 'answered', name: host, addresses: [], missing: '', secure: secure === true, text });
   if (!asked) return said('');
-  if (!secure) return said(notTls(asked, unixUs));
-  const api = translated(asked);
-  if (!api.ok) return said(refused(api, asked, unixUs));
+  if (!secure) return said(plainHttpError(asked, unixUs));
+  const api = translateRequest(asked);
+  if (!api.ok) return said(formatApiError(api, asked, unixUs));
   if (isStream(api.request)) return said(writeHttp({ status: 501, type: 'text/plain', body: NO_STREAMS }, asked, '', unixUs));
   const answer = yield { type: 'request', request: specOf(api), user: identityOf(asked).credentials };
-  return said(answer.type === 'response' ? answered(answer.response, api.presentation, asked, unixUs) : '');
+  return said(answer.type === 'response' ? formatApiResponse(answer.response, api.presentation, asked, unixUs) : '');
 }
 
 /** Runs a program by replaying it from the start after each response, as the nodes' container runtimes do. */
 export function* runBeside(program: NonNullable<RunCommand['program']>, args: readonly string[], shell: Shell): Work {
   const startedUnixUs = shell.unixUs;
-  const heard = new Map<number, Heard>();
+  const heard = new Map<number, DialRecord>();
   for (;;) {
     const run = runCommand([program, ...args], {
       startUs: 0,

@@ -28,7 +28,7 @@ it('looks into a running pod from a container that is added to it, and never sta
     args: ['debug', 'web', '--image=busybox', '-i', '-c', 'typed', '--', 'sh'],
     files: [{ name: '-', text: 'wget -qO- localhost\n' }],
   };
-  expect(cluster.give(typed).stdout).toContain('Welcome to nginx!');
+  expect(cluster.runCommand(typed).stdout).toContain('Welcome to nginx!');
   cluster.kubectl(['debug', 'web', '--image=busybox', '-c', 'stay', '--', 'sleep', '3600']);
   cluster.run(10);
   expect(cluster.kubectl(['exec', 'web', '-c', 'stay', '--', 'wget', '-qO-', 'localhost']).stdout).toContain('Welcome to nginx!');

@@ -74,5 +74,5 @@ it('pods ask a kubelet directly, as far as their service account may', () => {
 
 it('on the machine itself everybody hears how the kubelet is', () => {
   const args = ['node-1', 'curl -s http://localhost:10248/healthz; curl -s http://localhost:10248/pods'];
-  expect(cluster.give({ type: 'kubectl-run', program: 'ssh', args, files: [] }).stdout).toBe('ok404 page not found\n');
+  expect(cluster.runCommand({ type: 'kubectl-run', program: 'ssh', args, files: [] }).stdout).toBe('ok404 page not found\n');
 });

@@ -28,7 +28,7 @@ export interface ExplainAnswer {
   readonly effects: readonly CauseStep[];
   readonly body: JsonObject;
   /** For an API request or response: its etcd transactions and the watchers that were notified. */
-  readonly request: RequestStory | undefined;
+  readonly request: RequestTrace | undefined;
 }
 
 /** One read or transaction that the API server sent to etcd. `revision` and `succeeded` are set once etcd has responded. */
@@ -41,7 +41,7 @@ export interface EtcdStep {
   readonly revision: number | undefined;
   readonly succeeded: boolean | undefined;
 }
-export interface Told {
+export interface NotifiedWatcher {
   readonly messageId: number;
   readonly to: string;
   readonly event: string;
@@ -49,7 +49,7 @@ export interface Told {
 }
 
 /** A request from its arrival to the last watch event. `before` and `after` are the object in etcd; `sent` is the client's body. */
-export interface RequestStory {
+export interface RequestTrace {
   readonly messageId: number;
   readonly verb: string;
   readonly resource: string;
@@ -60,6 +60,6 @@ export interface RequestStory {
   readonly before: ApiObject | undefined;
   readonly after: ApiObject | undefined;
   readonly transactions: readonly EtcdStep[];
-  readonly told: readonly Told[];
+  readonly told: readonly NotifiedWatcher[];
   readonly answer: { readonly messageId: number; readonly code: number; readonly atUs: number } | undefined;
 }

@@ -63,7 +63,7 @@ export interface ReplyEnvelope {
 }
 export type FromPage = CommandEnvelope | Prepare;
 /** The worker's first message. It names the lock that the worker holds for as long as it lives. */
-export interface LifeSign {
+export interface LivenessMessage {
   readonly type: 'alive';
   readonly lock: string;
 }
@@ -73,4 +73,4 @@ export interface ReplayProgressReport {
   /** From 0 to 1. */
   readonly fraction: number;
 }
-export type FromWorker = ReplyEnvelope | LifeSign | ReplayProgressReport;
+export type FromWorker = ReplyEnvelope | LivenessMessage | ReplayProgressReport;

@@ -123,12 +123,12 @@ export interface FindAnswer {
   readonly type: 'find';
   readonly matches: readonly { readonly key: string; readonly kind: string; readonly name: string; readonly namespace: string }[];
 }
-export interface TryOutAnswer extends RunOutput {
+export interface DryRunAnswer extends RunOutput {
   readonly type: 'tryOut';
   /** When the command ended in its copy of the world: what it says may be ahead of the visitor's. */
   readonly endUs: number;
 }
-export interface LookAnswer {
+export interface ReadOnlyAnswer {
   readonly type: 'look';
   /** undefined for a command that does more than ask and be answered. */
   readonly output: RunOutput | undefined;
@@ -153,8 +153,8 @@ export type Answer =
   | AppsAnswer
   | RolloutAnswer
   | FindAnswer
-  | TryOutAnswer
-  | LookAnswer
+  | DryRunAnswer
+  | ReadOnlyAnswer
   | AttemptsAnswer
   | AttemptAnswer
   | NodeObjectAnswer

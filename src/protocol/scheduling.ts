@@ -42,11 +42,11 @@ export interface AttemptsAnswer {
 }
 
 /** Of a resource: how much pods may request in all, and how much of it was free; thousandths of a cpu, or bytes. */
-export interface NodeRoom {
+export interface NodeResourceUsage {
   readonly free: number;
   readonly all: number;
 }
-interface Resident {
+interface ResidentPod {
   readonly key: string;
   readonly workload: string;
   readonly cpu: number;
@@ -61,20 +61,20 @@ export interface AttemptNode {
   readonly zone: string;
   readonly pods: number;
   /** The pods on the node, with their requests in millicores and bytes. */
-  readonly residents: readonly Resident[];
+  readonly residents: readonly ResidentPod[];
   /** The node's value of the topology key that matters to the pod, usually its zone. */
   readonly region?: string | undefined;
   /** The host ports that the pod wants and that are in use here. */
   readonly ports?: readonly number[];
-  readonly cpu: NodeRoom;
-  readonly memory: NodeRoom;
+  readonly cpu: NodeResourceUsage;
+  readonly memory: NodeResourceUsage;
   readonly taints: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   /** Pods there that count for the pod's spreading or affinity, by selector. */
   readonly counted: Readonly<Record<string, number>>;
 }
 /** What a pod asks of its node besides resources, in kubectl's notation. */
-export interface PodAsk {
+export interface PodConstraint {
   readonly kind: 'selects' | 'prefers' | 'tolerates' | 'spreads' | 'near' | 'away' | 'ratherNear' | 'ratherAway';
   readonly texts: readonly string[];
 }
@@ -88,7 +88,7 @@ export interface FoundAttempt {
   readonly backoff: Backoff;
   /** What the pod requests (thousandths of a cpu, bytes) and asks for. */
   readonly requests: { readonly cpu: number; readonly memory: number };
-  readonly asks: readonly PodAsk[];
+  readonly asks: readonly PodConstraint[];
   /** All nodes in the order in which they are looked at. */
   readonly nodes: readonly AttemptNode[];
   /** The profile that served the pod: its Filter plugins in order, and the weights of its scores. */

@@ -20,7 +20,7 @@ export interface Answer {
   readonly body: JsonObject;
 }
 /** Sends a request to a backend; rejects if it is unreachable. */
-export type Ask = (target: Target) => Promise<Answer>;
+export type BackendCall = (target: Target) => Promise<Answer>;
 
 const ADMIN: Credentials = { user: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '::1']);
@@ -36,7 +36,7 @@ const UNAVAILABLE: JsonObject = {
 };
 
 /** GET over TLS. */
-export const askOverTls: Ask = ({ host, port, path, verify }) =>
+export const getOverTls: BackendCall = ({ host, port, path, verify }) =>
   new Promise((resolve, reject) => {
     const call = httpsRequest({ host, port, path, rejectUnauthorized: verify, timeout: TIMEOUT_MS }, (response) => {
       const parts: Buffer[] = [];
@@ -55,8 +55,8 @@ export const askOverTls: Ask = ({ host, port, path, verify }) =>
   });
 
 /** Starts watching APIServices and forwarding requests to their backends. */
-export function bridgeBackends(world: WorldServer, ask: Ask = askOverTls): void {
-  new Bridge(world, ask).follow();
+export function bridgeBackends(world: WorldServer, ask: BackendCall = getOverTls): void {
+  new BackendBridge(world, ask).watchApiServices();
 }
 
 const apiServices = {
@@ -70,19 +70,19 @@ const apiServices = {
   userAgent: 'kube-aggregator',
 } as const;
 
-class Bridge {
+class BackendBridge {
   private readonly world: WorldServer;
-  private readonly ask: Ask;
+  private readonly ask: BackendCall;
   /** By group and version. */
   private readonly services = new Map<string, APIService>();
 
-  constructor(world: WorldServer, ask: Ask) {
+  constructor(world: WorldServer, ask: BackendCall) {
     this.world = world;
     this.ask = ask;
     world.onBackendRequest = (request) => void this.answer(request);
   }
 
-  follow(): void {
+  watchApiServices(): void {
     this.world.follow({ ...apiServices, type: 'api-request', verb: 'watch', subresource: '', name: '', options: {} }, ({ event, object }) =>
       this.onService(event, object as APIService),
     );

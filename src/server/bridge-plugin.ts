@@ -26,10 +26,10 @@ export function bridge(): Plugin {
         if (localSockets.has(page.socket)) pages.add(page);
       });
       server.ws.on('vite:client:disconnect', (_, page) => {
-        if (pages.delete(page)) void load().then((found) => found.leave(page));
+        if (pages.delete(page)) void load().then((found) => found.onPageClosed(page));
       });
       server.ws.on('wheelhouse:answers', (answers: readonly bridgeModule.PageAnswer[], page) => {
-        if (pages.has(page)) void load().then((found) => found.hear(answers));
+        if (pages.has(page)) void load().then((found) => found.deliverResponses(answers));
       });
       server.middlewares.use(
         BRIDGE_PREFIX,

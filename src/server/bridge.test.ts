@@ -63,7 +63,7 @@ describe('the bridge', () => {
 
   it('hands a request to the page and its answer back, in YAML if that is wanted', async () => {
     const page = openPage();
-    page.onRequest = (connection) => bridge.hear([{ connection, type: 'answer', response: pods }]);
+    page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'answer', response: pods }]);
     expect(await (await fetch(`${base}/api/v1/pods?limit=5`, { headers: { accept: 'application/yaml' } })).text()).toBe(
       'apiVersion: v1\nitems: []\nkind: PodList\n',
     );
@@ -77,7 +77,7 @@ describe('the bridge', () => {
 
   it('gives the page JSON, whatever was sent', async () => {
     const page = openPage();
-    page.onRequest = (connection) => bridge.hear([{ connection, type: 'answer', response: pods }]);
+    page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'answer', response: pods }]);
     await fetch(`${base}/api/v1/namespaces`, {
       method: 'POST',
       body: 'kind: Namespace\nmetadata: {name: a}\n',
@@ -103,10 +103,10 @@ describe('the bridge', () => {
 
   it('streams a watch until the page ends it, and tells the page when the client goes', async () => {
     const page = openPage();
-    page.onRequest = (connection) => bridge.hear([{ connection, type: 'line', text: '', contentType: 'application/json' }]);
+    page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'line', text: '', contentType: 'application/json' }]);
     const response = await fetch(`${base}/api/v1/pods?watch=true`);
     const { connection } = page.sent[0]?.payload ?? { connection: '' };
-    bridge.hear([
+    bridge.deliverResponses([
       { connection, type: 'line', text: '{"type":"ADDED"}\n', contentType: 'application/json' },
       { connection, type: 'end', exitCode: 0 },
     ]);
@@ -123,7 +123,7 @@ describe('the bridge', () => {
 
   it('does not leave a client waiting for a page that is closed', async () => {
     const page = openPage();
-    page.onRequest = () => bridge.leave(page);
+    page.onRequest = () => bridge.onPageClosed(page);
     const response = await fetch(`${base}/api/v1/pods`);
     expect([response.status, await response.json()]).toMatchObject([
       503,

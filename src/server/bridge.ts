@@ -8,11 +8,11 @@ import type { HttpRequest } from '../sim/rest/request.ts';
 import type { Sent, StreamChunk } from '../sim/wire/streams.ts';
 import type { TerminalAnswer } from '../protocol/index.ts';
 import { upgrade } from './upgrade.ts';
-import { giveChunk } from './exchange.ts';
-import type { Sink } from './exchange.ts';
+import { writeChunk } from './exchange.ts';
+import type { ResponseSink } from './exchange.ts';
 import { goYaml } from '../go/yaml.ts';
 import { isLocalRequest } from './guard.ts';
-import { answerWith, readBody, refuse, statusResponse } from './http.ts';
+import { serveExchange, readBody, sendErrorStatus, statusResponse } from './http.ts';
 import type { OpenExchange } from './http.ts';
 import { readYaml } from '../sim/api/yaml.ts';
 
@@ -27,10 +27,10 @@ const NO_PAGE = statusResponse(503, 'ServiceUnavailable', 'no page is open to se
 const MANY_PAGES = statusResponse(409, 'Conflict', 'several pages are open, each with its own cluster: close all but one');
 const UNREADY = statusResponse(503, 'ServiceUnavailable', 'the cluster in the open page is not ready: try again in a moment');
 
-const PAGE_LEFT = statusResponse(503, 'ServiceUnavailable', 'the page was closed or reloaded before it could respond');
+const PAGE_CLOSED = statusResponse(503, 'ServiceUnavailable', 'the page was closed or reloaded before it could respond');
 
-interface Waiting {
-  readonly sink: Sink;
+interface PendingRequest {
+  readonly sink: ResponseSink;
   readonly wantsYaml: boolean;
   readonly page: Page;
   streams: boolean;
@@ -38,7 +38,7 @@ interface Waiting {
 
 /** `pages` is the live set of connected pages. */
 export class Bridge {
-  private readonly waiting = new Map<string, Waiting>();
+  private readonly waiting = new Map<string, PendingRequest>();
   private readonly pages: ReadonlySet<Page>;
   private count = 0;
 
@@ -48,9 +48,10 @@ export class Bridge {
 
   /** Serves programs on this machine only. Requests from web pages are refused. */
   handle(request: IncomingMessage, response: ServerResponse): void {
-    if (!isAllowed(request)) return refuse(response, 403, 'Forbidden', 'the bridge only accepts connections from programs on this machine');
+    if (!isAllowed(request))
+      return sendErrorStatus(response, 403, 'Forbidden', 'the bridge only accepts connections from programs on this machine');
     readBody(request).then(
-      (body) => answerWith((http, sink) => this.begin(http, sink), request, response, request.url ?? '/', body),
+      (body) => serveExchange((http, sink) => this.begin(http, sink), request, response, request.url ?? '/', body),
       () => response.destroy(),
     );
   }
@@ -61,11 +62,11 @@ export class Bridge {
   }
 
   /** Passes the page's responses to their connections. */
-  hear(answers: readonly PageAnswer[]): void {
+  deliverResponses(answers: readonly PageAnswer[]): void {
     for (const answer of answers) {
       const waiting = this.waiting.get(answer.connection);
       if (!waiting) continue;
-      if (answer.type === 'chunk') this.giveChunk(answer.connection, answer.chunk, waiting);
+      if (answer.type === 'chunk') this.forwardChunk(answer.connection, answer.chunk, waiting);
       else if (answer.type !== 'line') this.finish(answer, waiting);
       else {
         waiting.streams = true;
@@ -75,22 +76,22 @@ export class Bridge {
   }
 
   /** Fails the pending requests of a page that was closed. */
-  leave(page: Page): void {
+  onPageClosed(page: Page): void {
     for (const [connection, waiting] of this.waiting) {
       if (waiting.page !== page) continue;
       this.waiting.delete(connection);
       if (waiting.streams) waiting.sink.end(1);
-      else waiting.sink.answer(PAGE_LEFT);
+      else waiting.sink.answer(PAGE_CLOSED);
     }
   }
 
-  private giveChunk(connection: string, chunk: StreamChunk, waiting: Waiting): void {
+  private forwardChunk(connection: string, chunk: StreamChunk, waiting: PendingRequest): void {
     waiting.streams = true;
     if (chunk.done) this.waiting.delete(connection);
-    giveChunk(waiting.sink, chunk);
+    writeChunk(waiting.sink, chunk);
   }
 
-  private finish(answer: Exclude<PageAnswer, { readonly type: 'line' | 'chunk' }>, { sink, wantsYaml }: Waiting): void {
+  private finish(answer: Exclude<PageAnswer, { readonly type: 'line' | 'chunk' }>, { sink, wantsYaml }: PendingRequest): void {
     this.waiting.delete(answer.connection);
     switch (answer.type) {
       case 'unready':
@@ -98,11 +99,11 @@ export class Bridge {
       case 'end':
         return sink.end(answer.exitCode);
       case 'answer':
-        return answerInForm(answer.response, sink, wantsYaml);
+        return respondAsJsonOrYaml(answer.response, sink, wantsYaml);
     }
   }
 
-  private begin(http: HttpRequest, sink: Sink): OpenExchange | undefined {
+  private begin(http: HttpRequest, sink: ResponseSink): OpenExchange | undefined {
     const [page, ...others] = this.pages;
     if (!page || others.length > 0) {
       sink.answer(page ? MANY_PAGES : NO_PAGE);
@@ -111,7 +112,7 @@ export class Bridge {
     const connection = `${Date.now()}-${this.count++}`;
     const wantsYaml = http.headers['accept']?.startsWith('application/yaml') ?? false;
     this.waiting.set(connection, { sink, wantsYaml, page, streams: false });
-    page.send('wheelhouse:request', { connection, http: inJson(http) });
+    page.send('wheelhouse:request', { connection, http: toJsonRequest(http) });
     const stop = (): void => {
       if (this.waiting.delete(connection)) page.send('wheelhouse:gone', { connection });
     };
@@ -128,7 +129,7 @@ function isAllowed(request: IncomingMessage): boolean {
 }
 
 /** Converts a YAML request to JSON, which is all that the page reads. */
-function inJson(http: HttpRequest): HttpRequest {
+function toJsonRequest(http: HttpRequest): HttpRequest {
   const type = http.headers['content-type'] ?? '';
   const { accept = '', ...headers } = http.headers;
   const asked = { ...headers, accept: accept.replaceAll('application/yaml', 'application/json') };
@@ -143,7 +144,7 @@ function inJson(http: HttpRequest): HttpRequest {
   };
 }
 
-function answerInForm(response: HttpResponse, sink: Sink, wantsYaml: boolean): void {
+function respondAsJsonOrYaml(response: HttpResponse, sink: ResponseSink, wantsYaml: boolean): void {
   if (sink.openApi && response.status === 200 && response.body.startsWith('{"swagger"'))
     return sink.openApi(JSON.parse(response.body) as JsonObject);
   if (!wantsYaml || !response.body.startsWith('{')) return sink.answer(response);

@@ -1,6 +1,6 @@
 // Error reporting shared by the command-line programs.
 import { OptionError } from '../base/option-error.ts';
-import { UsageError } from './people.ts';
+import { UsageError } from './users.ts';
 
 /** The command as the user typed it: an npm script runs the TypeScript source, the package runs its bundle. */
 export function commandName(subcommand: string): string {

@@ -9,10 +9,10 @@ type Identity = Omit<Credentials, 'impersonate'>;
 export const ADMIN: Identity = { user: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 const ANONYMOUS: Identity = { user: '', groups: [], token: '' };
 /** An invalid token, so that a certificate from an unknown CA is rejected in the same way as a bad token. */
-const REFUSED: Identity = { user: '', groups: [], token: '-' };
+const INVALID_CREDENTIALS: Identity = { user: '', groups: [], token: '-' };
 
 /** Connections on which a token has been sent. */
-const identified = new WeakSet<object>();
+const authenticatedSockets = new WeakSet<object>();
 
 /**
  * Extracts the credentials and impersonation headers. Over TLS the client certificate is used (CN is the user, O the groups), then the
@@ -20,19 +20,19 @@ const identified = new WeakSet<object>();
  * anonymous if it omits them after sending some on the same connection, or uses another authentication scheme.
  */
 export function credentialsOf(request: IncomingMessage): Credentials {
-  const base = request.socket instanceof TLSSocket ? overTls(request, request.socket) : identity(request);
+  const base = request.socket instanceof TLSSocket ? tlsIdentity(request, request.socket) : identity(request);
   const impersonate = impersonation(request.rawHeaders);
   return impersonate ? { ...base, impersonate } : base;
 }
 
-const byToken = (token: string): Identity => ({ user: '', groups: [], token });
+const tokenIdentity = (token: string): Identity => ({ user: '', groups: [], token });
 
 function bearer({ headers }: IncomingMessage): string | undefined {
   return /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
 }
 
 /** The order of the real authenticators: a certificate before a token. */
-function overTls(request: IncomingMessage, socket: TLSSocket): Identity {
+function tlsIdentity(request: IncomingMessage, socket: TLSSocket): Identity {
   const shown = socket.getPeerX509Certificate();
   const token = bearer(request);
   if (shown && socket.authorized) {
@@ -47,16 +47,16 @@ function overTls(request: IncomingMessage, socket: TLSSocket): Identity {
         extra: { 'authentication.kubernetes.io/credential-id': [`X509SHA256=${shown.fingerprint256.replaceAll(':', '').toLowerCase()}`] },
       };
   }
-  if (token !== undefined) return byToken(token);
-  return shown && !socket.authorized ? REFUSED : ANONYMOUS;
+  if (token !== undefined) return tokenIdentity(token);
+  return shown && !socket.authorized ? INVALID_CREDENTIALS : ANONYMOUS;
 }
 
 function identity(request: IncomingMessage): Identity {
-  if (request.headers.authorization === undefined) return identified.has(request.socket) ? ANONYMOUS : ADMIN;
+  if (request.headers.authorization === undefined) return authenticatedSockets.has(request.socket) ? ANONYMOUS : ADMIN;
   const token = bearer(request);
   if (token === undefined) return ANONYMOUS;
-  identified.add(request.socket);
-  return byToken(token);
+  authenticatedSockets.add(request.socket);
+  return tokenIdentity(token);
 }
 
 /** `Impersonate-Extra-Scopes: view`: the rest of the header name is the key, which may be percent-encoded. */

@@ -19,14 +19,14 @@ class World extends WorldServer {
     super({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
   }
 
-  give(input: ClusterInput): this {
+  submitInput(input: ClusterInput): this {
     this.input(CLUSTER, input);
     return this;
   }
 
   /** Without a delay, etcd cannot be reached at all. */
   slowEtcd(extraUs = 0): this {
-    return this.give({ type: 'link', a: API_SERVER, b: 'etcd', cut: extraUs === 0, factor: 1, extraUs });
+    return this.submitInput({ type: 'link', a: API_SERVER, b: 'etcd', cut: extraUs === 0, factor: 1, extraUs });
   }
 
   ask(method: string, url: string, credentials = ADMIN): Partial<HttpResponse> & { readonly seconds: number } {
@@ -97,7 +97,7 @@ describe('the timeout parameter', () => {
   });
 
   it('counts while the server is starting', () => {
-    const world = new World().slowEtcd().give({ type: 'component-start', component: API_SERVER });
+    const world = new World().slowEtcd().submitInput({ type: 'component-start', component: API_SERVER });
     expect(world.ask('GET', `${MAPS}?timeout=3s`)).toMatchObject({ status: 504, seconds: 3 });
   });
 

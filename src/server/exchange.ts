@@ -14,7 +14,7 @@ import type { WorldServer } from './world-server.ts';
 import { readYaml } from '../sim/api/yaml.ts';
 
 /** Receives a response: either a single `answer`, or stream chunks followed by `end`. */
-export interface Sink {
+export interface ResponseSink {
   answer(response: HttpResponse): void;
   /** One watch event with its trailing newline, or a chunk of a log; '' opens the stream. */
   line(text: string, contentType: string): void;
@@ -33,7 +33,7 @@ export interface OpenStream {
 }
 
 /** Runs one request. Returns the stream if the request opened one. */
-export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): OpenStream | undefined {
+export function exchange(world: WorldServer, http: HttpRequest, sink: ResponseSink): OpenStream | undefined {
   const translated = translate(http, readYaml);
   const { presentation, request } = translated;
   let kind = kindFor(world, presentation);
@@ -58,7 +58,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
         return;
       case 'stream-chunk':
         isOpen = !output.done;
-        giveChunk(sink, output);
+        writeChunk(sink, output);
     }
   };
   const requestId = world.send(request, (output) => {
@@ -77,7 +77,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: Sink): Ope
 }
 
 /** Passes a stream chunk to the sink, as a line if it does not support chunks. */
-export function giveChunk(sink: Sink, chunk: StreamChunk): void {
+export function writeChunk(sink: ResponseSink, chunk: StreamChunk): void {
   if (sink.chunk) sink.chunk(chunk);
   else sink.line(chunk.text, 'text/plain');
   if (chunk.done) sink.end(chunk.exitCode);

@@ -1,6 +1,6 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { UsageError } from './people.ts';
+import { UsageError } from './users.ts';
 
 /** Copied last, so that a folder that is being served never refers to a file that is not there yet. */
 const ENTRY_FILES = ['index.html', 'sw.js'];

@@ -3,9 +3,9 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { exchange } from './exchange.ts';
-import { isForeign } from './guard.ts';
-import { answerWith, readBody, refuse } from './http.ts';
-import type { Begin } from './http.ts';
+import { isUntrustedRequest } from './guard.ts';
+import { serveExchange, readBody, sendErrorStatus } from './http.ts';
+import type { StartExchange } from './http.ts';
 import { upgrade } from './upgrade.ts';
 import { serveSim } from './sim-routes.ts';
 import type { WorldServer } from './world-server.ts';
@@ -27,12 +27,12 @@ export interface FacadeOptions {
 
 /** Listens on loopback by default. Rejects requests for other hosts and cross-site requests. */
 export function serve(world: WorldServer, { port, host, tls }: FacadeOptions): Promise<Server> {
-  const begin: Begin = (http, sink) => {
+  const begin: StartExchange = (http, sink) => {
     const stream = exchange(world, http, sink);
     return (
       stream && {
         stop: () => world.stop(stream.requestId),
-        send: (sent) => world.feed(stream.requestId, sent),
+        send: (sent) => world.sendToStream(stream.requestId, sent),
         timeoutSeconds: stream.timeoutSeconds,
       }
     );
@@ -58,15 +58,16 @@ function listener(tls: TlsOptions | undefined, answer: RequestListener): Server 
   return createTlsServer({ maxHeaderSize: HEADER_BYTES, cert, key, ca, requestCert: true, rejectUnauthorized: false }, answer);
 }
 
-function handle(world: WorldServer, begin: Begin, request: IncomingMessage, response: ServerResponse, body: Buffer): void {
+function handle(world: WorldServer, begin: StartExchange, request: IncomingMessage, response: ServerResponse, body: Buffer): void {
   const { url = '/' } = request;
-  if (isForeign(request)) return refuse(response, 403, 'Forbidden', 'requests from other sites and to other hosts are refused');
+  if (isUntrustedRequest(request))
+    return sendErrorStatus(response, 403, 'Forbidden', 'requests from other sites and to other hosts are refused');
   try {
     if (url.startsWith('/sim/v1/')) return serveSim(world, request, body.toString('utf8'), response);
-    answerWith(begin, request, response, url, body);
+    serveExchange(begin, request, response, url, body);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     if (response.headersSent) response.end();
-    else refuse(response, 500, 'InternalError', `Internal error occurred: ${message}`);
+    else sendErrorStatus(response, 500, 'InternalError', `Internal error occurred: ${message}`);
   }
 }

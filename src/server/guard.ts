@@ -20,15 +20,15 @@ export function isLocalRequest({ headers, socket }: Pick<IncomingMessage, 'heade
  * Whether to reject a request because it names another host (as after DNS rebinding) or comes from another site's page. kubectl and client
  * libraries send neither Origin nor Sec-Fetch-Site.
  */
-export function isForeign({ headers, socket }: Pick<IncomingMessage, 'headers' | 'socket'>): boolean {
+export function isUntrustedRequest({ headers, socket }: Pick<IncomingMessage, 'headers' | 'socket'>): boolean {
   const { host, origin } = headers;
-  if (host === undefined || !(LOCAL.test(host) || namesAddress(host, socket.localAddress))) return true;
+  if (host === undefined || !(LOCAL.test(host) || isOwnAddress(host, socket.localAddress))) return true;
   if (origin !== undefined && !LOCAL.test(origin.replace(/^https?:\/\//, ''))) return true;
   return headers['sec-fetch-site'] === 'cross-site';
 }
 
 /** Whether Host is the socket's own IP address. Other machines must connect by address, because anyone can point a name at it. */
-function namesAddress(host: string, localAddress: string | undefined): boolean {
+function isOwnAddress(host: string, localAddress: string | undefined): boolean {
   const address = host.replace(PORT, '').replace(/^\[(.*)\]$/, '$1');
   return localAddress !== undefined && address === localAddress.replace(/^::ffff:/, '');
 }

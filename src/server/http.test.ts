@@ -5,14 +5,14 @@ import { connect } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { answerWith } from './http.ts';
-import type { Begin } from './http.ts';
+import { serveExchange } from './http.ts';
+import type { StartExchange } from './http.ts';
 import { upgrade } from './upgrade.ts';
 
 const OPEN = { stop: () => undefined, send: () => undefined, timeoutSeconds: undefined };
 
-async function ask(begin: Begin, headers = 'Connection: close', path = '/'): Promise<Socket> {
-  const server = createServer((request, response) => answerWith(begin, request, response, path, Buffer.alloc(0)));
+async function ask(begin: StartExchange, headers = 'Connection: close', path = '/'): Promise<Socket> {
+  const server = createServer((request, response) => serveExchange(begin, request, response, path, Buffer.alloc(0)));
   server.on('upgrade', (request, socket, head) => upgrade(begin, request, path, socket, head));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');

@@ -6,15 +6,15 @@ import type { HttpResponse } from '../sim/rest/present.ts';
 import type { HttpRequest } from '../sim/rest/request.ts';
 import type { Sent } from '../sim/wire/streams.ts';
 import { credentialsOf } from './credentials.ts';
-import type { Sink } from './exchange.ts';
+import type { ResponseSink } from './exchange.ts';
 import { OPENAPI_V2_ANSWER, OPENAPI_V2_PROTOBUF, openApiV2Protobuf } from './openapi-protobuf.ts';
 import { jsonOfProtobuf } from './protobuf.ts';
 
 /** Bytes beyond this limit are read and discarded. The part kept is enough to detect an oversized body. */
-const KEPT_BYTES = 8 * 1024 * 1024;
+const BODY_BYTES_MAX = 8 * 1024 * 1024;
 
 /** A watch client that stops reading is disconnected when this much is buffered for it. */
-const UNREAD_BYTES = 64 * 1024 * 1024;
+const BUFFERED_BYTES_MAX = 64 * 1024 * 1024;
 /** Node's timers count in 32 bits. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
@@ -26,7 +26,7 @@ export interface OpenExchange {
 }
 
 /** Sends a request to the simulation. The response goes to the sink, immediately or later. */
-export type Begin = (http: HttpRequest, sink: Sink) => OpenExchange | undefined;
+export type StartExchange = (http: HttpRequest, sink: ResponseSink) => OpenExchange | undefined;
 
 export function readBody(request: IncomingMessage): Promise<Buffer> {
   return new Promise((resolve, reject) => {
@@ -34,7 +34,7 @@ export function readBody(request: IncomingMessage): Promise<Buffer> {
     let length = 0;
     request.on('data', (chunk: Buffer) => {
       length += chunk.length;
-      if (length <= KEPT_BYTES) chunks.push(chunk);
+      if (length <= BODY_BYTES_MAX) chunks.push(chunk);
     });
     request.on('end', () => resolve(Buffer.concat(chunks)));
     request.on('error', reject);
@@ -49,8 +49,8 @@ export function httpRequestOf(request: IncomingMessage, url: string, body: Buffe
 }
 
 /** Runs an exchange and writes its result to the HTTP response. */
-export function answerWith(begin: Begin, request: IncomingMessage, response: ServerResponse, url: string, body: Buffer): void {
-  const lines = new Lines(response);
+export function serveExchange(begin: StartExchange, request: IncomingMessage, response: ServerResponse, url: string, body: Buffer): void {
+  const lines = new LineBuffer(response);
   const open = begin(httpRequestOf(request, url, body), {
     answer: (answer) => send(response, answer),
     ...(request.headers.accept?.startsWith(OPENAPI_V2_PROTOBUF) && { openApi: (document: JsonObject) => sendOpenApi(response, document) }),
@@ -60,17 +60,17 @@ export function answerWith(begin: Begin, request: IncomingMessage, response: Ser
     },
     end: () => lines.end(),
   });
-  if (open && !response.writableEnded) endInTime(open, response, lines);
+  if (open && !response.writableEnded) endAtDeadline(open, response, lines);
 }
 
-const LINES_AFTER_MS = 2;
+const FLUSH_DELAY_MS = 2;
 
 /**
  * Buffers the lines of a stream, so that a writer gets its response before watchers get the event. A real server serves watchers
  * concurrently.
  */
-class Lines {
-  private static readonly waiting = new Set<Lines>();
+class LineBuffer {
+  private static readonly waiting = new Set<LineBuffer>();
   private readonly response: ServerResponse;
   private text = '';
 
@@ -80,8 +80,8 @@ class Lines {
 
   add(text: string): void {
     this.text += text;
-    if (Lines.waiting.size === 0) setTimeout(Lines.writeAll, LINES_AFTER_MS);
-    Lines.waiting.add(this);
+    if (LineBuffer.waiting.size === 0) setTimeout(LineBuffer.writeAll, FLUSH_DELAY_MS);
+    LineBuffer.waiting.add(this);
   }
 
   end(): void {
@@ -90,15 +90,15 @@ class Lines {
   }
 
   private static readonly writeAll = (): void => {
-    for (const lines of Lines.waiting) lines.write();
-    Lines.waiting.clear();
+    for (const lines of LineBuffer.waiting) lines.write();
+    LineBuffer.waiting.clear();
   };
 
   private write(): void {
     if (this.text === '' || this.response.writableEnded || this.response.destroyed) return;
     this.response.write(this.text);
     this.text = '';
-    if (this.response.writableLength > UNREAD_BYTES) this.response.destroy();
+    if (this.response.writableLength > BUFFERED_BYTES_MAX) this.response.destroy();
   }
 }
 
@@ -120,7 +120,7 @@ function asText(headers: Headers, body: Buffer): { readonly headers: Headers; re
 }
 
 /** Ends the stream by wall-clock time, because the server's own timeout never fires while virtual time is stopped. */
-function endInTime(open: OpenExchange, response: ServerResponse, lines: Lines): void {
+function endAtDeadline(open: OpenExchange, response: ServerResponse, lines: LineBuffer): void {
   const timer =
     open.timeoutSeconds === undefined
       ? undefined
@@ -137,10 +137,10 @@ function startStream(response: ServerResponse, contentType: string): void {
 }
 
 /** In characters. Responses from this size on are gzipped for clients that accept it (APIResponseCompression). */
-const LONG_ANSWER = 128 * 1024;
+const GZIP_THRESHOLD = 128 * 1024;
 
 /** Node writes one byte for each character of a header, and throws at those that need more. Warnings may quote any text. */
-const inUtf8 = (text: string): string => Buffer.from(text).toString('latin1');
+const encodeHeaderValue = (text: string): string => Buffer.from(text).toString('latin1');
 
 function send(response: ServerResponse, answer: HttpResponse): void {
   if (response.headersSent) {
@@ -151,8 +151,8 @@ function send(response: ServerResponse, answer: HttpResponse): void {
   const headers: string[] = [];
   for (const [name, value] of Object.entries(answer.headers))
     if (typeof value === 'string') headers.push(name, value);
-    else for (const each of value) headers.push(name, inUtf8(each));
-  if (answer.body.length > LONG_ANSWER && /\bgzip\b/.test(String(response.req.headers['accept-encoding']))) {
+    else for (const each of value) headers.push(name, encodeHeaderValue(each));
+  if (answer.body.length > GZIP_THRESHOLD && /\bgzip\b/.test(String(response.req.headers['accept-encoding']))) {
     response.writeHead(answer.status, [...headers, 'content-encoding', 'gzip', 'vary', 'Accept-Encoding']);
     gzip(answer.body, { level: 1 }, (_error, packed) => response.end(packed));
     return;
@@ -169,6 +169,6 @@ export function statusResponse(code: number, reason: string, message: string): H
   return { status: code, headers: { 'content-type': 'application/json' }, body };
 }
 
-export function refuse(response: ServerResponse, code: number, reason: string, message: string): void {
+export function sendErrorStatus(response: ServerResponse, code: number, reason: string, message: string): void {
   send(response, statusResponse(code, reason, message));
 }

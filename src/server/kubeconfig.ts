@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parse, stringify } from 'yaml';
 
 const CLUSTER = 'wheelhouse';
-const READ_BY_OWNER = 0o600;
+const OWNER_ONLY_MODE = 0o600;
 
 /** One user's credentials. Certificates and keys are PEM; all are absent if the server requires none. */
 export interface KubeconfigUser {
@@ -46,12 +46,12 @@ export function kubeconfig({ server, authority, users }: Access): string {
 
 /** Writes a kubeconfig that only its owner can read. Throws rather than overwrite a file that describes other clusters. */
 export function writeKubeconfig(file: string, access: Access): void {
-  if (existsSync(file) && !isOurs(readFileSync(file, 'utf8')))
+  if (existsSync(file) && !isWheelhouseKubeconfig(readFileSync(file, 'utf8')))
     throw new Error(`${file} contains something other than a Wheelhouse cluster: choose another file`);
-  writeFileSync(file, kubeconfig(access), { mode: READ_BY_OWNER });
+  writeFileSync(file, kubeconfig(access), { mode: OWNER_ONLY_MODE });
 }
 
-function isOurs(text: string): boolean {
+function isWheelhouseKubeconfig(text: string): boolean {
   if (text.trim() === '') return true;
   try {
     const { clusters } = parse(text) as { readonly clusters?: readonly { readonly name?: string }[] };

@@ -9,8 +9,8 @@ import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
 import { configOf } from '../kubectl/config.ts';
 import { commandName, readFlagFile, reportError } from './cli-errors.ts';
-import { type Asked, KubectlCluster } from './kubectl-cluster.ts';
-import { readTokens, tokenUsers } from './people.ts';
+import { type KubectlInvocation, KubectlCluster } from './kubectl-cluster.ts';
+import { readTokens, tokenUsers } from './users.ts';
 import { readState } from './state-file.ts';
 import { unknownImagesOptions } from './unknown-images.ts';
 
@@ -39,7 +39,7 @@ function filesAt(path: string, isDeep: boolean): readonly (readonly [string, str
 
 async function answerLines(cluster: KubectlCluster): Promise<void> {
   for await (const line of createInterface({ input: process.stdin })) {
-    if (line.trim() !== '') process.stdout.write(`${JSON.stringify(cluster.run(JSON.parse(line) as Asked))}\n`);
+    if (line.trim() !== '') process.stdout.write(`${JSON.stringify(cluster.run(JSON.parse(line) as KubectlInvocation))}\n`);
   }
 }
 
@@ -51,7 +51,7 @@ function runOnce(cluster: KubectlCluster, args: readonly string[]): void {
   process.exitCode = exitCode;
 }
 
-const OWN = {
+const WRAPPER_OPTIONS = {
   state: { type: 'string' },
   kubeconfig: { type: 'string' },
   token: { type: 'string', multiple: true },
@@ -60,22 +60,22 @@ const OWN = {
 } as const;
 
 /** Counts the leading arguments that are our options and not kubectl's. All but --stdio-json take a value. */
-function ownLength(argv: readonly string[]): number {
+function countWrapperArgs(argv: readonly string[]): number {
   let length = 0;
   for (let arg = argv[0]; arg !== undefined && arg !== '--stdio-json'; arg = argv[length]) {
     // The other options are kubectl's own when they are written with `=`.
     if (arg.startsWith('--unknown-images=')) length += 1;
-    else if (arg.slice(2) in OWN) length += 2;
+    else if (arg.slice(2) in WRAPPER_OPTIONS) length += 2;
     else break;
   }
   return argv[length] === '--stdio-json' ? length + 1 : length;
 }
 
 function main(argv: readonly string[]): Promise<void> | void {
-  const length = ownLength(argv);
+  const length = countWrapperArgs(argv);
   const {
     values: { state, kubeconfig, token, 'unknown-images': unknownImages, 'stdio-json': isStream },
-  } = parseArgs({ args: argv.slice(0, length), options: OWN });
+  } = parseArgs({ args: argv.slice(0, length), options: WRAPPER_OPTIONS });
   const cluster = new KubectlCluster({
     options: unknownImagesOptions(unknownImages),
     ...(state !== undefined && { state: readFlagFile('--state', state, readState) }),

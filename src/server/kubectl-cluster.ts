@@ -9,7 +9,7 @@ import { WorldServer } from './world-server.ts';
 import type { WorldServerOptions } from './world-server.ts';
 
 /** A command line and its inputs. */
-export interface Asked {
+export interface KubectlInvocation {
   readonly args: readonly string[];
   readonly stdin?: string;
   readonly files?: Readonly<Record<string, string>>;
@@ -41,7 +41,7 @@ export class KubectlCluster {
     this.options = options;
   }
 
-  run({ args, stdin = '', files = {}, now, mutates = true, reset }: Asked): Pick<RunOutput, 'stdout' | 'stderr' | 'exitCode'> {
+  run({ args, stdin = '', files = {}, now, mutates = true, reset }: KubectlInvocation): Pick<RunOutput, 'stdout' | 'stderr' | 'exitCode'> {
     const unixUs = parseTime(now ?? '') ?? this.options.state?.unixUs ?? Date.now() * 1000;
     if (reset) this.world = undefined;
     const world = (this.world ??= this.start(unixUs));

@@ -9,7 +9,7 @@ const path = findKubectl();
 if (!path) console.warn('There is no real kubectl here and none can be had: its commands are not tested. KUBECTL_PATH may name one.');
 
 /** What was wanted, if the text is that; else the text, for the difference to be seen. */
-function asWanted(text: string, wanted: string | RegExp): string {
+function matchOrActual(text: string, wanted: string | RegExp): string {
   return (typeof wanted === 'string' ? text === wanted : wanted.test(text)) ? String(wanted) : text;
 }
 
@@ -35,7 +35,7 @@ describe.skipIf(!path)(`kubectl ${versionOf(path) ?? ''}`, () => {
       for (const [name, text] of Object.entries(step.files ?? {})) kubectl.write(name, text);
       const { exitCode, stdout, stderr } = await kubectl.run(args, step);
       const [out, err, exit] = [step.out ?? '', step.err ?? '', step.until === undefined ? (step.exit ?? 0) : null];
-      expect({ exitCode, stdout: asWanted(stdout, out), stderr: asWanted(stderr, err) }).toEqual({
+      expect({ exitCode, stdout: matchOrActual(stdout, out), stderr: matchOrActual(stderr, err) }).toEqual({
         exitCode: exit,
         stdout: String(out),
         stderr: String(err),

@@ -5,7 +5,7 @@ import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterInput } from '../sim/cluster.ts';
 import { bridgeBackends } from './backends.ts';
 import { exchange } from './exchange.ts';
-import type { Sink } from './exchange.ts';
+import type { ResponseSink } from './exchange.ts';
 import { WallClock } from './wall-clock.ts';
 import { WorldServer } from './world-server.ts';
 
@@ -27,9 +27,9 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const pass = (ms: number): void => void vi.advanceTimersByTime(ms);
-const give = (input: ClusterInput): void => world.input(CLUSTER, input);
-const slowEtcd = (extraUs: number): void => give({ type: 'link', a: API_SERVER, b: 'etcd', cut: false, factor: 1, extraUs });
+const advanceClock = (ms: number): void => void vi.advanceTimersByTime(ms);
+const submitInput = (input: ClusterInput): void => world.input(CLUSTER, input);
+const slowEtcd = (extraUs: number): void => submitInput({ type: 'link', a: API_SERVER, b: 'etcd', cut: false, factor: 1, extraUs });
 
 /** `heard` gets the status of an answer, or 'open', the type of each event and 'end'. */
 function ask(method: string, url: string, body?: object) {
@@ -55,16 +55,16 @@ describe('a watch that waits for etcd', () => {
     if (kind === 'manual') clock.stop();
     slowEtcd(60_000_000);
     const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
-    pass(40_000);
+    advanceClock(40_000);
     expect(heard).toEqual([504]);
   });
 
   it('opens when the API server has opened it', () => {
     slowEtcd(500_000);
     const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
-    pass(900);
+    advanceClock(900);
     expect(heard).toEqual([]);
-    pass(200);
+    advanceClock(200);
     expect(heard).toEqual(['open']);
   });
 
@@ -73,7 +73,7 @@ describe('a watch that waits for etcd', () => {
     const before = watches.size;
     slowEtcd(100_000);
     ask('GET', `${CONFIG_MAPS}?watch=true`).leave();
-    pass(1000);
+    advanceClock(1000);
     expect(watches.size).toBe(before);
   });
 });
@@ -89,7 +89,7 @@ describe('definitions', () => {
 
   function statusOf(method: string, url: string, body?: object): unknown {
     const { heard } = ask(method, url, body);
-    for (let ms = 0; ms < 1000 && heard.length === 0; ms++) pass(1);
+    for (let ms = 0; ms < 1000 && heard.length === 0; ms++) advanceClock(1);
     return heard[0];
   }
 
@@ -97,7 +97,7 @@ describe('definitions', () => {
     const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
     ask('GET', `${DEFINITIONS}/${name}`);
     ask('GET', CONFIG_MAPS);
-    pass(1000);
+    advanceClock(1000);
     expect(statusOf('POST', CONFIG_MAPS, { metadata: { name: 'a' } })).toBe(201);
     expect(watch.heard).toEqual(['open', 'ADDED']);
   });
@@ -112,8 +112,8 @@ describe('definitions', () => {
 
   it('serve a watch that was sent just before they took effect', () => {
     ask('POST', DEFINITIONS, definition);
-    pass(1);
-    give({ type: 'link', a: 'gateway', b: API_SERVER, cut: false, factor: 1, extraUs: 200_000 });
+    advanceClock(1);
+    submitInput({ type: 'link', a: 'gateway', b: API_SERVER, cut: false, factor: 1, extraUs: 200_000 });
     const watch = ask('GET', `${WIDGETS}?watch=true`);
     expect(statusOf('POST', WIDGETS, widget)).toBe(201);
     expect(watch.heard).toEqual(['open', 'ADDED']);
@@ -123,12 +123,12 @@ describe('definitions', () => {
 describe('the end of the API server', () => {
   it.each(['component-stop', 'component-start'] as const)('by %s ends watches and fails requests under way', (type) => {
     const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
-    pass(100);
+    advanceClock(100);
     slowEtcd(500_000);
     const waiting = [ask('GET', CONFIG_MAPS), ask('GET', `${CONFIG_MAPS}?watch=true`)];
-    pass(100);
-    give({ type, component: API_SERVER });
-    pass(100);
+    advanceClock(100);
+    submitInput({ type, component: API_SERVER });
+    advanceClock(100);
     expect(watch.heard).toEqual(['open', 'end']);
     expect(waiting.map(({ heard }) => heard)).toEqual([[502], [502]]);
     expect(world.isAwaited).toBe(false);
@@ -137,12 +137,12 @@ describe('the end of the API server', () => {
   it("is outlived by the façade's own watches", () => {
     const watched = (): number => (world.kernel.stateOf(API_SERVER) as Server).watches.size;
     bridgeBackends(world);
-    pass(100);
+    advanceClock(100);
     const before = watched();
-    give({ type: 'component-stop', component: API_SERVER });
-    pass(3000);
-    give({ type: 'component-start', component: API_SERVER });
-    pass(3000);
+    submitInput({ type: 'component-stop', component: API_SERVER });
+    advanceClock(3000);
+    submitInput({ type: 'component-start', component: API_SERVER });
+    advanceClock(3000);
     expect(watched()).toBe(before);
   });
 });
@@ -151,7 +151,7 @@ describe('timeoutSeconds', () => {
   it('is left to the API server while its clock runs', () => {
     const { heard, stream } = ask('GET', `${CONFIG_MAPS}?watch=true&timeoutSeconds=1`);
     expect(stream?.timeoutSeconds).toBeUndefined();
-    pass(1100);
+    advanceClock(1100);
     expect(heard).toEqual(['open', 'end']);
   });
 
@@ -163,12 +163,12 @@ describe('timeoutSeconds', () => {
 
 describe('an answer that cannot be written', () => {
   it('becomes a 500', () => {
-    const answer = vi.fn<Sink['answer']>().mockImplementationOnce(() => {
+    const answer = vi.fn<ResponseSink['answer']>().mockImplementationOnce(() => {
       throw new Error('bad header');
     });
     const http = { method: 'GET', url: CONFIG_MAPS, headers: {}, body: '', credentials: { user: 'nobody', groups: [] } };
     exchange(world, http, { answer, line: () => undefined, end: () => undefined });
-    pass(100);
+    advanceClock(100);
     expect(answer.mock.lastCall).toMatchObject([{ status: 500 }]);
   });
 });

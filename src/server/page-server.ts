@@ -62,14 +62,14 @@ function connectPage(socket: WebSocket, pages: Set<Page>, bridge: Bridge): void 
     try {
       const { event, data } = JSON.parse(message.toString()) as { readonly event: string; readonly data: readonly PageAnswer[] };
       if (event === 'wheelhouse:hello') pages.add(page);
-      if (event === 'wheelhouse:answers') bridge.hear(data);
+      if (event === 'wheelhouse:answers') bridge.deliverResponses(data);
     } catch {
       socket.close(1007, 'invalid message');
     }
   });
   socket.on('error', () => socket.terminate());
   socket.on('close', () => {
-    if (pages.delete(page)) bridge.leave(page);
+    if (pages.delete(page)) bridge.onPageClosed(page);
   });
 }
 

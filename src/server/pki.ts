@@ -26,11 +26,11 @@ const CERTIFICATE_DAYS = 365;
 const SKEW_MS = 300_000;
 
 /** A certificate and its key, in PEM. */
-export interface Pair {
+export interface CertificatePair {
   readonly certificate: string;
   readonly key: string;
 }
-export interface Person {
+export interface CertificateUser {
   readonly name: string;
   readonly groups: readonly string[];
 }
@@ -49,7 +49,7 @@ export class Authority {
   }
 
   /** Loads an existing CA from PEM. Rejects keys other than RSA and P-256. */
-  static async read({ certificate, key }: Pair): Promise<Authority> {
+  static async read({ certificate, key }: CertificatePair): Promise<Authority> {
     const secret = createPrivateKey(key);
     const algorithm = secret.asymmetricKeyType === 'rsa' ? RSA : ALGORITHM;
     return new Authority(
@@ -64,7 +64,7 @@ export class Authority {
       name: 'CN=kubernetes',
       keys,
       signingAlgorithm: ALGORITHM,
-      ...lasting(AUTHORITY_DAYS),
+      ...validityPeriod(AUTHORITY_DAYS),
       extensions: [
         new BasicConstraintsExtension(true, undefined, true),
         new KeyUsagesExtension(KeyUsageFlags.digitalSignature | KeyUsageFlags.keyEncipherment | KeyUsageFlags.keyCertSign, true),
@@ -74,7 +74,7 @@ export class Authority {
   }
 
   /** Issues a serving certificate for these host names and IP addresses. */
-  async issueServing(hosts: readonly string[]): Promise<Pair> {
+  async issueServing(hosts: readonly string[]): Promise<CertificatePair> {
     const names = new SubjectAlternativeNameExtension(
       hosts.map((value) => ({ type: isIP(value) === 0 ? ('dns' as const) : ('ip' as const), value })),
     );
@@ -82,7 +82,7 @@ export class Authority {
   }
 
   /** Issues a client certificate with the user as CN and the groups as O. */
-  async issueClient({ name, groups }: Person): Promise<Pair> {
+  async issueClient({ name, groups }: CertificateUser): Promise<CertificatePair> {
     return this.issue(
       [...groups.map((group) => ({ O: [group] })), { CN: [name] }],
       [new ExtendedKeyUsageExtension([ExtendedKeyUsage.clientAuth])],
@@ -98,7 +98,7 @@ export class Authority {
     ]);
   }
 
-  private async issue(subject: JsonName, extensions: readonly Extension[]): Promise<Pair> {
+  private async issue(subject: JsonName, extensions: readonly Extension[]): Promise<CertificatePair> {
     const keys = await newKeys();
     const key = Buffer.from(await crypto.subtle.exportKey('pkcs8', keys.privateKey)).toString('base64');
     return {
@@ -115,7 +115,7 @@ export class Authority {
       publicKey,
       signingKey: this.key,
       signingAlgorithm: this.key.algorithm.name === RSA.name ? RSA : ALGORITHM,
-      ...lasting(days),
+      ...validityPeriod(days),
       extensions: [usages, new BasicConstraintsExtension(false, undefined, true), ...extensions],
     });
     return `${certificate.toString('pem')}\n`;
@@ -126,7 +126,7 @@ function newKeys(): Promise<CryptoKeyPair> {
   return crypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
 }
 
-function lasting(days: number): { readonly notBefore: Date; readonly notAfter: Date } {
+function validityPeriod(days: number): { readonly notBefore: Date; readonly notAfter: Date } {
   const nowMs = Date.now();
   return { notBefore: new Date(nowMs - SKEW_MS), notAfter: new Date(nowMs + days * DAY_MS) };
 }

@@ -7,7 +7,7 @@ import type { OpenExchange } from './http.ts';
 import { SpdyServer } from './spdy.ts';
 
 export const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
-const NOTHING = new Uint8Array();
+const NO_BYTES = new Uint8Array();
 
 /** The older protocol that client libraries use: one connection per port, with two channels that each start with the port number. */
 export class PortChannels {
@@ -30,7 +30,7 @@ export class PortChannels {
     });
   }
 
-  give({ connection, text, to, closes }: StreamChunk): void {
+  sendToClient({ connection, text, to, closes }: StreamChunk): void {
     if (text !== '') this.write(2 * (connection - 1) + (to === 'err' ? 1 : 0), bytesOfText(text));
     if (closes && this.ports.length === 1) this.end();
   }
@@ -45,7 +45,7 @@ export class PortChannels {
 }
 
 /** The stream ids of one connection; 0 if not opened yet. */
-interface Pair {
+interface StreamPair {
   readonly port: number;
   data: number;
   error: number;
@@ -56,7 +56,7 @@ export class PortForward {
   private readonly exchange: () => OpenExchange | undefined;
   private readonly spdy: SpdyServer;
   /** Keyed by the client's request id, which starts at 0. */
-  private readonly pairs = new Map<number, Pair>();
+  private readonly pairs = new Map<number, StreamPair>();
 
   constructor(socket: WebSocket, exchange: () => OpenExchange | undefined) {
     this.socket = socket;
@@ -71,15 +71,15 @@ export class PortForward {
   }
 
   /** Forwards data from the pod to the client. */
-  give({ connection, text, to, closes }: StreamChunk): void {
+  sendToClient({ connection, text, to, closes }: StreamChunk): void {
     const pair = this.pairs.get(connection - 1);
     if (!pair) return;
     if (to === 'err') this.spdy.write(pair.error, bytesOfText(text), true);
     else if (text !== '') this.spdy.write(pair.data, bytesOfText(text), false);
     if (!closes) return;
     this.pairs.delete(connection - 1);
-    if (to === 'out') this.spdy.write(pair.error, NOTHING, true);
-    this.spdy.write(pair.data, NOTHING, true);
+    if (to === 'out') this.spdy.write(pair.error, NO_BYTES, true);
+    this.spdy.write(pair.data, NO_BYTES, true);
   }
 
   end(): void {

@@ -15,9 +15,9 @@ import { serve } from './facade.ts';
 import type { TlsOptions } from './facade.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import type { KubeconfigUser } from './kubeconfig.ts';
-import { UsageError, readPerson, readTokenFile, readTokens, tokenUsers } from './people.ts';
+import { UsageError, parseUser, readTokenFile, readTokens, tokenUsers } from './users.ts';
 import { Authority } from './pki.ts';
-import type { Person } from './pki.ts';
+import type { CertificateUser } from './pki.ts';
 import { signRequests } from './signer.ts';
 import { readState } from './state-file.ts';
 import { unknownImagesOptions } from './unknown-images.ts';
@@ -69,7 +69,7 @@ function readSettings(settings: readonly string[]): Readonly<Record<string, stri
 const machines = (count: number): readonly MachineSpec[] =>
   Array.from({ length: count }, (_, i) => ({ name: `node-${i + 1}`, cpu: '4', memory: '8Gi', pods: 110, zone: `zone-${'abc'[i % 3]}` }));
 
-const ADMIN: Person = { name: 'admin', groups: ['system:masters'] };
+const ADMIN: CertificateUser = { name: 'admin', groups: ['system:masters'] };
 /** The names in the serving certificate: loopback, and those that pods use. */
 const SERVER_NAMES = [
   'localhost',
@@ -136,7 +136,7 @@ async function authorityOf({ certificate, key }: Files): Promise<Authority> {
   return Authority.read({ certificate, key });
 }
 
-async function makeAccess(hosts: readonly string[], people: readonly Person[], files: Files): Promise<Access> {
+async function makeAccess(hosts: readonly string[], people: readonly CertificateUser[], files: Files): Promise<Access> {
   const authority = await authorityOf(files);
   const serving = await authority.issueServing(
     [...new Set([...SERVER_NAMES, ...hosts])].filter((name) => name !== '0.0.0.0' && name !== '::'),
@@ -177,7 +177,7 @@ async function main(): Promise<void> {
   const options = { ...addressFlags(values), ...state?.options, ...unknownImagesOptions(values['unknown-images']), ...given };
   const ownAddress = ownServiceAddress(withFlags(DEFAULT_CONFIG, { flags: flagsFor(API_SERVER, options) }));
   const access = values.tls
-    ? await makeAccess([values.host, ownAddress], [ADMIN, ...values.user.map((text) => readPerson(text, 'user'))], files)
+    ? await makeAccess([values.host, ownAddress], [ADMIN, ...values.user.map((text) => parseUser(text, 'user'))], files)
     : undefined;
   const world = new WorldServer({
     ...((values.tls || tokens.length > 0) && { tokens: tokenUsers(tokens) }),

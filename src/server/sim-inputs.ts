@@ -12,8 +12,8 @@ import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterInput, ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
-import { boolean, byType, integer, listOf, mapOf, number, object, oneOf, optional, text } from './sim-shapes.ts';
-import type { Check, Fields } from './sim-shapes.ts';
+import { boolean, byType, integer, listOf, mapOf, number, object, oneOf, optional, text } from './sim-validators.ts';
+import type { Check, Fields } from './sim-validators.ts';
 
 type Fault = Exclude<ClusterInput, { readonly type: 'boot' | 'image-remove' | 'image-restore' }>;
 

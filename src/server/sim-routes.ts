@@ -8,7 +8,7 @@ import { API_SERVER, CLUSTER } from '../sim/wire/actors.ts';
 import type { Body } from '../sim/kernel/actor.ts';
 import { credentialsOf } from './credentials.ts';
 import { readInput } from './sim-inputs.ts';
-import { number, object, oneOf, optional } from './sim-shapes.ts';
+import { number, object, oneOf, optional } from './sim-validators.ts';
 import type { WorldServer } from './world-server.ts';
 
 const QUIET_STEP_US = 1_000_000;
@@ -21,16 +21,20 @@ interface Answer {
   readonly body: unknown;
 }
 const ok = (body: unknown): Answer => ({ code: 200, body });
-const refused = (code: number, reason: string, message: string): Answer => ({ code, body: failure(code, reason, message) });
+const errorResponse = (code: number, reason: string, message: string): Answer => ({ code, body: failure(code, reason, message) });
 
-function bad({ list }: Errors): Answer {
+function badRequest({ list }: Errors): Answer {
   const causes = list.map(({ type, path, message }) => ({ reason: type, message, field: path }));
   const message = causes.map((cause) => `${cause.field}: ${cause.message}`).join('; ');
   return { code: 400, body: failure(400, 'BadRequest', message, { causes }) };
 }
 
-const FORBIDDEN = refused(403, 'Forbidden', 'over TLS, /sim/v1 needs a certificate or token of the group system:masters');
-const NOT_FOUND = refused(404, 'NotFound', 'there are: POST advance, POST inputs, GET hash, GET trace, GET scheduling/{namespace}/{pod}');
+const FORBIDDEN = errorResponse(403, 'Forbidden', 'over TLS, /sim/v1 needs a certificate or token of the group system:masters');
+const NOT_FOUND = errorResponse(
+  404,
+  'NotFound',
+  'there are: POST advance, POST inputs, GET hash, GET trace, GET scheduling/{namespace}/{pod}',
+);
 
 /** The trace holds every Secret and inputs bypass authorization, so over TLS these endpoints are for administrators only. */
 function isAllowed({ kernel }: WorldServer, request: IncomingMessage): boolean {
@@ -51,41 +55,41 @@ function route(world: WorldServer, method: string, url: URL, body: string): Answ
   const [what = '', namespace = '', pod = ''] = url.pathname.slice('/sim/v1/'.length).split('/');
   switch (`${method} ${what}`) {
     case 'POST advance':
-      return withJson(body, (wish) => advance(world, wish));
+      return withJson(body, (payload) => advance(world, payload));
     case 'POST inputs':
-      return withJson(body, (wish) => input(world, wish));
+      return withJson(body, (payload) => input(world, payload));
     case 'GET hash':
       return ok({ hash: world.hash(), nowUs: world.kernel.nowUs, delivered: world.kernel.delivered });
     case 'GET trace':
       return trace(world, url.searchParams);
     case 'GET scheduling':
-      if (namespace === '' || pod === '') return refused(400, 'BadRequest', 'the path must be /sim/v1/scheduling/{namespace}/{pod}');
+      if (namespace === '' || pod === '') return errorResponse(400, 'BadRequest', 'the path must be /sim/v1/scheduling/{namespace}/{pod}');
       return ok(attempts(world, `${namespace}/${pod}`));
     default:
       return NOT_FOUND;
   }
 }
 
-function withJson(body: string, answer: (wish: unknown) => Answer): Answer {
-  let wish: unknown;
+function withJson(body: string, answer: (payload: unknown) => Answer): Answer {
+  let payload: unknown;
   try {
-    wish = JSON.parse(body);
+    payload = JSON.parse(body);
   } catch (error) {
-    return refused(400, 'BadRequest', `the request body is not JSON: ${(error as Error).message}`);
+    return errorResponse(400, 'BadRequest', `the request body is not JSON: ${(error as Error).message}`);
   }
-  return answer(wish);
+  return answer(payload);
 }
 
 const ADVANCE = object({ seconds: optional(number(0, ADVANCE_SECONDS_MAX)), until: optional(oneOf(['quiet'])) });
 
 /** `{"seconds": 60}`, or `{"until": "quiet"}`: until nothing but leases was written for ten seconds. */
-function advance(world: WorldServer, wish: unknown): Answer {
+function advance(world: WorldServer, payload: unknown): Answer {
   const errors = new Errors();
-  ADVANCE(wish, undefined, errors);
-  if (errors.length > 0) return bad(errors);
-  const { seconds, until } = wish as { readonly seconds?: number; readonly until?: 'quiet' };
+  ADVANCE(payload, undefined, errors);
+  if (errors.length > 0) return badRequest(errors);
+  const { seconds, until } = payload as { readonly seconds?: number; readonly until?: 'quiet' };
   if ((seconds === undefined) === (until === undefined))
-    return refused(400, 'BadRequest', 'advance takes either {"seconds": NUMBER} or {"until": "quiet"}');
+    return errorResponse(400, 'BadRequest', 'advance takes either {"seconds": NUMBER} or {"until": "quiet"}');
   if (seconds === undefined) untilQuiet(world);
   else world.advance(Math.round(seconds * 1_000_000));
   return ok({ nowUs: world.kernel.nowUs, delivered: world.kernel.delivered });
@@ -117,10 +121,10 @@ function wroteSince(world: WorldServer, id: number): boolean {
 }
 
 /** `{"to": "cluster", "body": {"type": "node-stop", "node": "node-1"}}`. */
-function input(world: WorldServer, wish: unknown): Answer {
+function input(world: WorldServer, payload: unknown): Answer {
   const errors = new Errors();
-  const fault = readInput(world.kernel, wish, errors);
-  if (!fault) return bad(errors);
+  const fault = readInput(world.kernel, payload, errors);
+  if (!fault) return badRequest(errors);
   world.input(CLUSTER, fault);
   return ok({ nowUs: world.kernel.nowUs });
 }
@@ -135,7 +139,7 @@ function count(query: URLSearchParams, name: string, absent: number, errors: Err
 function trace(world: WorldServer, query: URLSearchParams): Answer {
   const errors = new Errors();
   const [from, limit] = [count(query, 'from', 1, errors), count(query, 'limit', 1000, errors)];
-  if (errors.length > 0) return bad(errors);
+  if (errors.length > 0) return badRequest(errors);
   const entries = [];
   for (let id = Math.max(1, from); id <= world.kernel.lastId && entries.length < Math.min(limit, 10_000); id++) {
     const entry = world.kernel.trace.get(id);

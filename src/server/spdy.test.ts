@@ -2,7 +2,7 @@ import { constants, createDeflate } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { DICTIONARY, SpdyServer } from './spdy.ts';
 
-function counted(text: string): Buffer {
+function lengthPrefixed(text: string): Buffer {
   const length = Buffer.alloc(4);
   length.writeUInt32BE(text.length);
   return Buffer.concat([length, Buffer.from(text)]);
@@ -17,7 +17,7 @@ class Client {
     const count = Buffer.alloc(4);
     count.writeUInt32BE(entries.length);
     const block = await new Promise<Buffer>((resolve) => {
-      this.deflate.write(Buffer.concat([count, ...entries.flatMap(([name, value]) => [counted(name), counted(value)])]));
+      this.deflate.write(Buffer.concat([count, ...entries.flatMap(([name, value]) => [lengthPrefixed(name), lengthPrefixed(value)])]));
       this.deflate.flush(constants.Z_SYNC_FLUSH, () => resolve(this.deflate.read() as Buffer));
     });
     const head = Buffer.alloc(18);

@@ -14,7 +14,7 @@ const REST =
   'Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=' +
   'gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
 /** The preset zlib dictionary for header compression. */
-export const DICTIONARY = Buffer.concat([...WORDS.split(' ').map((word) => counted(word.replace('_', ' '))), Buffer.from(REST)]);
+export const DICTIONARY = Buffer.concat([...WORDS.split(' ').map((word) => lengthPrefixed(word.replace('_', ' '))), Buffer.from(REST)]);
 
 const VERSION = 3;
 const SYN_STREAM = 1;
@@ -36,7 +36,7 @@ export interface SpdyHandlers {
   gone(stream: number): void;
 }
 
-function counted(text: string): Buffer {
+function lengthPrefixed(text: string): Buffer {
   const bytes = Buffer.from(text);
   const length = Buffer.alloc(4);
   length.writeUInt32BE(bytes.length);
@@ -64,7 +64,7 @@ export class SpdyServer {
       if (this.rest.length < HEAD_BYTES + length) return;
       const frame = this.rest.subarray(0, HEAD_BYTES + length);
       this.rest = this.rest.subarray(HEAD_BYTES + length);
-      this.done = this.done.then(() => this.take(frame)).catch(() => this.handlers.gone(0));
+      this.done = this.done.then(() => this.handleFrame(frame)).catch(() => this.handlers.gone(0));
     }
   }
 
@@ -77,14 +77,14 @@ export class SpdyServer {
     this.handlers.send(Buffer.concat([head, bytes]));
   }
 
-  private async take(frame: Buffer): Promise<void> {
+  private async handleFrame(frame: Buffer): Promise<void> {
     const first = frame.readUInt32BE();
     const flags = frame.readUInt8(4);
     const body = frame.subarray(HEAD_BYTES);
     if (first < 0x80000000) return this.handlers.data(first, body, (flags & FIN) !== 0);
     switch (first & 0xffff) {
       case SYN_STREAM:
-        return this.opened(body, (flags & FIN) !== 0);
+        return this.onSynStream(body, (flags & FIN) !== 0);
       case RST_STREAM:
         return this.handlers.gone(body.readUInt32BE());
       case PING:
@@ -95,11 +95,11 @@ export class SpdyServer {
     }
   }
 
-  private async opened(body: Buffer, isClosed: boolean): Promise<void> {
+  private async onSynStream(body: Buffer, isClosed: boolean): Promise<void> {
     const stream = body.readUInt32BE();
-    const headers = headersOf(await through(this.inflate, body.subarray(10)));
+    const headers = headersOf(await runZlib(this.inflate, body.subarray(10)));
     // The reply has an empty header block.
-    const block = await through(this.deflate, Buffer.alloc(4), constants.Z_SYNC_FLUSH);
+    const block = await runZlib(this.deflate, Buffer.alloc(4), constants.Z_SYNC_FLUSH);
     const reply = Buffer.alloc(HEAD_BYTES + 4);
     reply.writeUInt32BE(0x80000000 + VERSION * 0x10000 + SYN_REPLY);
     reply.writeUIntBE(4 + block.length, 5, 3);
@@ -111,7 +111,7 @@ export class SpdyServer {
 }
 
 /** Passes bytes through a zlib stream and returns its output. */
-function through(stream: Inflate | Deflate, bytes: Buffer, flush?: number): Promise<Buffer> {
+function runZlib(stream: Inflate | Deflate, bytes: Buffer, flush?: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     stream.once('error', reject);
     const collect = (): void => {

@@ -12,7 +12,7 @@ import { parse } from 'yaml';
 import { serve } from './facade.ts';
 import { writeKubeconfig } from './kubeconfig.ts';
 import { Authority } from './pki.ts';
-import type { Pair } from './pki.ts';
+import type { CertificatePair } from './pki.ts';
 import { signRequests } from './signer.ts';
 import { WorldServer } from './world-server.ts';
 
@@ -41,7 +41,7 @@ afterAll(() => {
 interface Sent {
   readonly method?: string;
   readonly body?: object;
-  readonly pair?: Pair;
+  readonly pair?: CertificatePair;
   readonly token?: string;
   readonly contentType?: string;
 }
@@ -82,7 +82,7 @@ const whoAmI = (sent: Sent): Promise<Answer> =>
     method: 'POST',
     body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' },
   });
-const admin = (): Promise<Pair> => authority.issueClient({ name: 'root', groups: ['system:masters'] });
+const admin = (): Promise<CertificatePair> => authority.issueClient({ name: 'root', groups: ['system:masters'] });
 
 describe('over TLS', () => {
   it('a certificate names the user and the groups', async () => {
@@ -206,7 +206,7 @@ describe('a kubeconfig', () => {
 });
 
 it('lets only administrators read the trace', async () => {
-  const member = (group: string): Promise<Pair> => authority.issueClient({ name: 'anna', groups: [group] });
+  const member = (group: string): Promise<CertificatePair> => authority.issueClient({ name: 'anna', groups: [group] });
   for (const sent of [{}, { token: 'hush' }, { token: 'constructor' }, { pair: await member('dev') }])
     expect((await ask('/sim/v1/trace?limit=1', sent)).status).toBe(403);
   for (const sent of [{ token: 'root' }, { pair: await member('system:masters') }])

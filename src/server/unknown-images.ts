@@ -1,5 +1,5 @@
 import { STAND_IN_OPTIONS } from '../catalog/images/option.ts';
-import { UsageError } from './people.ts';
+import { UsageError } from './users.ts';
 
 /** Turns the value of --unknown-images into cluster options. */
 export function unknownImagesOptions(value = 'fail'): Readonly<Record<string, string>> {

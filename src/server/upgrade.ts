@@ -8,9 +8,9 @@ import type { WebSocket } from 'ws';
 import { bytesOfText, textOfBytes } from '../base/byte-text.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
-import { isForeign } from './guard.ts';
+import { isUntrustedRequest } from './guard.ts';
 import { httpRequestOf, statusResponse } from './http.ts';
-import type { Begin, OpenExchange } from './http.ts';
+import type { StartExchange, OpenExchange } from './http.ts';
 import { PortChannels, PortForward, TUNNEL } from './port-forward.ts';
 
 const CHANNELS = ['v5.channel.k8s.io', 'v4.channel.k8s.io'];
@@ -38,12 +38,12 @@ const tunnels = new WebSocketServer({ noServer: true });
 tunnels.on('headers', (headers) => void headers.push(`Sec-WebSocket-Protocol: ${TUNNEL}`));
 
 /** Handles an HTTP upgrade request. */
-export function upgrade(begin: Begin, request: IncomingMessage, url: string, socket: Duplex, head: Buffer): void {
+export function upgrade(begin: StartExchange, request: IncomingMessage, url: string, socket: Duplex, head: Buffer): void {
   socket.on('error', () => socket.destroy());
-  if (isForeign(request)) return refuse(socket, FORBIDDEN);
+  if (isUntrustedRequest(request)) return rejectUpgrade(socket, FORBIDDEN);
   try {
     const connection = new Connection(request, socket, head, forwardedPorts(url));
-    connection.begun(begin(httpRequestOf(request, url, Buffer.alloc(0)), connection));
+    connection.onOpened(begin(httpRequestOf(request, url, Buffer.alloc(0)), connection));
   } catch {
     socket.destroy();
   }
@@ -61,7 +61,7 @@ function forwardedPorts(url: string): readonly number[] | undefined {
 
 /** One end of an open WebSocket. */
 interface Channels {
-  give(chunk: StreamChunk): void;
+  sendToClient(chunk: StreamChunk): void;
   end(exitCode: number): void;
 }
 
@@ -88,7 +88,7 @@ class Connection {
     });
   }
 
-  begun(open: OpenExchange | undefined): void {
+  onOpened(open: OpenExchange | undefined): void {
     this.open = open;
     if (this.isGone) open?.stop();
   }
@@ -96,7 +96,7 @@ class Connection {
   answer(response: HttpResponse): void {
     if (this.channels) this.channels.end(1);
     else if (response.status === INTERNAL_ERROR && this.isForProcess) this.fail(response.body);
-    else refuse(this.socket, response);
+    else rejectUpgrade(this.socket, response);
   }
 
   /** Errors from beyond the API server are reported over the WebSocket, which would already be open by then. */
@@ -110,13 +110,13 @@ class Connection {
   }
 
   line(): void {
-    refuse(this.socket, NO_WATCHES);
+    rejectUpgrade(this.socket, NO_WATCHES);
   }
 
   chunk(chunk: StreamChunk): void {
-    if (this.request.headers.upgrade?.toLowerCase() !== 'websocket') return refuse(this.socket, WEBSOCKET_ONLY);
+    if (this.request.headers.upgrade?.toLowerCase() !== 'websocket') return rejectUpgrade(this.socket, WEBSOCKET_ONLY);
     if (!this.channels) this.accept();
-    this.channels?.give(chunk);
+    this.channels?.sendToClient(chunk);
   }
 
   end(exitCode = 0): void {
@@ -154,7 +154,7 @@ class ProcessChannels implements Channels {
     });
   }
 
-  give({ text, to }: StreamChunk): void {
+  sendToClient({ text, to }: StreamChunk): void {
     if (text !== '') this.write(to === 'err' ? STDERR : STDOUT, bytesOfText(text));
   }
 
@@ -186,7 +186,7 @@ function exitStatus(exitCode: number): object {
   };
 }
 
-function refuse(socket: Duplex, { status, body }: HttpResponse): void {
+function rejectUpgrade(socket: Duplex, { status, body }: HttpResponse): void {
   if (socket.writableEnded) return;
   socket.end(
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\ncontent-type: application/json\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,

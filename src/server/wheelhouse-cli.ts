@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { readPort, reportError } from './cli-errors.ts';
 import { exportSite } from './export-site.ts';
 import { openBrowser } from './open-browser.ts';
-import { UsageError } from './people.ts';
+import { UsageError } from './users.ts';
 
 const DEFAULT_PORT = '5180';
 const HELP = { help: { type: 'boolean', short: 'h' } } as const;

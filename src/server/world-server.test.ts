@@ -51,13 +51,13 @@ describe('a command in a container, without a clock', () => {
 
   it('is waited for once its input has ended', () => {
     const { requestId, said } = run(['sh', '-c', 'cat; sleep 5; echo done'], true);
-    world.feed(requestId, { connection: 0, port: 0, text: '', end: true });
+    world.sendToStream(requestId, { connection: 0, port: 0, text: '', end: true });
     expect(said()).toBe('done\nexit 0');
   });
 
   it('answers what it is sent', () => {
     const { requestId, said } = run(['cat'], true);
-    const send = (text: string, end: boolean): void => world.feed(requestId, { connection: 0, port: 0, text, end });
+    const send = (text: string, end: boolean): void => world.sendToStream(requestId, { connection: 0, port: 0, text, end });
     send('one\n', false);
     expect(said()).toBe('one\n');
     send('', true);

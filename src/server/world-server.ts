@@ -56,10 +56,10 @@ const ETCD_UP_US = 500_000;
 const START_US = 20_000_000;
 /** A served cluster can run for days, so the trace only keeps the latest messages. */
 const TRACE_LIMIT = 500_000;
-const ANSWER_WITHIN_US = 70_000_000;
+const RESPONSE_TIMEOUT_US = 70_000_000;
 /** The virtual time to run when a stream opens, and each time its client sends data. */
-const STREAM_TURN_US = 100_000;
-const WATCH_AGAIN_MS = 1000;
+const STREAM_SLICE_US = 100_000;
+const WATCH_RETRY_MS = 1000;
 const BUDGET = 20_000_000;
 
 /** CoreDNS as kubeadm would install it, at the cluster DNS address that kubelets give their pods. */
@@ -72,7 +72,7 @@ function coreDns(options: Boot['options']): readonly ApiObject[] {
 const DEFINITION_SETTLES_US = 100_000;
 
 /** Whether a request may change the served resources. Deleting the last object of a terminating CRD also removes the CRD. */
-function mayRedefine({ verb, group, version, resource }: ApiRequest): boolean {
+function mayChangeCrds({ verb, group, version, resource }: ApiRequest): boolean {
   if (verb === 'get' || verb === 'list' || verb === 'watch') return false;
   return resource === 'customresourcedefinitions' || !byResource(group, version, resource);
 }
@@ -145,7 +145,7 @@ export class WorldServer {
     if (request.verb === 'watch') this.opening.add(requestId);
     this.kernel.input(GATEWAY, message);
     if (this.clock) this.clock.expect();
-    else this.carryThrough(requestId, waitsForEnd(request) ? ANSWER_WITHIN_US : STREAM_TURN_US);
+    else this.runUntilResponse(requestId, waitsForEnd(request) ? RESPONSE_TIMEOUT_US : STREAM_SLICE_US);
     return requestId;
   }
 
@@ -155,24 +155,24 @@ export class WorldServer {
     this.send(request, (output) => {
       if (output.type === 'watch-event') setImmediate(() => onEvent(output));
       else if (output.type === 'watch-end') setImmediate(again);
-      else if (output.type === 'api-response') setTimeout(again, WATCH_AGAIN_MS).unref();
+      else if (output.type === 'api-response') setTimeout(again, WATCH_RETRY_MS).unref();
     });
   }
 
   /** Advances time just until the response is complete. A watch gets as long as it needs to open. */
-  private carryThrough(requestId: number, withinUs: number): void {
+  private runUntilResponse(requestId: number, withinUs: number): void {
     const startUs = this.kernel.nowUs;
-    const untilUs = (): number => startUs + (this.opening.has(requestId) ? ANSWER_WITHIN_US : withinUs);
+    const untilUs = (): number => startUs + (this.opening.has(requestId) ? RESPONSE_TIMEOUT_US : withinUs);
     while (this.open.has(requestId) && this.kernel.nextTimeUs() <= untilUs()) {
       this.kernel.step();
       this.dispatch();
-      this.announceWatches();
+      this.reportOpenWatches();
     }
   }
 
-  private announceWatches(): void {
+  private reportOpenWatches(): void {
     for (const requestId of this.opening)
-      if (this.server?.watches.has(watcherKey(GATEWAY, requestId))) this.tell({ type: 'watch-open', requestId });
+      if (this.server?.watches.has(watcherKey(GATEWAY, requestId))) this.notifyListener({ type: 'watch-open', requestId });
   }
 
   get isAwaited(): boolean {
@@ -180,7 +180,7 @@ export class WorldServer {
   }
 
   /** Sends more client data on an open stream. */
-  feed(requestId: number, sent: Sent): void {
+  sendToStream(requestId: number, sent: Sent): void {
     const request = this.open.get(requestId)?.request;
     if (!request) return;
     const message: GatewaySent = { type: 'gateway-sent', requestId, sent };
@@ -188,7 +188,7 @@ export class WorldServer {
     this.kernel.input(GATEWAY, message);
     if (this.clock) this.clock.expect();
     // Once stdin is closed, no further input will advance time, so run the command to its end.
-    else this.carryThrough(requestId, sent.end && request.subresource === 'exec' ? ANSWER_WITHIN_US : STREAM_TURN_US);
+    else this.runUntilResponse(requestId, sent.end && request.subresource === 'exec' ? RESPONSE_TIMEOUT_US : STREAM_SLICE_US);
   }
 
   stop(requestId: number): void {
@@ -207,7 +207,7 @@ export class WorldServer {
       this.kernel.step();
       this.dispatch();
     }
-    this.announceWatches();
+    this.reportOpenWatches();
     this.kernel.runUntil(untilUs, BUDGET);
   }
 
@@ -216,7 +216,7 @@ export class WorldServer {
     this.kernel.input(to, body);
     this.advance(0);
     // The API server restarted, possibly without closing its connections. The new process knows nothing of the old requests.
-    if (this.server !== server) this.hangUp();
+    if (this.server !== server) this.closeAllRequests();
   }
 
   hash(): string {
@@ -231,7 +231,7 @@ export class WorldServer {
     return this.kernel.stateOf(API_SERVER) as Server | undefined;
   }
 
-  private get isDefining(): boolean {
+  private get isCrdChangePending(): boolean {
     for (const { pending } of this.server?.pending.values() ?? [])
       if (pending.step === 'definition' || pending.step === 'fill') return true;
     return false;
@@ -245,14 +245,14 @@ export class WorldServer {
     const output = (this.kernel.stateOf(GATEWAY) as GatewayState | undefined)?.output;
     if (!output || output.length === 0) return;
     for (const message of output.splice(0)) {
-      if (message.type === 'api-closed') this.hangUp();
+      if (message.type === 'api-closed') this.closeAllRequests();
       else if (this.mustWait(message)) this.held.push({ answer: message, untilUs: this.kernel.nowUs + DEFINITION_SETTLES_US });
-      else this.tell(message);
+      else this.notifyListener(message);
     }
   }
 
   /** Closes all open requests and streams after the API server's process has ended. */
-  private hangUp(): void {
+  private closeAllRequests(): void {
     for (const [requestId, { request, listener }] of this.open) {
       const isWatching = request.verb === 'watch' && !this.opening.has(requestId);
       this.stop(requestId);
@@ -262,17 +262,17 @@ export class WorldServer {
 
   private mustWait({ requestId }: GatewayOutput): boolean {
     const request = this.open.get(requestId)?.request;
-    return request !== undefined && mayRedefine(request) && this.isDefining;
+    return request !== undefined && mayChangeCrds(request) && this.isCrdChangePending;
   }
 
   private releaseHeld(): void {
-    for (let next = this.held[0]; next && (next.untilUs <= this.kernel.nowUs || !this.isDefining); next = this.held[0]) {
+    for (let next = this.held[0]; next && (next.untilUs <= this.kernel.nowUs || !this.isCrdChangePending); next = this.held[0]) {
       this.held.shift();
-      this.tell(next.answer);
+      this.notifyListener(next.answer);
     }
   }
 
-  private tell(message: GatewayOutput): void {
+  private notifyListener(message: GatewayOutput): void {
     const listener = this.open.get(message.requestId)?.listener;
     this.awaited.delete(message.requestId);
     this.opening.delete(message.requestId);

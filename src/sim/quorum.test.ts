@@ -32,7 +32,7 @@ class ThreeMembers extends TestCluster {
   }
 
   /** What a command says in the end, and after how many seconds. */
-  says(...args: readonly string[]): readonly [string, number] {
+  timedKubectl(...args: readonly string[]): readonly [string, number] {
     const { kernel } = this.session;
     this.session.input(KUBECTL, { type: 'kubectl-run', args, files: [] } as never);
     const id = kernel.lastId;
@@ -49,7 +49,7 @@ class ThreeMembers extends TestCluster {
 }
 
 /** Objects that the API server has otherwise than etcd, or that only one of them has. */
-function wrongCaches(cluster: ThreeMembers): readonly string[] {
+function staleCacheEntries(cluster: ThreeMembers): readonly string[] {
   const { caches } = cluster.session.kernel.stateOf('kube-apiserver') as Server;
   return [...caches].flatMap(([prefix, cache]) => {
     const stored = cluster.stored(prefix.slice('/registry/'.length, -1)).map(({ metadata }) => metadata);
@@ -66,7 +66,7 @@ describe('a cluster on three members of etcd', () => {
     for (const member of MEMBERS) {
       cluster.stop(member);
       cluster.run(4);
-      expect(cluster.says('create', 'configmap', member.slice(-1))[0]).toBe(`configmap/${member.slice(-1)} created`);
+      expect(cluster.timedKubectl('create', 'configmap', member.slice(-1))[0]).toBe(`configmap/${member.slice(-1)} created`);
       expect(cluster.order[0]).not.toBe(member);
       cluster.start(member);
       cluster.run(4);
@@ -83,7 +83,7 @@ describe('a cluster on three members of etcd', () => {
     cluster.do({ type: 'link', a: 'kube-apiserver', b: at, cut: true, factor: 1, extraUs: 0 });
     cluster.run(25);
     expect(cluster.order[0]).not.toBe(at);
-    expect(cluster.says('create', 'configmap', 'a')[0]).toBe('configmap/a created');
+    expect(cluster.timedKubectl('create', 'configmap', 'a')[0]).toBe('configmap/a created');
   });
 
   it('stands still without a majority, while pods run on, and recovers by itself', () => {
@@ -94,18 +94,21 @@ describe('a cluster on three members of etcd', () => {
     const holders = cluster.leaseholders;
     cluster.stop(...others);
     cluster.run(10);
-    expect(cluster.says('create', 'configmap', 'a')).toEqual(['error: failed to create configmap: etcdserver: request timed out', 8]);
-    expect(cluster.says('delete', 'configmap', 'kube-root-ca.crt')[0]).toContain('context deadline exceeded');
-    expect(cluster.says('get', '--raw', '/readyz/etcd')[0]).toContain('error getting data from etcd: context deadline exceeded');
-    expect(cluster.says('get', '--raw', '/livez')[0]).toContain(String.raw`\n[-]etcd failed: reason withheld\n`);
-    expect(cluster.says('get', 'componentstatuses')[0].match(/Unhealthy +context deadline exceeded/g)).toHaveLength(3);
+    expect(cluster.timedKubectl('create', 'configmap', 'a')).toEqual([
+      'error: failed to create configmap: etcdserver: request timed out',
+      8,
+    ]);
+    expect(cluster.timedKubectl('delete', 'configmap', 'kube-root-ca.crt')[0]).toContain('context deadline exceeded');
+    expect(cluster.timedKubectl('get', '--raw', '/readyz/etcd')[0]).toContain('error getting data from etcd: context deadline exceeded');
+    expect(cluster.timedKubectl('get', '--raw', '/livez')[0]).toContain(String.raw`\n[-]etcd failed: reason withheld\n`);
+    expect(cluster.timedKubectl('get', 'componentstatuses')[0].match(/Unhealthy +context deadline exceeded/g)).toHaveLength(3);
     cluster.run(120);
     expect(cluster.order[0]).toBe(at);
     expect(cluster.stored<Pod>('pods').map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
     cluster.start(others[0] ?? '');
     cluster.run(40);
-    expect(cluster.says('create', 'configmap', 'b')[0]).toBe('configmap/b created');
-    expect(cluster.says('get', '--raw', '/readyz')[0]).toBe('ok');
+    expect(cluster.timedKubectl('create', 'configmap', 'b')[0]).toBe('configmap/b created');
+    expect(cluster.timedKubectl('get', '--raw', '/readyz')[0]).toBe('ok');
     // Nobody could renew its lease: others hold them now.
     expect(cluster.leaseholders.filter((holder) => holders.includes(holder))).toEqual([]);
     expect(cluster.leaseholders.map((holder) => holder.slice(-2))).toEqual([' 1', ' 1']);
@@ -119,7 +122,7 @@ describe('a cluster on three members of etcd', () => {
     cluster.run(100);
     cluster.start(...MEMBERS);
     cluster.run(40);
-    expect(cluster.says('create', 'configmap', 'a')[0]).toBe('configmap/a created');
+    expect(cluster.timedKubectl('create', 'configmap', 'a')[0]).toBe('configmap/a created');
   });
 
   it.each([11, 12, 13, 14, 15, 16, 17, 18])('has in its caches what etcd has, after whatever came, seed %i', (seed) => {
@@ -144,7 +147,7 @@ describe('a cluster on three members of etcd', () => {
     cluster.apply(deployment('web', 4));
     cluster.run(60);
     expect(cluster.stored<Pod>('pods').map(({ status }) => status?.phase)).toEqual(['Running', 'Running', 'Running', 'Running']);
-    expect(wrongCaches(cluster)).toEqual([]);
+    expect(staleCacheEntries(cluster)).toEqual([]);
   });
 
   it('goes on from any moment as the straight run did', () => {

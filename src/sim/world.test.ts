@@ -9,7 +9,7 @@ import { hashWorld } from './kernel/hash.ts';
 
 const hashOf = (cluster: TestCluster): string => hashWorld(cluster.session.kernel.checkpoint());
 
-function life(seed: number): TestCluster {
+function runLifecycle(seed: number): TestCluster {
   const cluster = new TestCluster(seed);
   cluster.apply(deployment('web', 4));
   cluster.do({ type: 'node-stop', node: 'node-2' });
@@ -22,12 +22,12 @@ function life(seed: number): TestCluster {
 
 describe('the world', () => {
   it('is the same for the same seed and inputs, and another for another seed', () => {
-    expect(hashOf(life(1))).toBe(hashOf(life(1)));
-    expect(hashOf(life(1))).not.toBe(hashOf(life(2)));
+    expect(hashOf(runLifecycle(1))).toBe(hashOf(runLifecycle(1)));
+    expect(hashOf(runLifecycle(1))).not.toBe(hashOf(runLifecycle(2)));
   });
 
   it('goes on from any moment as the straight run did', () => {
-    const { session } = life(3);
+    const { session } = runLifecycle(3);
     const endUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     const random = Prng.stream(3, 'moments');
@@ -62,7 +62,7 @@ describe('the world', () => {
   });
 
   it('leads every message back to exactly one input', () => {
-    const { kernel, log } = life(4).session;
+    const { kernel, log } = runLifecycle(4).session;
     const rootOf = new Map<number, number>();
     for (let id = 1; id <= kernel.lastId; id++) {
       const cause = kernel.trace.get(id)?.cause ?? -1;
@@ -87,7 +87,7 @@ describe('the world', () => {
   });
 
   it('lets only the API server reach etcd', () => {
-    const { kernel } = life(5).session;
+    const { kernel } = runLifecycle(5).session;
     const senders = new Set<string>();
     for (let id = 1; id <= kernel.lastId; id++) {
       const entry = kernel.trace.get(id);
@@ -98,7 +98,7 @@ describe('the world', () => {
 });
 
 /** What must hold in a cluster that has come to rest with all machines on and all links whole. */
-function brokenRules(cluster: TestCluster, wanted: number): readonly string[] {
+function invariantViolations(cluster: TestCluster, wanted: number): readonly string[] {
   const nodes = new Map(cluster.stored<Node>('minions').map((node) => [node.metadata.name ?? '', node]));
   const pods = cluster
     .stored<Pod>('pods')
@@ -119,7 +119,7 @@ function brokenRules(cluster: TestCluster, wanted: number): readonly string[] {
 }
 
 /** One random misfortune, or its end. */
-function mishap(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
+function injectRandomFault(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
   const node = `node-${1 + random.below(3)}`;
   const [pod] = cluster.stored<Pod>('pods').slice(random.below(3));
   switch (random.below(5)) {
@@ -155,7 +155,7 @@ describe('a cluster with misfortunes', () => {
       const wanted = 3 + random.below(4);
       cluster.apply(deployment('web', wanted));
       for (let i = 0; i < 8; i++) {
-        mishap(cluster, random, stopped);
+        injectRandomFault(cluster, random, stopped);
         cluster.run(random.below(120));
       }
       for (const node of stopped) cluster.do({ type: 'node-start', node });
@@ -163,7 +163,7 @@ describe('a cluster with misfortunes', () => {
       cluster.do({ type: 'link-restore', a: 'etcd', b: 'kube-apiserver' });
       cluster.run(700);
       expect(
-        brokenRules(cluster, wanted),
+        invariantViolations(cluster, wanted),
         `seed ${seed}, inputs ${JSON.stringify(
           cluster.session.log
             .filter((input) => input.to === CLUSTER)

@@ -55,6 +55,6 @@ export function configFromAddress(): WorldConfig | undefined {
 }
 
 /** Whether a saved cluster has the wanted number of nodes and etcd members. */
-export function isAlike(kept: WorldConfig, wanted: WorldConfig): boolean {
+export function isSameShape(kept: WorldConfig, wanted: WorldConfig): boolean {
   return kept.nodes.length === wanted.nodes.length && etcdMembersOf(kept) === etcdMembersOf(wanted);
 }

@@ -11,7 +11,7 @@ export interface ListedObject {
 }
 
 /** The most commonly searched kinds, which are listed first. The rest follow by name. */
-const FIRST = [
+const COMMON_KINDS = [
   'Deployment',
   'ReplicaSet',
   'StatefulSet',
@@ -31,8 +31,8 @@ const FIRST = [
 ];
 
 const rankOf = (kind: string): number => {
-  const rank = FIRST.indexOf(kind);
-  return rank < 0 ? FIRST.length : rank;
+  const rank = COMMON_KINDS.indexOf(kind);
+  return rank < 0 ? COMMON_KINDS.length : rank;
 };
 
 /** System objects rank below the user's own. */

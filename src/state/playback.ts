@@ -1,16 +1,16 @@
 // Playing, stepping and seeking, at the chosen level of detail.
 import i18next from 'i18next';
 import type { Granularity, StoryFrame, StoryMove, Update } from '../protocol/index.ts';
-import { isAutoscaled, restHorizonUs } from '../protocol/rest.ts';
+import { isAutoscaled, restHorizonUs } from '../protocol/idle.ts';
 import { captionParts, readingMs } from '../view/story/caption.ts';
-import { Telling } from '../view/telling.ts';
-import type { Weight } from '../view/telling.ts';
+import { CaptionPacer } from '../view/caption-pacer.ts';
+import type { CaptionWeight } from '../view/caption-pacer.ts';
 import { rememberLevel } from './level.ts';
 import type { Level } from './level.ts';
 import { Player, beatMs } from './player.ts';
-import type { Pace, Told } from './player.ts';
+import type { Pace, StepResult } from './player.ts';
 import { writeStored } from './storage.ts';
-import { PACE, STEP_SHOW_MS, hooks, run, take, useWorld, worker } from './world.ts';
+import { PACE, STEP_SHOW_MS, hooks, run, commitUpdate, useWorld, worker } from './world.ts';
 import type { ShownStep } from './world.ts';
 
 const STEP_HORIZON_US = 600_000_000;
@@ -18,13 +18,13 @@ const STEP_HORIZON_US = 600_000_000;
 const WAVE_MS = 700;
 const TRAVEL_SHARE = 0.7;
 
-export const telling = new Telling();
+export const captionPacer = new CaptionPacer();
 
 const isStory = (): boolean => useWorld.getState().level === 'story';
 
 /** Shows an update of message playback. A beat stays for as long as its sentence needs. */
-function tell(update: Update, { isTold, beats }: Weight = { isTold: true, beats: 1 }): Told {
-  take(update, showMsOf(), !isTold);
+function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { isTold: true, beats: 1 }): StepResult {
+  commitUpdate(update, showMsOf(), !isTold);
   return { quiet: update.quiet, beats: update.beatCount > 0 ? beats : 0 };
 }
 
@@ -35,12 +35,12 @@ function shownStepOf({ step, result }: StoryFrame, durationMs: number, animate: 
   return { step, startedMs: performance.now(), travelMs, durationMs };
 }
 
-async function playStoryStep(): Promise<Told> {
+async function playStoryStep(): Promise<StepResult> {
   const update = await worker().update({ type: 'story', move: 'next', playing: true });
   const frame = update.story;
   const beats = frame ? readingMs(captionParts(frame.caption, i18next)) / beatMs(1) : 0;
   const { playing, pace } = useWorld.getState();
-  take(update, 0, false, frame && shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true));
+  commitUpdate(update, 0, false, frame && shownStepOf(frame, playing ? beats * beatMs(pace.speed) : 0, true));
   return { quiet: update.quiet, beats };
 }
 
@@ -50,9 +50,9 @@ export const player = new Player(
       if (isStory()) return playStoryStep();
       const granularity = useWorld.getState().level === 'requests' ? 'call' : 'message';
       const update = await worker().update({ type: 'step', granularity, background: false, horizonUs });
-      return tell(update, update.narration && telling.weigh(update.narration));
+      return showMessageUpdate(update, update.narration && captionPacer.weigh(update.narration));
     },
-    advance: async (us, maxMessages) => tell(await worker().update({ type: 'advance', us, maxMessages })),
+    advance: async (us, maxMessages) => showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages })),
     schedule(callback, ms) {
       if (ms > 0) {
         const timer = setTimeout(callback, ms);
@@ -86,7 +86,7 @@ export const player = new Player(
 
 /** A message is seen travelling for most of its beat; in a blur of beats only marks and counts change. */
 function showMsOf(): number {
-  if (player.isHurried) return 0;
+  if (player.isFastForwarding) return 0;
   const { mode, speed } = useWorld.getState().pace;
   return mode === 'beats' ? Math.min(STEP_SHOW_MS, STEP_SHOW_MS / speed) : 120;
 }
@@ -118,7 +118,7 @@ hooks.onInput = () => {
 let skipping: symbol | undefined;
 
 /** Pauses on user interaction. */
-export function hold(): void {
+export function pauseForInteraction(): void {
   skipping = undefined;
   player.pause();
   useWorld.setState({ held: true });
@@ -145,7 +145,7 @@ function defaultGranularity(): Granularity | 'story' {
 
 export const playback = {
   async step(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
-    hold();
+    pauseForInteraction();
     // After a leap to rest nothing travels any more, and the stage is as quiet as the cluster.
     await (granularity === 'story'
       ? moveStory('next')
@@ -155,16 +155,16 @@ export const playback = {
         ));
   },
   async stepBack(granularity: Granularity | 'story' = defaultGranularity()): Promise<void> {
-    hold();
+    pauseForInteraction();
     await (granularity === 'story' ? moveStory('back') : run(() => worker().update({ type: 'stepBack', granularity, background: false })));
   },
   async seek(to: { readonly position: number } | { readonly timeUs: number } | { readonly messageId: number }): Promise<void> {
-    hold();
+    pauseForInteraction();
     await run(() => worker().update({ type: 'seek', to }));
   },
   /** Goes to the outcome of the current chapter. A large rollout gets there in several moves. */
   async skipToResult(): Promise<void> {
-    hold();
+    pauseForInteraction();
     const mine = (skipping = Symbol('skip'));
     while ((await moveStory('result')) && skipping === mine && useWorld.getState().frame?.result === undefined);
     if (skipping === mine) useWorld.setState({ held: false, stopped: 'quiet' });
@@ -178,7 +178,7 @@ export const playback = {
   async showEveryMessage(): Promise<void> {
     const step = useWorld.getState().frame?.step;
     if (!step) return;
-    hold();
+    pauseForInteraction();
     setLevel('messages');
     useWorld.setState({ returnPosition: step.toPosition });
     await playback.seek({ position: step.fromPosition });
@@ -186,7 +186,7 @@ export const playback = {
   },
   async backToStory(): Promise<void> {
     const position = useWorld.getState().returnPosition;
-    hold();
+    pauseForInteraction();
     if (position !== undefined) await playback.seek({ position });
     setLevel('story');
     await moveStory('snap');
@@ -202,13 +202,13 @@ export const playback = {
   },
   /** Plays as fast as it goes until all is at rest. */
   hurry(): void {
-    player.hurry();
+    player.fastForward();
   },
   pause(): void {
-    hold();
+    pauseForInteraction();
   },
   toggle(): void {
-    if (player.isPlaying) hold();
+    if (player.isPlaying) pauseForInteraction();
     else playback.play();
   },
   setPace(pace: Pace): void {

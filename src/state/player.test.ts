@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { Player, paceOf } from './player.ts';
-import type { Pace, Told } from './player.ts';
+import type { Pace, StepResult } from './player.ts';
 
 /** A cluster that always has more to say, shown at 60 frames a second by a clock of the test. */
 function endless(pace: Pace): { readonly player: Player; readonly asked: number[]; readonly frames: (count: number) => Promise<void> } {
   const asked: number[] = [];
   let nowMs = 0;
   let next: (() => void) | undefined;
-  const told: Told = { quiet: false, beats: 1 };
+  const told: StepResult = { quiet: false, beats: 1 };
   const player = new Player(
     {
       step: () => Promise.resolve(told),
@@ -57,9 +57,9 @@ test('who is in a hurry leaves the pace for once', async () => {
   player.play();
   await frames(5);
   expect(asked).toEqual([]);
-  player.hurry();
+  player.fastForward();
   await frames(5);
   expect(asked.length).toBeGreaterThan(2);
   player.pause();
-  expect(player.isHurried).toBe(false);
+  expect(player.isFastForwarding).toBe(false);
 });

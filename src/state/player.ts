@@ -19,7 +19,7 @@ export function paceOf(choice: string): Pace {
 }
 
 /** The result of a step. `beats` is how many standard beats it stays on screen; 0 if there is nothing to show. */
-export interface Told {
+export interface StepResult {
   readonly beats: number;
   readonly quiet: boolean;
 }
@@ -27,8 +27,8 @@ export interface Told {
 /** The player's interface to the page. Tests supply their own clock. */
 export interface PlayerPort {
   /** Shows the next step of the chosen level. */
-  step(horizonUs: number): Promise<Told>;
-  advance(us: number, maxMessages: number): Promise<Told>;
+  step(horizonUs: number): Promise<StepResult>;
+  advance(us: number, maxMessages: number): Promise<StepResult>;
   /** Calls back after at least `ms` (0: at the next frame). Returns a function that cancels the call. */
   schedule(callback: () => void, ms: number): () => void;
   nowMs(): number;
@@ -43,10 +43,10 @@ const BEAT_MS = 700;
 const FRAME_MS = 16;
 const MESSAGES_PER_FRAME = 5_000;
 /** The growth per second of the messages shown per frame, once playback is too fast to follow single messages. */
-const BLUR_GROWS = 2;
+const FAST_FORWARD_GROWTH = 2;
 const FASTEST: Pace = { mode: 'beats', speed: 256 };
 /** Messages shown in the first frame when the user skips to the end. */
-const HURRIED_PER_FRAME = 200;
+const FAST_FORWARD_PER_FRAME = 200;
 
 /** Returns how long a beat is shown at a speed. Beats shorter than a frame share one. */
 export function beatMs(speed: number): number {
@@ -83,22 +83,22 @@ export class Player {
     this.generation++;
     this.lastMs = this.port.nowMs();
     this.port.onPlaying(true, 'asked');
-    void this.turn(this.generation);
+    void this.runLoop(this.generation);
   }
 
   /** Goes on to the next step now, because there is something new to show. */
   skipWait(): void {
     if (!this.playing || !this.isWaiting) return;
     this.forget();
-    void this.turn(this.generation);
+    void this.runLoop(this.generation);
   }
 
-  get isHurried(): boolean {
+  get isFastForwarding(): boolean {
     return this.hurried;
   }
 
   /** Plays at full speed until the cluster is idle, then returns to the previous pace. */
-  hurry(): void {
+  fastForward(): void {
     this.hurried = true;
     this.skipWait();
     this.play();
@@ -113,7 +113,7 @@ export class Player {
     this.port.onPlaying(false, reason);
   }
 
-  private async turn(generation: number): Promise<void> {
+  private async runLoop(generation: number): Promise<void> {
     this.isWaiting = false;
     const { mode, speed } = this.hurried ? FASTEST : this.pace();
     const startedMs = this.port.nowMs();
@@ -123,14 +123,14 @@ export class Player {
       if (mode === 'beats' && told.quiet) return this.pause('quiet');
       const showMs = mode === 'beats' && told.beats > 0 ? Math.max(0, told.beats * beatMs(speed) - (this.port.nowMs() - startedMs)) : 0;
       this.isWaiting = true;
-      this.forget = this.port.schedule(() => void this.turn(generation), showMs < FRAME_MS ? 0 : showMs);
+      this.forget = this.port.schedule(() => void this.runLoop(generation), showMs < FRAME_MS ? 0 : showMs);
     } catch {
       if (generation === this.generation) this.pause('failed');
     }
   }
 
   /** Plays one beat, or as many as fit in a frame if a beat is shorter than that. */
-  private beats(speed: number): Promise<Told> {
+  private beats(speed: number): Promise<StepResult> {
     const perFrame = Math.floor(FRAME_MS / beatMs(speed));
     if (perFrame <= 1 || this.port.isAtRest()) {
       this.blurredMs = undefined;
@@ -138,11 +138,11 @@ export class Player {
     }
     const nowMs = this.port.nowMs();
     this.blurredMs ??= nowMs;
-    const grown = (this.hurried ? HURRIED_PER_FRAME : perFrame) * BLUR_GROWS ** Math.floor((nowMs - this.blurredMs) / 1000);
+    const grown = (this.hurried ? FAST_FORWARD_PER_FRAME : perFrame) * FAST_FORWARD_GROWTH ** Math.floor((nowMs - this.blurredMs) / 1000);
     return this.port.advance(this.port.restHorizonUs(), Math.min(MESSAGES_PER_FRAME, grown));
   }
 
-  private realtime(speed: number, startedMs: number): Promise<Told> {
+  private realtime(speed: number, startedMs: number): Promise<StepResult> {
     const elapsedMs = Math.min(100, Math.max(1, startedMs - this.lastMs));
     this.lastMs = startedMs;
     return this.port.advance(Math.round(elapsedMs * 1000 * speed), MESSAGES_PER_FRAME);

@@ -9,7 +9,7 @@ export interface Resource {
 }
 
 /** Runs kubectl on a copy of the cluster and returns its output; empty if the command fails. */
-export async function ask(...args: readonly string[]): Promise<readonly string[]> {
+export async function kubectlOutput(...args: readonly string[]): Promise<readonly string[]> {
   const { output } = await world.query({ type: 'look', args, files: [] });
   return output?.exitCode === 0 ? output.stdout.split('\n') : [];
 }
@@ -21,12 +21,12 @@ function resourceOf(line: string): readonly Resource[] {
   return words.length < 4 ? [] : [{ name, others: [...(words.length > 4 ? short.split(',') : []), (words.at(-1) ?? '').toLowerCase()] }];
 }
 
-let asked: { readonly definitions: string; readonly resources: readonly Resource[] } | undefined;
+let cachedResources: { readonly definitions: string; readonly resources: readonly Resource[] } | undefined;
 
 /** Returns the served resources. They are cached until the set of CRDs changes. */
-export async function resourcesNow(): Promise<readonly Resource[]> {
+export async function servedResources(): Promise<readonly Resource[]> {
   const definitions = [...useWorld.getState().model.objects.keys()].filter((key) => key.startsWith('customresourcedefinitions')).join();
-  if (asked?.definitions !== definitions)
-    asked = { definitions, resources: (await ask('api-resources', '--no-headers')).flatMap(resourceOf) };
-  return asked.resources;
+  if (cachedResources?.definitions !== definitions)
+    cachedResources = { definitions, resources: (await kubectlOutput('api-resources', '--no-headers')).flatMap(resourceOf) };
+  return cachedResources.resources;
 }

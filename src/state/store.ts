@@ -3,9 +3,9 @@ import { isQuiet } from '../protocol/index.ts';
 import type { HttpRequest, Sent, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
 import { createCluster, currentCluster, isReplaying, restartCluster, saveCluster, undoDuringReplay } from './clusters/open.ts';
 import { DEFAULT_CONFIG, withCurrentDefaults } from './config.ts';
-import { hold, playback, player, telling } from './playback.ts';
+import { pauseForInteraction, playback, player, captionPacer } from './playback.ts';
 import type { WorldClient } from './worker-client.ts';
-import { hooks, run, take, useWorld, worker } from './world.ts';
+import { hooks, run, commitUpdate, useWorld, worker } from './world.ts';
 
 export { useWorld } from './world.ts';
 export type { Flight, ReplayProblem, ShownStep, WorldState } from './world.ts';
@@ -36,7 +36,7 @@ export const world = {
     await restartCluster();
   },
   async input(input: UserInput, thenPlay = true): Promise<boolean> {
-    if (!isQuiet(input)) telling.restart();
+    if (!isQuiet(input)) captionPacer.restart();
     const ok = await run(() => worker().input(input));
     if (ok) await saveCluster(isQuiet(input) ? 'content' : 'work');
     if (ok && thenPlay) player.play();
@@ -48,7 +48,7 @@ export const world = {
    */
   async request(connection: string, http: HttpRequest): Promise<boolean> {
     const { model, held } = useWorld.getState();
-    take(await worker().update({ type: 'request', connection, http }), 0);
+    commitUpdate(await worker().update({ type: 'request', connection, http }), 0);
     const isGiven = useWorld.getState().model.inputs.length > model.inputs.length;
     if (isGiven && !isQuiet({ type: 'request', http })) void saveCluster('work');
     if (isGiven && !held) player.play();
@@ -56,19 +56,19 @@ export const world = {
   },
   /** Forwards data that an outside client sends on an open connection. */
   async sendOn(connection: string, sent: Sent): Promise<void> {
-    take(await worker().update({ type: 'send', connection, sent }), 0);
+    commitUpdate(await worker().update({ type: 'send', connection, sent }), 0);
     if (!useWorld.getState().held) player.play();
   },
   /** Closes the connection of an outside client. */
   async hangUp(connection: string): Promise<void> {
-    take(await worker().update({ type: 'hangUp', connection }), 0);
+    commitUpdate(await worker().update({ type: 'hangUp', connection }), 0);
   },
   onAnswers(listener: (answers: readonly TerminalAnswer[]) => void): void {
     hooks.onAnswers = listener;
   },
   async undo(): Promise<void> {
     if (isReplaying()) return undoDuringReplay();
-    hold();
+    pauseForInteraction();
     if (await run(() => worker().update({ type: 'undo' }))) await saveCluster('work');
   },
   async fork(): Promise<void> {

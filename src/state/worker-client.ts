@@ -25,7 +25,7 @@ export class WorldFailure extends Error {
 }
 
 /** Rejects the commands that were pending when their worker was replaced. */
-export class Abandoned extends Error {
+export class CommandAbandonedError extends Error {
   constructor() {
     super('the worker was replaced');
     this.name = 'Abandoned';
@@ -39,7 +39,7 @@ export interface WorkerLike {
   onerror: ((event: { readonly message?: string }) => void) | null;
 }
 
-interface Waiting {
+interface PendingCommand {
   resolve(reply: Reply): void;
   reject(error: Error): void;
 }
@@ -65,7 +65,7 @@ export const SLOW_MS = 4_000;
 export class WorldClient {
   private worker: WorkerLike;
   private nextId = 1;
-  private waiting = new Map<number, Waiting>();
+  private waiting = new Map<number, PendingCommand>();
   private readonly hooks: WorkerHooks;
   private watching = new AbortController();
   private onProgress: ((fraction: number) => void) | undefined;
@@ -110,7 +110,7 @@ export class WorldClient {
     this.watching.abort();
     this.worker.onmessage = null;
     this.worker.terminate();
-    this.abandon(new Abandoned());
+    this.abandon(new CommandAbandonedError());
     this.worker = this.start();
   }
 
@@ -122,7 +122,7 @@ export class WorldClient {
       else if ('fraction' in data) this.onProgress?.(data.fraction);
       else this.receive(data);
     };
-    worker.onerror = (event) => this.died(event.message ?? '');
+    worker.onerror = (event) => this.reportDeath(event.message ?? '');
     return worker;
   }
 
@@ -130,14 +130,14 @@ export class WorldClient {
     const { signal } = this.watching;
     (this.hooks.whenGone ?? whenGone)(lock, signal).then(
       () => {
-        if (!signal.aborted) this.died('');
+        if (!signal.aborted) this.reportDeath('');
       },
       () => undefined,
     );
   }
 
   /** Reports a death once per worker: one that threw may also close itself. */
-  private died(reason: string): void {
+  private reportDeath(reason: string): void {
     if (this.watching.signal.aborted) return;
     this.watching.abort();
     this.abandon(new Error(reason || 'the worker ended'));
@@ -156,7 +156,7 @@ export class WorldClient {
   private receive({ id, reply }: ReplyEnvelope): void {
     const waiting = this.waiting.get(id);
     this.waiting.delete(id);
-    this.answered();
+    this.resetSlowTimer();
     if (reply.type !== 'failure') return waiting?.resolve(reply);
     waiting?.reject(new WorldFailure(reply));
     if (reply.what === 'crashed') this.hooks.onDeath(reply.detail);
@@ -167,7 +167,7 @@ export class WorldClient {
   }
 
   /** Restarts the timer, since any reply shows that the worker is alive. */
-  private answered(): void {
+  private resetSlowTimer(): void {
     clearTimeout(this.slowTimer);
     this.slowTimer = this.waiting.size > 0 ? this.startSlowTimer() : undefined;
     this.setSlow(false);
@@ -182,6 +182,6 @@ export class WorldClient {
   private abandon(reason: Error): void {
     for (const waiting of this.waiting.values()) waiting.reject(reason);
     this.waiting.clear();
-    this.answered();
+    this.resetSlowTimer();
   }
 }

@@ -9,7 +9,7 @@ import type { Level } from './level.ts';
 import { paceOf } from './player.ts';
 import type { Pace } from './player.ts';
 import { readStored } from './storage.ts';
-import { Abandoned, WorldClient, WorldFailure } from './worker-client.ts';
+import { CommandAbandonedError, WorldClient, WorldFailure } from './worker-client.ts';
 import type { WorkerLike } from './worker-client.ts';
 import { takeWorker } from './world-worker.ts';
 
@@ -131,7 +131,7 @@ export const hooks: {
  * Applies an update to the page's state. `showMs` is the duration of the message animation. With `passes`, the messages are animated
  * alongside the captioned ones instead of replacing them.
  */
-export function take(update: Update, showMs: number, passes = false, shown?: ShownStep): Update {
+export function commitUpdate(update: Update, showMs: number, passes = false, shown?: ShownStep): Update {
   const { model, marks, flight, told, frame, story } = useWorld.getState();
   if (update.truncateAfter !== undefined) marks.truncate(update.truncateAfter);
   marks.append(update.marks, update.actors);
@@ -165,12 +165,12 @@ export async function run(work: () => Promise<Update>, showMs = 0, shownOf?: (up
   useWorld.setState({ busy: true });
   try {
     const update = await work();
-    take(update, showMs, false, shownOf?.(update));
+    commitUpdate(update, showMs, false, shownOf?.(update));
     useWorld.setState({ busy: false });
     return true;
   } catch (error) {
     // The user stopped the worker, and a new one is starting.
-    if (error instanceof Abandoned) return false;
+    if (error instanceof CommandAbandonedError) return false;
     const code = error instanceof WorldFailure ? error.what : 'workerDied';
     useWorld.setState({ busy: false, failure: { code, detail: error instanceof Error ? error.message : String(error) } });
     return false;

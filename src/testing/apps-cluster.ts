@@ -8,7 +8,7 @@ export class AppsCluster {
 
   constructor(saved?: SavedSession) {
     this.host = new WorldHost(DEFAULT_CONFIG, saved);
-    this.host.jumped();
+    this.host.fullUpdate();
   }
 
   /** Runs a command with `text` as the file `app.yaml`, and lets time pass. */

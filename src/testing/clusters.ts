@@ -48,15 +48,15 @@ export class TestCluster {
 
   /** Runs a kubectl command to completion. */
   kubectl(args: readonly string[], text = ''): RunOutput {
-    return this.give({ type: 'kubectl-run', args, files: [{ name: 'file.yaml', text }] });
+    return this.runCommand({ type: 'kubectl-run', args, files: [{ name: 'file.yaml', text }] });
   }
 
   /** Runs curl from outside the cluster. */
   curl(...args: readonly string[]): RunOutput {
-    return this.give({ type: 'kubectl-run', program: 'curl', args, files: [] });
+    return this.runCommand({ type: 'kubectl-run', program: 'curl', args, files: [] });
   }
 
-  give(command: RunCommand): RunOutput {
+  runCommand(command: RunCommand): RunOutput {
     this.session.input(KUBECTL, command);
     const { kernel } = this.session;
     const id = kernel.lastId;

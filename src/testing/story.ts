@@ -43,7 +43,7 @@ export class StoryPlayer {
 
   constructor(config: WorldConfig = DEFAULT_CONFIG) {
     this.host = new WorldHost(config);
-    this.model = applyUpdate(EMPTY_MODEL, this.host.jumped());
+    this.model = applyUpdate(EMPTY_MODEL, this.host.fullUpdate());
   }
 
   send(message: Exclude<Command, { readonly type: 'open' }>): Update {
@@ -53,7 +53,7 @@ export class StoryPlayer {
     return reply;
   }
 
-  give(input: UserInput | string): void {
+  submitInput(input: UserInput | string): void {
     this.send({ type: 'input', input: typeof input === 'string' ? command(input) : input });
   }
 
@@ -64,8 +64,8 @@ export class StoryPlayer {
   }
 
   /** Gives an input and plays until its outcome. */
-  tell(input: UserInput | string): readonly StoryFrame[] {
-    this.give(input);
+  playToOutcome(input: UserInput | string): readonly StoryFrame[] {
+    this.submitInput(input);
     const frames = [this.move('next')];
     while (!frames.at(-1)?.result && frames.length < MAX_STEPS) frames.push(this.move('next'));
     return frames;

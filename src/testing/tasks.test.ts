@@ -6,7 +6,7 @@ import { KUBECTL } from '../kubectl/messages.ts';
 import type { CommandLine, RunCommand, RunOutput, TypeInto } from '../kubectl/messages.ts';
 import { parseLine } from '../shell/parser.ts';
 import { ShellState, runScript } from '../ui/terminal/host.ts';
-import type { Surroundings } from '../ui/terminal/programs.ts';
+import type { TerminalEnvironment } from '../ui/terminal/programs.ts';
 import { TestCluster } from './clusters.ts';
 
 /** Somebody at the terminal of a cluster of two machines. */
@@ -17,15 +17,15 @@ class Learner {
   private into: readonly string[] = [];
 
   /** What a line prints; `into` is typed one after the other into the shell that it opens. */
-  async types(line: string, ...into: readonly string[]): Promise<string> {
+  async typeLine(line: string, ...into: readonly string[]): Promise<string> {
     this.into = into;
     const parsed = parseLine(line);
     if (parsed.kind !== 'script') throw new Error(`${parsed.kind}: ${line}`);
     const ask = (asked: CommandLine): Promise<RunOutput> => Promise.resolve(this.run(asked));
     const { files } = this;
-    const around: Surroundings = {
+    const around: TerminalEnvironment = {
       kubectl: ask,
-      glance: ask,
+      runReadOnly: ask,
       clear: () => undefined,
       help: () => '',
       minikube: (text) => text,
@@ -77,8 +77,8 @@ it('keeps what is in a volume while its container ends and begins again', async 
       '{containers: [{name: redis, image: redis, volumeMounts: [{name: data, mountPath: /data/redis}]}], volumes: [{name: data, emptyDir: {}}]}',
     ),
   );
-  await learner.types('kubectl apply -f https://k8s.io/examples/pods/storage/redis.yaml; kubectl wait --for=condition=Ready pod/redis');
-  const shown = await learner.types(
+  await learner.typeLine('kubectl apply -f https://k8s.io/examples/pods/storage/redis.yaml; kubectl wait --for=condition=Ready pod/redis');
+  const shown = await learner.typeLine(
     'kubectl exec -it redis -- /bin/bash',
     'cd /data/redis/ && echo Hello > test-file',
     'ps aux',
@@ -88,13 +88,13 @@ it('keeps what is in a volume while its container ends and begins again', async 
   );
   expect(shown).toMatch(/ps: not found[^]*Setting up procps[^]* 1 root +0:00 redis-server/);
   learner.cluster.run(5);
-  expect(await learner.types('kubectl get pod redis')).toMatch(/redis +1\/1 +Running +1 /);
-  expect(await learner.types('kubectl exec redis -- cat /data/redis/test-file')).toBe('Hello\n');
+  expect(await learner.typeLine('kubectl get pod redis')).toMatch(/redis +1\/1 +Running +1 /);
+  expect(await learner.typeLine('kubectl exec redis -- cat /data/redis/test-file')).toBe('Hello\n');
 }, 30_000);
 
 it('has a Job that prints pi, and variables that an init container has written', async () => {
   const learner = new Learner();
-  await learner.types(`kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle 'print bpi(50)'`);
+  await learner.typeLine(`kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle 'print bpi(50)'`);
   learner.files.set(
     'env.yaml',
     pod(
@@ -111,22 +111,22 @@ it('has a Job that prints pi, and variables that an init container has written',
   volumes: [{name: data, emptyDir: {}}]`,
     ),
   );
-  await learner.types('kubectl apply -f env.yaml');
-  expect(await learner.types('kubectl wait --for=condition=complete job/pi; kubectl logs jobs/pi')).toContain(
+  await learner.typeLine('kubectl apply -f env.yaml');
+  expect(await learner.typeLine('kubectl wait --for=condition=complete job/pi; kubectl logs jobs/pi')).toContain(
     '3.1415926535897932384626433832795028841971693993751\n',
   );
-  expect(await learner.types('kubectl logs env -c read')).toBe('here\n');
+  expect(await learner.typeLine('kubectl logs env -c read')).toBe('here\n');
 }, 30_000);
 
 it('reaches a backend through its frontend, and looks at both from a pod', async () => {
   const learner = new Learner();
-  await learner.types('kubectl create deployment hello --image=gcr.io/google-samples/hello-go-gke:1.0 --replicas=2');
-  await learner.types('kubectl create deployment frontend --image=gcr.io/google-samples/hello-frontend:1.0');
-  await learner.types('kubectl expose deployment hello --port=80; kubectl expose deployment frontend --port=80 --type=LoadBalancer');
-  await learner.types('kubectl wait --for=condition=Available deployment --all; sleep 5');
+  await learner.typeLine('kubectl create deployment hello --image=gcr.io/google-samples/hello-go-gke:1.0 --replicas=2');
+  await learner.typeLine('kubectl create deployment frontend --image=gcr.io/google-samples/hello-frontend:1.0');
+  await learner.typeLine('kubectl expose deployment hello --port=80; kubectl expose deployment frontend --port=80 --type=LoadBalancer');
+  await learner.typeLine('kubectl wait --for=condition=Available deployment --all; sleep 5');
   const address = "IP=$(kubectl get service frontend -o jsonpath='{.status.loadBalancer.ingress[0].ip}')";
-  expect(await learner.types(`${address}; curl http://$IP`)).toBe('{"message":"Hello"}\n');
-  const shown = await learner.types(
+  expect(await learner.typeLine(`${address}; curl http://$IP`)).toBe('{"message":"Hello"}\n');
+  const shown = await learner.typeLine(
     'kubectl run -it --rm --restart=Never box --image=gcr.io/google-containers/busybox -- sh',
     'nslookup hello.default',
     'wget -qO- hello',
@@ -139,10 +139,10 @@ it('reaches a backend through its frontend, and looks at both from a pod', async
 it('runs what asks for a resource that somebody has given to a machine', async () => {
   const learner = new Learner();
   learner.files.set('dongle.yaml', pod('dongle', '{containers: [{name: a, image: nginx, resources: {limits: {example.com/dongle: 3}}}]}'));
-  expect(await learner.types('kubectl apply -f dongle.yaml; kubectl get pod dongle')).toContain('Pending');
+  expect(await learner.typeLine('kubectl apply -f dongle.yaml; kubectl get pod dongle')).toContain('Pending');
   const add = '[{"op": "add", "path": "/status/capacity/example.com~1dongle", "value": "4"}]';
-  await learner.types(`kubectl patch node node-1 --subresource=status --type=json -p '${add}'`);
-  expect(await learner.types('kubectl wait --for=condition=Ready pod/dongle')).toBe('pod/dongle condition met\n');
+  await learner.typeLine(`kubectl patch node node-1 --subresource=status --type=json -p '${add}'`);
+  expect(await learner.typeLine('kubectl wait --for=condition=Ready pod/dongle')).toBe('pod/dongle condition met\n');
 }, 30_000);
 
 it('names the pods behind a headless Service, and the indexes of a Job that its program lets fail', async () => {
@@ -172,12 +172,14 @@ spec:
         command: [python3, -c, "import os, sys\\nif int(os.environ['JOB_COMPLETION_INDEX']) % 2 == 0:\\n  sys.exit(1)"]
 `,
   );
-  await learner.types('kubectl apply -f pair.yaml -f indexed.yaml; kubectl label pod one two part=both');
-  await learner.types('kubectl create service clusterip both --clusterip=None; kubectl set selector service both part=both');
-  await learner.types('kubectl wait --for=condition=Ready pod/one pod/two; sleep 2');
-  expect(await learner.types('kubectl exec one -- nslookup both')).toMatch(/Name: +both\nAddress 1: \S+\nAddress 2: \S+\n$/);
-  await learner.types('kubectl wait --for=condition=Failed job/indexed');
-  expect(await learner.types("kubectl get job indexed -o jsonpath='{.status.completedIndexes} {.status.failedIndexes}'")).toBe('1,3 0,2');
+  await learner.typeLine('kubectl apply -f pair.yaml -f indexed.yaml; kubectl label pod one two part=both');
+  await learner.typeLine('kubectl create service clusterip both --clusterip=None; kubectl set selector service both part=both');
+  await learner.typeLine('kubectl wait --for=condition=Ready pod/one pod/two; sleep 2');
+  expect(await learner.typeLine('kubectl exec one -- nslookup both')).toMatch(/Name: +both\nAddress 1: \S+\nAddress 2: \S+\n$/);
+  await learner.typeLine('kubectl wait --for=condition=Failed job/indexed');
+  expect(await learner.typeLine("kubectl get job indexed -o jsonpath='{.status.completedIndexes} {.status.failedIndexes}'")).toBe(
+    '1,3 0,2',
+  );
 }, 30_000);
 
 it('installs the example driver of devices, and runs a pod that claims one', async () => {
@@ -219,26 +221,28 @@ spec:
 ---
 ${pod('user', '{resourceClaims: [{name: gpu, resourceClaimName: some-gpu}], containers: [{name: a, image: "ubuntu:22.04", command: [bash, -c, "export; sleep 999"], resources: {claims: [{name: gpu}]}}]}')}`,
   );
-  await learner.types('kubectl apply -f driver.yaml; kubectl rollout status daemonset driver; sleep 2');
-  expect(await learner.types('kubectl logs ds/driver')).toMatch(/^E.* cannot list resource ..resourceslices/m);
+  await learner.typeLine('kubectl apply -f driver.yaml; kubectl rollout status daemonset driver; sleep 2');
+  expect(await learner.typeLine('kubectl logs ds/driver')).toMatch(/^E.* cannot list resource ..resourceslices/m);
   for (const [verbs, resource] of [
     ['list,create', 'resourceslices'],
     ['get', 'nodes'],
   ]) {
-    await learner.types(`kubectl create clusterrole ${resource} --verb=${verbs} --resource=${resource}`);
-    await learner.types(`kubectl create clusterrolebinding ${resource} --clusterrole=${resource} --serviceaccount=default:default`);
+    await learner.typeLine(`kubectl create clusterrole ${resource} --verb=${verbs} --resource=${resource}`);
+    await learner.typeLine(`kubectl create clusterrolebinding ${resource} --clusterrole=${resource} --serviceaccount=default:default`);
   }
-  await learner.types('sleep 6; kubectl apply -f claim.yaml; kubectl wait --for=condition=Ready pod/user');
-  expect(await learner.types('kubectl get resourceslices')).toMatch(/^node-1-gpu\.example\.com-\S+ +node-1 +gpu\.example\.com +node-1 /m);
-  expect(await learner.types('kubectl logs user | grep -E "GPU_DEVICE_[0-9]="')).toBe('declare -x GPU_DEVICE_0="gpu-0"\n');
-  await learner.types('kubectl delete pod user');
-  expect(await learner.types('kubectl get resourceclaims; kubectl logs -l app=driver')).toMatch(
+  await learner.typeLine('sleep 6; kubectl apply -f claim.yaml; kubectl wait --for=condition=Ready pod/user');
+  expect(await learner.typeLine('kubectl get resourceslices')).toMatch(
+    /^node-1-gpu\.example\.com-\S+ +node-1 +gpu\.example\.com +node-1 /m,
+  );
+  expect(await learner.typeLine('kubectl logs user | grep -E "GPU_DEVICE_[0-9]="')).toBe('declare -x GPU_DEVICE_0="gpu-0"\n');
+  await learner.typeLine('kubectl delete pod user');
+  expect(await learner.typeLine('kubectl get resourceclaims; kubectl logs -l app=driver')).toMatch(
     /some-gpu +pending [^]* PrepareResourceClaims is called: number of claims: 1\n[^]* UnprepareResourceClaims /,
   );
-  await learner.types('kubectl rollout restart daemonset driver; kubectl rollout status daemonset driver; sleep 40');
-  expect(await learner.types('kubectl get resourceslices -o name | wc -l')).toBe('2\n');
-  await learner.types('kubectl delete daemonset driver; sleep 40');
-  expect(await learner.types('kubectl get resourceslices')).toBe('No resources found\n');
+  await learner.typeLine('kubectl rollout restart daemonset driver; kubectl rollout status daemonset driver; sleep 40');
+  expect(await learner.typeLine('kubectl get resourceslices -o name | wc -l')).toBe('2\n');
+  await learner.typeLine('kubectl delete daemonset driver; sleep 40');
+  expect(await learner.typeLine('kubectl get resourceslices')).toBe('No resources found\n');
 }, 30_000);
 
 it('empties a volume whose reclaim policy is Recycle, for the next claim', async () => {
@@ -251,27 +255,27 @@ it('empties a volume whose reclaim policy is Recycle, for the next claim', async
     '{volumes: [{name: d, persistentVolumeClaim: {claimName: c}}], nodeName: node-1, containers: [{name: a, image: busybox, command: [sleep, "9999"], volumeMounts: [{name: d, mountPath: /d}]}]}';
   learner.files.set('volume.yaml', volume);
   learner.files.set('user.yaml', `${claim}\n---\n${pod('user', mounts)}`);
-  await learner.types('kubectl cordon node-2; kubectl apply -f volume.yaml -f user.yaml; kubectl wait --for=condition=Ready pod/user');
-  await learner.types('kubectl exec user -- sh -c "mkdir /d/old; echo text > /d/old/file"');
-  await learner.types('kubectl delete -f user.yaml; kubectl wait --for=jsonpath={.status.phase}=Available pv/v --timeout=60s');
-  expect(await learner.types('kubectl get events --field-selector involvedObject.name=v')).toContain('VolumeRecycled');
-  await learner.types('kubectl apply -f user.yaml; kubectl wait --for=condition=Ready pod/user');
-  expect(await learner.types('kubectl exec user -- ls -A /d')).toBe('');
-  expect(await learner.types('kubectl get pods -o name')).toBe('pod/user\n');
+  await learner.typeLine('kubectl cordon node-2; kubectl apply -f volume.yaml -f user.yaml; kubectl wait --for=condition=Ready pod/user');
+  await learner.typeLine('kubectl exec user -- sh -c "mkdir /d/old; echo text > /d/old/file"');
+  await learner.typeLine('kubectl delete -f user.yaml; kubectl wait --for=jsonpath={.status.phase}=Available pv/v --timeout=60s');
+  expect(await learner.typeLine('kubectl get events --field-selector involvedObject.name=v')).toContain('VolumeRecycled');
+  await learner.typeLine('kubectl apply -f user.yaml; kubectl wait --for=condition=Ready pod/user');
+  expect(await learner.typeLine('kubectl exec user -- ls -A /d')).toBe('');
+  expect(await learner.typeLine('kubectl get pods -o name')).toBe('pod/user\n');
 }, 30_000);
 
 it('asks the kubelet of a node for its configuration, its pods and what they use', async () => {
   const learner = new Learner();
   const node = '/api/v1/nodes/node-1/proxy';
-  const raw = (path: string): Promise<string> => learner.types(`kubectl get --raw "${node}${path}"`);
+  const raw = (path: string): Promise<string> => learner.typeLine(`kubectl get --raw "${node}${path}"`);
   learner.files.set(
     'pod.yaml',
     pod('web', '{nodeName: node-1, containers: [{name: a, image: "nginx:1.28", resources: {limits: {cpu: 100m, memory: 64Mi}}}]}'),
   );
-  await learner.types('kubectl apply -f pod.yaml; kubectl wait --for=condition=Ready pod/web; sleep 20');
+  await learner.typeLine('kubectl apply -f pod.yaml; kubectl wait --for=condition=Ready pod/web; sleep 20');
   expect(await raw('/healthz')).toBe('ok');
   expect(JSON.parse(await raw('/configz'))).toMatchObject({ kubeletconfig: { clusterDNS: ['10.96.0.10'], cgroupDriver: 'systemd' } });
-  expect(await learner.types(`kubectl get --raw "${node}/pods" | jq -r ".items[].metadata.name"`)).toBe('web\n');
+  expect(await learner.typeLine(`kubectl get --raw "${node}/pods" | jq -r ".items[].metadata.name"`)).toBe('web\n');
   expect(JSON.parse(await raw('/runningpods/'))).toMatchObject({ items: [{ spec: { containers: [{ name: 'a' }] } }] });
   expect(JSON.parse(await raw('/stats/summary'))).toMatchObject({
     node: { nodeName: 'node-1', memory: { workingSetBytes: expect.any(Number) as number } },

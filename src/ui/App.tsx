@@ -1,14 +1,14 @@
 import { EditorPanel } from './editor/EditorPanel.tsx';
-import { places } from './places.ts';
+import { panelSlots } from './panels.ts';
 import { TooltipProvider } from './shared/Tooltip.tsx';
 import { PageBoundary } from './frame/PageBoundary.tsx';
-import { Shell } from './frame/Shell.tsx';
+import { AppLayout } from './frame/AppLayout.tsx';
 
 export function App(): React.JSX.Element {
   return (
     <PageBoundary>
       <TooltipProvider>
-        <Shell places={places} editor={<EditorPanel />} />
+        <AppLayout places={panelSlots} editor={<EditorPanel />} />
       </TooltipProvider>
     </PageBoundary>
   );

@@ -1,10 +1,10 @@
 // The session's interfaces for the panels. The session client sets them once it is ready.
 import { create } from 'zustand';
 import type { EditorPort } from './editor/contract.ts';
-import type { ShellPort } from './frame/contract.ts';
+import type { FramePort } from './frame/contract.ts';
 
 export interface Ports {
-  readonly shell?: ShellPort;
+  readonly shell?: FramePort;
   readonly editor?: EditorPort;
 }
 

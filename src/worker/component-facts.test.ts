@@ -3,7 +3,7 @@ import { configOf } from '../state/config.ts';
 import { WorldHost } from './host.ts';
 import type { Query, Reply, Update } from '../protocol/index.ts';
 
-const asked = (actor: string): readonly Query[] => [
+const queryComponent = (actor: string): readonly Query[] => [
   { type: 'component', actor },
   { type: 'node', node: 'node-1' },
   { type: 'proxyRules', node: 'node-1', service: '', mode: 'iptables' },
@@ -20,7 +20,7 @@ it('every part of the control plane can be looked at while it is stopped, and th
   for (const { id: component } of facts.parts) {
     host.handle({ type: 'input', input: { type: 'componentStop', component } });
     expect(settle().facts.parts.filter(({ stopped }) => stopped)).toEqual([{ id: component, stopped: true }]);
-    const replies = asked(component).map((query): Reply => host.handle({ type: 'query', query }));
+    const replies = queryComponent(component).map((query): Reply => host.handle({ type: 'query', query }));
     expect(replies.filter(({ type }) => type === 'failure')).toEqual([]);
     host.handle({ type: 'input', input: { type: 'componentStart', component } });
     expect(settle().facts.parts.some(({ stopped }) => stopped)).toBe(false);

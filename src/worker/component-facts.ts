@@ -155,7 +155,7 @@ function factsOf(kernel: Kernel, actor: string, state: unknown): readonly Fact[]
     case 'cni':
       return cniTables(state as CniState);
     case METRICS_SERVER:
-      return [usedTable(state as MetricsServerState)];
+      return [usageTable(state as MetricsServerState)];
     case LOAD_BALANCER:
       return [
         table(
@@ -226,7 +226,7 @@ function etcdTables(state: EtcdState): readonly Fact[] {
 }
 
 /** Resource usage by node, as in `kubectl top`. */
-function usedTable(state: MetricsServerState): Fact {
+function usageTable(state: MetricsServerState): Fact {
   const nodes = [...(state.client.informers.get('nodes')?.objects.values() ?? [])] as Node[];
   return table(
     'used',

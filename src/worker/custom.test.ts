@@ -70,7 +70,7 @@ test('custom resources show the columns of their definition, and follow it', () 
       .flatMap(({ objects }) => objects)
       .filter(({ key }) => key === KEY)
       .map(({ brief }) => brief);
-  expect(briefs([host.jumped()])).toEqual(['3']);
+  expect(briefs([host.fullUpdate()])).toEqual(['3']);
   expect(ask({ type: 'object', key: KEY })).toMatchObject({
     cells: [
       { name: 'Size', value: '3' },

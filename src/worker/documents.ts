@@ -9,7 +9,7 @@ export const openApi: OpenApiSource = (path, catalog, definitions) => loaded?.(p
 
 /** If the download fails, the API server serves no documents and the page suggests a reload. */
 export async function loadDocumentsFor(command: Command): Promise<void> {
-  if (loaded || !mayAsk(command)) return;
+  if (loaded || !mayNeedDocuments(command)) return;
   try {
     loaded = (await import('../sim/apiserver/openapi/index.ts')).openApi;
   } catch {
@@ -17,20 +17,20 @@ export async function loadDocumentsFor(command: Command): Promise<void> {
   }
 }
 
-function mayAsk(command: Command): boolean {
+function mayNeedDocuments(command: Command): boolean {
   switch (command.type) {
     case 'open':
-      return command.session?.inputs.some(({ input }) => inputAsks(input)) ?? false;
+      return command.session?.inputs.some(({ input }) => inputNeedsDocuments(input)) ?? false;
     case 'input':
-      return inputAsks(command.input);
+      return inputNeedsDocuments(command.input);
     case 'request':
       return command.http.url.startsWith('/openapi/');
     case 'query':
-      return (command.query.type === 'tryOut' || command.query.type === 'look') && lineAsks(command.query.args);
+      return (command.query.type === 'tryOut' || command.query.type === 'look') && argsNeedDocuments(command.query.args);
     default:
       return false;
   }
 }
 
-const inputAsks = (input: UserInput): boolean => input.type === 'kubectl' && lineAsks(input.args);
-const lineAsks = (args: readonly string[]): boolean => args.some((arg) => arg === 'explain' || arg.includes('/openapi/'));
+const inputNeedsDocuments = (input: UserInput): boolean => input.type === 'kubectl' && argsNeedDocuments(input.args);
+const argsNeedDocuments = (args: readonly string[]): boolean => args.some((arg) => arg === 'explain' || arg.includes('/openapi/'));

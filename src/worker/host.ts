@@ -23,10 +23,10 @@ import { narrate } from './presenters/index.ts';
 import { Picture } from './picture.ts';
 import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
-import { advance, arrived, lastShown, stepBack, stepForward } from './stepper.ts';
+import { advance, describePlayhead, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
 import { LiveStory } from './story/live-story.ts';
-import { IN_THE_PAST, Terminal, askCopy, refused, translateHttp } from './terminal.ts';
+import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './terminal.ts';
 import { PROTOCOL_VERSION, isQuiet } from '../protocol/index.ts';
 import type {
   Command,
@@ -48,7 +48,7 @@ import type {
 /** A booting cluster counts as ready after this long without foreground messages. */
 const BOOT_QUIET_US = 12_000_000;
 /** Extra time for metrics-server to scrape every node twice, after which it can serve metrics. */
-const MEASURING_US = 9_000_000;
+const METRICS_WARMUP_US = 9_000_000;
 /** Limits the trace so that hours of playback do not exhaust the tab's memory. A replay restores older messages. */
 const TRACE_LIMIT = 1_000_000;
 const MOVES_PLAYHEAD: ReadonlySet<Command['type']> = new Set(['step', 'stepBack', 'advance', 'seek', 'undo', 'fork']);
@@ -98,7 +98,7 @@ export class WorldHost {
       if (!(error instanceof MemoryBudgetError)) throw error;
       this.story.interrupt();
       if (command.type === 'query' || command.type === 'input') return { type: 'failure', what: 'memoryBudget', detail: error.message };
-      return { ...this.jumped(), quiet: false, memoryPause: error.pause };
+      return { ...this.fullUpdate(), quiet: false, memoryPause: error.pause };
     } finally {
       this.session.guard = undefined;
     }
@@ -110,13 +110,13 @@ export class WorldHost {
       case 'story':
         return this.moveStory(command.move, command.playing);
       case 'input':
-        return this.give(command.input);
+        return this.submitInput(command.input);
       case 'request':
         return this.request(command.connection, command.http);
       case 'send':
-        return this.sendOn(command.connection, command.sent);
+        return this.sendToConnection(command.connection, command.sent);
       case 'hangUp':
-        return this.hangUp(command.connection);
+        return this.closeConnection(command.connection);
       case 'undo':
         return this.undo();
       case 'step':
@@ -136,7 +136,7 @@ export class WorldHost {
         return { type: 'saved', session: this.save() };
       case 'query':
         if (command.query.type === 'storyStep') return this.story.describe();
-        if (command.query.type === 'look') return this.story.look(command.query);
+        if (command.query.type === 'look') return this.story.runReadOnly(command.query);
         return answer(this.session, this.picture, command.query);
     }
   }
@@ -157,13 +157,13 @@ export class WorldHost {
     this.collectFailures();
     move();
     this.isAhead = false;
-    return this.jumped();
+    return this.fullUpdate();
   }
 
   /** Returns a full update instead of a difference. */
-  jumped(): Update {
+  fullUpdate(): Update {
     this.picture.reset();
-    return this.update(arrived(this.session));
+    return this.update(describePlayhead(this.session));
   }
 
   save(): SavedSession {
@@ -192,7 +192,7 @@ export class WorldHost {
     };
     session.input(CLUSTER, boot);
     stepForward(session, 'quiet', false, BOOT_QUIET_US);
-    if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + MEASURING_US);
+    if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + METRICS_WARMUP_US);
     return session;
   }
 
@@ -208,7 +208,7 @@ export class WorldHost {
     let skipped = 0;
     for (const given of saved.inputs) {
       replay.goToInput(given);
-      const isRefused = this.giveNow(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
+      const isRefused = this.submitAtPlayhead(resolveReferences(given, this.session.kernel, this.inputMessages)) !== undefined;
       // Keep a rejected input in the session, so that the user's text is not lost and the indexes of later inputs stay valid.
       if (isRefused) this.record(NO_INPUT, { input: given.input, skipped: true });
       if (isRefused) skipped++;
@@ -226,10 +226,10 @@ export class WorldHost {
     return replay.diverged || missed > 0 ? { skipped, ...(missed > 0 && { missed }) } : undefined;
   }
 
-  private give(input: UserInput): Reply {
+  private submitInput(input: UserInput): Reply {
     if (this.isAhead) this.session.seek(this.session.endPosition);
     this.story.catchUp(input);
-    const problem = this.giveNow(input);
+    const problem = this.submitAtPlayhead(input);
     // Drop the caption, which describes a message from before this input.
     return problem === undefined
       ? { ...this.update(NOTHING_MOVED), narration: undefined }
@@ -237,7 +237,7 @@ export class WorldHost {
   }
 
   /** Submits an input at the playhead. Returns an error code if it does not apply there. */
-  private giveNow(input: UserInput): { readonly what: string; readonly detail: string } | undefined {
+  private submitAtPlayhead(input: UserInput): { readonly what: string; readonly detail: string } | undefined {
     const translated = translate(input, this.session, this.inputMessages);
     if ('problem' in translated) return { what: translated.problem, detail: translated.detail ?? '' };
     this.record(translated, { input });
@@ -261,14 +261,15 @@ export class WorldHost {
   private request(connection: string, http: HttpRequest): Update {
     const { terminal, session } = this;
     const translated = translateHttp(http);
-    if (!translated.ok) terminal.answer(connection, refused(translated));
-    else if (!translated.presentation.info.isResource) terminal.answer(connection, askCopy(session.kernel, translated));
-    else if (this.isInPast) terminal.answer(connection, isRead(translated.request) ? askCopy(session.kernel, translated) : IN_THE_PAST);
+    if (!translated.ok) terminal.answer(connection, errorResponse(translated));
+    else if (!translated.presentation.info.isResource) terminal.answer(connection, requestOnCopy(session.kernel, translated));
+    else if (this.isInPast)
+      terminal.answer(connection, isRead(translated.request) ? requestOnCopy(session.kernel, translated) : IN_THE_PAST);
     else
-      this.atNewest(() => {
-        this.giveNow({ type: 'request', http });
+      this.atLatestMoment(() => {
+        this.submitAtPlayhead({ type: 'request', http });
         terminal.expect(session.kernel, session.kernel.lastId, connection, translated);
-        if (translated.request.verb === 'watch' || !isStream(translated.request)) terminal.hearOut(session, connection);
+        if (translated.request.verb === 'watch' || !isStream(translated.request)) terminal.runUntilResponse(session, connection);
       });
     return this.update(NOTHING_MOVED);
   }
@@ -279,7 +280,7 @@ export class WorldHost {
   }
 
   /** Runs `work` at the latest moment, so that external clients need not wait for playback. The playhead catches up later. */
-  private atNewest(work: () => void): void {
+  private atLatestMoment(work: () => void): void {
     const { session } = this;
     const {
       position,
@@ -293,17 +294,18 @@ export class WorldHost {
   }
 
   /** Records an external client's keystrokes or forwarded bytes as an input, like the request that opened the stream. */
-  private sendOn(connection: string, sent: Sent): Update {
+  private sendToConnection(connection: string, sent: Sent): Update {
     const messageId = this.terminal.isOpen(connection);
-    if (messageId !== undefined && !this.isInPast) this.atNewest(() => this.giveNow({ type: 'requestSend', messageId, sent }));
+    if (messageId !== undefined && !this.isInPast)
+      this.atLatestMoment(() => this.submitAtPlayhead({ type: 'requestSend', messageId, sent }));
     return this.update(NOTHING_MOVED);
   }
 
-  private hangUp(connection: string): Update {
+  private closeConnection(connection: string): Update {
     const messageId = this.terminal.isOpen(connection);
     if (messageId === undefined) return this.update(NOTHING_MOVED);
     this.terminal.forget(messageId);
-    if (!this.isInPast) this.atNewest(() => this.giveNow({ type: 'requestEnd', messageId }));
+    if (!this.isInPast) this.atLatestMoment(() => this.submitAtPlayhead({ type: 'requestEnd', messageId }));
     return this.update(NOTHING_MOVED);
   }
 
@@ -317,21 +319,21 @@ export class WorldHost {
       this.inputMessages.pop();
     }
     this.failed.truncate(at);
-    return this.cut();
+    return this.discardFuture();
   }
 
   private fork(): Update {
     this.session.fork();
     this.dropForkedInputs();
-    return this.cut();
+    return this.discardFuture();
   }
 
   /** Discards everything known after the playhead. */
-  private cut(): Update {
+  private discardFuture(): Update {
     this.story.reset();
     this.picture.reset();
     this.reportedPosition = Math.min(this.reportedPosition, this.session.position);
-    return { ...this.update(arrived(this.session)), truncateAfter: this.session.position };
+    return { ...this.update(describePlayhead(this.session)), truncateAfter: this.session.position };
   }
 
   /**

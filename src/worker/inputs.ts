@@ -16,13 +16,13 @@ import type { EditProblem, UserInput } from '../protocol/index.ts';
 import { configurationOf } from './queries/scheduling.ts';
 import { isServed } from './queries/dry-run.ts';
 
-export type Translated = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
+export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { readonly problem: string; readonly detail?: string };
 
 /**
  * Translates a user input into a message for an actor, or into an error code for the page. `given` holds the message ids of earlier inputs.
  */
-export function translate(input: UserInput, session: Session, given: readonly MessageId[]): Translated {
-  const give = <B extends Body>(to: ActorId, body: B): Translated => ({ to, body });
+export function translate(input: UserInput, session: Session, given: readonly MessageId[]): TranslatedInput {
+  const give = <B extends Body>(to: ActorId, body: B): TranslatedInput => ({ to, body });
   switch (input.type) {
     case 'kubectl':
       return isServed(session.kernel)
@@ -33,24 +33,24 @@ export function translate(input: UserInput, session: Session, given: readonly Me
     case 'kubectlType':
       return give(KUBECTL, { type: 'kubectl-type', run: given[input.inputIndex] ?? 0, sent: input.sent });
     case 'nodeStop':
-      return nodeKnown(session, input.node) ?? give(CLUSTER, { type: 'node-stop', node: input.node });
+      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-stop', node: input.node });
     case 'nodeStart':
-      return nodeKnown(session, input.node) ?? give(CLUSTER, { type: 'node-start', node: input.node });
+      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-start', node: input.node });
     case 'nodeRemove':
-      return nodeKnown(session, input.node) ?? give(CLUSTER, { type: 'node-remove', node: input.node });
+      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-remove', node: input.node });
     case 'kubeletStop':
-      return nodeKnown(session, input.node) ?? give(CLUSTER, { type: 'kubelet-stop', node: input.node });
+      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'kubelet-stop', node: input.node });
     case 'kubeletStart':
-      return nodeKnown(session, input.node) ?? give(CLUSTER, { type: 'kubelet-start', node: input.node });
+      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'kubelet-start', node: input.node });
     case 'nodeAdd':
-      return nodeKnown(session, input.node.name) ? give(CLUSTER, { type: 'node-add', node: input.node }) : { problem: 'nodeExists' };
+      return checkNodeExists(session, input.node.name) ? give(CLUSTER, { type: 'node-add', node: input.node }) : { problem: 'nodeExists' };
     case 'componentStop':
     case 'componentStart':
       return partsOfPlane((session.kernel.stateOf(CLUSTER) as ClusterState).boot).includes(input.component)
         ? give(CLUSTER, { type: input.type === 'componentStop' ? 'component-stop' : 'component-start', component: input.component })
         : { problem: 'noSuchComponent' };
     case 'containerKill':
-      return killed(session, input.namespace, input.pod, input.container);
+      return translateKill(session, input.namespace, input.pod, input.container);
     case 'imageRemove':
     case 'imageRestore':
       return give(CLUSTER, { type: input.type === 'imageRemove' ? 'image-remove' : 'image-restore', image: fullName(input.image) });
@@ -59,7 +59,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
     case 'linkRestore':
       return give(CLUSTER, { type: 'link-restore', a: input.a, b: input.b });
     case 'schedulerConfigure':
-      return configured(input.yaml);
+      return translateConfiguration(input.yaml);
     case 'request': {
       const message = terminalRequest(input.http);
       return message ? give(TERMINAL, message) : { problem: 'other', detail: input.http.url };
@@ -79,12 +79,12 @@ const END_OF_NO_REQUEST: TerminalStop = { type: 'terminal-stop', requestId: 0 };
 export const NO_INPUT = { to: TERMINAL, body: END_OF_NO_REQUEST };
 
 /** Returns an error if the machine does not exist. */
-function nodeKnown(session: Session, node: string): Translated | undefined {
+function checkNodeExists(session: Session, node: string): TranslatedInput | undefined {
   const cluster = session.kernel.stateOf(CLUSTER) as ClusterState;
   return cluster.machines.has(node) ? undefined : { problem: 'noSuchNode' };
 }
 
-function configured(yaml: string): Translated {
+function translateConfiguration(yaml: string): TranslatedInput {
   const problems: EditProblem[] = [];
   const configuration = configurationOf(yaml, problems);
   const detail = problems.map(({ field, message }) => [field, message].filter(Boolean).join(': ')).join('; ');
@@ -93,7 +93,7 @@ function configured(yaml: string): Translated {
   return { to: SCHEDULER, body };
 }
 
-function killed(session: Session, namespace: string, name: string, container: string): Translated {
+function translateKill(session: Session, namespace: string, name: string, container: string): TranslatedInput {
   const pod = etcdIn(session.kernel)?.store.get(`/registry/pods/${namespace}/${name}`)?.value as Pod | undefined;
   if (!pod?.spec?.nodeName) return { problem: 'podNotRunning' };
   const body = { type: 'container-kill', node: pod.spec.nodeName, namespace, pod: name, container };

@@ -7,7 +7,7 @@ import type { Granularity, Update, UserInput } from '../protocol/index.ts';
 class Viewer {
   private readonly host = new WorldHost(withEtcdMembers(configOf(1), 3));
 
-  give(input: UserInput): void {
+  submitInput(input: UserInput): void {
     this.host.handle({ type: 'input', input });
   }
 
@@ -16,7 +16,7 @@ class Viewer {
   }
 
   /** What is told in so many steps, in codes; the same thing twice in a row once. */
-  told(steps: number): readonly string[] {
+  captionCodes(steps: number): readonly string[] {
     const codes = Array.from({ length: steps }, () => this.step().narration?.code ?? '');
     return codes.filter((code, i) => code !== codes[i - 1]);
   }
@@ -27,8 +27,8 @@ const roles = ({ facts }: Update): readonly string[] => facts.etcd.members.map((
 describe('members of etcd on the page', () => {
   it('are seen agreeing on a write', () => {
     const viewer = new Viewer();
-    viewer.give({ type: 'kubectl', args: ['create', 'configmap', 'a'], files: [] });
-    expect(viewer.told(12)).toEqual([
+    viewer.submitInput({ type: 'kubectl', args: ['create', 'configmap', 'a'], files: [] });
+    expect(viewer.captionCodes(12)).toEqual([
       '',
       'request_create',
       'etcdPut',
@@ -47,14 +47,23 @@ describe('members of etcd on the page', () => {
     const viewer = new Viewer();
     // The lesson about them counts on it.
     expect(roles(viewer.step('quiet'))).toEqual(['follower', 'follower', 'leader']);
-    viewer.give({ type: 'componentStop', component: 'etcd/etcd-2' });
-    expect(viewer.told(8)).toEqual(['', 'raftPreVote', 'raftWouldVote', 'raftVote', 'raftVotes', 'raftLeads', 'raftSaved', 'raftCommit']);
+    viewer.submitInput({ type: 'componentStop', component: 'etcd/etcd-2' });
+    expect(viewer.captionCodes(8)).toEqual([
+      '',
+      'raftPreVote',
+      'raftWouldVote',
+      'raftVote',
+      'raftVotes',
+      'raftLeads',
+      'raftSaved',
+      'raftCommit',
+    ]);
   });
 
   it('are not seen asking for votes again and again', () => {
     const viewer = new Viewer();
     // It hears no leader, but the third member does, and does not answer.
-    viewer.give({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
+    viewer.submitInput({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
     viewer.step('quiet');
     const { beatCount, quiet, facts, narration } = viewer.step();
     expect([beatCount, quiet, narration?.code]).toEqual([0, true, 'raftPreVote']);

@@ -33,7 +33,7 @@ describe('the memory budget', () => {
     expect(move(host, { type: 'seek', to: { position: paused.position - 10 } }).memoryPause).toBeUndefined();
     host.handle({ type: 'undo' });
     expect(move(host, PLAY).memoryPause).toBeUndefined();
-    expect(host.jumped().pods).toEqual([]);
+    expect(host.fullUpdate().pods).toEqual([]);
   });
 
   it('goes on after Continue, and such a session replays whole', () => {
@@ -41,7 +41,7 @@ describe('the memory budget', () => {
     move(host, PLAY);
     host.handle({ type: 'raiseMemoryBudget' });
     expect(move(host, PLAY).memoryPause).toBeUndefined();
-    expect(host.jumped().pods.length).toBeGreaterThan(50);
+    expect(host.fullUpdate().pods.length).toBeGreaterThan(50);
     const reopened = new WorldHost(CONFIG);
     expect(reopened.restore(host.save())).toBeUndefined();
     expect(reopened.save().position).toBe(host.save().position);

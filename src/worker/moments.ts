@@ -13,19 +13,20 @@ export interface AttemptMoment extends Moment {
   readonly explanation: AttemptExplanation;
 }
 
-interface Kept {
+interface CachedMoment {
   readonly session: Session;
   readonly inputs: readonly LoggedInput[];
   readonly moment: AttemptMoment;
 }
 /** One is enough: a viewer asks many questions about the same attempt. */
-let kept: Kept | undefined;
+let cachedMoment: CachedMoment | undefined;
 
 /** The scheduler just before it received that message; undefined if the message was no attempt. The playhead stays. */
 export function attemptMoment(session: Session, messageId: MessageId): AttemptMoment | undefined {
-  if (kept?.moment.messageId === messageId && kept.session === session && sameInputs(kept.inputs, session.log)) return kept.moment;
+  if (cachedMoment?.moment.messageId === messageId && cachedMoment.session === session && sameInputs(cachedMoment.inputs, session.log))
+    return cachedMoment.moment;
   const moment = findMoment(session, messageId);
-  if (moment) kept = { session, inputs: session.log.filter((input) => input.atUs <= moment.atUs), moment };
+  if (moment) cachedMoment = { session, inputs: session.log.filter((input) => input.atUs <= moment.atUs), moment };
   return moment;
 }
 

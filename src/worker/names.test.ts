@@ -6,7 +6,7 @@ import { TestCluster } from '../testing/clusters.ts';
 import { describe as tell, narrate } from './presenters/index.ts';
 
 /** What is shown while a command runs in the pod `box`, from the network plugins on. */
-function shown(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
+function captionsFor(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
   const { kernel } = cluster.session;
   const first = kernel.lastId + 1;
   cluster.kubectl(['exec', 'box', '--', ...command]);
@@ -24,7 +24,7 @@ it('is told question by question, and when nobody answers', () => {
   cluster.apply(COREDNS_MANIFEST.text);
   cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', 'infinity']);
   cluster.run(30);
-  expect(shown(cluster, 'getent', 'hosts', 'kubernetes.default')).toEqual([
+  expect(captionsFor(cluster, 'getent', 'hosts', 'kubernetes.default')).toEqual([
     'A process in pod box looks up kubernetes.default: the network plugin on node-1 carries the query to the DNS server.',
     'The query for kubernetes.default.default.svc.cluster.local reaches the DNS server at 10.244.1.2 on node-1.',
     'CoreDNS answers: kubernetes.default.default.svc.cluster.local does not exist (NXDOMAIN).',
@@ -34,7 +34,7 @@ it('is told question by question, and when nobody answers', () => {
   ]);
   cluster.kubectl(['scale', 'deployment', 'coredns', '-n', 'kube-system', '--replicas=0']);
   cluster.run(20);
-  expect(shown(cluster, 'wget', 'http://kubernetes')).toEqual([
+  expect(captionsFor(cluster, 'wget', 'http://kubernetes')).toEqual([
     'A process in pod box connects to kubernetes: the network plugin on node-1 looks up the route.',
     'Pod box cannot resolve kubernetes: no DNS server responded in time.',
   ]);

@@ -22,14 +22,14 @@ export function summariseObject(kind: PictureKind, object: ApiObject, nowMs: num
     uid: object.metadata.uid ?? '',
     owner: owner ? `${owner.kind}/${owner.name}` : '',
     workload: workloadOf(object),
-    brief: briefOf(kind, object, nowMs),
+    brief: firstCellOf(kind, object, nowMs),
     ...((kind.group === 'apps' || kind.group === '') && rolloutOf(object)),
     ...(isBuiltIn(object) && { builtIn: true }),
   };
 }
 
 /** The first cell after the name in the kind's own table: READY, STATUS, TYPE … */
-function briefOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
+function firstCellOf(kind: PictureKind, object: ApiObject, nowMs: number): string {
   const index = kind.columns.findIndex((column) => column.name !== 'Name' && column.name !== 'Age');
   return index >= 0 ? String(kind.row(object, nowMs)[index] ?? '') : '';
 }

@@ -37,7 +37,7 @@ export function kindAt({ key, value: { apiVersion, kind } }: KeyValue, store: St
 }
 
 /** Returns the etcd prefix of a CRD's custom resources, or undefined if the key is not a CRD's. */
-export function resourcesBehind({ key, value }: KeyValue): string | undefined {
+export function customResourcePrefix({ key, value }: KeyValue): string | undefined {
   if (!key.startsWith(DEFINITIONS)) return undefined;
   const { group, names } = (value as CustomResourceDefinition).spec;
   return `/registry/${group}/${names.plural}/`;

@@ -5,19 +5,19 @@ import { milliValue, value } from '../sim/api/quantity.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 import type { KeyValue } from '../sim/wire/etcd.ts';
 import { summariseObject, summaryKey } from './object-summary.ts';
-import { kindAt, resourcesBehind } from './picture-kinds.ts';
+import { kindAt, customResourcePrefix } from './picture-kinds.ts';
 import { summarisePod } from './pod-summary.ts';
 import type { NodeSummary, ObjectSummary, PictureChange, PodSummary } from '../protocol/index.ts';
 
 /** Leases and events change constantly and are not drawn. */
-const HIDDEN = ['/registry/leases/', '/registry/events/', '/registry/masterleases/', 'compact_rev_key'];
-const FIRST = '/registry/';
-const LAST = '/registry0';
+const HIDDEN_RESOURCES = ['/registry/leases/', '/registry/events/', '/registry/masterleases/', 'compact_rev_key'];
+const REGISTRY_START = '/registry/';
+const REGISTRY_END = '/registry0';
 
 type Machine = Pick<NodeSummary, 'up' | 'stopped'>;
 type MachineOf = (node: string) => Machine;
 type RunsStandIn = (pod: Pod) => boolean;
-const isAlike = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
+const isSameMachine = (a: Machine, b: Machine): boolean => a.up === b.up && a.stopped.join() === b.stopped.join();
 
 /** Tracks what the page has been sent, so that each update carries only the difference. */
 export class Picture {
@@ -46,12 +46,12 @@ export class Picture {
     const { store } = etcd;
     const full = this.reported === 0;
     const out = new Collector(nowMs, machineOf, this.etcdKeys, store, runsStandIn);
-    const changed = full ? store.range(FIRST, LAST, 0, 0).kvs : this.changedSince(etcd);
+    const changed = full ? store.range(REGISTRY_START, REGISTRY_END, 0, 0).kvs : this.changedSince(etcd);
     for (const kv of changed) out.put(kv);
     if (!full) {
-      for (const { type, kv, previous } of store.eventsSince(FIRST, this.reported + 1) ?? [])
+      for (const { type, kv, previous } of store.eventsSince(REGISTRY_START, this.reported + 1) ?? [])
         if (type === 'DELETE' && previous && !store.get(kv.key)) out.remove(previous);
-      for (const name of this.switched(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
+      for (const name of this.changedMachines(machineOf)) out.putNode(store.get(`/registry/minions/${name}`)?.value);
     }
     for (const node of out.nodes.keys()) this.machines.set(node, machineOf(node));
     for (const node of out.removedNodes) this.machines.delete(node);
@@ -60,15 +60,17 @@ export class Picture {
   }
 
   private changedSince(etcd: EtcdState): readonly KeyValue[] {
-    const events = etcd.store.eventsSince(FIRST, this.reported + 1) ?? etcd.store.range(FIRST, LAST, 0, 0).kvs.map((kv) => ({ kv }));
+    const events =
+      etcd.store.eventsSince(REGISTRY_START, this.reported + 1) ??
+      etcd.store.range(REGISTRY_START, REGISTRY_END, 0, 0).kvs.map((kv) => ({ kv }));
     const keys = new Set(events.map(({ kv }) => kv.key));
     // A change to a CRD may change the table cells of its custom resources.
-    for (const { kv } of events) for (const key of keysBelow(etcd, resourcesBehind(kv))) keys.add(key);
+    for (const { kv } of events) for (const key of keysBelow(etcd, customResourcePrefix(kv))) keys.add(key);
     return [...keys].map((key) => etcd.store.get(key)).filter((kv) => kv !== undefined);
   }
 
-  private switched(machineOf: MachineOf): readonly string[] {
-    return [...this.machines].filter(([node, before]) => !isAlike(machineOf(node), before)).map(([node]) => node);
+  private changedMachines(machineOf: MachineOf): readonly string[] {
+    return [...this.machines].filter(([node, before]) => !isSameMachine(machineOf(node), before)).map(([node]) => node);
   }
 }
 
@@ -98,7 +100,7 @@ class Collector {
   }
 
   put(kv: KeyValue): void {
-    if (HIDDEN.some((prefix) => kv.key.startsWith(prefix))) return;
+    if (HIDDEN_RESOURCES.some((prefix) => kv.key.startsWith(prefix))) return;
     const kind = kindAt(kv, this.store);
     if (!kind) return;
     this.etcdKeys.set(summaryKey(kind, kv.value), kv.key);
@@ -116,7 +118,7 @@ class Collector {
 
   remove(kv: KeyValue): void {
     const kind = kindAt(kv, this.store);
-    if (!kind || HIDDEN.some((prefix) => kv.key.startsWith(prefix))) return;
+    if (!kind || HIDDEN_RESOURCES.some((prefix) => kv.key.startsWith(prefix))) return;
     const { namespace = '', name = '' } = kv.value.metadata;
     if (kind.plural === 'pods') this.removedPods.push(`${namespace}/${name}`);
     else if (kind.plural === 'nodes') this.removedNodes.push(name);

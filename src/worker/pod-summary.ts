@@ -18,14 +18,14 @@ function cell(pod: Pod, column: string, nowMs: number): string {
 }
 
 /** Classifies a visible change to a pod: it was created, it was bound to a node, or its STATUS or READY column changed. */
-export function podNews(before: Pod | undefined, after: Pod, nowMs: number): 'new' | 'node' | 'status' | undefined {
+export function classifyPodChange(before: Pod | undefined, after: Pod, nowMs: number): 'new' | 'node' | 'status' | undefined {
   if (!before) return 'new';
   if (before.spec?.nodeName !== after.spec?.nodeName) return 'node';
   return [STATUS_COLUMN, READY_COLUMN].some((column) => cell(before, column, nowMs) !== cell(after, column, nowMs)) ? 'status' : undefined;
 }
 
 /** Returns the `kubectl get pods -o wide` values of a pod, for use in a caption. */
-export function podWords(
+export function podCaptionParams(
   pod: Pod,
   nowMs: number,
 ): { readonly name: string; readonly node: string; readonly status: string; readonly ready: string } {

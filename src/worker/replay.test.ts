@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { Prng } from '../base/prng.ts';
 import { WorldHost } from './host.ts';
-import type { Command, Divergence, LookAnswer, SavedSession, UserInput } from '../protocol/index.ts';
+import type { Command, Divergence, ReadOnlyAnswer, SavedSession, UserInput } from '../protocol/index.ts';
 
 const CONFIG = { seed: 1, nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }], options: {} };
 
@@ -10,14 +10,15 @@ beforeEach(() => {
   host = new WorldHost(CONFIG);
 });
 
-const give = (input: UserInput, to = host): unknown => to.handle({ type: 'input', input });
-const run = (name: string, to = host): unknown => give({ type: 'kubectl', args: ['run', name, '--image=nginx:1.27'], files: [] }, to);
+const submitInput = (input: UserInput, to = host): unknown => to.handle({ type: 'input', input });
+const run = (name: string, to = host): unknown =>
+  submitInput({ type: 'kubectl', args: ['run', name, '--image=nginx:1.27'], files: [] }, to);
 const play = (seconds: number, to = host): unknown => to.handle({ type: 'advance', us: seconds * 1_000_000, maxMessages: 100_000 });
 const reopened = (saved: SavedSession): WorldHost => new WorldHost(saved.config, JSON.parse(JSON.stringify(saved)) as SavedSession);
 
 function podsOf(world: WorldHost): readonly string[] {
   const query = { type: 'look', args: ['get', 'pods', '-o', 'jsonpath={.items[*].metadata.name}'], files: [] } as const;
-  return (world.handle({ type: 'query', query }) as LookAnswer).output?.stdout.split(' ') ?? [];
+  return (world.handle({ type: 'query', query }) as ReadOnlyAnswer).output?.stdout.split(' ') ?? [];
 }
 
 describe('the saved inputs are those that the world was given', () => {

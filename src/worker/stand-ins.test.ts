@@ -7,7 +7,7 @@ const OWN = 'astudent/coursework:v1';
 const MIRRORED = 'docker.m.daocloud.io/library/nginx:1.27';
 const PULL_FAILS = /^(?:ErrImagePull|ImagePullBackOff)$/;
 
-const summaryOf = (cluster: PageCluster, name: string) => cluster.host.jumped().pods.find((each) => each.name === name);
+const summaryOf = (cluster: PageCluster, name: string) => cluster.host.fullUpdate().pods.find((each) => each.name === name);
 
 describe('a new cluster in the page', () => {
   let cluster: PageCluster;

@@ -6,16 +6,16 @@ import { lastShown, stepBack } from './stepper.ts';
 
 let host: WorldHost;
 
-function give(command: Exclude<Command, { readonly type: 'open' }>): Update {
+function send(command: Exclude<Command, { readonly type: 'open' }>): Update {
   const reply = host.handle(command);
   if (reply.type !== 'update') throw new Error(`answered with ${reply.type}`);
   return reply;
 }
-const step = (granularity: Granularity): Update => give({ type: 'step', granularity, background: false, horizonUs: 600_000_000 });
-const back = (granularity: Granularity): Update => give({ type: 'stepBack', granularity, background: false });
+const step = (granularity: Granularity): Update => send({ type: 'step', granularity, background: false, horizonUs: 600_000_000 });
+const back = (granularity: Granularity): Update => send({ type: 'stepBack', granularity, background: false });
 const apply = (name: string): Update => {
   const text = `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\nspec: {containers: [{name: c, image: "nginx:1.29"}]}\n`;
-  return give({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text }] } });
+  return send({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text }] } });
 };
 
 beforeEach(() => {
@@ -39,10 +39,10 @@ test('back to quiet is back to before the last stir, and from there to before th
   const rest = step('quiet').position;
   apply('one');
   expect(step('quiet').pods).toHaveLength(1);
-  const between = host.jumped().position;
+  const between = host.fullUpdate().position;
   apply('two');
   step('quiet');
-  expect(host.jumped().pods).toHaveLength(2);
+  expect(host.fullUpdate().pods).toHaveLength(2);
   const first = back('quiet');
   expect(first.pods.map(({ name, phase }) => `${name} ${phase}`)).toEqual(['one Running']);
   expect(first.position).toBeLessThanOrEqual(between);
@@ -50,7 +50,7 @@ test('back to quiet is back to before the last stir, and from there to before th
   expect(second.pods).toEqual([]);
   expect(second.position).toBeLessThanOrEqual(rest);
   // The end is where it was left: at rest.
-  expect(give({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
+  expect(send({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
 });
 
 test('the way back leads through what the trace has forgotten', () => {
@@ -91,7 +91,7 @@ test('a session that is opened again at rest is at rest', () => {
   const saved = host.save();
   const again = new WorldHost(saved.config);
   again.restore(saved);
-  expect(again.jumped().quiet).toBe(true);
+  expect(again.fullUpdate().quiet).toBe(true);
   again.handle({ type: 'stepBack', granularity: 'message', background: false });
   expect(again.handle({ type: 'step', granularity: 'message', background: false, horizonUs: 600_000_000 })).toMatchObject({ quiet: false });
 });
@@ -107,7 +107,7 @@ test('what the kubelet reports of a pod stands in the words of kubectl', () => {
 test('what follows a stopped node is told without the heartbeats of the others', () => {
   apply('one');
   step('quiet');
-  const { narration } = give({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
+  const { narration } = send({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
   expect(narration).toBeUndefined();
   const told = Array.from({ length: 30 }, () => step('message').narration);
   // A cluster without a single healthy node evicts nobody.
@@ -126,7 +126,7 @@ test('a controller that needs several requests gives its reason for each of them
   });
   apply('one');
   const node = step('quiet').pods[0]?.node ?? '';
-  give({ type: 'input', input: { type: 'nodeStop', node } });
+  send({ type: 'input', input: { type: 'nodeStop', node } });
   let told = step('request').narration;
   while (told?.code !== 'controller_delete') told = step('message').narration;
   const answer = host.handle({ type: 'query', query: { type: 'explain', messageId: told.messageId, detail: false } });
@@ -142,8 +142,8 @@ test('nobody sees metrics-server measure, but who asks it sees it answer', () =>
     options: {},
     addons: ['metrics-server'],
   });
-  expect(give({ type: 'advance', us: 60_000_000, maxMessages: 1_000 }).beatCount).toBe(0);
-  give({ type: 'input', input: { type: 'kubectl', args: ['top', 'nodes'], files: [] } });
+  expect(send({ type: 'advance', us: 60_000_000, maxMessages: 1_000 }).beatCount).toBe(0);
+  send({ type: 'input', input: { type: 'kubectl', args: ['top', 'nodes'], files: [] } });
   const told = Array.from({ length: 8 }, () => step('message').narration?.code);
   const from = told.indexOf('request_list');
   expect(told.slice(from, from + 6)).toEqual(['request_list', 'passedOn', 'measured', 'answered', 'request_list', 'answered']);
@@ -164,11 +164,11 @@ test('a connection from outside is told from hop to hop, as is how its address c
   apply('one');
   step('quiet');
   const args = ['expose', 'pod', 'one', '--port=80', '--type=LoadBalancer', '--selector=a=b'];
-  give({ type: 'input', input: { type: 'kubectl', args, files: [] } });
+  send({ type: 'input', input: { type: 'kubectl', args, files: [] } });
   expect(told().filter((code) => code?.includes('balancer'))).toEqual(['ensure_load_balancer', 'ensure_load_balancer_done']);
-  give({ type: 'input', input: { type: 'kubectl', args: ['label', 'pod', 'one', 'a=b'], files: [] } });
+  send({ type: 'input', input: { type: 'kubectl', args: ['label', 'pod', 'one', 'a=b'], files: [] } });
   step('quiet');
-  give({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
+  send({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
   // First what was given.
   expect(told().slice(1)).toEqual(['reachesBalancer', 'balanced', 'net_connect_asked', 'net_connect_answered', 'outside_answered']);
 });
@@ -181,21 +181,21 @@ test('a login is told by what is typed, and never touches the API server', () =>
     return texts;
   };
   step('quiet');
-  give({ type: 'input', input: { type: 'kubectl', program: 'ssh', args: ['node-1'], files: [] } });
+  send({ type: 'input', input: { type: 'kubectl', program: 'ssh', args: ['node-1'], files: [] } });
   expect(told()).toEqual(['']);
   const sent = { connection: 0, port: 0, text: 'systemctl restart kubelet\r', end: false };
-  give({ type: 'input', input: { type: 'kubectlType', inputIndex: 0, sent } });
+  send({ type: 'input', input: { type: 'kubectlType', inputIndex: 0, sent } });
   expect(told()).toEqual(['systemctl restart kubelet']);
 });
 
 test('a cluster is not at rest while a container that ignores its signal has time to stop', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: deaf}\nspec: {containers: [{name: c, image: "busybox:1.36", command: [sleep, "3600"]}]}\n';
-  give({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });
+  send({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });
   step('quiet');
-  give({ type: 'input', input: { type: 'kubectl', args: ['delete', 'pod', 'deaf', '--wait=false'], files: [] } });
+  send({ type: 'input', input: { type: 'kubectl', args: ['delete', 'pod', 'deaf', '--wait=false'], files: [] } });
   step('quiet');
-  expect(host.jumped().pods).toEqual([]);
+  expect(host.fullUpdate().pods).toEqual([]);
 });
 
 test('a cluster is not at rest while a command waits for its time to be over', () => {
@@ -203,7 +203,7 @@ test('a cluster is not at rest while a command waits for its time to be over', (
     { args: ['wait', '--for=condition=Sunny', 'node/node-1', '--timeout=170s'] },
     { program: 'sleep' as const, args: ['100'] },
   ])
-    give({ type: 'input', input: { type: 'kubectl', files: [], looks: true, ...line } });
+    send({ type: 'input', input: { type: 'kubectl', files: [], looks: true, ...line } });
   const ended = new Map<number, number | undefined>();
   for (let isQuiet = false; !isQuiet;) {
     const { quiet, outputs } = step('message');
@@ -216,7 +216,7 @@ test('a cluster is not at rest while a command waits for its time to be over', (
 test('a cluster is at rest although a kubelet asks for an image again and again', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: lost}\nspec: {containers: [{name: c, image: nginx, envFrom: [{configMapRef: {name: nowhere}}]}]}\n';
-  give({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });
+  send({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });
   const told = Array.from({ length: 60 }, () => step('message'))
     .filter(({ quiet }) => !quiet)
     .map(({ narration }) => narration?.code);

@@ -9,7 +9,7 @@ import type { EtcdWatchEvent } from '../sim/wire/etcd.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
 import { describe } from './presenters/index.ts';
 import { sameBeat } from './same-beat.ts';
-import { podNews } from './pod-summary.ts';
+import { classifyPodChange } from './pod-summary.ts';
 import type { Granularity } from '../protocol/index.ts';
 
 /** The messages delivered by a forward move of the playhead. */
@@ -23,7 +23,7 @@ export interface Moved {
 const QUIET_US = 12_000_000;
 const BEAT_MAX = 400;
 /** Stop after this much virtual time if the cluster never becomes idle, as in a crash loop. */
-const RESTLESS_US = 180_000_000;
+const NEVER_IDLE_LIMIT_US = 180_000_000;
 const EVENTS_MAX = 4_000_000;
 
 /** Whether an entry is an external input to show. The disconnection of a terminal client is not shown. */
@@ -50,7 +50,7 @@ export function stepForward(session: Session, granularity: Granularity, backgrou
       if (!isWaiting(session)) return { beat, count, quiet: true };
       lastShownUs = limitUs;
     }
-    if (granularity === 'quiet' && session.nextTimeUs > startUs + RESTLESS_US) break;
+    if (granularity === 'quiet' && session.nextTimeUs > startUs + NEVER_IDLE_LIMIT_US) break;
     const entry = session.kernel.trace.get(session.step());
     if (!entry || !isShown(session, entry, background)) continue;
     count++;
@@ -106,7 +106,7 @@ export function stepBack(session: Session, granularity: Granularity, background:
   const { trace } = session.kernel;
   let position = lastShown(session, session.position, background);
   if (position === 0) return session.seek(0);
-  if (granularity === 'quiet') return session.seek(beginningOfStir(session, position, background) - 1);
+  if (granularity === 'quiet') return session.seek(startOfActivity(session, position, background) - 1);
   if (granularity !== 'message') {
     const ends = (at: number): boolean => {
       const entry = trace.get(trace.idAt(at));
@@ -127,7 +127,7 @@ function beginningOfBeat({ kernel }: Session, position: number): number {
 }
 
 /** Describes the playhead after a jump: it is either just after a beat or in an idle period. */
-export function arrived(session: Session): Moved {
+export function describePlayhead(session: Session): Moved {
   const quiet = isAtRest(session);
   const position = quiet ? 0 : lastShown(session, session.position, false);
   if (position === 0) return { beat: [], count: 0, quiet };
@@ -144,7 +144,7 @@ function isAtRest(session: Session): boolean {
 }
 
 /** Finds the first shown message after the cluster was last idle. */
-function beginningOfStir(session: Session, position: number, background: boolean): number {
+function startOfActivity(session: Session, position: number, background: boolean): number {
   const { trace } = session.kernel;
   const atUs = (of: number): number => trace.get(trace.idAt(of))?.deliverUs ?? 0;
   let first = position;
@@ -207,6 +207,6 @@ export function isMilestone(session: Session, entry: TraceEntry): boolean {
   const nowMs = (config.epochUs + nowUs) / 1000;
   return (entry.body as EtcdWatchEvent).events.some(({ type, kv, previous }) => {
     if (kv.key.startsWith('/registry/pods/') === false) return false;
-    return type === 'DELETE' || podNews(previous?.value as Pod | undefined, kv.value as Pod, nowMs) !== undefined;
+    return type === 'DELETE' || classifyPodChange(previous?.value as Pod | undefined, kv.value as Pod, nowMs) !== undefined;
   });
 }

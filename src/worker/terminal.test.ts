@@ -19,7 +19,7 @@ function updateOf(reply: Reply): Update {
   return reply;
 }
 
-const give = (command: Exclude<Command, { readonly type: 'open' }>): Update => updateOf(host.handle(command));
+const send = (command: Exclude<Command, { readonly type: 'open' }>): Update => updateOf(host.handle(command));
 const http = (method: string, url: string, body?: object): HttpRequest => ({
   method,
   url,
@@ -27,8 +27,8 @@ const http = (method: string, url: string, body?: object): HttpRequest => ({
   body: body ? JSON.stringify(body) : '',
   credentials: ADMIN,
 });
-const ask = (connection: string, request: HttpRequest): Update => give({ type: 'request', connection, http: request });
-const play = (): Update => give({ type: 'advance', us: 2_000_000, maxMessages: 100_000 });
+const ask = (connection: string, request: HttpRequest): Update => send({ type: 'request', connection, http: request });
+const play = (): Update => send({ type: 'advance', us: 2_000_000, maxMessages: 100_000 });
 const answerTo = (connection: string): { readonly status: number; readonly body: Record<string, unknown> } | undefined => {
   const found = heard.find((each) => each.connection === connection && each.type === 'answer');
   return found?.type === 'answer'
@@ -75,7 +75,7 @@ describe('a client in a terminal', () => {
 
   it('keeps what it was told when the page does something before that has been shown', () => {
     ask('a', http('POST', PATH, settings('one')));
-    give({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
+    send({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
     ask('b', http('GET', `${PATH}/one`));
     expect(answerTo('b')?.body['metadata']).toEqual(answerTo('a')?.body['metadata']);
   });
@@ -88,12 +88,12 @@ describe('a client in a terminal', () => {
       spec: { containers: [{ name: 'main', image: 'busybox:1.36', command: ['sleep', '3600'] }] },
     };
     ask('a', http('POST', '/api/v1/namespaces/default/pods', pod));
-    give({ type: 'advance', us: 20_000_000, maxMessages: 100_000 });
+    send({ type: 'advance', us: 20_000_000, maxMessages: 100_000 });
     ask('x', http('GET', '/api/v1/namespaces/default/pods/box/exec?command=cat&stdin=true&stdout=true'));
     play();
-    give({ type: 'send', connection: 'x', sent: { connection: 0, port: 0, text: 'typed\n', end: false } });
+    send({ type: 'send', connection: 'x', sent: { connection: 0, port: 0, text: 'typed\n', end: false } });
     play();
-    give({ type: 'send', connection: 'x', sent: { connection: 0, port: 0, text: '', end: true } });
+    send({ type: 'send', connection: 'x', sent: { connection: 0, port: 0, text: '', end: true } });
     play();
     const chunks = heard.flatMap((each) => (each.connection === 'x' && each.type === 'chunk' ? [each.chunk] : []));
     expect(chunks.map(({ text }) => text).join('')).toBe('typed\n');
@@ -117,7 +117,7 @@ describe('a client in a terminal', () => {
     const lines = heard.flatMap((each) => (each.connection === 'w' && each.type === 'line' ? [each.text] : []));
     expect(lines[0]).toBe('');
     expect(JSON.parse(lines[1] ?? '')).toMatchObject({ type: 'ADDED', object: { metadata: { name: 'two' } } });
-    give({ type: 'hangUp', connection: 'w' });
+    send({ type: 'hangUp', connection: 'w' });
     ask('d', http('DELETE', `${PATH}/two`));
     play();
     expect(heard.filter((each) => each.connection === 'w')).toHaveLength(lines.length);
@@ -132,7 +132,7 @@ describe('a client in a terminal', () => {
   it('sees its watch end with the API server', () => {
     ask('w', http('GET', `${PATH}?watch=true`));
     play();
-    give({ type: 'input', input: { type: 'componentStop', component: 'kube-apiserver' } });
+    send({ type: 'input', input: { type: 'componentStop', component: 'kube-apiserver' } });
     play();
     expect(heard.at(-1)).toMatchObject({ connection: 'w', type: 'end' });
   });
@@ -140,21 +140,21 @@ describe('a client in a terminal', () => {
   it('does not cut the known future off: in the past it is refused', () => {
     ask('a', http('POST', PATH, settings('three')));
     const { position, endPosition } = play();
-    give({ type: 'seek', to: { position: position - 5 } });
+    send({ type: 'seek', to: { position: position - 5 } });
     ask('b', http('DELETE', `${PATH}/three`));
     expect(answerTo('b')).toMatchObject({ status: 503, body: { reason: 'ServiceUnavailable' } });
-    give({ type: 'seek', to: { position: 1 } });
+    send({ type: 'seek', to: { position: 1 } });
     ask('c', http('GET', PATH));
     expect(answerTo('c')).toMatchObject({ status: 503, body: { message: 'the API server does not answer' } });
     expect(host.save().inputs.map(({ input }) => input.type)).toEqual(['request']);
-    expect(give({ type: 'seek', to: { position } }).endPosition).toBe(endPosition);
+    expect(send({ type: 'seek', to: { position } }).endPosition).toBe(endPosition);
   });
 
   it('goes on after a reload in the middle of the show', () => {
     ask('a', http('POST', PATH, settings('one')));
     const { position } = ask('then', http('GET', PATH));
     host = new WorldHost(CONFIG, JSON.parse(JSON.stringify(host.save())) as ReturnType<typeof host.save>);
-    expect(updateOf(host.jumped())).toMatchObject({ position, endPosition: position });
+    expect(updateOf(host.fullUpdate())).toMatchObject({ position, endPosition: position });
     ask('b', http('POST', PATH, settings('two')));
     expect(answerTo('b')).toMatchObject({ status: 201 });
     ask('c', http('GET', `${PATH}/one`));
@@ -165,7 +165,7 @@ describe('a client in a terminal', () => {
   it('is told when the world goes back to before its watch began', () => {
     ask('w', http('GET', `${PATH}?watch=true`));
     const { position } = play();
-    give({ type: 'seek', to: { position: position - 20 } });
+    send({ type: 'seek', to: { position: position - 20 } });
     expect(heard.findLast((each) => each.connection === 'w')).toMatchObject({ type: 'end' });
   });
 
@@ -177,8 +177,8 @@ describe('a client in a terminal', () => {
     const saved = host.save();
     expect(saved.inputs.map(({ input }) => input.type)).toEqual(['request', 'request']);
     const again = new WorldHost(CONFIG, JSON.parse(JSON.stringify(saved)) as typeof saved);
-    expect(updateOf(again.jumped()).revision).toBe(revision);
-    expect(give({ type: 'undo' }).inputs).toEqual([]);
+    expect(updateOf(again.fullUpdate()).revision).toBe(revision);
+    expect(send({ type: 'undo' }).inputs).toEqual([]);
     play();
     ask('c', http('GET', `${PATH}/five`));
     play();

@@ -37,7 +37,7 @@ export function terminalRequest(http: HttpRequest): TerminalRequest | undefined 
   return translated.ok ? { type: 'terminal-request', request: translated.request } : undefined;
 }
 
-type FromServer = ApiResponse | WatchEvent | WatchEnd | StreamChunk;
+type ServerMessage = ApiResponse | WatchEvent | WatchEnd | StreamChunk;
 interface Connection {
   readonly connection: string;
   readonly request: ApiRequest | Omit<ApiRequest, 'requestId'>;
@@ -52,7 +52,7 @@ const UNAVAILABLE = (why: string): HttpResponse => {
 };
 export const IN_THE_PAST = UNAVAILABLE('the page looks at an earlier moment: go to its newest one, or branch off there, and try again');
 const STOPPED = UNAVAILABLE('the API server has stopped');
-const GONE_BACK = UNAVAILABLE('the page has gone back to a moment before this request');
+const REWOUND = UNAVAILABLE('the page has gone back to a moment before this request');
 
 /** Tracks pending requests and open streams by the id of the message that submitted them. */
 export class Terminal {
@@ -89,7 +89,7 @@ export class Terminal {
     if (!isAhead && session.position < this.scanned) {
       // The simulation was rewound, so the open requests no longer exist.
       this.scanned = session.position;
-      this.hangUp(GONE_BACK);
+      this.closeAll(REWOUND);
     }
     this.listen(session);
     const answers = this.pending;
@@ -98,13 +98,13 @@ export class Terminal {
   }
 
   /** Runs the simulation until the client has a response or its watch is accepted, or until the timeout. */
-  hearOut(session: Session, connection: string): void {
-    const untilUs = session.kernel.nowUs + PATIENCE_US;
+  runUntilResponse(session: Session, connection: string): void {
+    const untilUs = session.kernel.nowUs + RESPONSE_TIMEOUT_US;
     const messageId = this.isOpen(connection) ?? 0;
     while (this.open.has(messageId) && session.nextTimeUs <= untilUs) {
       session.step();
       this.listen(session);
-      if (serverIn(session.kernel)?.watches.has(watcherKey(TERMINAL, messageId))) {
+      if (apiServerOf(session.kernel)?.watches.has(watcherKey(TERMINAL, messageId))) {
         this.pending.push({ connection, type: 'line', text: '', contentType: 'application/json' });
         return;
       }
@@ -112,12 +112,12 @@ export class Terminal {
   }
 
   private listen({ position, kernel }: Session): void {
-    if (this.open.size > 0) for (let at = this.scanned + 1; at <= position; at++) this.hear(kernel, at);
+    if (this.open.size > 0) for (let at = this.scanned + 1; at <= position; at++) this.readMessage(kernel, at);
     this.scanned = Math.max(this.scanned, position);
   }
 
   /** Closes all streams and sends `response` to clients that are still waiting for one. */
-  private hangUp(response: HttpResponse): void {
+  private closeAll(response: HttpResponse): void {
     for (const { connection, first, request } of this.open.values()) {
       this.pending.push(
         first && request.verb !== 'watch' ? { connection, type: 'answer', response } : { connection, type: 'end', exitCode: 1 },
@@ -126,11 +126,11 @@ export class Terminal {
     this.open.clear();
   }
 
-  private hear(kernel: Kernel, position: number): void {
+  private readMessage(kernel: Kernel, position: number): void {
     const entry = kernel.trace.get(kernel.trace.idAt(position));
     if (!entry || entry.from === entry.to || kernel.actorId(entry.to) !== TERMINAL) return;
-    const message = entry.body as FromServer | ApiClosed;
-    if (message.type === 'api-closed') return this.hangUp(STOPPED);
+    const message = entry.body as ServerMessage | ApiClosed;
+    if (message.type === 'api-closed') return this.closeAll(STOPPED);
     const connection = this.open.get(message.requestId);
     if (!connection) return;
     // The CRD may have been established while the request was in flight.
@@ -138,7 +138,7 @@ export class Terminal {
     this.write(message, connection, (kernel.config.epochUs + entry.deliverUs) / 1000);
   }
 
-  private write(message: FromServer, open: Connection, nowMs: number): void {
+  private write(message: ServerMessage, open: Connection, nowMs: number): void {
     const { connection, presentation, kind } = open;
     switch (message.type) {
       case 'api-response':
@@ -171,29 +171,29 @@ export class Terminal {
   }
 }
 
-const serverIn = (kernel: Kernel): Server | undefined => kernel.stateOf(API_SERVER) as Server | undefined;
+const apiServerOf = (kernel: Kernel): Server | undefined => kernel.stateOf(API_SERVER) as Server | undefined;
 
 function kindOf(kernel: Kernel, { info: { isResource, group, version, resource } }: Presentation): Kind | undefined {
   if (!isResource) return undefined;
-  return byResource(group, version, resource) ?? serverIn(kernel)?.scheme.find(group, version, resource)?.kind;
+  return byResource(group, version, resource) ?? apiServerOf(kernel)?.scheme.find(group, version, resource)?.kind;
 }
 
-export function refused(translated: Extract<Translated, { readonly ok: false }>): HttpResponse {
+export function errorResponse(translated: Extract<Translated, { readonly ok: false }>): HttpResponse {
   return presentStatus(translated.status, translated.presentation, writeJson);
 }
 
-const PATIENCE_US = 34_000_000;
+const RESPONSE_TIMEOUT_US = 34_000_000;
 
 /** Runs a request on a copy of the cluster, advancing the copy until it responds. */
-export function askCopy(kernel: Kernel, translated: Extract<Translated, { readonly ok: true }>): HttpResponse {
+export function requestOnCopy(kernel: Kernel, translated: Extract<Translated, { readonly ok: true }>): HttpResponse {
   // The API server does not exist at the very start of a simulation.
   if (kernel.stateOf(API_SERVER) === undefined) return UNAVAILABLE('the API server does not answer');
   const copy = kernel.copy();
   const message: TerminalRequest = { type: 'terminal-request', request: translated.request };
   const messageId = copy.input(TERMINAL, message);
-  const untilUs = copy.nowUs + PATIENCE_US;
+  const untilUs = copy.nowUs + RESPONSE_TIMEOUT_US;
   while (copy.nextTimeUs() <= untilUs) {
-    const body = copy.trace.get(copy.step())?.body as FromServer | undefined;
+    const body = copy.trace.get(copy.step())?.body as ServerMessage | undefined;
     if (body?.type === 'api-response' && body.requestId === messageId)
       return present(
         body,

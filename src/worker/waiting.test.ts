@@ -4,7 +4,7 @@ import type { ApiRequest } from '../sim/wire/api.ts';
 import type { TraceEntry } from '../sim/kernel/trace.ts';
 import { TestCluster, deployment } from '../testing/clusters.ts';
 import { narrate } from './presenters/index.ts';
-import { requestStory, stagesOf } from './queries/request-path.ts';
+import { traceRequest, stagesOf } from './queries/request-path.ts';
 
 function creations({ session: { kernel } }: TestCluster, of: string): readonly TraceEntry[] {
   const entries = Array.from({ length: kernel.lastId }, (_, i) => kernel.trace.get(i + 1) as TraceEntry);
@@ -28,7 +28,7 @@ it('a request that waited for a seat has its own stages, transaction and answer'
   const { kernel } = cluster.session;
   const requests = creations(cluster, '');
   expect(requests.flatMap((entry) => stagesOf(kernel, entry).map(({ code }) => code))).toContain('dequeued');
-  const stories = requests.map((entry) => requestStory(kernel, entry));
+  const stories = requests.map((entry) => traceRequest(kernel, entry));
   for (const story of stories) expect(story).toMatchObject({ transactions: [{ succeeded: true }], answer: { code: 201 } });
   expect(new Set(stories.map((story) => story?.after?.metadata.name)).size).toBe(15);
 });

@@ -7,7 +7,7 @@ import type {
   Command,
   CommandEnvelope,
   FromPage,
-  LifeSign,
+  LivenessMessage,
   ReplayProgressReport,
   Reply,
   ReplyEnvelope,
@@ -46,7 +46,7 @@ function open(config: WorldConfig, session: SavedSession | undefined): Update {
   const opened = ready ?? new WorldHost(config);
   const divergence = session && opened.restore(session, progressReporter());
   host = opened;
-  return { ...host.jumped(), ...(divergence && { divergence }) };
+  return { ...host.fullUpdate(), ...(divergence && { divergence }) };
 }
 
 function reply(command: Command): Reply {
@@ -75,7 +75,7 @@ let alive: Promise<void> | undefined;
 
 /** Sends the name of the liveness lock before the first command, which may take long. */
 function announceLock(): Promise<void> {
-  const sign: LifeSign = { type: 'alive', lock: self.name };
+  const sign: LivenessMessage = { type: 'alive', lock: self.name };
   alive ??= holding.then((held) => {
     if (held) self.postMessage(sign);
   });

@@ -3,7 +3,7 @@ import { CATALOGUE } from './catalogue.ts';
 import type { CatalogueImage } from './catalogue.ts';
 import { currentRepository, findRepository } from './aliases.ts';
 import { possibleOriginals, upstreamRepository } from './mirrors.ts';
-import { closest, saysMissing } from './mistakes.ts';
+import { closest, isNonexistentName } from './mistakes.ts';
 import { OTHER_OFFICIAL_IMAGES } from './official.ts';
 import { parseImage, shortName } from './reference.ts';
 import type { ImageReference } from './reference.ts';
@@ -44,7 +44,7 @@ function lookUp(reference: ImageReference): CatalogueImage | ImageMistake {
   const repository = upstreamRepository(reference.repository);
   const known = findRepository(reference.repository) ?? findRepository(repository);
   if (known) return tagCanExist(known, tag) ? known : tagMistake(reference);
-  if (saysMissing(repository)) return { mistake: 'name' };
+  if (isNonexistentName(repository)) return { mistake: 'name' };
   const mistake = nameMistake(reference, currentRepository(repository));
   if (mistake) return mistake;
   if (isPlaceholderTag(tag)) return tagMistake(reference);

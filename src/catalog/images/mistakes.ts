@@ -1,14 +1,14 @@
 // Recognises image names that are typing mistakes, or are meant not to exist.
 import { editDistance } from '../../base/edit-distance.ts';
 
-const SAYS_MISSING = /(?:does-?n[o']?t|not|non|in)[-_.]?exist|no[-_.]?such|not[-_.]?(?:found|real)|invalid/i;
+const NONEXISTENT_NAME = /(?:does-?n[o']?t|not|non|in)[-_.]?exist|no[-_.]?such|not[-_.]?(?:found|real)|invalid/i;
 /** These words also occur in real names (`fake-gcs-server`), so they count only alone or before a generic noun. */
 const PLACEHOLDER =
   /(?:^|\/)(?:missing|fake|bogus|nope|none|wrong|typo|unknown)(?:$|\/)|(?:missing|fake|bogus|wrong|bad|unknown)[-_.]?(?:image|name|repo|registry|tag|version)/i;
 
 /** Reports whether a repository or tag says of itself that it does not exist. */
-export function saysMissing(text: string): boolean {
-  return SAYS_MISSING.test(text) || PLACEHOLDER.test(text);
+export function isNonexistentName(text: string): boolean {
+  return NONEXISTENT_NAME.test(text) || PLACEHOLDER.test(text);
 }
 
 const withoutDigits = (text: string): string => text.replaceAll(/\d/g, '');

@@ -4,7 +4,7 @@ import { CATALOGUE } from './catalogue.ts';
 import type { CatalogueImage } from './catalogue.ts';
 import { lookUpImage, standIn } from './lookup.ts';
 import type { ImageMistake } from './lookup.ts';
-import { saysMissing } from './mistakes.ts';
+import { isNonexistentName } from './mistakes.ts';
 import { hasStandIns } from './option.ts';
 import { digestOf, parseImage } from './reference.ts';
 import type { ImageReference } from './reference.ts';
@@ -62,7 +62,7 @@ export function notFound(reference: ImageReference): MissingImage {
 /** With stand-ins every registry is reachable, unless the mistake is in its own name. */
 function mistakeError(reference: ImageReference, { mistake, suggestion }: ImageMistake): MissingImage {
   const registry = registryOf(reference.repository);
-  const isHostWrong = saysMissing(registry) || (mistake === 'typo' && !suggestion?.startsWith(`${registry}/`));
+  const isHostWrong = isNonexistentName(registry) || (mistake === 'typo' && !suggestion?.startsWith(`${registry}/`));
   return mistake !== 'tag' && (registry === 'docker.io' || isHostWrong) ? unknownRepository(reference) : notFound(reference);
 }
 

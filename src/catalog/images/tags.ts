@@ -1,6 +1,6 @@
 // Decides whether a tag can exist, from the way projects name their tags.
 import type { CatalogueImage } from './catalogue.ts';
-import { closest, saysMissing } from './mistakes.ts';
+import { closest, isNonexistentName } from './mistakes.ts';
 
 type Ceiling = readonly [major: number, minor?: number];
 
@@ -56,7 +56,7 @@ const wordOf = (part: string): string => part.replace(/[\d._]+$/, '');
 
 /** Reports whether a tag is made up on purpose, whatever the image. */
 export function isPlaceholderTag(tag: string): boolean {
-  return PLACEHOLDER_VERSION.test(tag) || saysMissing(tag) || (tag.length > 4 && closest(tag, ['latest']) !== undefined);
+  return PLACEHOLDER_VERSION.test(tag) || isNonexistentName(tag) || (tag.length > 4 && closest(tag, ['latest']) !== undefined);
 }
 
 /** Reports whether a registry can have this tag of a catalogue image. */

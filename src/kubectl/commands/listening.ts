@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../sim/api/generated/types.ts';
 import { isStream } from '../../sim/rest/query-options.ts';
 import type { StreamChunk } from '../../sim/wire/streams.ts';
 import { requestText, writeHttp } from '../../sim/net/http-text.ts';
-import { answered, refused, specOf, translated } from '../../sim/node/network/api-calls.ts';
+import { formatApiResponse, formatApiError, specOf, translateRequest } from '../../sim/node/network/api-calls.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
@@ -176,9 +176,9 @@ export const proxy: Command = {
 /** Proxies a request to the API server with the credentials of the user who runs the proxy. */
 function* answerOfApi(shell: Shell, { asked }: Connection): Work<string> {
   if (!asked) return '';
-  const api = translated(asked);
-  if (!api.ok) return refused(api, asked, shell.unixUs);
+  const api = translateRequest(asked);
+  if (!api.ok) return formatApiError(api, asked, shell.unixUs);
   if (isStream(api.request)) return writeHttp({ status: 501, type: 'text/plain', body: NO_STREAMS }, asked, '', shell.unixUs);
   const answer = yield { type: 'request', request: specOf(api), user: shell.user };
-  return answer.type === 'response' ? answered(answer.response, api.presentation, asked, shell.unixUs) : '';
+  return answer.type === 'response' ? formatApiResponse(answer.response, api.presentation, asked, shell.unixUs) : '';
 }

@@ -6,7 +6,7 @@ export type Value = string | number | boolean | null | readonly Value[];
 export interface PythonHost {
   readonly environment: ReadonlyMap<string, string>;
   emit(text: string, to?: 'out' | 'err'): void;
-  pass(us: number): void;
+  advanceTime(us: number): void;
 }
 
 /** The program uses unsupported Python. */
@@ -77,7 +77,7 @@ export const FUNCTIONS: Readonly<Record<string, Call>> = {
   'os.getenv': variable,
   'os.environ.get': variable,
   'time.sleep': ([seconds = 0], host) => {
-    host.pass(Number(seconds) * 1_000_000);
+    host.advanceTime(Number(seconds) * 1_000_000);
     return null;
   },
 };

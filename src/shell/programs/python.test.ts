@@ -12,8 +12,8 @@ function run(
       return result.seconds >= 10;
     },
     emit: (text) => (result.text += text),
-    pass: (us) => (result.seconds += us / 1_000_000),
-    goOn: () => (result.seconds = Infinity),
+    advanceTime: (us) => (result.seconds += us / 1_000_000),
+    runForever: () => (result.seconds = Infinity),
   });
   return result;
 }

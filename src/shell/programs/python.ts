@@ -8,7 +8,7 @@ import type { PythonHost, Value } from './python-values.ts';
 export interface PythonProcess extends PythonHost {
   readonly over: boolean;
   /** Marks the process as running forever. */
-  goOn(): void;
+  runForever(): void;
 }
 interface RunningScope extends Scope {
   readonly host: PythonProcess;
@@ -102,7 +102,7 @@ const inTurn =
 function loop(condition: Expression, body: Statement): Statement {
   return (scope) => {
     for (let turn = 0; isTrue(condition(scope)); turn++) {
-      if (turn >= TURNS_MAX) scope.host.goOn();
+      if (turn >= TURNS_MAX) scope.host.runForever();
       if (scope.host.over || body(scope) === 'break') break;
     }
     return undefined;

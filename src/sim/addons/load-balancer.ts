@@ -42,7 +42,7 @@ function receive(state: LoadBalancerState, message: Message, ctx: Context): void
     case 'start':
       return;
     case 'cloud-request':
-      return answer(state, message, ctx);
+      return onCloudCall(state, message, ctx);
     case 'net-dial':
       return balance(state, message, ctx);
     case 'health-check-response':
@@ -50,8 +50,8 @@ function receive(state: LoadBalancerState, message: Message, ctx: Context): void
   }
 }
 
-function answer(state: LoadBalancerState, { tag, call }: CloudRequest, ctx: Context): void {
-  const { code, body, afterUs } = carryOut(state, call as LoadBalancerCall, ctx.nowUs);
+function onCloudCall(state: LoadBalancerState, { tag, call }: CloudRequest, ctx: Context): void {
+  const { code, body, afterUs } = executeCall(state, call as LoadBalancerCall, ctx.nowUs);
   const response: CloudResponse = { type: 'cloud-response', tag, code, body };
   ctx.send(ctx.from, response, afterUs);
 }
@@ -61,18 +61,18 @@ interface Outcome {
   readonly body: JsonObject;
   readonly afterUs: number;
 }
-const failed = (code: number, message: string): Outcome => ({ code, body: { message }, afterUs: READ_US });
+const errorOutcome = (code: number, message: string): Outcome => ({ code, body: { message }, afterUs: READ_US });
 
-function carryOut(state: LoadBalancerState, call: LoadBalancerCall, nowUs: number): Outcome {
+function executeCall(state: LoadBalancerState, call: LoadBalancerCall, nowUs: number): Outcome {
   const known = state.balancers.get(call.name);
   if (call.type === 'ensure-load-balancer') {
     const address = known?.address ?? freeAddress(state);
-    if (address === undefined) return failed(409, 'the quota of external addresses is used up');
+    if (address === undefined) return errorOutcome(409, 'the quota of external addresses is used up');
     const afterUs = known ? CHANGE_US : CREATE_US;
     state.balancers.set(call.name, { ...call, address, fromUs: known?.fromUs ?? nowUs + afterUs });
     return { code: 200, body: { address }, afterUs };
   }
-  if (!known) return failed(404, `load balancer ${call.name} not found`);
+  if (!known) return errorOutcome(404, `load balancer ${call.name} not found`);
   if (call.type === 'update-load-balancer') state.balancers.set(call.name, { ...known, nodes: call.nodes });
   if (call.type === 'delete-load-balancer') state.balancers.delete(call.name);
   return { code: 200, body: { address: known.address }, afterUs: call.type === 'get-load-balancer' ? READ_US : CHANGE_US };
@@ -95,7 +95,7 @@ function freeAddress(state: LoadBalancerState): string | undefined {
 /** Forwards a connection to a node. If no load balancer or node accepts it, it gets no response. */
 function balance(state: LoadBalancerState, dial: NetDial, ctx: Context): void {
   const balancer = balancerFor(state, dial, ctx.nowUs);
-  const node = balancer?.ports.includes(dial.dial.port) && oneOf(balancer.nodes, ctx);
+  const node = balancer?.ports.includes(dial.dial.port) && pickNode(balancer.nodes, ctx);
   if (!balancer || !node) return;
   if (!balancer.onlyLocal) return void ctx.send(node, dial);
   const check: HealthCheck = { type: 'health-check', requestId: state.nextId++, service: balancer.service };
@@ -108,7 +108,7 @@ function balancerFor({ balancers }: LoadBalancerState, { dial }: NetDial, nowUs:
 }
 
 /** Picks a node at random, skipping machines that are off. */
-function oneOf(nodes: readonly string[], ctx: Context): ActorId | undefined {
+function pickNode(nodes: readonly string[], ctx: Context): ActorId | undefined {
   const up = nodes.map(cniId).filter((node) => ctx.exists(node));
   return up.length > 1 ? up[ctx.random.below(up.length)] : up[0];
 }
@@ -119,7 +119,7 @@ function onHealth(state: LoadBalancerState, { requestId, healthy }: HealthCheckR
   const balancer = dial && balancerFor(state, dial, ctx.nowUs);
   const node =
     balancer &&
-    oneOf(
+    pickNode(
       balancer.nodes.filter((each) => healthy.includes(each)),
       ctx,
     );

@@ -8,11 +8,11 @@ export interface Target {
   readonly node: string;
 }
 /** Where the connection begins. */
-export interface From {
+export interface TrafficOrigin {
   readonly node: string;
   readonly zone: string;
 }
-export interface Usable {
+export interface UsableEndpoints {
   /** All endpoints in the slices, ready or not. */
   readonly all: readonly Target[];
   /** Endpoints for traffic policy Cluster, after applying topology hints. */
@@ -23,23 +23,28 @@ export interface Usable {
   readonly exists: boolean;
 }
 
-interface Known extends Target {
+interface PortEndpoint extends Target {
   readonly endpoint: Endpoint;
 }
 
-const isReady = ({ endpoint: { conditions } }: Known): boolean => conditions?.ready !== false;
+const isReady = ({ endpoint: { conditions } }: PortEndpoint): boolean => conditions?.ready !== false;
 /** Terminating endpoints that are still serving, used as a last resort. */
-const isLeaving = ({ endpoint: { conditions } }: Known): boolean => conditions?.serving !== false && conditions?.terminating === true;
+const isServingTerminating = ({ endpoint: { conditions } }: PortEndpoint): boolean =>
+  conditions?.serving !== false && conditions?.terminating === true;
 
 /** The endpoints behind a port, which the slices know by its name and protocol. */
-export function usableEndpoints(slices: readonly EndpointSlice[], port: Pick<ServicePort, 'name' | 'protocol'>, from: From): Usable {
-  const all = knownOf(slices, port);
+export function usableEndpoints(
+  slices: readonly EndpointSlice[],
+  port: Pick<ServicePort, 'name' | 'protocol'>,
+  from: TrafficOrigin,
+): UsableEndpoints {
+  const all = portEndpoints(slices, port);
   const ready = all.filter(isReady);
-  const leaving = all.filter(isLeaving);
+  const leaving = all.filter(isServingTerminating);
   const near = ready.filter(({ node }) => node === from.node);
   return {
     all,
-    cluster: ready.length > 0 ? preferred(ready, from) : leaving,
+    cluster: ready.length > 0 ? applyTopologyHints(ready, from) : leaving,
     local: near.length > 0 ? near : leaving.filter(({ node }) => node === from.node),
     exists: ready.length + leaving.length > 0,
   };
@@ -52,7 +57,7 @@ export function readyNodes(slices: readonly EndpointSlice[]): readonly string[] 
 }
 
 /** How many endpoints on a node take connections. */
-export function readyOn(slices: readonly EndpointSlice[], node: string): number {
+export function countReadyOnNode(slices: readonly EndpointSlice[], node: string): number {
   const there = slices
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter((each) => each.nodeName === node && each.conditions?.ready !== false);
@@ -76,11 +81,11 @@ export function readyAddresses(slices: readonly EndpointSlice[], { name = '' }: 
 }
 
 /** Sorted as strings, which is the order of kube-proxy's rules. A pod moving between slices can appear in two of them. */
-function knownOf(
+function portEndpoints(
   slices: readonly EndpointSlice[],
   { name = '', protocol = 'TCP' }: Pick<ServicePort, 'name' | 'protocol'>,
-): readonly Known[] {
-  const known = new Map<string, Known>();
+): readonly PortEndpoint[] {
+  const known = new Map<string, PortEndpoint>();
   for (const { ports, endpoints } of slices) {
     for (const { port } of ports?.filter((each) => each.name === name && each.protocol === protocol) ?? []) {
       if (!port) continue;
@@ -97,7 +102,7 @@ function knownOf(
 }
 
 /** Hints hold only if every ready endpoint has one and at least one is for this node, or else for its zone. */
-function preferred(ready: readonly Known[], { node, zone }: From): readonly Known[] {
+function applyTopologyHints(ready: readonly PortEndpoint[], { node, zone }: TrafficOrigin): readonly PortEndpoint[] {
   for (const [list, name] of [
     ['forNodes', node],
     ['forZones', zone],

@@ -17,7 +17,7 @@ export function headerOf({ headers }: HttpAsked, name: string): string {
 }
 
 /** Whether the connection stays open after the answer. */
-export function keepsOpen(asked: HttpAsked): boolean {
+export function isKeepAlive(asked: HttpAsked): boolean {
   const connection = headerOf(asked, 'connection').toLowerCase();
   return asked.version === 'HTTP/1.1' ? connection !== 'close' : connection === 'keep-alive';
 }
@@ -104,7 +104,7 @@ export function writeHttp(
     `Content-Type: ${type}`,
     `Content-Length: ${bytesOfText(body).length}`,
     ...(location === undefined ? [] : [`Location: ${location}`]),
-    `Connection: ${keepsOpen(asked) ? 'keep-alive' : 'close'}`,
+    `Connection: ${isKeepAlive(asked) ? 'keep-alive' : 'close'}`,
   ];
   return `${head.join('\r\n')}\r\n\r\n${asked.method === 'HEAD' ? '' : body}`;
 }

@@ -12,7 +12,7 @@ export interface NameSource {
   /** Returns the Services with this cluster address. */
   servicesAt(address: string): readonly Service[];
 }
-export interface Found {
+export interface ResolvedName {
   readonly name: string;
   readonly addresses: readonly string[];
   readonly service: Service | undefined;
@@ -24,12 +24,12 @@ export const isAddress = (host: string): boolean => ADDRESS.test(host);
 export const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 
 /** The address that such a name asks for; undefined for other names. */
-function addressIn(name: string): string | undefined {
+function addressOfReverseName(name: string): string | undefined {
   return REVERSE.exec(name)?.slice(1).reverse().join('.');
 }
 
 /** Tries the search domains of a pod first, as `ndots:5` makes it do for all short names. */
-export function lookUp(host: string, namespace: string, source: NameSource): Found | undefined {
+export function lookUp(host: string, namespace: string, source: NameSource): ResolvedName | undefined {
   if (isAddress(host)) return { name: host, addresses: [host], service: undefined };
   const whole = host.replace(/\.$/, '').toLowerCase();
   const domains = host.endsWith('.') ? [''] : [`.${namespace}.svc.${CLUSTER_DOMAIN}`, `.svc.${CLUSTER_DOMAIN}`, `.${CLUSTER_DOMAIN}`, ''];
@@ -41,8 +41,8 @@ export function lookUp(host: string, namespace: string, source: NameSource): Fou
 }
 
 /** Resolves `[POD.]NAME.NAMESPACE.svc.cluster.local`, `1-2-3-4.NAMESPACE.pod.cluster.local`, or a Service's reverse-lookup name. */
-export function recordOf(name: string, source: NameSource, aliases = 0): Found | undefined {
-  const address = addressIn(name);
+export function recordOf(name: string, source: NameSource, aliases = 0): ResolvedName | undefined {
+  const address = addressOfReverseName(name);
   if (address !== undefined) return serviceAt(address, source);
   const [, labels = '', namespace = '', kind] = new RegExp(`^(.+)\\.([^.]+)\\.(svc|pod)\\.${CLUSTER_DOMAIN}$`).exec(name) ?? [];
   if (kind === 'pod')
@@ -52,18 +52,19 @@ export function recordOf(name: string, source: NameSource, aliases = 0): Found |
   if (!service) return undefined;
   const { type, externalName = '', clusterIP = '' } = service.spec ?? {};
   if (type === 'ExternalName') return aliases < ALIASES_MAX ? recordOf(externalName, source, aliases + 1) : undefined;
-  const addresses = hostname === undefined && clusterIP !== 'None' ? [clusterIP] : ofPods(source.slices(namespace, serviceName), hostname);
+  const addresses =
+    hostname === undefined && clusterIP !== 'None' ? [clusterIP] : headlessAddresses(source.slices(namespace, serviceName), hostname);
   return addresses.length > 0 ? { name, addresses, service } : undefined;
 }
 
-function serviceAt(address: string, source: NameSource): Found | undefined {
+function serviceAt(address: string, source: NameSource): ResolvedName | undefined {
   const service = source.servicesAt(address).find(({ spec }) => spec?.clusterIP === address);
   if (!service) return undefined;
   return { name: `${service.metadata.name}.${service.metadata.namespace}.svc.${CLUSTER_DOMAIN}`, addresses: [address], service };
 }
 
 /** A headless Service resolves to the addresses of its ready pods. */
-function ofPods(slices: readonly EndpointSlice[], hostname: string | undefined): readonly string[] {
+function headlessAddresses(slices: readonly EndpointSlice[], hostname: string | undefined): readonly string[] {
   return slices
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter((endpoint) => endpoint.conditions?.ready !== false && (hostname === undefined || endpoint.hostname === hostname))

@@ -3,17 +3,17 @@ import type { Resolver } from '../wire/network.ts';
 
 export const DNS_PORT = 53;
 /** The default when no nameserver is listed. */
-const LOCAL = ['127.0.0.1'];
+const DEFAULT_NAMESERVER = ['127.0.0.1'];
 
 /** Cached by text, because nearly all pods in a namespace have the same file. */
-const known = new Map<string, Resolver>();
-const KNOWN_MAX = 1000;
+const resolverCache = new Map<string, Resolver>();
+const CACHE_MAX = 1000;
 
 export function readResolver(text: string): Resolver {
-  let resolver = known.get(text);
+  let resolver = resolverCache.get(text);
   if (resolver) return resolver;
-  if (known.size >= KNOWN_MAX) known.clear();
-  known.set(text, (resolver = resolverOf(text)));
+  if (resolverCache.size >= CACHE_MAX) resolverCache.clear();
+  resolverCache.set(text, (resolver = resolverOf(text)));
   return resolver;
 }
 
@@ -22,14 +22,14 @@ function resolverOf(text: string): Resolver {
   const valuesOf = (key: string): readonly (readonly string[])[] => lines.filter(([first]) => first === key).map(([, ...values]) => values);
   const servers = valuesOf('nameserver').flatMap((values) => values.slice(0, 1));
   return {
-    servers: servers.length > 0 ? servers : LOCAL,
+    servers: servers.length > 0 ? servers : DEFAULT_NAMESERVER,
     searches: valuesOf('search').at(-1) ?? [],
     ndots: Number(/^options\b.*\bndots:(\d+)/m.exec(text)?.[1] ?? 1),
   };
 }
 
 /** In the order in which they are tried. */
-export function wholeNames(host: string, { searches, ndots }: Resolver): readonly string[] {
+export function candidateNames(host: string, { searches, ndots }: Resolver): readonly string[] {
   const name = host.toLowerCase();
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const longer = searches.map((domain) => `${name}.${domain}`);

@@ -29,4 +29,4 @@ export function pageOf({ title }: Site, asked: HttpAsked | undefined, unixUs: nu
 export const NO_INTERNET = 'Wheelhouse does not simulate the network outside the cluster';
 
 /** Returns a hint that the internet is not simulated if the name looks external, else ''. */
-export const elsewhere = (name: string): string => (name.includes('.') && !/\.(?:local|arpa)\.?$/.test(name) ? NO_INTERNET : '');
+export const externalHostHint = (name: string): string => (name.includes('.') && !/\.(?:local|arpa)\.?$/.test(name) ? NO_INTERNET : '');

@@ -29,7 +29,7 @@ function podObject(name: string, spec: object): object {
 const podOf = (world: TestWorld, name: string): Pod => world.ask(getRequest(PODS, 'default', name)).body as unknown as Pod;
 
 /** What the API server refused to the kubelet, other than the first look at the lease. */
-function refusals(world: TestWorld): readonly string[] {
+function rejectedRequests(world: TestWorld): readonly string[] {
   const found: string[] = [];
   const requests = new Map<number, ApiRequest>();
   for (let id = 1; id <= world.kernel.lastId; id++) {
@@ -55,7 +55,7 @@ describe('a node with the real API server', () => {
       spec: { holderIdentity: 'node-1', leaseDurationSeconds: 40 },
     });
     expect(world.must(getRequest(CSI_NODES, '', 'node-1'))).toMatchObject({ spec: { drivers: [{ name: 'csi.wheelhouse.dev' }] } });
-    expect(refusals(world)).toEqual([]);
+    expect(rejectedRequests(world)).toEqual([]);
   });
 
   it('starts a pod, keeps its status, ends it', () => {
@@ -92,7 +92,7 @@ describe('a node with the real API server', () => {
     world.must(deleteRequest(PODS, 'default', 'web'));
     world.run(5);
     expect(world.ask(getRequest(PODS, 'default', 'web')).code).toBe(404);
-    expect(refusals(world)).toEqual([]);
+    expect(rejectedRequests(world)).toEqual([]);
   });
 
   it('reports crashes, failures and rejections that the server accepts', () => {
@@ -130,7 +130,7 @@ describe('a node with the real API server', () => {
     for (const name of ['crash', 'typo', 'job', 'big']) world.must(deleteRequest(PODS, 'default', name));
     world.run(60);
     for (const name of ['crash', 'typo', 'job', 'big']) expect(world.ask(getRequest(PODS, 'default', name)).code).toBe(404);
-    expect(refusals(world)).toEqual([]);
+    expect(rejectedRequests(world)).toEqual([]);
   });
 
   it('puts its conditions right when somebody else has changed them', () => {

@@ -9,7 +9,7 @@ const NAMES = (
 ).split(' ');
 const ALL = 2 ** NAMES.length - 1;
 /** containerd's default capabilities. */
-export const USUAL_CAPABILITIES = 0xa8_04_25_fb;
+export const DEFAULT_CAPABILITIES = 0xa8_04_25_fb;
 
 const bitOf = (name: string): number => 2 ** NAMES.indexOf(name);
 
@@ -23,7 +23,7 @@ export function capabilitiesOf({ privileged, capabilities }: NonNullable<Contain
   const [add, drop] = [capabilities?.add, capabilities?.drop].map((list = []) =>
     list.map((name) => name.toUpperCase().replace(/^CAP_/, '')),
   );
-  let bits = add?.includes('ALL') ? ALL : USUAL_CAPABILITIES;
+  let bits = add?.includes('ALL') ? ALL : DEFAULT_CAPABILITIES;
   if (drop?.includes('ALL')) bits = 0;
   for (const name of add ?? []) if (NAMES.includes(name) && !hasCapability(bits, name)) bits += bitOf(name);
   for (const name of drop ?? []) if (NAMES.includes(name) && hasCapability(bits, name)) bits -= bitOf(name);

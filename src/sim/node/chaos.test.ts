@@ -34,7 +34,7 @@ const SPECS: readonly Spec[] = [
 ];
 
 /** One random deed. */
-function disturb(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
+function applyRandomAction(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
   const node = NODES[random.below(2)] as string;
   const names = [...alive];
   const victim = names[random.below(Math.max(1, names.length))];
@@ -77,7 +77,7 @@ function disturb(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<st
   }
 }
 
-function calmDown(world: NodeWorld, off: Set<string>): void {
+function restoreNodes(world: NodeWorld, off: Set<string>): void {
   for (const node of NODES) {
     world.kernel.setLinkFault(`kubelet/${node}`, `container-runtime/${node}`, undefined);
     world.kernel.setLinkFault(`kubelet/${node}`, 'kube-apiserver', undefined);
@@ -88,7 +88,7 @@ function calmDown(world: NodeWorld, off: Set<string>): void {
 }
 
 /** What must be so when nothing has disturbed the nodes for half an hour. */
-function problems(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
+function invariantViolations(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
   const found: string[] = [];
   const nodes = NODES.map((node) => inspectNode(node, (id) => world.kernel.stateOf(id), EPOCH_US + world.kernel.nowUs));
   for (const name of alive) if (!world.ready(name)) found.push(`${name} is not ready: ${world.status(name)}`);
@@ -126,10 +126,10 @@ describe('nodes that are disturbed at random', () => {
     const alive = new Set<string>();
     const off = new Set<string>();
     for (let i = 0; i < 60; i++) {
-      disturb(world, random, alive, off, i);
+      applyRandomAction(world, random, alive, off, i);
       world.run(random.below(200) / 10);
     }
-    calmDown(world, off);
-    expect(problems(world, alive)).toEqual([]);
+    restoreNodes(world, off);
+    expect(invariantViolations(world, alive)).toEqual([]);
   });
 });

@@ -87,10 +87,10 @@ function add(state: CniState, request: CniAddRequest, ctx: Context): void {
   const response: CniAddResponse = failed
     ? { type: 'cni-add-response', requestId: request.requestId, result: undefined, error: { code: 'Unknown', message: outcome } }
     : { type: 'cni-add-response', requestId: request.requestId, result: outcome };
-  answer(state, ctx, response, ADD_US + ctx.random.below(ADD_JITTER_US));
+  sendCniResponse(state, ctx, response, ADD_US + ctx.random.below(ADD_JITTER_US));
 }
 
-function answer(state: CniState, ctx: Context, response: CniResponse, processingUs = 0): void {
+function sendCniResponse(state: CniState, ctx: Context, response: CniResponse, processingUs = 0): void {
   ctx.send(runtimeId(state.nodeName), response, processingUs);
 }
 
@@ -101,7 +101,7 @@ function del(state: CniState, { requestId, containerId }: CniDelRequest, ctx: Co
     state.results.delete(containerId);
     state.reserved.delete(parseAddress(result.address.split('/')[0] ?? ''));
   }
-  answer(state, ctx, { type: 'cni-del-response', requestId }, DEL_US + ctx.random.below(DEL_JITTER_US));
+  sendCniResponse(state, ctx, { type: 'cni-del-response', requestId }, DEL_US + ctx.random.below(DEL_JITTER_US));
 }
 
 function receive(state: CniState, message: CniRequest | NetworkMessage | StartMessage, ctx: Context): void {
@@ -114,7 +114,7 @@ function receive(state: CniState, message: CniRequest | NetworkMessage | StartMe
       return;
     case 'cni-config':
       if (state.range?.cidr !== message.podCidr) state.range = rangeOf(message.podCidr);
-      answer(state, ctx, { type: 'cni-config-response', requestId: message.requestId });
+      sendCniResponse(state, ctx, { type: 'cni-config-response', requestId: message.requestId });
       return;
     case 'start':
       return;

@@ -1,6 +1,6 @@
 // /etc/hosts, /etc/hostname and /etc/resolv.conf, which the kubelet and the runtime write for each pod.
 import type { HostAlias, PodDNSConfig, PodSpec } from '../api/generated/types.ts';
-import { USUAL_CAPABILITIES } from './capabilities.ts';
+import { DEFAULT_CAPABILITIES } from './capabilities.ts';
 import { cgroupLimits } from './linux.ts';
 import type { ContainerConfig, PodNames } from '../wire/cri.ts';
 import { fileFromStart } from './shell/files.ts';
@@ -12,7 +12,7 @@ const NO_ALIASES: readonly HostAlias[] = [];
 const HOSTS =
   '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
 /** Cached, because nearly all pods in a namespace have the same text. */
-const known = new Map<string, string>();
+const resolvConfCache = new Map<string, string>();
 
 export function podNames(
   { subdomain = '', hostAliases = NO_ALIASES, dnsPolicy, dnsConfig, hostNetwork }: PodSpec,
@@ -22,7 +22,7 @@ export function podNames(
 ): PodNames {
   const usesCluster = dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy !== 'Default' && dnsPolicy !== 'None' && hostNetwork !== true);
   const key = `${usesCluster ? `${clusterDns} ${namespace}` : dnsPolicy}`;
-  let resolvConf = dnsConfig ? undefined : known.get(key);
+  let resolvConf = dnsConfig ? undefined : resolvConfCache.get(key);
   if (resolvConf === undefined) {
     const cluster: PodDNSConfig = {
       nameservers: [clusterDns],
@@ -30,7 +30,7 @@ export function podNames(
       options: [{ name: 'ndots', value: '5' }],
     };
     resolvConf = resolvConfOf(usesCluster ? cluster : dnsPolicy === 'None' ? {} : { nameservers: [MACHINE_DNS] }, dnsConfig);
-    if (!dnsConfig) known.set(key, resolvConf);
+    if (!dnsConfig) resolvConfCache.set(key, resolvConf);
   }
   return { ip, domain: subdomain === '' ? '' : `${subdomain}.${namespace}.svc.${CLUSTER_DOMAIN}`, aliases: hostAliases, resolvConf };
 }
@@ -50,7 +50,7 @@ function resolvConfOf(base: PodDNSConfig, more: PodDNSConfig = {}): string {
 }
 
 /** OS release data by image name. busybox has no os-release file. */
-const SYSTEMS: readonly (readonly [RegExp, id: string, name: string, version: string])[] = [
+const OS_RELEASES: readonly (readonly [RegExp, id: string, name: string, version: string])[] = [
   [/busybox/, '', '', ''],
   [/alpine|netshoot|\/curl/, 'alpine', 'Alpine Linux', 'v3.22'],
   [/ubuntu/, 'ubuntu', 'Ubuntu', '24.04.3 LTS'],
@@ -61,7 +61,7 @@ const SYSTEMS: readonly (readonly [RegExp, id: string, name: string, version: st
 const DEBIAN = ['debian', 'Debian GNU/Linux', '12 (bookworm)'] as const;
 
 function osRelease(image: string): readonly FileEvent[] {
-  const [, ...found] = SYSTEMS.find(([pattern]) => pattern.test(image)) ?? [/./, ...DEBIAN];
+  const [, ...found] = OS_RELEASES.find(([pattern]) => pattern.test(image)) ?? [/./, ...DEBIAN];
   const [id, name, version] = found;
   if (id === '') return [];
   const text = `PRETTY_NAME="${name} ${version}"\nNAME="${name}"\nVERSION_ID="${/[\d.]+/.exec(version)?.[0]}"\nID=${id}\n`;
@@ -74,7 +74,7 @@ function processStatus({
   command,
   args,
   user,
-  capabilities = USUAL_CAPABILITIES,
+  capabilities = DEFAULT_CAPABILITIES,
   noNewPrivileges,
   seccompProfile,
 }: ContainerConfig): string {

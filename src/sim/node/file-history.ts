@@ -16,7 +16,7 @@ function isSame(a: FileEvent, b: FileEvent): boolean {
 }
 
 /** Returns the Unix time in µs at which two histories diverge, or undefined if they are equal. */
-export function partsAt(before: readonly FileEvent[], after: readonly FileEvent[]): number | undefined {
+export function divergenceTime(before: readonly FileEvent[], after: readonly FileEvent[]): number | undefined {
   for (let i = 0; i < before.length || i < after.length; i++) {
     const [a, b] = [before[i], after[i]];
     if (!a || !b || !isSame(a, b)) return Math.min(a?.unixUs ?? Infinity, b?.unixUs ?? Infinity);

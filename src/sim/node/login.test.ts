@@ -10,7 +10,7 @@ beforeEach(() => {
   cluster = new TestCluster(1, 2);
 });
 
-const ssh = (...args: readonly string[]): RunOutput => cluster.give({ type: 'kubectl-run', program: 'ssh', args, files: [] });
+const ssh = (...args: readonly string[]): RunOutput => cluster.runCommand({ type: 'kubectl-run', program: 'ssh', args, files: [] });
 
 /** A session on a machine: what it has printed, with what is typed into it. */
 class Login {

@@ -17,7 +17,7 @@ const running = (): readonly RuntimeContainer[] =>
   [...runtime().containers.values()]
     .map(({ container }) => container)
     .filter(({ name, state }) => name === 'main' && state === 'CONTAINER_RUNNING');
-const said = (): string =>
+const kubeletLog = (): string =>
   runtime()
     .journal.map(({ text }) => text.slice(text.indexOf('] ') + 2))
     .join('\n');
@@ -25,7 +25,7 @@ const said = (): string =>
 /** Runs a script in a pod that has the machine's files at /host. */
 function onMachine(script: string, text = ''): string {
   const args = ['exec', '-i', 'admin', '--', 'sh', '-c', script];
-  return cluster.give({ type: 'kubectl-run', args, files: [{ name: '-', text }] }).stdout;
+  return cluster.runCommand({ type: 'kubectl-run', args, files: [{ name: '-', text }] }).stdout;
 }
 
 function apply(name: string, script: string): void {
@@ -91,8 +91,8 @@ it('says what is wrong with a file, which then has no pod any more', () => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web('a: b'));
   cluster.run(30);
   const problem = `${PATH}: couldn't parse as pod(yaml: line 9: mapping values are not allowed in this context), please check config file`;
-  expect(said()).toContain(`"Unable to process watch event" err="can't process config file \\"${PATH}\\": ${problem}"`);
-  expect(said()).toContain(`"Could not process manifest file" err="${problem}" path="${PATH}"`);
+  expect(kubeletLog()).toContain(`"Unable to process watch event" err="can't process config file \\"${PATH}\\": ${problem}"`);
+  expect(kubeletLog()).toContain(`"Could not process manifest file" err="${problem}" path="${PATH}"`);
   expect([mirror(), ...running()]).toEqual([undefined]);
 });
 
@@ -103,7 +103,7 @@ it.each([
 ])('refuses a pod that needs %s', (kind, text) => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web() + text);
   cluster.run(30);
-  expect(said()).toContain(`"Could not process manifest file" err="static pods may not reference ${kind}" path="${PATH}"`);
+  expect(kubeletLog()).toContain(`"Could not process manifest file" err="static pods may not reference ${kind}" path="${PATH}"`);
   expect([mirror(), ...running()]).toEqual([undefined]);
 });
 

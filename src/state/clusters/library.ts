@@ -39,7 +39,7 @@ export interface LibraryEvents {
 // Keys in sessionStorage.
 const OPEN = 'tab';
 /** The tab's last cluster outside a lesson. */
-const OWN = 'own';
+const LAST_OWN_CLUSTER = 'own';
 const PLAYHEAD = 'playhead';
 const V1_LESSON = 'lesson';
 
@@ -75,16 +75,16 @@ export class ClusterLibrary {
     tab.set(V1_LESSON, undefined);
     if (id === undefined || !cluster) return this.findOwn();
     if (v1Lesson !== undefined) {
-      tab.set(OWN, v1OwnKey(id));
+      tab.set(LAST_OWN_CLUSTER, v1OwnKey(id));
       void this.update(cluster, 'content', { lesson: { id: v1Lesson, task: 0 } });
     }
-    cluster.session &&= this.withNotedPlayhead(cluster.session, cluster.info.revision);
+    cluster.session &&= this.withSavedPlayhead(cluster.session, cluster.info.revision);
     return cluster;
   }
 
   /** Returns the cluster to go back to after a lesson: this tab's last one, else the one last changed outside a lesson. */
   async findOwn(): Promise<Cluster | undefined> {
-    const own = await this.find(this.storage.tab.get(OWN));
+    const own = await this.find(this.storage.tab.get(LAST_OWN_CLUSTER));
     if (own && !own.info.lesson) return own;
     return this.find(lastChanged((await this.list()).filter(({ lesson }) => !lesson))?.id);
   }
@@ -135,7 +135,7 @@ export class ClusterLibrary {
   select(cluster: Cluster): void {
     this.selected = cluster;
     this.storage.tab.set(OPEN, cluster.info.id);
-    if (!cluster.info.lesson) this.storage.tab.set(OWN, cluster.info.id);
+    if (!cluster.info.lesson) this.storage.tab.set(LAST_OWN_CLUSTER, cluster.info.id);
     this.renewLease();
   }
 
@@ -201,7 +201,7 @@ export class ClusterLibrary {
     this.lease.release();
   }
 
-  private withNotedPlayhead(session: SavedSession, revision: string): SavedSession {
+  private withSavedPlayhead(session: SavedSession, revision: string): SavedSession {
     const [inputs, notedPosition, notedUs, notedRevision = 'v1'] = this.storage.tab.get(PLAYHEAD)?.split(',') ?? [];
     this.storage.tab.set(PLAYHEAD, undefined);
     const [position, nowUs] = [Number(notedPosition), Number(notedUs)];
@@ -253,7 +253,7 @@ export class ClusterLibrary {
   private acknowledge(cluster: Cluster, stored: ClusterInfo): void {
     const { id, lesson, summary } = cluster.info;
     cluster.info = { ...stored, summary, ...(lesson && { lesson }) };
-    if (this.storage.tab.get(OWN) === id) this.storage.tab.set(OWN, stored.id);
+    if (this.storage.tab.get(LAST_OWN_CLUSTER) === id) this.storage.tab.set(LAST_OWN_CLUSTER, stored.id);
     if (cluster === this.selected) this.select(cluster);
     this.events.onStored(cluster, stored.id !== id);
   }

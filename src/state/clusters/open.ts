@@ -1,7 +1,7 @@
 // Opens clusters in the worker and saves them. No operation here replaces a cluster: each one switches to another.
 import { isQuiet } from '../../protocol/index.ts';
 import type { SavedSession, WorldConfig } from '../../protocol/index.ts';
-import { DEFAULT_CONFIG, configFromAddress, isAlike } from '../config.ts';
+import { DEFAULT_CONFIG, configFromAddress, isSameShape } from '../config.ts';
 import { resetIdentities } from '../identity.ts';
 import { player } from '../playback.ts';
 import { useSaveStatus } from '../save-status.ts';
@@ -21,7 +21,7 @@ let current: Cluster | undefined;
 /** The cluster on screen, which lags behind `current` during a replay. */
 let displayed: Cluster | undefined;
 /** Counts requests to open a cluster; only the latest one goes on. */
-let turn = 0;
+let openGeneration = 0;
 let replays = 0;
 
 export const library = new ClusterLibrary(webStorage, {
@@ -126,13 +126,13 @@ async function recover(failed: Cluster, session: SavedSession, isImport: boolean
 }
 
 async function switchTo(choose: () => Cluster | Promise<Cluster>, { isImport = false, needsNewWorker = false } = {}): Promise<OpenOutcome> {
-  const mine = ++turn;
+  const mine = ++openGeneration;
   player.pause();
   if (!needsNewWorker) await saveBeforeSwitch();
   const cluster = await choose();
-  if (mine !== turn) return 'superseded';
+  if (mine !== openGeneration) return 'superseded';
   const ok = await replay(cluster, needsNewWorker);
-  if (mine !== turn) return 'superseded';
+  if (mine !== openGeneration) return 'superseded';
   if (ok) return 'opened';
   if (cluster.session && useWorld.getState().failure?.code === 'notReplayed') {
     useWorld.setState({ failure: undefined });
@@ -147,7 +147,7 @@ export function resumeCluster(wanted?: WorldConfig): Promise<OpenOutcome> {
   worker();
   return switchTo(async () => {
     const saved = await library.findResumed();
-    return saved && (!wanted || isAlike(saved.config, wanted)) ? saved : emptyCluster(wanted);
+    return saved && (!wanted || isSameShape(saved.config, wanted)) ? saved : emptyCluster(wanted);
   });
 }
 

@@ -37,9 +37,9 @@ export class Chaos {
 
   constructor(seed: number) {
     this.random = Prng.stream(seed, 'chaos');
-    this.options = this.oneOf(OPTIONS);
+    this.options = this.pick(OPTIONS);
     this.cluster = new TestCluster(seed, NODES.length, undefined, [], this.options);
-    this.note(JSON.stringify(this.options));
+    this.logStep(JSON.stringify(this.options));
   }
 
   /** Returns the invariants that do not hold in the end. */
@@ -47,7 +47,7 @@ export class Chaos {
     this.kubectl('apply -f workloads.yaml');
     for (let step = 0; step < STEPS; step++) {
       this.pause();
-      if (this.random.below(3) < this.repairs.size) this.repair(this.oneOf([...this.repairs.values()]));
+      if (this.random.below(3) < this.repairs.size) this.repair(this.pick([...this.repairs.values()]));
       else this.inject(this.fault());
       this.pause();
       this.kubectl(this.command());
@@ -59,21 +59,21 @@ export class Chaos {
 
   private command(): string {
     const pods = this.cluster.stored<Pod>('pods/shop').map(({ metadata }) => metadata.name);
-    return this.oneOf([
+    return this.pick([
       'apply -f workloads.yaml',
       'apply -f workloads.yaml',
       `scale deployment/web --replicas=${this.random.below(9)}`,
       `scale statefulset/db --replicas=${this.random.below(4)}`,
-      `rollout restart ${this.oneOf(['deployment/web', 'statefulset/db', 'daemonset/agent'])}`,
-      `delete pod ${this.oneOf([...pods, 'db-0'])} --wait=false${this.oneOf(['', '', ' --force'])}`,
-      `delete ${this.oneOf(['deployment/web', 'statefulset/db', 'job/batch', 'namespace/shop'])} --wait=false --cascade=${this.oneOf(['background', 'foreground'])}`,
+      `rollout restart ${this.pick(['deployment/web', 'statefulset/db', 'daemonset/agent'])}`,
+      `delete pod ${this.pick([...pods, 'db-0'])} --wait=false${this.pick(['', '', ' --force'])}`,
+      `delete ${this.pick(['deployment/web', 'statefulset/db', 'job/batch', 'namespace/shop'])} --wait=false --cascade=${this.pick(['background', 'foreground'])}`,
     ]);
   }
 
   private fault(): Fault {
-    const node = this.oneOf(NODES);
-    const component = this.oneOf(partsOfPlane({ components: ['controller-manager', 'scheduler'], options: this.options }));
-    const ends = this.oneOf([
+    const node = this.pick(NODES);
+    const component = this.pick(partsOfPlane({ components: ['controller-manager', 'scheduler'], options: this.options }));
+    const ends = this.pick([
       ...['etcd', 'kube-controller-manager', 'kube-scheduler', 'csi-controller', `kubelet/${node}`].map((b) => ({ a: API_SERVER, b })),
       { a: `kubelet/${node}`, b: `container-runtime/${node}` },
     ]);
@@ -81,7 +81,7 @@ export class Chaos {
       { type: 'link', ...ends, cut, factor: 1, extraUs },
       { type: 'link-restore', ...ends },
     ];
-    return this.oneOf<Fault>([
+    return this.pick<Fault>([
       [
         { type: 'node-stop', node },
         { type: 'node-start', node },
@@ -95,7 +95,7 @@ export class Chaos {
         { type: 'component-start', component },
       ],
       link(true, 0),
-      link(false, this.oneOf([50_000, 2_000_000])),
+      link(false, this.pick([50_000, 2_000_000])),
     ]);
   }
 
@@ -110,13 +110,13 @@ export class Chaos {
   }
 
   private do(input: ClusterInput): void {
-    this.note(Object.values(input).join(' '));
+    this.logStep(Object.values(input).join(' '));
     this.cluster.do(input);
   }
 
   /** Does not wait for the command, which may well fail. */
   private kubectl(line: string): void {
-    this.note(`kubectl ${line}`);
+    this.logStep(`kubectl ${line}`);
     const command: RunCommand = {
       type: 'kubectl-run',
       args: [...line.split(' '), '-n', 'shop'],
@@ -127,14 +127,14 @@ export class Chaos {
 
   private pause(): void {
     const { session } = this.cluster;
-    session.runUntil(session.kernel.nowUs + this.random.below(this.oneOf(PAUSES_S) * 1_000_000));
+    session.runUntil(session.kernel.nowUs + this.random.below(this.pick(PAUSES_S) * 1_000_000));
   }
 
-  private note(text: string): void {
+  private logStep(text: string): void {
     this.log.push(`${(this.cluster.session.kernel.nowUs / 1_000_000).toFixed(3)} s  ${text}`);
   }
 
-  private oneOf<T>(choices: readonly T[]): T {
+  private pick<T>(choices: readonly T[]): T {
     return choices[this.random.below(choices.length)] as T;
   }
 }

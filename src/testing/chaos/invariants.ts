@@ -27,24 +27,25 @@ export function violations(cluster: TestCluster): readonly string[] {
   const check: Check = (holds, otherwise) => {
     if (!holds) found.push(otherwise);
   };
-  for (const invariant of [garbage, workloads, endpoints, nodes, volumes, caches, seats]) invariant(cluster, check);
+  for (const invariant of [checkGarbage, checkWorkloads, checkEndpoints, checkNodes, checkVolumes, checkCaches, checkSeats])
+    invariant(cluster, check);
   return found;
 }
 
 const nameOf = ({ kind, metadata }: ApiObject): string => `${kind} ${metadata.name}`;
-const listed = (items: readonly (string | undefined)[]): string => items.map(String).sort().join(' ');
+const formatList = (items: readonly (string | undefined)[]): string => items.map(String).sort().join(' ');
 const activePods = (cluster: TestCluster): readonly Pod[] =>
   cluster.stored<Pod>('pods').filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
 const podsOf = (cluster: TestCluster, app: string | undefined): readonly Pod[] =>
   activePods(cluster).filter(({ metadata }) => metadata.labels?.['app'] === app);
 
-function everything({ session }: TestCluster): ReadonlyMap<string | undefined, ApiObject> {
+function allObjects({ session }: TestCluster): ReadonlyMap<string | undefined, ApiObject> {
   const stored = etcdIn(session.kernel)?.store.range('/registry/', '/registry0', 0, 0).kvs ?? [];
   return new Map(stored.map(({ value }) => [value.metadata.uid, value]));
 }
 
-function garbage(cluster: TestCluster, check: Check): void {
-  const objects = everything(cluster);
+function checkGarbage(cluster: TestCluster, check: Check): void {
+  const objects = allObjects(cluster);
   for (const object of objects.values()) {
     const { deletionTimestamp, ownerReferences = [] } = object.metadata;
     check(!deletionTimestamp, `${nameOf(object)} is still terminating`);
@@ -55,7 +56,7 @@ function garbage(cluster: TestCluster, check: Check): void {
   }
 }
 
-function workloads(cluster: TestCluster, check: Check): void {
+function checkWorkloads(cluster: TestCluster, check: Check): void {
   for (const pod of activePods(cluster)) check(isConditionTrue(pod.status?.conditions, 'Ready'), `${nameOf(pod)} is not ready`);
   for (const set of [...cluster.stored<Deployment>('deployments'), ...cluster.stored<Deployment>('statefulsets')]) {
     const counts = [podsOf(cluster, set.metadata.name).length, set.status?.readyReplicas ?? 0, set.status?.updatedReplicas ?? 0];
@@ -78,20 +79,20 @@ function workloads(cluster: TestCluster, check: Check): void {
     );
 }
 
-function endpoints(cluster: TestCluster, check: Check): void {
+function checkEndpoints(cluster: TestCluster, check: Check): void {
   if (cluster.stored('services/specs/shop').length === 0) return;
-  const published = listed(
+  const published = formatList(
     cluster
       .stored<EndpointSlice>('endpointslices/shop')
       .flatMap((slice) => slice.endpoints ?? [])
       .flatMap(({ addresses }) => addresses),
   );
-  const wanted = listed(podsOf(cluster, 'web').map(({ status }) => status?.podIP));
+  const wanted = formatList(podsOf(cluster, 'web').map(({ status }) => status?.podIP));
   check(published === wanted, `the endpoints are [${published}], not [${wanted}]`);
 }
 
 /** Checks that each machine runs exactly what the API says, with nothing left over. */
-function nodes(cluster: TestCluster, check: Check): void {
+function checkNodes(cluster: TestCluster, check: Check): void {
   const { kernel } = cluster.session;
   for (const {
     metadata: { name = '' },
@@ -101,13 +102,15 @@ function nodes(cluster: TestCluster, check: Check): void {
     check(isConditionTrue(status?.conditions, 'Ready') && !spec?.taints?.length, `${name} is not ready, or tainted`);
     const bound = activePods(cluster).filter((pod) => pod.spec?.nodeName === name);
     const { pods, stagedVolumes } = inspectNode(name, (id) => kernel.stateOf(id), kernel.config.epochUs + kernel.nowUs);
-    const running = listed(
+    const running = formatList(
       pods.flatMap(({ key, containers }) => containers.filter(({ state }) => state === 'CONTAINER_RUNNING').map(() => key)),
     );
-    const wanted = listed(bound.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`));
+    const wanted = formatList(bound.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`));
     check(running === wanted, `${name} runs [${running}], not [${wanted}]`);
-    const allocated = listed([...(kernel.stateOf(`cni/${name}`) as CniState).results.values()].map(({ address }) => address.split('/')[0]));
-    const used = listed(bound.map((pod) => pod.status?.podIP));
+    const allocated = formatList(
+      [...(kernel.stateOf(`cni/${name}`) as CniState).results.values()].map(({ address }) => address.split('/')[0]),
+    );
+    const used = formatList(bound.map((pod) => pod.status?.podIP));
     check(allocated === used, `${name} has allocated [${allocated}], but its pods have [${used}]`);
     const claims = bound.filter((pod) => pod.spec?.volumes?.some((volume) => volume.persistentVolumeClaim)).length;
     const attached = cluster.stored<VolumeAttachment>('volumeattachments').filter((each) => each.spec.nodeName === name);
@@ -119,15 +122,15 @@ function nodes(cluster: TestCluster, check: Check): void {
   }
 }
 
-function volumes(cluster: TestCluster, check: Check): void {
+function checkVolumes(cluster: TestCluster, check: Check): void {
   for (const volume of cluster.stored<PersistentVolume>('persistentvolumes'))
     check(volume.status?.phase === 'Bound', `${nameOf(volume)} is ${volume.status?.phase}`);
 }
 
 /** Skips Leases, because a renewal is always in flight. */
-function caches(cluster: TestCluster, check: Check): void {
+function checkCaches(cluster: TestCluster, check: Check): void {
   const { kernel } = cluster.session;
-  const objects = everything(cluster);
+  const objects = allObjects(cluster);
   for (const id of kernel.actorIds()) {
     const { client } = (kernel.stateOf(id) ?? {}) as { readonly client?: ApiClient<unknown> };
     for (const [name, informer] of client?.informers ?? []) {
@@ -143,7 +146,7 @@ function caches(cluster: TestCluster, check: Check): void {
   }
 }
 
-function seats({ session }: TestCluster, check: Check): void {
+function checkSeats({ session }: TestCluster, check: Check): void {
   const { flowControl, pending } = session.kernel.stateOf(API_SERVER) as Server;
   for (const [name, { executing }] of flowControl.levels)
     check(executing >= 0 && executing <= pending.size, `priority level ${name} has lost count of ${executing} seats`);

@@ -47,14 +47,14 @@ class User {
     this.host = host;
   }
 
-  give(input: UserInput, seconds: number): void {
+  submitInput(input: UserInput, seconds: number): void {
     const reply = this.host.handle({ type: 'input', input });
     if (reply.type === 'failure') throw new Error(`${input.type} was rejected: ${reply.what}`);
     this.host.handle({ type: 'advance', us: seconds * 1_000_000, maxMessages: Infinity });
   }
 
   kubectl(line: string | readonly string[], seconds = 15): void {
-    this.give({ type: 'kubectl', args: typeof line === 'string' ? line.split(' ') : line, files: [] }, seconds);
+    this.submitInput({ type: 'kubectl', args: typeof line === 'string' ? line.split(' ') : line, files: [] }, seconds);
   }
 
   get(what: string, path: string): string {
@@ -68,19 +68,19 @@ class User {
 
 function faults(user: User): void {
   user.kubectl('create deployment web --image=nginx:1.27 --replicas=4');
-  user.give({ type: 'containerKill', namespace: 'default', pod: user.podName('web', 0), container: 'nginx' }, 20);
-  user.give({ type: 'componentStop', component: 'kube-scheduler' }, 2);
+  user.submitInput({ type: 'containerKill', namespace: 'default', pod: user.podName('web', 0), container: 'nginx' }, 20);
+  user.submitInput({ type: 'componentStop', component: 'kube-scheduler' }, 2);
   user.kubectl(`delete pod ${user.podName('web', 1)}`);
-  user.give({ type: 'componentStart', component: 'kube-scheduler' }, 30);
-  user.give({ type: 'link', a: 'kubelet/node-3', b: 'kube-apiserver', cut: true, factor: 1, extraUs: 0 }, 60);
-  user.give({ type: 'linkRestore', a: 'kubelet/node-3', b: 'kube-apiserver' }, 20);
-  user.give({ type: 'nodeStop', node: 'node-2' }, 380);
-  user.give({ type: 'nodeStart', node: 'node-2' }, 40);
+  user.submitInput({ type: 'componentStart', component: 'kube-scheduler' }, 30);
+  user.submitInput({ type: 'link', a: 'kubelet/node-3', b: 'kube-apiserver', cut: true, factor: 1, extraUs: 0 }, 60);
+  user.submitInput({ type: 'linkRestore', a: 'kubelet/node-3', b: 'kube-apiserver' }, 20);
+  user.submitInput({ type: 'nodeStop', node: 'node-2' }, 380);
+  user.submitInput({ type: 'nodeStart', node: 'node-2' }, 40);
   user.kubectl(`label pod ${user.podName('web', 3)} checked=yes`);
 }
 
 function statefulSet(user: User): void {
-  user.give({ type: 'kubectl', args: ['apply', '-f', 'db.yaml'], files: [{ name: 'db.yaml', text: STATEFUL_SET }] }, 60);
+  user.submitInput({ type: 'kubectl', args: ['apply', '-f', 'db.yaml'], files: [{ name: 'db.yaml', text: STATEFUL_SET }] }, 60);
   user.kubectl(['exec', 'db-1', '--', 'sh', '-c', 'echo kept > /data/note']);
   user.kubectl('delete pod db-1', 45);
   user.kubectl('exec db-1 -- cat /data/note');
@@ -90,9 +90,9 @@ function statefulSet(user: User): void {
 
 function etcdMembers(user: User): void {
   user.kubectl('create deployment web --image=nginx:1.27 --replicas=2');
-  user.give({ type: 'componentStop', component: 'etcd/etcd-1' }, 10);
+  user.submitInput({ type: 'componentStop', component: 'etcd/etcd-1' }, 10);
   user.kubectl('scale deployment web --replicas=4');
-  user.give({ type: 'componentStart', component: 'etcd/etcd-1' }, 10);
+  user.submitInput({ type: 'componentStart', component: 'etcd/etcd-1' }, 10);
   user.kubectl(`delete pod ${user.podName('web', 2)}`);
 }
 

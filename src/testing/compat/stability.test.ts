@@ -56,9 +56,9 @@ function reopen(saved: SavedSession): { readonly host: WorldHost; readonly diver
   return { host, divergence: host.restore(JSON.parse(JSON.stringify(saved)) as SavedSession) };
 }
 
-const give = (host: WorldHost, input: UserInput): unknown => host.handle({ type: 'input', input });
+const submitInput = (host: WorldHost, input: UserInput): unknown => host.handle({ type: 'input', input });
 const play = (host: WorldHost, seconds: number): unknown => host.handle({ type: 'advance', us: seconds * 1e6, maxMessages: Infinity });
-const kubectl = (host: WorldHost, line: string): unknown => give(host, { type: 'kubectl', args: line.split(' '), files: [] });
+const kubectl = (host: WorldHost, line: string): unknown => submitInput(host, { type: 'kubectl', args: line.split(' '), files: [] });
 const podNames = (host: WorldHost): readonly string[] => kubectlLines(host, 'get', 'pods', '-o', 'name');
 
 function withDeployment(config: WorldConfig): WorldHost {
@@ -78,7 +78,7 @@ describe('after unrelated changes to the simulator, a format 2 session', () => {
     expect(generatedValues(host)).toEqual(values);
     expect(divergence).toBeUndefined();
     expect(host.save().inputs.map(({ atUs }) => atUs)).toEqual(saved.inputs.map(({ atUs }) => atUs));
-    expect(host.jumped()).toMatchObject({ endPosition: host.save().position });
+    expect(host.fullUpdate()).toMatchObject({ endPosition: host.save().position });
   });
 
   it('finds a moment in the middle of a rollout by the state of the pods', () => {
@@ -110,7 +110,7 @@ describe('after unrelated changes to the simulator, a format 2 session', () => {
     original.handle({ type: 'hangUp', connection: 'watch' });
     play(original, 1);
     const text = kubectlLines(original, 'get', 'deployment', 'web', '-o', 'yaml').join('\n').replace('replicas: 3', 'replicas: 2');
-    give(original, { type: 'kubectl', args: ['replace', '-f', 'web.yaml'], files: [{ name: 'web.yaml', text }] });
+    submitInput(original, { type: 'kubectl', args: ['replace', '-f', 'web.yaml'], files: [{ name: 'web.yaml', text }] });
     play(original, 15);
     const saved = original.save();
     changeSimulator();
@@ -175,9 +175,9 @@ describe('generated values in format 2', () => {
       const uid = kubectlLines(host, 'get', 'configmap', 'settings', '-o', 'jsonpath={.metadata.uid}');
       kubectl(host, 'delete configmap settings');
       play(host, 1);
-      give(host, { type: 'componentStop', component: 'kube-apiserver' });
+      submitInput(host, { type: 'componentStop', component: 'kube-apiserver' });
       play(host, 1);
-      give(host, { type: 'componentStart', component: 'kube-apiserver' });
+      submitInput(host, { type: 'componentStart', component: 'kube-apiserver' });
       play(host, 5);
       return uid;
     });

@@ -1,7 +1,7 @@
 // Summarizes a cluster in the shape of a fixture's expected.json.
 import type { WorldHost } from '../../worker/host.ts';
 import type { FileText } from '../../kubectl/messages.ts';
-import type { LookAnswer, SavedSession } from '../../protocol/index.ts';
+import type { ReadOnlyAnswer, SavedSession } from '../../protocol/index.ts';
 
 export interface ClusterSummary {
   /** One line for each pod: name, node, phase and image. */
@@ -16,7 +16,7 @@ const KINDS = 'deployments,statefulsets,daemonsets,jobs,cronjobs,services,config
 
 /** Runs a read-only kubectl command on a copy of the cluster and returns its lines. */
 export function kubectlLines(host: WorldHost, ...args: readonly string[]): readonly string[] {
-  const { output } = host.handle({ type: 'query', query: { type: 'look', args, files: [] } }) as LookAnswer;
+  const { output } = host.handle({ type: 'query', query: { type: 'look', args, files: [] } }) as ReadOnlyAnswer;
   if (output?.exitCode !== 0) throw new Error(`kubectl ${args.join(' ')} failed: ${output?.stderr}`);
   return output.stdout.split('\n').filter((line) => line !== '');
 }
@@ -25,7 +25,7 @@ export function summarize(host: WorldHost): ClusterSummary {
   return {
     pods: kubectlLines(host, 'get', 'pods', '-o', POD_LINES),
     objects: kubectlLines(host, 'get', KINDS, '-o', 'name'),
-    commandsThatMissed: host.jumped().outputs.filter(({ stderr }) => /NotFound|not found/.test(stderr)).length,
+    commandsThatMissed: host.fullUpdate().outputs.filter(({ stderr }) => /NotFound|not found/.test(stderr)).length,
   };
 }
 

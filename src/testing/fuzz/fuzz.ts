@@ -91,9 +91,9 @@ class Run {
     const request = this.source.next();
     const before = this.revision();
     const outcome = this.send(request);
-    const why = typeof outcome === 'string' ? outcome : this.judge(request, outcome, before);
+    const why = typeof outcome === 'string' ? outcome : this.checkResponse(request, outcome, before);
     if (why !== undefined)
-      this.tell(`${why}\n  ${request.method} ${request.url} ${JSON.stringify(request.headers)}\n  ${request.body.slice(0, 2000)}`);
+      this.report(`${why}\n  ${request.method} ${request.url} ${JSON.stringify(request.headers)}\n  ${request.body.slice(0, 2000)}`);
     while (this.watches.length > WATCHES_MAX) this.world.stop(this.watches.shift() ?? 0);
   }
 
@@ -123,7 +123,11 @@ class Run {
     return answers;
   }
 
-  private judge({ method, url, headers, body: sent }: HttpRequest, [answer]: readonly HttpResponse[], before: number): string | undefined {
+  private checkResponse(
+    { method, url, headers, body: sent }: HttpRequest,
+    [answer]: readonly HttpResponse[],
+    before: number,
+  ): string | undefined {
     if (!answer) return undefined;
     const { status, body } = answer;
     const changed = this.revision() !== before;
@@ -166,7 +170,7 @@ class Run {
       .key;
   }
 
-  private tell(problem: string): void {
+  private report(problem: string): void {
     const beginning = problem.slice(0, 120);
     if (!this.told.has(beginning)) this.problems.push(problem);
     this.told.add(beginning);
@@ -181,11 +185,11 @@ class Run {
       const kind = byKind(value.apiVersion, value.kind);
       if (!kind) continue;
       const decoded = decodeValue(value as unknown as JsonObject, schemaOf(kind.schema), true);
-      if (!decoded.ok) this.tell(`${key} does not decode: ${decoded.message}`);
-      else if (!equal(decoded.value, value)) this.tell(`${key} reads back differently: ${JSON.stringify(value).slice(0, 1500)}`);
-      else if (decoded.strictErrors.length > 0) this.tell(`${key}: ${decoded.strictErrors.join(', ')}`);
+      if (!decoded.ok) this.report(`${key} does not decode: ${decoded.message}`);
+      else if (!equal(decoded.value, value)) this.report(`${key} reads back differently: ${JSON.stringify(value).slice(0, 1500)}`);
+      else if (decoded.strictErrors.length > 0) this.report(`${key}: ${decoded.strictErrors.join(', ')}`);
       const [error] = validationOf(kind, value);
-      if (error) this.tell(`${key} is not valid: ${error.path}: ${error.message}\n  ${JSON.stringify(value).slice(0, 1500)}`);
+      if (error) this.report(`${key} is not valid: ${error.path}: ${error.message}\n  ${JSON.stringify(value).slice(0, 1500)}`);
     }
   }
 
@@ -193,7 +197,7 @@ class Run {
   checkSeats(): void {
     this.world.advance(REQUEST_TIMEOUT_US);
     for (const [name, { executing }] of (this.world.kernel.stateOf(API_SERVER) as Server).flowControl.levels)
-      if (executing !== 0) this.tell(`priority level ${name} is left with ${executing} occupied seats`);
+      if (executing !== 0) this.report(`priority level ${name} is left with ${executing} occupied seats`);
   }
 }
 

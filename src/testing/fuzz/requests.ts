@@ -6,7 +6,7 @@ import type { HttpRequest } from '../../sim/rest/request.ts';
 import type { Credentials } from '../../sim/wire/api.ts';
 import type { Plain } from '../parity/controllers/json.ts';
 import type { Scenario } from '../parity/api/scenario.ts';
-import { chance, damaged, damagedText, oddValue, pick } from './values.ts';
+import { chance, mutate, mutateText, oddValue, pick } from './values.ts';
 
 interface Target {
   readonly base: string;
@@ -20,7 +20,7 @@ const targets: readonly Target[] = allKinds.map(({ group, version, plural, kind,
   const apiVersion = group === '' ? version : `${group}/${version}`;
   return { base: group === '' ? `/api/${version}` : `/apis/${apiVersion}`, plural, kind, apiVersion, namespaced };
 });
-const ASKED: readonly Target[] = [
+const REVIEW_RESOURCES: readonly Target[] = [
   'subjectaccessreviews',
   'selfsubjectaccessreviews',
   'selfsubjectrulesreviews',
@@ -211,7 +211,7 @@ export class RequestSource {
     const { random } = this;
     const method = pick(random, chance(random, 97) ? METHODS : ODD_METHODS);
     if (chance(random, 6)) return this.request(method, pick(random, OTHER_PATHS), undefined);
-    const target = chance(random, 4) ? pick(random, ASKED) : pick(random, targets);
+    const target = chance(random, 4) ? pick(random, REVIEW_RESOURCES) : pick(random, targets);
     const namespace = pick(random, chance(random, 92) ? NAMESPACES : ODD_NAMESPACES);
     const scope = target.namespaced && chance(random, 94) ? `/namespaces/${namespace}` : '';
     const hasName = method !== 'POST' && chance(random, method === 'GET' || method === 'DELETE' ? 60 : 96);
@@ -261,7 +261,7 @@ export class RequestSource {
     const { random } = this;
     let value = this.object(target);
     if (type.startsWith('application/json-patch')) value = this.jsonPatch(value);
-    for (let i = chance(random, 45) ? 0 : 1 + random.below(3); i > 0; i--) value = damaged(random, value);
+    for (let i = chance(random, 45) ? 0 : 1 + random.below(3); i > 0; i--) value = mutate(random, value);
     const text = typeof value === 'string' && chance(random, 50) ? value : (JSON.stringify(value) ?? '');
     if (type.includes('yaml') && chance(random, 30))
       return pick(random, [
@@ -279,7 +279,7 @@ export class RequestSource {
         'y: 0x10\nn: 1_000\nd: 2026-01-01',
         '\ufeffkind: x',
       ]);
-    return chance(random, 7) ? damagedText(random, text) : text;
+    return chance(random, 7) ? mutateText(random, text) : text;
   }
 
   /** An object for the target, mostly with its kind, name and namespace. */

@@ -89,17 +89,17 @@ export function oddValue(random: Prng): unknown {
 }
 
 /** Copies a value with one part replaced, removed, duplicated, renamed or swapped. */
-export function damaged(random: Prng, value: unknown): unknown {
+export function mutate(random: Prng, value: unknown): unknown {
   if (Array.isArray(value) && value.length > 0 && !chance(random, 15)) {
     const at = random.below(value.length);
     if (chance(random, 8)) return [...value, value[at]];
-    return value.map((item: unknown, i) => (i === at ? damaged(random, item) : item));
+    return value.map((item: unknown, i) => (i === at ? mutate(random, item) : item));
   }
-  if (isObject(value) && Object.keys(value).length > 0 && !chance(random, 5)) return damagedObject(random, value);
+  if (isObject(value) && Object.keys(value).length > 0 && !chance(random, 5)) return mutateObject(random, value);
   return oddValue(random);
 }
 
-function damagedObject(random: Prng, value: { readonly [key: string]: unknown }): unknown {
+function mutateObject(random: Prng, value: { readonly [key: string]: unknown }): unknown {
   const keys = Object.keys(value);
   const key = pick(random, keys);
   const { [key]: member, ...rest } = value;
@@ -113,12 +113,12 @@ function damagedObject(random: Prng, value: { readonly [key: string]: unknown })
     case 3:
       return { ...value, [String(pick(random, ODD))]: oddValue(random) };
     default:
-      return { ...value, [key]: damaged(random, member) };
+      return { ...value, [key]: mutate(random, member) };
   }
 }
 
 /** Mutates JSON text. The result may be invalid JSON. */
-export function damagedText(random: Prng, text: string): string {
+export function mutateText(random: Prng, text: string): string {
   const at = random.below(text.length + 1);
   switch (random.below(10)) {
     case 0:

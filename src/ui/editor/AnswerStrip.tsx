@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
-import { clearAnswer, isSameField, type LocatedProblem, revealRange, SHOWN_AT_MOST, type ShownAnswer } from './answers.ts';
+import { clearAnswer, isSameField, type LocatedProblem, revealRange, MAX_PROBLEMS, type ShownAnswer } from './answers.ts';
 import { Advice, Remedy } from './advice/Advice.tsx';
 import type { FieldProblem } from './contract.ts';
 import styles from './AnswerStrip.module.css';
@@ -11,11 +11,11 @@ import styles from './AnswerStrip.module.css';
 const KUBECTL_LINE = /(?<=yaml: )line \d+: /;
 
 /** Matches kubectl's patch printed as a Go map, which is long and only repeats the editor's content. */
-const OWN_PATCH = /^Invalid value: "map\[.*\]": (?=\S)/s;
+const PATCH_DUMP = /^Invalid value: "map\[.*\]": (?=\S)/s;
 
 /** kubectl's own errors are complete sentences. The API server's causes need their field as a prefix. */
-function wordsOf({ field, message }: FieldProblem): string {
-  if (field === 'patch') return message.replace(OWN_PATCH, '');
+function problemText({ field, message }: FieldProblem): string {
+  if (field === 'patch') return message.replace(PATCH_DUMP, '');
   return field !== '' && !message.includes(field) && !message.startsWith('error: ')
     ? `${field}: ${message}`
     : message.replace(KUBECTL_LINE, '');
@@ -39,7 +39,7 @@ function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
       </span>
       <span className={styles['said']}>
         {problem.object !== '' && <span className={styles['object']}>{problem.object}</span>}
-        {wordsOf(problem)}
+        {problemText(problem)}
         {isLast && (range ? <Advice fileId={fileId} range={range} problem={problem} /> : <Remedy said={problem.message} />)}
       </span>
       {range !== undefined && (
@@ -56,7 +56,7 @@ function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
 /** The heading that kubectl prints above the list of an object's validation errors. */
 const HEADING = /^The \S+ ".*" is invalid: ?$/;
 
-const says = (text: string, { problem }: LocatedProblem): boolean =>
+const mentionsProblem = (text: string, { problem }: LocatedProblem): boolean =>
   problem.message.split('\n').some((said) => said !== '' && (text.includes(said) || said.includes(text)));
 
 /**
@@ -68,7 +68,7 @@ function otherLines({ lines, problems }: ShownAnswer): ShownAnswer['lines'] {
   return lines.filter(({ text, problem: isProblem }) => {
     if (!isProblem || problems.length === 0) return true;
     if (HEADING.test(text)) return false;
-    const near = problems.slice(last, last + SHOWN_AT_MOST).findIndex((problem) => says(text, problem));
+    const near = problems.slice(last, last + MAX_PROBLEMS).findIndex((problem) => mentionsProblem(text, problem));
     last += Math.max(0, near);
     return near < 0;
   });
@@ -78,13 +78,13 @@ function AnswerLines({ answer }: { readonly answer: ShownAnswer }): React.JSX.El
   const { t } = useTranslation('editor');
   const { problems } = answer;
   const others = useMemo(() => otherLines(answer), [answer]);
-  const hidden = Math.max(0, problems.length - SHOWN_AT_MOST) + Math.max(0, others.length - SHOWN_AT_MOST);
+  const hidden = Math.max(0, problems.length - MAX_PROBLEMS) + Math.max(0, others.length - MAX_PROBLEMS);
   return (
     <ul className={styles['lines']}>
-      {problems.slice(0, SHOWN_AT_MOST).map((located, index) => (
+      {problems.slice(0, MAX_PROBLEMS).map((located, index) => (
         <Problem key={index} located={located} next={problems[index + 1]} fileId={answer.fileId} />
       ))}
-      {others.slice(0, SHOWN_AT_MOST).map((line, index) => (
+      {others.slice(0, MAX_PROBLEMS).map((line, index) => (
         <li key={index} className={line.problem ? styles['problem'] : styles['line']} data-testid="answer-line">
           <span className={styles['mark']}>
             <Icon name={line.problem || line.text.startsWith('Warning: ') ? 'alert' : 'check'} />

@@ -2,18 +2,18 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
-import { later } from '../shared/later.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { reasonOf } from '../shared/notices.ts';
 import { applyFile, diffFile } from './answers.ts';
 import type { DiffAnswer } from './contract.ts';
 import styles from './DiffDialog.module.css';
 
-const DiffText = later(async () => (await import('./monaco/DiffText.tsx')).DiffText);
+const DiffText = lazyComponent(async () => (await import('./monaco/DiffText.tsx')).DiffText);
 
 type Shown = { readonly diff: DiffAnswer } | { readonly failure: string } | undefined;
 
 /** Joins all documents into one text, so that a single diff shows every change. */
-function together(diff: DiffAnswer, side: 'live' | 'proposed'): string {
+function joinDocuments(diff: DiffAnswer, side: 'live' | 'proposed'): string {
   return diff.documents.map((document) => `# ${document.object}\n${document[side]}`).join('---\n');
 }
 
@@ -54,7 +54,7 @@ function DiffBody({ shown }: { readonly shown: Shown }): React.JSX.Element {
         <span>{t('diffView.proposed')}</span>
       </div>
       <div className={styles['text']}>
-        <DiffText live={together(shown.diff, 'live')} proposed={together(shown.diff, 'proposed')} />
+        <DiffText live={joinDocuments(shown.diff, 'live')} proposed={joinDocuments(shown.diff, 'proposed')} />
       </div>
     </div>
   );

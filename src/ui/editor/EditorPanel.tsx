@@ -1,11 +1,11 @@
 import { type ComponentType, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Language } from '../../i18n/index.ts';
-import { whenIdle, whenWorldIsUp } from '../when.ts';
+import { whenIdle, whenClusterIsReady } from '../defer.ts';
 import { Button } from '../shared/Button.tsx';
 import { isImeKey } from '../shared/ime.ts';
 import { EmptyState } from '../shared/EmptyState.tsx';
-import { later, loadTheRest } from '../shared/later.tsx';
+import { lazyComponent, preloadLazyModules } from '../shared/lazy.tsx';
 import { usePreferences } from '../shared/preferences.ts';
 import { listShortcuts } from '../shared/shortcuts.ts';
 import { ActionBar } from './ActionBar.tsx';
@@ -17,9 +17,9 @@ import type { MonacoText } from './monaco/MonacoText.tsx';
 import { PlainText } from './PlainText.tsx';
 import { ProgressStrip } from './ProgressStrip.tsx';
 
-const AnswerStrip = later(async () => (await import('./AnswerStrip.tsx')).AnswerStrip);
-const DiffDialog = later(async () => (await import('./DiffDialog.tsx')).DiffDialog);
-const SampleGallery = later(async () => (await import('./SampleGallery.tsx')).SampleGallery);
+const AnswerStrip = lazyComponent(async () => (await import('./AnswerStrip.tsx')).AnswerStrip);
+const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
+const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
 /** Above this size, the full editor disables its language services. */
 const LARGE_BYTES = 1_000_000;
@@ -49,13 +49,13 @@ function useFullEditor(): Loading {
   const load = useCallback(() => {
     loadMenus(usePreferences.getState().language)
       .then(() => import('./monaco/MonacoText.tsx'))
-      .finally(() => void loadTheRest())
+      .finally(() => void preloadLazyModules())
       .then(
         (module) => whenNotComposing(() => setLoading({ kind: 'ready', Full: module.MonacoText })),
         () => setLoading({ kind: 'failed' }),
       );
   }, []);
-  useEffect(() => whenWorldIsUp(() => whenIdle(load)), [load]);
+  useEffect(() => whenClusterIsReady(() => whenIdle(load)), [load]);
   return loading;
 }
 

@@ -22,7 +22,7 @@ import styles from './FileTabs.module.css';
 const NEW_FILE = 'untitled.yaml';
 
 /** Scrolls a tab into view. `scrollIntoView` would also move the starting point of the Tab key past the top bar. */
-function bringIntoRow(part: HTMLElement): void {
+function scrollTabIntoView(part: HTMLElement): void {
   const row = part.parentElement;
   if (!row) return;
   const [inner, outer] = [part.getBoundingClientRect(), row.getBoundingClientRect()];
@@ -44,7 +44,7 @@ function Tab({
   const { t } = useTranslation(['editor', 'shell']);
   const tab = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    if (active && tab.current) bringIntoRow(tab.current);
+    if (active && tab.current) scrollTabIntoView(tab.current);
   }, [active]);
   const close = (): void => {
     const closed = closeFile(file.id);

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAnswers } from './answers.ts';
 import { type EditorFile, setText } from './files.ts';
-import { leavePlainView } from './plainView.ts';
+import { savePlainView } from './plainView.ts';
 import { offsetsOf } from '../../base/text-range.ts';
 import styles from './PlainText.module.css';
 
@@ -18,7 +18,7 @@ export function PlainText({ file }: { readonly file: EditorFile }): React.JSX.El
     const field = area.current;
     return () => {
       if (field === null) return;
-      leavePlainView({
+      savePlainView({
         fileId: file.id,
         start: field.selectionStart,
         end: field.selectionEnd,

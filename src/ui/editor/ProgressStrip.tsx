@@ -5,14 +5,14 @@ import { useAnswers } from './answers.ts';
 import styles from './ProgressStrip.module.css';
 
 /** From this many objects on, show progress and offer to skip to the end. */
-const LONG_FROM = 20;
+const PROGRESS_MIN_OBJECTS = 20;
 
 /** Shows the progress of applying a long file, in the place where the response will appear. */
 export function ProgressStrip(): React.JSX.Element | null {
   const { t } = useTranslation('editor');
   const port = usePorts((ports) => ports.editor);
   const progress = useAnswers(({ pending, progress: told }) => (pending === undefined ? undefined : told));
-  if (progress === undefined || progress.total < LONG_FROM) return null;
+  if (progress === undefined || progress.total < PROGRESS_MIN_OBJECTS) return null;
   const { done, total } = progress;
   const text = t('progress', { done, total });
   return (

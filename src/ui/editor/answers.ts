@@ -54,14 +54,14 @@ function pathOf({ item, field, message }: FieldProblem): string {
 }
 
 /** Further problems are only counted: a longer list is unreadable, and each one costs a search of the text. */
-export const SHOWN_AT_MOST = 40;
+export const MAX_PROBLEMS = 40;
 
 /** Finds the places of the problems that are shown. The YAML library is loaded only now: most answers have no problems. */
 export async function locateProblems(text: string, problems: readonly FieldProblem[]): Promise<readonly LocatedProblem[]> {
   if (problems.length === 0) return [];
   const { locateField } = await import('../../base/locate-field.ts');
   return problems.map((problem, index) => {
-    if (index >= SHOWN_AT_MOST) return { problem };
+    if (index >= MAX_PROBLEMS) return { problem };
     const { line, column } = problem;
     const given =
       line > 0 ? { startLine: line, startColumn: Math.max(1, column), endLine: line, endColumn: Math.max(1, column) + 1 } : undefined;
@@ -124,7 +124,7 @@ export const isSameField = (a: FieldProblem, b: FieldProblem): boolean =>
   a.field !== '' && a.field === b.field && a.item === b.item && a.document === b.document;
 
 /** Applies the fix for one problem, and locates the remaining problems in the new text. */
-export async function mendProblem(mended: string, solved: FieldProblem): Promise<void> {
+export async function fixProblem(mended: string, solved: FieldProblem): Promise<void> {
   const { answer, turn } = useAnswers.getState();
   if (answer === undefined) return;
   setText(answer.fileId, mended);

@@ -2,31 +2,31 @@
 import type { JSONSchema } from 'monaco-yaml';
 import { parseDocument, visit } from 'yaml';
 import { isObject } from '../../base/is-object.ts';
-import { type EditorKind, unsuggested } from './schema.ts';
+import { type EditorKind, hiddenFromCompletion } from './schema.ts';
 
 type Loose = Readonly<Record<string, unknown>>;
 
-const recordOf = (value: unknown): Loose => (isObject(value) ? value : {});
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+const asRecord = (value: unknown): Loose => (isObject(value) ? value : {});
+const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 /** The kinds that a definition serves: one for each served version, none while its group or names are missing. */
 export function customKinds(definition: unknown): readonly EditorKind[] {
-  const spec = recordOf(recordOf(definition)['spec']);
-  const [group, kind] = [textOf(spec['group']), textOf(recordOf(spec['names'])['kind'])];
+  const spec = asRecord(asRecord(definition)['spec']);
+  const [group, kind] = [asString(spec['group']), asString(asRecord(spec['names'])['kind'])];
   if (group === '' || kind === '') return [];
-  return listOf(spec['versions'])
-    .map(recordOf)
-    .filter(({ name, served }) => textOf(name) !== '' && served === true)
+  return asList(spec['versions'])
+    .map(asRecord)
+    .filter(({ name, served }) => asString(name) !== '' && served === true)
     .map(({ name, schema }) => {
-      const root = recordOf(recordOf(schema)['openAPIV3Schema']);
-      return { apiVersion: `${group}/${textOf(name)}`, kind, description: describe(root), content: contentOf(root) };
+      const root = asRecord(asRecord(schema)['openAPIV3Schema']);
+      return { apiVersion: `${group}/${asString(name)}`, kind, description: describe(root), content: contentOf(root) };
     });
 }
 
 /** Whether the API server serves a CRD. It does not if another CRD has taken its names. */
 export function isEstablished(definition: unknown): boolean {
-  const conditions = listOf(recordOf(recordOf(definition)['status'])['conditions']).map(recordOf);
+  const conditions = asList(asRecord(asRecord(definition)['status'])['conditions']).map(asRecord);
   return conditions.some(({ type, status }) => type === 'Established' && status === 'True');
 }
 
@@ -44,7 +44,7 @@ function contentOf(root: Loose): JSONSchema {
       apiVersion: identity,
       kind: identity,
       metadata: METADATA,
-      ...(typeof status === 'object' && { status: unsuggested(status) }),
+      ...(typeof status === 'object' && { status: hiddenFromCompletion(status) }),
     },
   };
 }
@@ -59,7 +59,7 @@ function convert(schema: Loose, closed: boolean): JSONSchema {
   const description = describe(schema);
   const many = (name: 'allOf' | 'anyOf' | 'oneOf'): JSONSchema =>
     Array.isArray(schema[name]) && schema['x-kubernetes-int-or-string'] !== true
-      ? { [name]: schema[name].map((each) => convert(recordOf(each), false)) }
+      ? { [name]: schema[name].map((each) => convert(asRecord(each), false)) }
       : {};
   return {
     ...typeOf(schema),
@@ -72,29 +72,29 @@ function convert(schema: Loose, closed: boolean): JSONSchema {
     ...(description !== undefined && { description }),
     ...(Array.isArray(schema['enum']) && { enum: schema['enum'] }),
     ...(schema['default'] !== undefined && { default: schema['default'] }),
-    ...(schema['items'] !== undefined && { items: convert(recordOf(schema['items']), closed) }),
-    ...(schema['not'] !== undefined && { not: convert(recordOf(schema['not']), false) }),
+    ...(schema['items'] !== undefined && { items: convert(asRecord(schema['items']), closed) }),
+    ...(schema['not'] !== undefined && { not: convert(asRecord(schema['not']), false) }),
     ...(isPattern(schema['pattern']) && { pattern: schema['pattern'] }),
   };
 }
 
 function typeOf(schema: Loose): JSONSchema {
   if (schema['x-kubernetes-int-or-string'] === true) return { type: ['integer', 'string'] };
-  const type = textOf(schema['type']);
+  const type = asString(schema['type']);
   if (type === '') return {};
   return { type: schema['nullable'] === true ? [type, 'null'] : type };
 }
 
 function fieldsOf(schema: Loose, closed: boolean): JSONSchema {
-  const fields = Object.entries(recordOf(schema['properties'])).map(([name, field]): [string, JSONSchema] => [
+  const fields = Object.entries(asRecord(schema['properties'])).map(([name, field]): [string, JSONSchema] => [
     name,
-    { title: name, ...convert(recordOf(field), closed) },
+    { title: name, ...convert(asRecord(field), closed) },
   ]);
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true;
   const additional = schema['additionalProperties'];
   const isPruned =
     closed && schema['type'] === 'object' && schema['x-kubernetes-preserve-unknown-fields'] !== true && additional === undefined;
-  const required = listOf(schema['required']).filter((name) => typeof name === 'string');
+  const required = asList(schema['required']).filter((name) => typeof name === 'string');
   return {
     ...((fields.length > 0 || isEmbedded) && {
       properties: {
@@ -104,7 +104,7 @@ function fieldsOf(schema: Loose, closed: boolean): JSONSchema {
     }),
     ...(required.length > 0 && { required }),
     ...(isPruned && { additionalProperties: false }),
-    ...(typeof additional === 'object' && { additionalProperties: convert(recordOf(additional), closed) }),
+    ...(typeof additional === 'object' && { additionalProperties: convert(asRecord(additional), closed) }),
   };
 }
 
@@ -129,8 +129,8 @@ function isPattern(pattern: unknown): pattern is string {
 
 /** The description and the rules in CEL, which only the API server evaluates. */
 function describe(schema: Loose): string | undefined {
-  const rules = listOf(schema['x-kubernetes-validations']).map((rule) => textOf(recordOf(rule)['rule']));
-  const parts = [textOf(schema['description']), ...rules].filter((part) => part !== '');
+  const rules = asList(schema['x-kubernetes-validations']).map((rule) => asString(asRecord(rule)['rule']));
+  const parts = [asString(schema['description']), ...rules].filter((part) => part !== '');
   return parts.length > 0 ? parts.join('\n\n') : undefined;
 }
 
@@ -150,7 +150,7 @@ export function readDefinitions(texts: readonly string[]): readonly unknown[] | 
   return documents
     .filter((document) => !hasAlias(document))
     .map((document): unknown => document.toJS())
-    .filter((object) => recordOf(object)['kind'] === DEFINITION);
+    .filter((object) => asRecord(object)['kind'] === DEFINITION);
 }
 
 function hasAlias(document: ReturnType<typeof parseDocument>): boolean {

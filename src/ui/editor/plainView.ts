@@ -8,15 +8,15 @@ export interface PlainView {
   readonly focused: boolean;
 }
 
-let left: PlainView | undefined;
+let savedView: PlainView | undefined;
 
-export function leavePlainView(view: PlainView): void {
-  left = view;
+export function savePlainView(view: PlainView): void {
+  savedView = view;
 }
 
 /** Returns and clears the saved position, if it belongs to this file. */
 export function takePlainView(fileId: string): PlainView | undefined {
-  const view = left?.fileId === fileId ? left : undefined;
-  left = undefined;
+  const view = savedView?.fileId === fileId ? savedView : undefined;
+  savedView = undefined;
   return view;
 }

@@ -23,7 +23,7 @@ export type FieldTexts = Readonly<Record<string, string>>;
 
 const REF = '#/components/schemas/';
 /** Kinds that only components write, or that are never stored. */
-const NOT_WRITTEN = new Set([
+const NON_USER_KINDS = new Set([
   'Status',
   'Scale',
   'Binding',
@@ -124,7 +124,7 @@ class SchemaBuilder {
         ...properties,
         apiVersion: this.described('apiVersion'),
         kind: this.described('kind'),
-        ...(typeof status === 'object' && { status: unsuggested(status) }),
+        ...(typeof status === 'object' && { status: hiddenFromCompletion(status) }),
       },
     };
   }
@@ -138,7 +138,7 @@ class SchemaBuilder {
 const IDENTITY = ['apiVersion', 'kind'];
 
 /** Hides a schema from completion. It uses allOf, because keywords next to a $ref may be ignored. */
-export const unsuggested = (schema: JSONSchema): JSONSchema => ({ allOf: [schema], doNotSuggest: true });
+export const hiddenFromCompletion = (schema: JSONSchema): JSONSchema => ({ allOf: [schema], doNotSuggest: true });
 
 /** A kind that a document may have, and the schema of its content. */
 export interface EditorKind {
@@ -194,7 +194,7 @@ export function editorSchema(
   const kinds = [...custom, LIST];
   for (const [id, schema] of Object.entries(schemas)) {
     const [gvk] = schema['x-kubernetes-group-version-kind'] ?? [];
-    if (gvk === undefined || schema.properties?.['metadata'] === undefined || NOT_WRITTEN.has(gvk.kind) || gvk.kind.endsWith('List'))
+    if (gvk === undefined || schema.properties?.['metadata'] === undefined || NON_USER_KINDS.has(gvk.kind) || gvk.kind.endsWith('List'))
       continue;
     kinds.push({
       apiVersion: gvk.group === '' ? gvk.version : `${gvk.group}/${gvk.version}`,

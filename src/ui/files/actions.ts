@@ -1,11 +1,11 @@
 // Entry points for opening and downloading files. The code behind them loads on demand.
 import i18next from 'i18next';
-import { partOf } from '../shared/later.tsx';
+import { lazyModule } from '../shared/lazy.tsx';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type * as downloadModule from './download.ts';
 
-const opening = partOf(() => import('./open-files.ts'));
-const downloading = partOf(() => import('./download.ts'));
+const opening = lazyModule(() => import('./open-files.ts'));
+const downloading = lazyModule(() => import('./download.ts'));
 
 export function reportFailure(error: unknown): void {
   notify(i18next.t('failed', { ns: 'work', reason: reasonOf(error) }), { kind: 'problem' });

@@ -10,7 +10,7 @@ import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type PickedFile, type ReadFiles, 
 import type { SessionFile } from './session-file.ts';
 
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
-const REFUSALS_SHOWN = 2;
+const REJECTIONS_SHOWN = 2;
 
 /** Adds files and activates the first. Nothing is overwritten: a file whose name is taken gets a number. */
 async function addToEditor(files: SessionFile['files']): Promise<void> {
@@ -39,8 +39,8 @@ function describe({ files, sessions, refused, skipped }: ReadFiles): string {
   const guessed = files.find((file) => file.guessed);
   const clusters = sessions.flatMap((session) => session.clusters).length;
   return [
-    ...refused.slice(0, REFUSALS_SHOWN).map(({ name, reason }) => t(`open.refused.${reason}`, { name, ...LIMITS })),
-    refused.length > REFUSALS_SHOWN && t('open.moreRefused', { count: refused.length - REFUSALS_SHOWN }),
+    ...refused.slice(0, REJECTIONS_SHOWN).map(({ name, reason }) => t(`open.refused.${reason}`, { name, ...LIMITS })),
+    refused.length > REJECTIONS_SHOWN && t('open.moreRefused', { count: refused.length - REJECTIONS_SHOWN }),
     sessions.length > 0 && t('open.session', { count: clusters }),
     files.length === 1 && t('open.one', { name: files[0]?.name }),
     files.length > 1 && t('open.several', { files: files.length }),

@@ -15,7 +15,7 @@ export interface PickedFile {
   readonly blob: Blob;
 }
 
-export interface RefusedFile {
+export interface RejectedFile {
   readonly name: string;
   readonly reason: 'binary' | 'richText' | 'archive' | 'tooLarge' | 'sessionTooLarge' | 'unreadable' | 'damaged' | 'newer';
 }
@@ -23,7 +23,7 @@ export interface RefusedFile {
 export interface ReadFiles {
   readonly files: readonly (FileText & Pick<DecodedText, 'guessed'>)[];
   readonly sessions: readonly SessionFile[];
-  readonly refused: readonly RefusedFile[];
+  readonly refused: readonly RejectedFile[];
   /** How many files in folders were left out because they are not configuration. */
   readonly skipped: number;
 }
@@ -42,7 +42,7 @@ export function isWanted(path: string): boolean {
   );
 }
 
-async function readFile({ path, blob }: PickedFile): Promise<DecodedText | SessionFile | RefusedFile['reason']> {
+async function readFile({ path, blob }: PickedFile): Promise<DecodedText | SessionFile | RejectedFile['reason']> {
   // A browser renames a second download to `name.wheelhouse (1).json`, so any JSON file may be a session.
   const mayBeSession = /\.json$/i.test(path);
   if (/\.(zip|t?gz|tar|7z|rar)$/i.test(path)) return 'archive';
@@ -62,7 +62,7 @@ export async function readFiles(picked: readonly PickedFile[]): Promise<ReadFile
   if (wanted.length > MAX_FILES || readable.reduce((sum, { blob }) => sum + blob.size, 0) > MAX_TOTAL_MB * MB) return 'tooMany';
   const files: ReadFiles['files'][number][] = [];
   const sessions: SessionFile[] = [];
-  const refused: RefusedFile[] = [];
+  const refused: RejectedFile[] = [];
   for (const file of wanted) {
     const [name, result] = [file.path.normalize('NFC'), await readFile(file)];
     if (typeof result === 'string') refused.push({ name, reason: result });

@@ -4,11 +4,11 @@ import { instanceOf } from '../../base/actor-id.ts';
 import { Button } from '../shared/Button.tsx';
 import { useLive } from '../shared/live.ts';
 import { Menu, MenuHeading, MenuItem, MenuLine, SubMenu } from '../shared/Menu.tsx';
-import type { Fault, FaultTargets, ShellPort } from './contract.ts';
+import type { Fault, FaultTargets, FramePort } from './contract.ts';
 import { useInject } from './useInject.ts';
 
 /** Longer lists are easier to browse on the stage. */
-const SHOWN_AT_MOST = 12;
+const MAX_TARGETS = 12;
 const ETCD_DELAYS_MS = [50, 250, 1_000] as const;
 
 interface TargetItem {
@@ -34,12 +34,12 @@ function Targets({
   return (
     <SubMenu label={label} testId={testId}>
       {items.length === 0 && <MenuHeading>{empty}</MenuHeading>}
-      {items.slice(0, SHOWN_AT_MOST).map((item) => (
+      {items.slice(0, MAX_TARGETS).map((item) => (
         <MenuItem key={item.key} onSelect={() => onPick(item.fault)}>
           {item.words}
         </MenuItem>
       ))}
-      {items.length > SHOWN_AT_MOST && <MenuHeading>{t('moreThanShown', { count: items.length - SHOWN_AT_MOST })}</MenuHeading>}
+      {items.length > MAX_TARGETS && <MenuHeading>{t('moreThanShown', { count: items.length - MAX_TARGETS })}</MenuHeading>}
     </SubMenu>
   );
 }
@@ -50,7 +50,7 @@ function PodContainers({
   pod,
   onPick,
 }: {
-  readonly port: ShellPort;
+  readonly port: FramePort;
   readonly pod: FaultTargets['pods'][number];
   readonly onPick: (fault: Fault) => void;
 }): React.JSX.Element {
@@ -127,7 +127,7 @@ function NodeItems({
 }
 
 /** The parts of the control plane. */
-function PartItems({
+function ComponentItems({
   parts,
   onPick,
 }: {
@@ -159,7 +159,7 @@ function PartItems({
   );
 }
 
-function FaultItems({ port }: { readonly port: ShellPort }): React.JSX.Element {
+function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const { nodes, parts, pods, links, etcdDelayMs } = useLive(port.faults);
   const inject = useInject();
@@ -174,13 +174,13 @@ function FaultItems({ port }: { readonly port: ShellPort }): React.JSX.Element {
   return (
     <>
       <NodeItems nodes={nodes} onPick={pick} />
-      <PartItems parts={parts} onPick={pick} />
+      <ComponentItems parts={parts} onPick={pick} />
       <SubMenu label={t('killContainer')} testId="fault-kill-container">
         {pods.length === 0 && <MenuHeading>{t('noContainers')}</MenuHeading>}
-        {pods.slice(0, SHOWN_AT_MOST).map((pod) => (
+        {pods.slice(0, MAX_TARGETS).map((pod) => (
           <PodContainers key={`${pod.namespace}/${pod.name}`} port={port} pod={pod} onPick={pick} />
         ))}
-        {pods.length > SHOWN_AT_MOST && <MenuHeading>{t('moreThanShown', { count: pods.length - SHOWN_AT_MOST })}</MenuHeading>}
+        {pods.length > MAX_TARGETS && <MenuHeading>{t('moreThanShown', { count: pods.length - MAX_TARGETS })}</MenuHeading>}
       </SubMenu>
       <Targets
         label={t('cutLink')}
@@ -215,7 +215,7 @@ function FaultItems({ port }: { readonly port: ShellPort }): React.JSX.Element {
 }
 
 /** The menu of available faults: stop a node, kill a container, cut a link, slow down etcd. */
-export function FaultsMenu({ port }: { readonly port: ShellPort | undefined }): React.JSX.Element {
+export function FaultsMenu({ port }: { readonly port: FramePort | undefined }): React.JSX.Element {
   const { t } = useTranslation('faults');
   return (
     <Menu

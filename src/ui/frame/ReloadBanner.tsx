@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { reloadPage, suggestReload, useReloadReason } from '../../state/release.ts';
 import { Button } from '../shared/Button.tsx';
-import { isReportedInPlace } from '../shared/later.tsx';
+import { isReportedInPlace } from '../shared/lazy.tsx';
 import styles from './ReloadBanner.module.css';
 
 // Vite fires this event for every failed dynamic import, before the importer sees the error.

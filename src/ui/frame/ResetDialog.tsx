@@ -6,7 +6,7 @@ import { world } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
 import { notify, reasonOf } from '../shared/notices.ts';
-import type { ShellPort } from './contract.ts';
+import type { FramePort } from './contract.ts';
 import styles from './ResetDialog.module.css';
 
 const CHOICES = [
@@ -15,7 +15,7 @@ const CHOICES = [
 ] as const;
 
 /** Confirms a reset and asks for the number of etcd members, which a lesson sets itself. */
-export function ResetDialog({ port, onClose }: { readonly port: ShellPort; readonly onClose: () => void }): React.JSX.Element {
+export function ResetDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const isLesson = useLesson((state) => state.lesson !== undefined);
   const [chosen, choose] = useState<EtcdMembers>(etcdMembersOf(world.config));

@@ -6,7 +6,7 @@ import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { useLive } from '../shared/live.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
-import type { ShellPort } from './contract.ts';
+import type { FramePort } from './contract.ts';
 import styles from './SessionBanner.module.css';
 
 /** Shows the progress of a long replay with a way to stop it, and afterwards what became of the session. */
@@ -40,7 +40,7 @@ function ReplayBanner(): React.JSX.Element | null {
 }
 
 /** Reports a long replay, or that the simulator died. Renders nothing while all is well. */
-export function SessionBanner({ port }: { readonly port: ShellPort }): React.JSX.Element | null {
+export function SessionBanner({ port }: { readonly port: FramePort }): React.JSX.Element | null {
   const { t } = useTranslation('errors');
   const status = useLive(port.status);
   const restore = (): void => {

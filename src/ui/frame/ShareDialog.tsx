@@ -5,7 +5,7 @@ import { Button } from '../shared/Button.tsx';
 import { CopyButton } from '../shared/CopyButton.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
 import { reasonOf } from '../shared/notices.ts';
-import type { ShellPort } from './contract.ts';
+import type { FramePort } from './contract.ts';
 import styles from './ShareDialog.module.css';
 
 /** Several chat and mail programs cut addresses beyond this. */
@@ -14,7 +14,7 @@ const LONG_ADDRESS = 8_000;
 type Link = { readonly address: string } | { readonly problem: string } | undefined;
 
 /** Creates the link on mount, so that it captures the moment on screen. */
-function LinkLine({ port }: { readonly port: ShellPort }): React.JSX.Element {
+function LinkLine({ port }: { readonly port: FramePort }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const [link, setLink] = useState<Link>();
   useEffect(() => {
@@ -57,7 +57,7 @@ function LinkLine({ port }: { readonly port: ShellPort }): React.JSX.Element {
 }
 
 /** A link to this session at this moment. */
-export function ShareDialog({ port, onClose }: { readonly port: ShellPort; readonly onClose: () => void }): React.JSX.Element {
+export function ShareDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work']);
   return (
     <Dialog open onClose={onClose} title={t('share.title')} explain={t('share.explain')} testId="share-dialog">

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../shared/Button.tsx';
 import type { IconName } from '../shared/Icon.tsx';
-import { later } from '../shared/later.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { useLesson } from '../../lessons/state.ts';
 import { constant, useLive } from '../shared/live.ts';
 import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../shared/Menu.tsx';
@@ -12,7 +12,7 @@ import { setPreference, type Theme, usePreferences } from '../shared/preferences
 import { SMALL, useMediaQuery } from '../shared/useMediaQuery.ts';
 import { DropZone } from '../files/DropZone.tsx';
 import { usePorts } from '../ports.ts';
-import type { ShellPort } from './contract.ts';
+import type { FramePort } from './contract.ts';
 import { Facts } from './Facts.tsx';
 import { FaultsMenu } from './FaultsMenu.tsx';
 import { showHelp, showSearch, TOP_BAR_ID } from './layout.ts';
@@ -21,16 +21,16 @@ import styles from './TopBar.module.css';
 import { Wordmark } from './Wordmark.tsx';
 
 // Dialogs load on demand.
-const ShareDialog = later(async () => (await import('./ShareDialog.tsx')).ShareDialog);
-const ResetDialog = later(async () => (await import('./ResetDialog.tsx')).ResetDialog);
-const ClustersDialog = later(async () => (await import('../clusters/ClustersDialog.tsx')).ClustersDialog);
-const LessonList = later(async () => (await import('../lessons/LessonList.tsx')).LessonList);
+const ShareDialog = lazyComponent(async () => (await import('./ShareDialog.tsx')).ShareDialog);
+const ResetDialog = lazyComponent(async () => (await import('./ResetDialog.tsx')).ResetDialog);
+const ClustersDialog = lazyComponent(async () => (await import('../clusters/ClustersDialog.tsx')).ClustersDialog);
+const LessonList = lazyComponent(async () => (await import('../lessons/LessonList.tsx')).LessonList);
 
 const NOTHING = constant(undefined);
 
 const THEME_ICONS: Readonly<Record<Theme, IconName>> = { system: 'system', light: 'sun', dark: 'moon' };
 
-function UndoButton({ port, iconOnly }: { readonly port: ShellPort | undefined; readonly iconOnly: boolean }): React.JSX.Element {
+function UndoButton({ port, iconOnly }: { readonly port: FramePort | undefined; readonly iconOnly: boolean }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const input = useLive(port?.undoable ?? NOTHING);
   const hint = input === undefined ? t('undo.nothing') : t(`undo.${input.what}`, { name: input.name });

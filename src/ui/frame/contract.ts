@@ -44,7 +44,7 @@ export type Fault =
   /** Not a fault: adds a node like the existing ones. */
   | { readonly kind: 'addNode' };
 
-export interface ShellPort {
+export interface FramePort {
   readonly status: Live<SessionStatus>;
   readonly facts: Live<ClusterFacts>;
   readonly undoable: Live<UndoableInput | undefined>;

@@ -43,12 +43,12 @@ export const useLayout = create<LayoutStore>()(() => ({
   searchOpen: false,
 }));
 
-type Borrower = 'audience' | 'decision' | 'inspector';
+type FoldRequester = 'audience' | 'decision' | 'inspector';
 /** The features that have temporarily folded the editor. It unfolds when none is left, unless the user has toggled it meanwhile. */
-const borrowers = new Set<Borrower>();
+const foldRequesters = new Set<FoldRequester>();
 
 export function foldEditor(folded: boolean): void {
-  borrowers.clear();
+  foldRequesters.clear();
   writeStored('folded.editor', folded ? 'yes' : undefined);
   useLayout.setState({ editorFolded: folded });
 }
@@ -74,10 +74,10 @@ export function foldTimeline(folded: boolean): void {
   useLayout.setState({ timelineFolded: folded });
 }
 
-function borrowEditor(by: Borrower, wanted: boolean): void {
-  if (wanted && (borrowers.size > 0 || !useLayout.getState().editorFolded)) borrowers.add(by);
-  else if (wanted || !borrowers.delete(by)) return;
-  useLayout.setState({ editorFolded: borrowers.size > 0 });
+function requestEditorFold(by: FoldRequester, wanted: boolean): void {
+  if (wanted && (foldRequesters.size > 0 || !useLayout.getState().editorFolded)) foldRequesters.add(by);
+  else if (wanted || !foldRequesters.delete(by)) return;
+  useLayout.setState({ editorFolded: foldRequesters.size > 0 });
 }
 
 /** The widths needed by the stage's smallest layout, and by all table columns of a scheduling decision. */
@@ -96,7 +96,7 @@ export function openInspector(): void {
   settling = setTimeout(() => {
     const { open, beside } = useScheduling.getState();
     const neededPx = open && beside ? besidePx() : (open ? DECISION_REM : STAGE_REM) * remPx();
-    borrowEditor('inspector', !isAskedFromEditor && widthOf('stage') - widthOf('inspector') < neededPx);
+    requestEditorFold('inspector', !isAskedFromEditor && widthOf('stage') - widthOf('inspector') < neededPx);
     useLayout.setState({ inspectorSettled: true });
   }, SECOND_CLICK_MS);
 }
@@ -104,7 +104,7 @@ export function openInspector(): void {
 export function closeInspector(): void {
   clearTimeout(settling);
   useLayout.setState({ inspectorOpen: false, inspectorSettled: false });
-  borrowEditor('inspector', false);
+  requestEditorFold('inspector', false);
 }
 
 export function showHelp(open: boolean): void {
@@ -116,14 +116,14 @@ export function showSearch(open: boolean): void {
 }
 
 /** The window size in px that presenter mode needs. In a smaller one, first the editor and then the timeline fold. */
-const AUDIENCE_PX = { width: SMALL_BELOW, height: 1_200 } as const;
-let timelineFoldedForAudience = false;
+const PRESENTER_MIN_PX = { width: SMALL_BELOW, height: 1_200 } as const;
+let timelineFoldedForPresenter = false;
 /** On a small screen, folds panels to make room for the stage in presenter mode, and restores them afterwards. */
-export function makeRoomForAudience(presenter: boolean): void {
-  borrowEditor('audience', presenter && globalThis.innerWidth < AUDIENCE_PX.width);
-  const fold = presenter && globalThis.innerHeight < AUDIENCE_PX.height && !useLayout.getState().timelineFolded;
-  if (fold || timelineFoldedForAudience) useLayout.setState({ timelineFolded: fold });
-  timelineFoldedForAudience = fold;
+export function makeRoomForPresenter(presenter: boolean): void {
+  requestEditorFold('audience', presenter && globalThis.innerWidth < PRESENTER_MIN_PX.width);
+  const fold = presenter && globalThis.innerHeight < PRESENTER_MIN_PX.height && !useLayout.getState().timelineFolded;
+  if (fold || timelineFoldedForPresenter) useLayout.setState({ timelineFolded: fold });
+  timelineFoldedForPresenter = fold;
 }
 
 /** Below this height a lesson, the stage and the timeline do not fit above each other. */
@@ -150,12 +150,12 @@ export function hasRoomBeside(): boolean {
 /** Folds the editor if the stage and a decision do not fit beside it. Unfolds it once they are no longer side by side. */
 export function makeRoomBeside(beside: boolean): void {
   // If the editor is already folded for another feature, keep it folded: that feature may release it first.
-  borrowEditor('decision', beside && (borrowers.size > 0 || widthOf('stage') < besidePx()));
+  requestEditorFold('decision', beside && (foldRequesters.size > 0 || widthOf('stage') < besidePx()));
 }
 
 /** Folds the editor if a decision's tables would be cut off. Closing the decision unfolds it. */
 export function makeRoomForDecision(): void {
-  if (widthOf('stage') < DECISION_REM * remPx()) borrowEditor('decision', true);
+  if (widthOf('stage') < DECISION_REM * remPx()) requestEditorFold('decision', true);
 }
 
 export const PANEL_IDS = {

@@ -9,7 +9,7 @@ const VIEW = 'scheduling';
 const TABS: readonly SchedulingTab[] = ['picture', 'steps', 'pending', 'whatIf', 'history', 'configuration'];
 
 /** Adds the tab and step, which the address bar does not track continuously. */
-export function nameStep({ searchParams }: URL): void {
+export function addStepParameters({ searchParams }: URL): void {
   const { open, place, step } = useScheduling.getState();
   if (!open) return;
   searchParams.set('tab', place.tab);

@@ -33,7 +33,7 @@ export function AttemptView({ explanation }: { readonly explanation: AttemptExpl
         </Button>
       </p>
       {detail?.score && <Scores rows={detail.score} winner={attempt.node ?? ''} />}
-      {detail?.filter && <Refusals rows={detail.filter.filter((row) => row.first !== undefined)} />}
+      {detail?.filter && <FilterRejections rows={detail.filter.filter((row) => row.first !== undefined)} />}
       {attempt.preemption?.nominated && (
         <p className={styles['quiet']}>
           {t('preempts', { node: attempt.preemption.nominated.node, count: attempt.preemption.nominated.pods.length })}
@@ -84,7 +84,7 @@ function Scores({ rows, winner }: { readonly rows: readonly ScoreRow[]; readonly
   );
 }
 
-function Refusals({ rows }: { readonly rows: readonly FilterRow[] }): React.JSX.Element | null {
+function FilterRejections({ rows }: { readonly rows: readonly FilterRow[] }): React.JSX.Element | null {
   if (rows.length === 0) return null;
   return (
     <ul className={styles['conditions']}>

@@ -7,7 +7,7 @@ import type { ElectionExplanation } from '../../sim/etcd/member.ts';
 import type { PodActionsExplanation } from '../../sim/node/kubelet/pod-actions.ts';
 import type { RouteExplanation } from '../../sim/node/network/agent.ts';
 import type { AttemptExplanation } from '../../sim/scheduler/actor.ts';
-import type { RequestStory } from '../../protocol/index.ts';
+import type { RequestTrace } from '../../protocol/index.ts';
 import { AttemptView } from './AttemptView.tsx';
 import { Section } from './links.tsx';
 import { StagesView } from './StagesView.tsx';
@@ -19,7 +19,7 @@ export function ExplanationView({
   story,
 }: {
   readonly explanation: Explanation;
-  readonly story: RequestStory | undefined;
+  readonly story: RequestTrace | undefined;
 }): React.JSX.Element | null {
   const { t } = useTranslation('inspector');
   switch (explanation.about) {

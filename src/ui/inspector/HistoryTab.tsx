@@ -11,7 +11,7 @@ import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 
 /** The newest, which is shown first, is the last. */
-const toEnd = (list: HTMLOListElement | null): void => {
+const scrollToEnd = (list: HTMLOListElement | null): void => {
   if (list) list.scrollTop = list.scrollHeight;
 };
 
@@ -31,7 +31,7 @@ export function HistoryTab({ objectKey }: { readonly objectKey: string }): React
   return (
     <>
       {history.compacted && <p className={styles['quiet']}>{t('compacted')}</p>}
-      <ol ref={toEnd} className={styles['versions']}>
+      <ol ref={scrollToEnd} className={styles['versions']}>
         {versions.map((version, i) => (
           <li key={version.revision}>
             <button type="button" aria-current={i === shown} onClick={() => setChosen(version.revision)} data-testid="history-version">
@@ -72,7 +72,7 @@ export function HistoryTab({ objectKey }: { readonly objectKey: string }): React
 
 function Change({ before, after }: { readonly before: ObjectVersion | undefined; readonly after: ObjectVersion }): React.JSX.Element {
   const { t } = useTranslation('inspector');
-  const parts = diffLines(textOf(before), textOf(after));
+  const parts = diffLines(versionYaml(before), versionYaml(after));
   return (
     <>
       <p className={styles['actions']}>
@@ -86,7 +86,7 @@ function Change({ before, after }: { readonly before: ObjectVersion | undefined;
       <pre className={styles['diff']} tabIndex={0} aria-label={t('change')} data-testid="history-diff">
         {parts.map((part, i) => (
           <span key={i} data-kind={part.added ? 'added' : part.removed ? 'removed' : undefined}>
-            {part.added || part.removed ? part.value : shortened(part.value)}
+            {part.added || part.removed ? part.value : foldUnchanged(part.value)}
           </span>
         ))}
       </pre>
@@ -94,13 +94,13 @@ function Change({ before, after }: { readonly before: ObjectVersion | undefined;
   );
 }
 
-function textOf(version: ObjectVersion | undefined): string {
+function versionYaml(version: ObjectVersion | undefined): string {
   return version?.object ? objectText(version.object) : '';
 }
 
 const CONTEXT_LINES = 2;
 /** Long stretches that did not change are folded to their ends. */
-function shortened(text: string): string {
+function foldUnchanged(text: string): string {
   const lines = text.split('\n');
   if (lines.length <= CONTEXT_LINES * 2 + 2) return text;
   return [...lines.slice(0, CONTEXT_LINES), '  ⋯', ...lines.slice(-CONTEXT_LINES - 1)].join('\n');

@@ -7,19 +7,19 @@ import type { InspectorTab, Selection } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { EmptyState } from '../shared/EmptyState.tsx';
-import { later } from '../shared/later.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { ComponentView } from './ComponentView.tsx';
 import { EventsTab } from './EventsTab.tsx';
 import { HistoryTab } from './HistoryTab.tsx';
 import { LogsTab } from './LogsTab.tsx';
 import { MessageView } from './MessageView.tsx';
-import { ObjectWhat } from './ObjectWhat.tsx';
-import { ObjectWhy } from './ObjectWhy.tsx';
+import { ObjectOverview } from './ObjectOverview.tsx';
+import { ObjectExplanation } from './ObjectExplanation.tsx';
 import { showDecision } from './showDecision.ts';
 import { YamlTab } from './YamlTab.tsx';
 import styles from './Inspector.module.css';
 
-const RulesTab = later(async () => (await import('./RulesTab.tsx')).RulesTab);
+const RulesTab = lazyComponent(async () => (await import('./RulesTab.tsx')).RulesTab);
 
 const TABS: readonly InspectorTab[] = ['what', 'why', 'history', 'yaml', 'events'];
 const HAS_LOGS = /^(?:pods|replicationcontrollers|(?:deployments|replicasets|statefulsets|daemonsets)\.apps|(?:cron)?jobs\.batch)\//;
@@ -136,13 +136,13 @@ function ObjectTabs({ objectKey }: { readonly objectKey: string }): React.JSX.El
         ))}
       </Tabs.List>
       <Tabs.Content className={styles['scroll']} value="what">
-        <ObjectWhat objectKey={objectKey} hasLogs={tabs.includes('logs')} />
+        <ObjectOverview objectKey={objectKey} hasLogs={tabs.includes('logs')} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="logs">
         <LogsTab objectKey={objectKey} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="why">
-        <ObjectWhy objectKey={objectKey} />
+        <ObjectExplanation objectKey={objectKey} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="history">
         <HistoryTab objectKey={objectKey} />

@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
-import type { EtcdStep, RequestStory, Told } from '../../protocol/index.ts';
+import type { EtcdStep, RequestTrace, NotifiedWatcher } from '../../protocol/index.ts';
 import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { MessageLink, Section } from './links.tsx';
 import styles from './Inspector.module.css';
 
-const TOLD_SHOWN = 30;
+const WATCHERS_SHOWN = 30;
 
 /** Shows a request's etcd transactions, the watchers that were notified, and the response. */
-export function RequestOutcome({ story }: { readonly story: RequestStory }): React.JSX.Element | null {
+export function RequestOutcome({ story }: { readonly story: RequestTrace }): React.JSX.Element | null {
   const { t } = useTranslation('inspector');
   const { transactions, told, answer } = story;
   if (transactions.length === 0 && told.length === 0 && !answer) return null;
@@ -25,11 +25,11 @@ export function RequestOutcome({ story }: { readonly story: RequestStory }): Rea
       {told.length > 0 && (
         <Section title={t('told', { count: told.length })}>
           <ul className={styles['steps']} data-testid="fan-out">
-            {told.slice(0, TOLD_SHOWN).map((each) => (
+            {told.slice(0, WATCHERS_SHOWN).map((each) => (
               <Watcher key={each.messageId} told={each} />
             ))}
           </ul>
-          {told.length > TOLD_SHOWN && <p className={styles['quiet']}>{t('toldMore', { count: told.length - TOLD_SHOWN })}</p>}
+          {told.length > WATCHERS_SHOWN && <p className={styles['quiet']}>{t('toldMore', { count: told.length - WATCHERS_SHOWN })}</p>}
         </Section>
       )}
       {answer && (
@@ -68,7 +68,7 @@ function Transaction({ step }: { readonly step: EtcdStep }): React.JSX.Element {
   );
 }
 
-function Watcher({ told: { messageId, to, event, atUs } }: { readonly told: Told }): React.JSX.Element {
+function Watcher({ told: { messageId, to, event, atUs } }: { readonly told: NotifiedWatcher }): React.JSX.Element {
   return (
     <li>
       <time>{formatVirtualTime(atUs)}</time>

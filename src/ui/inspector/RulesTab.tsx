@@ -56,13 +56,13 @@ export function RulesTab({ objectKey }: { readonly objectKey: string }): React.J
           onChange={(value) => setMode(value as ProxyMode)}
         />
       </div>
-      {nodes.has(node) ? <Way answer={answer} /> : <p className={shared['quiet']}>{t('gone', { ns: 'inspector' })}</p>}
+      {nodes.has(node) ? <ServiceChains answer={answer} /> : <p className={shared['quiet']}>{t('gone', { ns: 'inspector' })}</p>}
     </>
   );
 }
 
 /** Shows one Service's rules chain by chain, or all Services' rules as the Linux tools print them. */
-function Way({ answer: { service, services, text, chains } }: { readonly answer: ProxyRulesAnswer }): React.JSX.Element {
+function ServiceChains({ answer: { service, services, text, chains } }: { readonly answer: ProxyRulesAnswer }): React.JSX.Element {
   const { t } = useTranslation('rules');
   if (service === '')
     return (
@@ -81,7 +81,11 @@ function Way({ answer: { service, services, text, chains } }: { readonly answer:
     <>
       <ol className={shared['stageList']} aria-label={t('chains')}>
         {chains.slice(0, SHOWN_MAX).map((chain, i) => (
-          <Chain key={`${chain.table} ${chain.name}`} chain={chain} open={!chains.slice(0, i).some((each) => isLike(each, chain))} />
+          <Chain
+            key={`${chain.table} ${chain.name}`}
+            chain={chain}
+            open={!chains.slice(0, i).some((each) => isSimilarChain(each, chain))}
+          />
         ))}
       </ol>
       <More count={chains.length - SHOWN_MAX} />
@@ -118,11 +122,11 @@ function More({ count }: { readonly count: number }): React.JSX.Element | null {
 }
 
 /** Endpoint chains differ only in their address, so one represents them all. */
-const isLike = (one: ProxyChain, other: ProxyChain): boolean => addressIn(one) !== undefined && addressIn(other) !== undefined;
+const isSimilarChain = (one: ProxyChain, other: ProxyChain): boolean => addressIn(one) !== undefined && addressIn(other) !== undefined;
 const addressIn = ({ rules }: ProxyChain): string | undefined => /(?:--to-destination|dnat to) (\S+)/.exec(rules.join('\n'))?.[1];
 
 function Chain({ chain, open }: { readonly chain: ProxyChain; readonly open: boolean }): React.JSX.Element {
-  const about = useAbout(chain);
+  const about = useChainDescription(chain);
   const { table, name, rules } = chain;
   return (
     <li data-testid="rules-chain">
@@ -136,7 +140,7 @@ function Chain({ chain, open }: { readonly chain: ProxyChain; readonly open: boo
         <ul className={styles['rules']}>
           {rules.slice(0, SHOWN_MAX).map((rule, i) => (
             <li key={rule}>
-              <Chance rule={rule} before={rules[i - 1] ?? ''} />
+              <Probability rule={rule} before={rules[i - 1] ?? ''} />
               <Rule text={rule} />
             </li>
           ))}
@@ -148,11 +152,11 @@ function Chain({ chain, open }: { readonly chain: ProxyChain; readonly open: boo
 }
 
 /** Shows a rule's share of the connections. The last rule of a group has no probability and takes the remainder. */
-function Chance({ rule, before }: { readonly rule: string; readonly before: string }): React.JSX.Element | null {
+function Probability({ rule, before }: { readonly rule: string; readonly before: string }): React.JSX.Element | null {
   const { t } = useTranslation('rules');
-  const chance = chanceOf(rule);
+  const chance = probabilityOf(rule);
   if (chance === undefined)
-    return chanceOf(before) === undefined ? null : (
+    return probabilityOf(before) === undefined ? null : (
       <span className={styles['chance']} title={t('restHint')}>
         {t('rest')}
       </span>
@@ -165,7 +169,7 @@ function Chance({ rule, before }: { readonly rule: string; readonly before: stri
 }
 
 /** `--probability 0.3333333333` is 1/3. */
-function chanceOf(rule: string): string | undefined {
+function probabilityOf(rule: string): string | undefined {
   const [, probability] = /--probability ([\d.]+)/.exec(rule) ?? [];
   return probability === undefined ? undefined : `1/${Math.round(1 / Number(probability))}`;
 }
@@ -190,10 +194,10 @@ function Rule({ text }: { readonly text: string }): React.JSX.Element {
   );
 }
 
-type About = keyof typeof en.about;
+type ChainKind = keyof typeof en.about;
 
 /** Matches the name prefixes of iptables chains, nftables chains and virtual servers. */
-const ABOUT: readonly (readonly [RegExp, About])[] = [
+const CHAIN_KINDS: readonly (readonly [RegExp, ChainKind])[] = [
   [/^nat KUBE-SERVICES|^ services$/, 'services'],
   [/^nat KUBE-NODEPORTS/, 'nodePorts'],
   [/^nat KUBE-FW-|^ firewall-.*\//, 'firewall'],
@@ -208,8 +212,8 @@ const ABOUT: readonly (readonly [RegExp, About])[] = [
 ];
 
 /** Classifies a chain by its name or, if that is ambiguous, by its rules. */
-function aboutOf({ table, name }: ProxyChain, text: string, endpoints: number): About {
-  const found = ABOUT.find(([pattern]) => pattern.test(`${table} ${name}`))?.[1];
+function classifyChain({ table, name }: ProxyChain, text: string, endpoints: number): ChainKind {
+  const found = CHAIN_KINDS.find(([pattern]) => pattern.test(`${table} ${name}`))?.[1];
   if (endpoints === 1 && (found === 'cluster' || found === 'local')) return found === 'cluster' ? 'single' : 'singleLocal';
   if (found) return found;
   if (/^KUBE-EXT-|^external-/.test(name)) return text.includes('pod traffic') ? 'externalLocal' : 'external';
@@ -217,12 +221,12 @@ function aboutOf({ table, name }: ProxyChain, text: string, endpoints: number): 
   return /-j REJECT|reject/.test(text) ? 'refused' : 'map';
 }
 
-function useAbout(chain: ProxyChain): readonly string[] {
+function useChainDescription(chain: ProxyChain): readonly string[] {
   const { t } = useTranslation('rules');
   const text = chain.rules.join('\n');
   const count = new Set(text.match(/KUBE-SEP-\w+|\d+ : /g)).size;
   return [
-    t(`about.${aboutOf(chain, text, count)}`, { count, address: addressIn(chain) }),
+    t(`about.${classifyChain(chain, text, count)}`, { count, address: addressIn(chain) }),
     ...(text.includes('--probability') ? [t('chances', { count })] : []),
     ...(/--rcheck|saddr @affinity/.test(text) ? [t('sticky')] : []),
   ];

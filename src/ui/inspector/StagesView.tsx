@@ -5,7 +5,7 @@ import en from '../../i18n/en/inspector.ts';
 import type { MutationStep, RequestExplanation, StageOutcome } from '../../sim/apiserver/explanations.ts';
 import { world } from '../../state/store.ts';
 import { objectText } from '../../view/yaml-text.ts';
-import type { RequestStory } from '../../protocol/index.ts';
+import type { RequestTrace } from '../../protocol/index.ts';
 import { Section } from './links.tsx';
 import styles from './Inspector.module.css';
 
@@ -18,7 +18,7 @@ export function StagesView({
   story,
 }: {
   readonly explanation: RequestExplanation;
-  readonly story: RequestStory | undefined;
+  readonly story: RequestTrace | undefined;
 }): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const { stages } = explanation;
@@ -43,7 +43,7 @@ export function StagesView({
 const NO_STEPS: readonly MutationStep[] = [];
 
 /** Fetches each admission plugin's changes to the object. It does so only once, because that replays the request. */
-function useSteps(story: RequestStory | undefined, stages: readonly StageOutcome[]): readonly MutationStep[] {
+function useSteps(story: RequestTrace | undefined, stages: readonly StageOutcome[]): readonly MutationStep[] {
   const messageId = stages.some(({ code }) => code === 'mutated') ? (story?.messageId ?? 0) : 0;
   const [found, setFound] = useState<{ readonly messageId: number; readonly steps: readonly MutationStep[] }>();
   useEffect(() => {
@@ -66,7 +66,7 @@ function useSteps(story: RequestStory | undefined, stages: readonly StageOutcome
 }
 
 /** Returns a stage's input: the previous stage's output, else the client's body, else the stored object. */
-function objectBefore(stages: readonly StageOutcome[], index: number, story: RequestStory | undefined): object | undefined {
+function objectBefore(stages: readonly StageOutcome[], index: number, story: RequestTrace | undefined): object | undefined {
   return stages.slice(0, index).findLast((each) => each.object)?.object ?? story?.sent ?? story?.before;
 }
 
@@ -74,7 +74,7 @@ interface StageProps {
   readonly stage: StageOutcome;
   readonly before: object | undefined;
   readonly steps: readonly MutationStep[];
-  readonly story: RequestStory | undefined;
+  readonly story: RequestTrace | undefined;
 }
 
 function Stage({ stage, before, steps, story }: StageProps): React.JSX.Element {

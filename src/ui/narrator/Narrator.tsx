@@ -12,13 +12,13 @@ import { useFrame } from '../story/useFrame.ts';
 import { useSentence } from './sentence.ts';
 import styles from './Narrator.module.css';
 
-interface Said {
+interface CaptionState {
   readonly text: string;
   /** The message that it tells, which can be asked about. */
   readonly message?: Narration;
 }
 
-function useSaid(): Said {
+function useCaptionState(): CaptionState {
   const { t } = useTranslation('narrator');
   const sentence = useSentence();
   // In a lesson its task says what to do next, and what is broken is to be found out.
@@ -29,7 +29,7 @@ function useSaid(): Said {
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
   if (isFresh(state)) return { text: t(taught ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
-  const rest = restOf(state, taught);
+  const rest = idleOutcomeOf(state, taught);
   // What the API server refused has its reason there.
   if (rest)
     return { text: t(rest.text, rest), ...(rest.text === 'failed' && model.narration?.code === 'refused' && { message: model.narration }) };
@@ -42,7 +42,7 @@ function useSaid(): Said {
 /** Outcomes that would give away what a troubleshooting lesson asks the learner to find. */
 const SPOILERS: ReadonlySet<string> = new Set(['noScheduler', 'noControllers']);
 
-function useToldFrame(): StoryFrame | undefined {
+function useVisibleFrame(): StoryFrame | undefined {
   const frame = useFrame();
   const inLesson = useLesson((state) => state.lesson !== undefined);
   const isWell = useWorld((state) => state.status === 'ready' && !state.slow);
@@ -58,9 +58,9 @@ export function Narrator(): React.JSX.Element {
 
 function Caption(): React.JSX.Element {
   const { t } = useTranslation('narrator');
-  const { text, message } = useSaid();
+  const { text, message } = useCaptionState();
   const slow = useWorld((state) => state.slow && state.status === 'ready');
-  const frame = useToldFrame();
+  const frame = useVisibleFrame();
   return (
     <div className={styles['narrator']}>
       {frame && <CaptionSign frame={frame} />}
@@ -121,14 +121,14 @@ function isFresh({ model, flight, playing }: WorldState): boolean {
   return model.inputs.length === 0 && model.nowUs > 0 && model.position === model.endPosition && !flight && !playing;
 }
 
-type Rest =
+type IdleOutcome =
   | { readonly text: 'done' | 'doneFirst' | 'doneEnded' | 'stuck' | 'leaving' | 'awaitsResize'; readonly count: number }
   | { readonly text: 'cut'; readonly a: string; readonly b: string }
   | { readonly text: 'partStopped'; readonly part: string }
   | { readonly text: 'failed' | 'noLeader' };
 
 /** What came of it once all that followed has been shown: that the command failed, how many pods are as asked, or how many are not. Undefined before, and without pods. */
-function restOf({ model, flight, playing }: WorldState, taught: boolean): Rest | undefined {
+function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean): IdleOutcome | undefined {
   if (playing || flight || !model.quiet || model.inputs.length === 0 || model.position !== model.endPosition) return undefined;
   const last = model.outputs.at(-1);
   // Some say no more with their exit code than they have printed, such as the status of a service that is stopped.

@@ -5,10 +5,10 @@ import type { Narration } from '../../protocol/index.ts';
 import en from '../../i18n/en/narrator.ts';
 
 type Code = keyof typeof en.says;
-type Who = keyof typeof en.who;
+type ActorKind = keyof typeof en.who;
 
 const isCode = (code: string): code is Code => code in en.says;
-const isWho = (kind: string): kind is Who => kind in en.who;
+const isActorKind = (kind: string): kind is ActorKind => kind in en.who;
 
 /** Words a narration in the reader's language. */
 export function useSentence(): (narration: Narration) => string {
@@ -20,7 +20,7 @@ export function useSentence(): (narration: Narration) => string {
         // A class sees which of the two it was: the page's own, or that of somebody's terminal.
         if (kind === 'kubectl' && node === 'terminal') return t('who.terminal');
         if (kind === 'etcd' && node !== '') return node;
-        return isWho(kind) ? t(`who.${kind}`, { node }) : String(actor ?? '');
+        return isActorKind(kind) ? t(`who.${kind}`, { node }) : String(actor ?? '');
       };
       const { from, to } = narration.params;
       const text = t(`says.${codeFor(narration)}`, { ...narration.params, from: who(from), to: who(to) });

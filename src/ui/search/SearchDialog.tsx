@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findObjects, listObjects } from '../../state/objects.ts';
 import type { ListedObject } from '../../state/objects.ts';
-import { type Resource, resourcesNow } from '../../state/resources.ts';
+import { type Resource, servedResources } from '../../state/resources.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld } from '../../state/store.ts';
 import { Dialog } from '../shared/Dialog.tsx';
@@ -16,7 +16,7 @@ const FOUND_MAX = 40;
 function useResources(): readonly Resource[] {
   const [resources, setResources] = useState<readonly Resource[]>([]);
   useEffect(() => {
-    resourcesNow().then(setResources, () => undefined);
+    servedResources().then(setResources, () => undefined);
   }, []);
   return resources;
 }

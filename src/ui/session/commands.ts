@@ -4,7 +4,7 @@ import type { CommandOutput, Progress, RunOutput, UserInput } from '../../protoc
 import type { ApplyAnswer, ApplyRequest, DiffAnswer, EditorPort } from '../editor/contract.ts';
 import { definitions } from './definitions.ts';
 import { takeFailure } from './failures.ts';
-import { ended } from './outputs.ts';
+import { waitForExit } from './outputs.ts';
 
 /** `-f` splits at commas, as kubectl's does. */
 const fileOf = ({ fileName, text }: Pick<ApplyRequest, 'fileName' | 'text'>): { readonly name: string; readonly text: string } => ({
@@ -15,17 +15,17 @@ const fileOf = ({ fileName, text }: Pick<ApplyRequest, 'fileName' | 'text'>): { 
 async function runKubectl(
   args: readonly string[],
   file: { readonly name: string; readonly text: string },
-  hear?: (progress: Progress) => void,
+  onOutput?: (progress: Progress) => void,
 ): Promise<CommandOutput> {
   const input: UserInput = { type: 'kubectl', args: [...args, '-f', file.name], files: [file] };
   if (!(await world.input(input))) throw new Error(takeFailure());
-  return ended(useWorld.getState().model.inputs.length - 1, input, ({ progress }) => {
-    if (progress) hear?.(progress);
+  return waitForExit(useWorld.getState().model.inputs.length - 1, input, ({ progress }) => {
+    if (progress) onOutput?.(progress);
   });
 }
 
 /** Runs on a copy of the cluster, so that read-only commands are not recorded in the session. */
-function tryOut(args: readonly string[], file: { readonly name: string; readonly text: string }): Promise<RunOutput> {
+function runOnCopy(args: readonly string[], file: { readonly name: string; readonly text: string }): Promise<RunOutput> {
   return world.query({ type: 'tryOut', args: [...args, '-f', file.name], files: [file] });
 }
 
@@ -56,7 +56,7 @@ function withoutBookkeeping(object: object): object {
 }
 
 async function diff(request: Omit<ApplyRequest, 'dryRun'>): Promise<DiffAnswer> {
-  const output = await tryOut(['diff'], fileOf(request));
+  const output = await runOnCopy(['diff'], fileOf(request));
   const { yamlText } = await import('../../view/yaml-text.ts');
   const yaml = (object: object | undefined): string => (object === undefined ? '' : yamlText(withoutBookkeeping(object)));
   const documents = output.diffs.map(({ object, live, merged }) => ({ object, live: yaml(live), proposed: yaml(merged) }));
@@ -65,9 +65,11 @@ async function diff(request: Omit<ApplyRequest, 'dryRun'>): Promise<DiffAnswer> 
 }
 
 export const editorPort: EditorPort = {
-  apply: async (request, hear) =>
+  apply: async (request, onOutput) =>
     answerOf(
-      request.dryRun ? await tryOut(['apply', '--dry-run=server'], fileOf(request)) : await runKubectl(['apply'], fileOf(request), hear),
+      request.dryRun
+        ? await runOnCopy(['apply', '--dry-run=server'], fileOf(request))
+        : await runKubectl(['apply'], fileOf(request), onOutput),
     ),
   hurry: () => world.hurry(),
   diff,

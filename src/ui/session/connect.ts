@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { useCluster } from '../../state/clusters/current.ts';
 import { library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
-import { configFromAddress, etcdMembersOf, isAlike, withEtcdMembers } from '../../state/config.ts';
+import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
 import { lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
@@ -11,8 +11,8 @@ import { useWorld, world, type WorldState } from '../../state/store.ts';
 import type { SessionInput, UserInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
 import { connectPorts, usePorts } from '../ports.ts';
-import { nameStep } from '../frame/useViewAddress.ts';
-import type { Fault, ShellPort } from '../frame/contract.ts';
+import { addStepParameters } from '../frame/useViewAddress.ts';
+import type { Fault, FramePort } from '../frame/contract.ts';
 import { liveOf } from '../shared/live.ts';
 import { notify, notifyUntilRead } from '../shared/notices.ts';
 import { useLog } from '../terminal/log.ts';
@@ -67,7 +67,7 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 
 async function share(): Promise<string> {
   const address = await linkTo(await world.save(), useCluster.getState().info?.lesson);
-  nameStep(address);
+  addStepParameters(address);
   return address.href;
 }
 
@@ -81,7 +81,7 @@ async function startOver(etcdMembers: EtcdMembers = etcdMembersOf(world.config))
 }
 
 /** Turns a failure in the store into a rejection with a translated message. */
-async function orFail(work: Promise<unknown>): Promise<void> {
+async function rejectOnFailure(work: Promise<unknown>): Promise<void> {
   await work;
   if (useWorld.getState().failure !== undefined && useWorld.getState().status !== 'dead') throw new Error(takeFailure());
 }
@@ -92,18 +92,18 @@ function undoableInputs({ model }: WorldState): readonly SessionInput[] {
   return replayed.length > 0 ? replayed : model.inputs;
 }
 
-const shellPort: ShellPort = {
+const framePort: FramePort = {
   status: liveOf(useWorld, (state) => statusOf(state.status, state.failure?.detail ?? '', state.restored)),
   facts: liveOf(useWorld, clusterFacts),
   // A lesson's setup cannot be undone.
   undoable: liveOf(useWorld, (state) => lastInput(undoableInputs(state), useLesson.getState().lesson?.before.length ?? 0)),
   faults: liveOf(useWorld, faultTargets),
   containersOf,
-  undo: () => orFail(world.undo()),
-  inject: (fault) => orFail(world.input(inputOf(fault))),
+  undo: () => rejectOnFailure(world.undo()),
+  inject: (fault) => rejectOnFailure(world.input(inputOf(fault))),
   share,
-  reset: (etcdMembers) => orFail(startOver(etcdMembers)),
-  restore: () => orFail(world.restart()),
+  reset: (etcdMembers) => rejectOnFailure(startOver(etcdMembers)),
+  restore: () => rejectOnFailure(world.restart()),
 };
 
 /** Reports failures that no caller is waiting for, such as those during playback. */
@@ -130,7 +130,7 @@ function reportProblems(): void {
 /** Removes `?nodes=` and `?etcd.members=` if the open cluster has another shape: a reload would otherwise start a new one. */
 function dropShapeFromAddress(): void {
   const wanted = configFromAddress();
-  if (!wanted || isAlike(world.config, wanted)) return;
+  if (!wanted || isSameShape(world.config, wanted)) return;
   const address = new URL(globalThis.location.href);
   address.searchParams.delete('nodes');
   address.searchParams.delete('etcd.members');
@@ -144,7 +144,7 @@ function followClusters(shown: Promise<void>): void {
   });
   useCluster.subscribe(({ generation, info, replay }, before) => {
     // Reset, Undo and Lessons must not wait for a long replay.
-    if (replay?.isLong && !usePorts.getState().shell) connectPorts({ shell: shellPort });
+    if (replay?.isLong && !usePorts.getState().shell) connectPorts({ shell: framePort });
     if (generation === before.generation) return;
     if (before.info) useLog.setState({ entries: [] });
     dropShapeFromAddress();
@@ -201,7 +201,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   if (typeof link === 'string') reportBadLink(link);
   const outcome = await opening;
   await whenOpened();
-  connectPorts({ shell: shellPort, editor: editorPort });
+  connectPorts({ shell: framePort, editor: editorPort });
   if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
   else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
   const hot = import.meta.hot;

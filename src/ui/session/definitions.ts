@@ -9,9 +9,9 @@ const KEY = 'customresourcedefinitions.apiextensions.k8s.io/';
 const useDefinitions = create<{ readonly objects: readonly object[] }>()(() => ({ objects: [] }));
 
 /** Caches the full CRD for each summary. */
-let asked = new Map<ObjectSummary, Promise<object | undefined>>();
+let definitionCache = new Map<ObjectSummary, Promise<object | undefined>>();
 
-async function ask(key: string): Promise<object | undefined> {
+async function fetchDefinition(key: string): Promise<object | undefined> {
   try {
     return (await world.query({ type: 'object', key })).object;
   } catch {
@@ -20,20 +20,20 @@ async function ask(key: string): Promise<object | undefined> {
   }
 }
 
-function look(objects: ReadonlyMap<string, ObjectSummary>): void {
+function refreshDefinitions(objects: ReadonlyMap<string, ObjectSummary>): void {
   const summaries: ObjectSummary[] = [];
   for (const [key, summary] of objects) if (key.startsWith(KEY)) summaries.push(summary);
-  if (summaries.length === asked.size && summaries.every((summary) => asked.has(summary))) return;
-  const current = new Map(summaries.map((summary) => [summary, asked.get(summary) ?? ask(summary.key)]));
-  asked = current;
+  if (summaries.length === definitionCache.size && summaries.every((summary) => definitionCache.has(summary))) return;
+  const current = new Map(summaries.map((summary) => [summary, definitionCache.get(summary) ?? fetchDefinition(summary.key)]));
+  definitionCache = current;
   void Promise.all(current.values()).then((found) => {
     // Ignore the result if a later change has started another fetch.
-    if (asked === current) useDefinitions.setState({ objects: found.filter((object) => object !== undefined) });
+    if (definitionCache === current) useDefinitions.setState({ objects: found.filter((object) => object !== undefined) });
   });
 }
 
 useWorld.subscribe(({ model }, before) => {
-  if (model.objects !== before.model.objects) look(model.objects);
+  if (model.objects !== before.model.objects) refreshDefinitions(model.objects);
 });
 
 export const definitions: Live<readonly object[]> = liveOf(useDefinitions, ({ objects }) => objects);

@@ -21,8 +21,11 @@ const count = <T>(items: Iterable<T>, holds: (item: T) => boolean): number => {
 };
 
 /** A completed pod counts as healthy, like a running one. */
-const WELL: ReadonlySet<PodPhase> = new Set(['Running', 'NotReady', 'Succeeded']);
-const podCounts = memoized((pods: Model['pods']) => ({ pods: pods.size, podsRunning: count(pods.values(), (pod) => WELL.has(pod.phase)) }));
+const HEALTHY_PHASES: ReadonlySet<PodPhase> = new Set(['Running', 'NotReady', 'Succeeded']);
+const podCounts = memoized((pods: Model['pods']) => ({
+  pods: pods.size,
+  podsRunning: count(pods.values(), (pod) => HEALTHY_PHASES.has(pod.phase)),
+}));
 const nodeCounts = memoized((nodes: Model['nodes']) => ({
   nodes: nodes.size,
   nodesReady: count(nodes.values(), (node) => node.ready === 'True'),

@@ -4,7 +4,7 @@ import { useWorld } from '../../state/store.ts';
 import type { CommandOutput, UserInput } from '../../protocol/index.ts';
 
 /** Waits for the input at `index` to finish, calling `hear` on new output. Rejects if an undo or a fork removes the input. */
-export function ended(index: number, input: UserInput, hear?: (output: CommandOutput) => void): Promise<CommandOutput> {
+export function waitForExit(index: number, input: UserInput, onOutput?: (output: CommandOutput) => void): Promise<CommandOutput> {
   return new Promise((resolve, reject) => {
     let heard: CommandOutput | undefined;
     const look = (): boolean => {
@@ -14,7 +14,7 @@ export function ended(index: number, input: UserInput, hear?: (output: CommandOu
         return true;
       }
       const output = model.outputs.find((candidate) => candidate.inputIndex === index);
-      if (output !== undefined && output !== heard) hear?.(output);
+      if (output !== undefined && output !== heard) onOutput?.(output);
       heard = output;
       if (output?.exitCode === undefined) return false;
       resolve(output);

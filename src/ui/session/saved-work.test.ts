@@ -43,7 +43,7 @@ test.each([1, 2])('opens the files and the cluster that version %i stored', asyn
   const { config, session } = (await page.library.findResumed()) ?? assert.fail('no cluster');
   const host = new WorldHost(config);
   expect(host.restore(session ?? assert.fail('no cluster'))).toBeUndefined();
-  const pods = host.jumped().pods.filter(({ namespace }) => namespace === 'default');
+  const pods = host.fullUpdate().pods.filter(({ namespace }) => namespace === 'default');
   expect(pods.map(({ name, node, phase }) => `${name} ${node} ${phase}`).toSorted()).toEqual(
     expected.pods.map((pod) => pod.replace(/ \S+$/, '')),
   );

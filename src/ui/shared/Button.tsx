@@ -4,7 +4,7 @@ import { cx } from './classNames.ts';
 import { Icon, type IconName } from './Icon.tsx';
 import { Tooltip } from './Tooltip.tsx';
 
-interface Look {
+interface ButtonAppearance {
   /** `primary`: the main action. `outlined`: secondary actions next to it. `quiet`: everything else. */
   readonly look?: 'primary' | 'outlined' | 'quiet';
   readonly small?: boolean;
@@ -12,7 +12,7 @@ interface Look {
   readonly unavailable?: boolean;
 }
 
-export interface ButtonProps extends Look, Omit<ComponentProps<'button'>, 'disabled' | 'title'> {
+export interface ButtonProps extends ButtonAppearance, Omit<ComponentProps<'button'>, 'disabled' | 'title'> {
   readonly icon?: IconName;
   /** Shown on hover and focus. */
   readonly hint?: string;
@@ -45,7 +45,8 @@ export function Button({
   return hint === undefined ? button : <Tooltip text={hint}>{button}</Tooltip>;
 }
 
-export interface IconButtonProps extends Look, Omit<ComponentProps<'button'>, 'disabled' | 'title' | 'children' | 'aria-label'> {
+export interface IconButtonProps
+  extends ButtonAppearance, Omit<ComponentProps<'button'>, 'disabled' | 'title' | 'children' | 'aria-label'> {
   readonly icon: IconName;
   /** Its name for screen readers, and its tooltip unless `hint` says more. */
   readonly label: string;

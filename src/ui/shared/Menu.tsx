@@ -2,13 +2,13 @@ import { cloneElement, useState } from 'react';
 import type { ComponentProps, KeyboardEvent, ReactElement, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Icon, type IconName } from './Icon.tsx';
-import { partOf } from './later.tsx';
+import { lazyModule } from './lazy.tsx';
 import type { DropdownMenu } from './menu-parts.ts';
 import styles from './Menu.module.css';
 import { notify } from './notices.ts';
 import { overlays } from './overlays.ts';
 
-const radix = partOf(async () => (await import('./menu-parts.ts')).DropdownMenu);
+const radix = lazyModule(async () => (await import('./menu-parts.ts')).DropdownMenu);
 /** Menu items render only inside an open menu, so the library is loaded by then. */
 const parts = (): typeof DropdownMenu => radix.value as typeof DropdownMenu;
 

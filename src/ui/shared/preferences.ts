@@ -60,7 +60,7 @@ export function shownTheme(theme: Theme): 'light' | 'dark' {
   return darkQuery().matches ? 'dark' : 'light';
 }
 
-function tellMissing(language: Language): void {
+function reportMissingLanguage(language: Language): void {
   usePreferences.setState({ language: LANGUAGES[0] });
   const { t } = i18next;
   notify(t('language', { ns: 'errors' }), {
@@ -74,7 +74,7 @@ async function show(preferences: Preferences): Promise<void> {
   const root = document.documentElement;
   root.dataset['theme'] = shownTheme(preferences.theme);
   root.dataset['presenter'] = preferences.presenter ? 'on' : 'off';
-  await setLanguage(preferences.language).catch(() => tellMissing(preferences.language));
+  await setLanguage(preferences.language).catch(() => reportMissingLanguage(preferences.language));
   root.lang = i18next.language;
 }
 

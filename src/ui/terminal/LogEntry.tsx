@@ -6,17 +6,17 @@ import { cx } from '../shared/classNames.ts';
 import { type Entry, isReading } from './log.ts';
 import { namesIn } from './names.ts';
 import { stop } from './session.ts';
-import type { Said } from './said.ts';
+import type { ProgramOutput } from './output.ts';
 import styles from './Terminal.module.css';
 
 /** More lines would make the page slow; a pipe or a file takes them all. */
 const LINES_MAX = 10_000;
 
 /** Object names are not linked in longer output, where it would be slow and of little use. */
-const MARKED_MAX = 40_000;
+const LINKED_MAX = 40_000;
 
 function Text({ text, isProse }: { readonly text: string; readonly isProse: boolean }): React.JSX.Element {
-  const pieces = text.length > MARKED_MAX ? [{ text }] : namesIn(text, useWorld.getState().model);
+  const pieces = text.length > LINKED_MAX ? [{ text }] : namesIn(text, useWorld.getState().model);
   return (
     <pre className={styles[isProse ? 'prose' : 'out']}>
       {pieces.map(({ text: piece, key }, index) =>
@@ -33,7 +33,7 @@ function Text({ text, isProse }: { readonly text: string; readonly isProse: bool
 }
 
 /** Shows stderr. It is styled as an error only if the command failed; otherwise it holds notes that kubectl printed first. */
-function Aside({ text, failed }: { readonly text: string; readonly failed: boolean }): React.JSX.Element[] {
+function Stderr({ text, failed }: { readonly text: string; readonly failed: boolean }): React.JSX.Element[] {
   const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
   return lines.map((line, index) => (
     <pre key={index} className={styles[line.startsWith('Warning:') ? 'warning' : failed ? 'error' : 'prose']}>
@@ -42,13 +42,13 @@ function Aside({ text, failed }: { readonly text: string; readonly failed: boole
   ));
 }
 
-function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { readonly said: Said }): React.JSX.Element {
+function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { readonly said: ProgramOutput }): React.JSX.Element {
   const { t } = useTranslation('terminal');
   // Terminals in containers end their lines with a carriage return too.
   const shown = stdout.replaceAll('\r', '');
   const lines = shown.split('\n');
   const hidden = lines.length - 1 - LINES_MAX;
-  const aside = <Aside text={stderr} failed={exitCode !== 0} />;
+  const aside = <Stderr text={stderr} failed={exitCode !== 0} />;
   return (
     <>
       {exitCode === 0 && aside}
@@ -60,7 +60,7 @@ function Output({ said: { stdout, stderr, exitCode = 0, isProse = false } }: { r
 }
 
 /** The delay before a command is shown as running. Most finish sooner. */
-const PATIENCE_MS = 500;
+const RUNNING_DELAY_MS = 500;
 
 /** Explains why a running command has no output yet, and what the user can do. */
 function Running({ id, reads }: { readonly id: number; readonly reads: boolean }): React.JSX.Element | null {
@@ -68,7 +68,7 @@ function Running({ id, reads }: { readonly id: number; readonly reads: boolean }
   const held = useWorld((state) => state.held);
   const [long, setLong] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setLong(true), PATIENCE_MS);
+    const timer = setTimeout(() => setLong(true), RUNNING_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   if (!long) return null;

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { commonStart, complete } from './complete.ts';
+import { commonPrefix, complete } from './complete.ts';
 import { isImeKey } from '../shared/ime.ts';
-import { draft, keepDraft, remember, remembered } from './history.ts';
-import { knownNow } from './known.ts';
+import { draft, saveDraft, addToHistory, historyEntry } from './history.ts';
+import { completionSources } from './completion-sources.ts';
 import { isTaken, useLog } from './log.ts';
 import { endInput, interrupt, submit } from './session.ts';
 import styles from './Terminal.module.css';
@@ -16,10 +16,10 @@ function isAtEdge({ value, selectionStart, selectionEnd }: HTMLTextAreaElement, 
 }
 
 /** Completes the word before the caret as far as it is unambiguous, and returns the remaining candidates. */
-async function goOn(field: HTMLTextAreaElement): Promise<readonly string[]> {
+async function completeWord(field: HTMLTextAreaElement): Promise<readonly string[]> {
   const { value, selectionStart } = field;
-  const { from, choices } = await complete(value.slice(0, selectionStart), await knownNow());
-  const start = commonStart(choices);
+  const { from, choices } = await complete(value.slice(0, selectionStart), await completionSources());
+  const start = commonPrefix(choices);
   if (field.value !== value || start === '') return [];
   if (choices.length > 1 && start.length === selectionStart - from) return choices;
   field.setRangeText(choices.length > 1 || /[=/]$/.test(start) ? start : `${start} `, from, selectionStart, 'end');
@@ -44,11 +44,11 @@ function useLine(): Line {
   const type = (next: string, found: readonly string[] = []): void => {
     setText(next);
     setChoices(found);
-    keepDraft(next);
+    saveDraft(next);
   };
   const look = (step: 1 | -1): void => {
     const ago = back.current.ago + step;
-    const line = ago === 0 ? back.current.own : remembered(ago);
+    const line = ago === 0 ? back.current.own : historyEntry(ago);
     if (ago < 0 || line === undefined) return;
     back.current = { ago, own: back.current.ago === 0 ? text : back.current.own };
     type(line);
@@ -81,13 +81,13 @@ function handle(
   } else if ((key === 'ArrowUp' || key === 'ArrowDown') && plain && isAtEdge(currentTarget, key)) look(key === 'ArrowUp' ? 1 : -1);
   else if (control === 'c' && nothingSelected) {
     if (text === '') interrupt();
-    remember(text);
+    addToHistory(text);
     renew();
   } else if (control === 'd' && text === '') endInput();
   else if (control === 'l') onClear();
   else if ((key === 'PageUp' || key === 'PageDown') && plain) onPage(key === 'PageUp' ? -1 : 1);
   else if (key === 'Tab' && plain && text.trim() !== '')
-    void goOn(currentTarget).then(
+    void completeWord(currentTarget).then(
       (found) => type(currentTarget.value, found),
       () => undefined,
     );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Known, commonStart, complete } from './complete.ts';
+import { type CompletionSources, commonPrefix, complete } from './complete.ts';
 
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   'pods default': ['web-1', 'web-2', 'db-0'],
@@ -8,7 +8,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'namespaces ': ['default', 'shop'],
   'deployments default': ['web'],
 };
-const known: Known = {
+const known: CompletionSources = {
   resources: [
     { name: 'pods', others: ['po', 'pod'] },
     { name: 'deployments', others: ['deploy', 'deployment'] },
@@ -52,6 +52,6 @@ it.each([
 
 it('says where the word begins, and what is common to all', async () => {
   const { from, choices } = await complete('kubectl get pod w', known);
-  expect([from, commonStart(choices)]).toEqual([16, 'web-']);
-  expect(commonStart([])).toBe('');
+  expect([from, commonPrefix(choices)]).toEqual([16, 'web-']);
+  expect(commonPrefix([])).toBe('');
 });

@@ -3,7 +3,7 @@ import type { Resource } from '../../state/resources.ts';
 import { VERBS } from './verbs.ts';
 
 /** The current sources of completions. */
-export interface Known {
+export interface CompletionSources {
   readonly resources: readonly Resource[];
   /** Names of a kind's objects, by its plural; '' as namespace means all. */
   names(resource: string, namespace: string): readonly string[];
@@ -23,7 +23,7 @@ export interface Completion {
 }
 
 /** After these a name can stand without its kind. */
-const NAMED: Readonly<Record<string, string>> = {
+const POD_NAME_VERBS: Readonly<Record<string, string>> = {
   attach: 'pods',
   cordon: 'nodes',
   cp: 'pods',
@@ -54,7 +54,7 @@ const KINDS_AFTER = new Set([
   'wait',
 ]);
 /** Flags whose value is the next word. */
-const VALUED = /^(?:-[nlofcL]|--(?:namespace|selector|output|filename|container|context|image|replicas|type))$/;
+const VALUE_FLAGS = /^(?:-[nlofcL]|--(?:namespace|selector|output|filename|container|context|image|replicas|type))$/;
 const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
 const PROGRAMS = ['kubectl', 'cat', 'clear', 'curl', 'echo', 'grep', 'head', 'help', 'ls', 'sort', 'ssh', 'tail', 'vi', 'watch', 'wc'];
 const READERS = new Set(['cat', 'vi', 'vim', 'nano', 'code', 'grep', 'head', 'tail', 'sort', 'wc']);
@@ -74,7 +74,7 @@ const flagOf = (words: readonly string[], short: string, long: string): string =
   return at < 0 ? (words.find((word) => word.startsWith(`${long}=`))?.slice(long.length + 1) ?? '') : (words[at + 1] ?? '');
 };
 
-async function choicesFor(words: readonly string[], known: Known): Promise<readonly string[]> {
+async function choicesFor(words: readonly string[], known: CompletionSources): Promise<readonly string[]> {
   const word = words.at(-1) ?? '';
   const before = words.at(-2) ?? '';
   if (words.length === 1) return [...PROGRAMS, ...(word === '' ? [] : VERBS)];
@@ -84,7 +84,7 @@ async function choicesFor(words: readonly string[], known: Known): Promise<reado
   if (before === '-n' || before === '--namespace') return known.names('namespaces', '');
   if (before === '-o' || before === '--output') return FORMATS;
   // The positional arguments, such as `get` and `pods`.
-  const plain = words.slice(1, -1).filter((each, i, all) => !each.startsWith('-') && !VALUED.test(all[i - 1] ?? ''));
+  const plain = words.slice(1, -1).filter((each, i, all) => !each.startsWith('-') && !VALUE_FLAGS.test(all[i - 1] ?? ''));
   if (plain.length === 0) return word.startsWith('-') ? [] : VERBS;
   let length = 1;
   let help = await known.help(plain.slice(0, 1));
@@ -99,19 +99,19 @@ async function choicesFor(words: readonly string[], known: Known): Promise<reado
 }
 
 /** Kinds, then names; `kind/` is followed by names too. */
-function objects(command: string, kind: string | undefined, word: string, namespace: string, known: Known): readonly string[] {
+function objects(command: string, kind: string | undefined, word: string, namespace: string, known: CompletionSources): readonly string[] {
   const pluralOf = (typed: string): string =>
     known.resources.find(({ name, others }) => name === typed || others.includes(typed))?.name ?? '';
   const slash = word.indexOf('/');
   if (slash > 0) return known.names(pluralOf(word.slice(0, slash)), namespace).map((name) => `${word.slice(0, slash)}/${name}`);
-  const own = NAMED[command];
+  const own = POD_NAME_VERBS[command];
   if (own !== undefined) return known.names(own, own === 'nodes' ? '' : namespace);
   if (!KINDS_AFTER.has(command.split(' ')[0] ?? '')) return [];
   return kind === undefined ? known.resources.map(({ name }) => name) : known.names(pluralOf(kind), namespace);
 }
 
 /** Returns the completions for the last word of a text. */
-export async function complete(text: string, known: Known): Promise<Completion> {
+export async function complete(text: string, known: CompletionSources): Promise<Completion> {
   const words = wordsBefore(text);
   const word = words.at(-1) ?? '';
   const choices = await choicesFor(words, known);
@@ -119,7 +119,7 @@ export async function complete(text: string, known: Known): Promise<Completion> 
 }
 
 /** Returns the longest common prefix of the choices. */
-export function commonStart(choices: readonly string[]): string {
+export function commonPrefix(choices: readonly string[]): string {
   const [first = '', ...others] = choices;
   let length = first.length;
   for (const other of others) while (!other.startsWith(first.slice(0, length))) length--;

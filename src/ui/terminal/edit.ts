@@ -1,7 +1,7 @@
 // Implements `kubectl edit` by opening the object as a file in the editor, to be changed and applied.
 import i18next from 'i18next';
 import { activeFile, addFile, useFiles } from '../editor/files.ts';
-import type { Said } from './said.ts';
+import type { ProgramOutput } from './output.ts';
 
 interface Found {
   readonly status?: unknown;
@@ -25,7 +25,7 @@ function editable(found: Found, subresource: string): object {
 }
 
 /** `args` name the object as `kubectl get` takes it; `kubectl` runs a command to its end. */
-export async function edit(args: readonly string[], kubectl: (args: readonly string[]) => Promise<Said>): Promise<Said> {
+export async function edit(args: readonly string[], kubectl: (args: readonly string[]) => Promise<ProgramOutput>): Promise<ProgramOutput> {
   const subresource = /(?:^| )--subresource[= ](\S+)/.exec(args.join(' '))?.[1] ?? '';
   const said = await kubectl(['get', ...args, '-o', 'json']);
   if (said.exitCode !== 0) return said;

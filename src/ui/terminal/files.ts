@@ -2,7 +2,7 @@
 // because the page downloads nothing.
 import { readArgs } from '../../shell/programs/args.ts';
 import type { FileText } from '../../protocol/index.ts';
-import { type Ended, SILENT, failed, out } from './said.ts';
+import { type ProgramResult, NO_OUTPUT, failed, out } from './output.ts';
 
 export interface Files {
   all(): readonly FileText[];
@@ -17,7 +17,8 @@ export interface Files {
 export const fileName = (path: string): string => path.replace(/^\.\//, '');
 const folderName = (path: string): string => fileName(path).replace(/^\.$|\/+$/, '');
 
-export const textOf = (files: Files, path: string): string | undefined => files.all().find(({ name }) => name === fileName(path))?.text;
+export const readFileText = (files: Files, path: string): string | undefined =>
+  files.all().find(({ name }) => name === fileName(path))?.text;
 
 /** Whether `path` names this file or a folder that contains it. */
 export function isAt(path: string, { name }: FileText): boolean {
@@ -26,7 +27,7 @@ export function isAt(path: string, { name }: FileText): boolean {
 }
 const filesAt = (files: Files, path: string): readonly FileText[] => files.all().filter((file) => isAt(path, file));
 
-function list(files: Files, path: string): Ended {
+function list(files: Files, path: string): ProgramResult {
   const folder = folderName(path);
   const found = filesAt(files, path).map(({ name }) => (name === folder || folder === '' ? name : name.slice(folder.length + 1)));
   return found.length === 0 && folder !== ''
@@ -34,21 +35,21 @@ function list(files: Files, path: string): Ended {
     : out(found.map((name) => `${name}\n`).join(''));
 }
 
-function remove(files: Files, paths: readonly string[], isForced: boolean): Ended {
+function remove(files: Files, paths: readonly string[], isForced: boolean): ProgramResult {
   const missing = paths.filter((path) => filesAt(files, path).length === 0);
   for (const path of paths) for (const { name } of filesAt(files, path)) files.remove(name);
   return missing.length === 0 || isForced
-    ? SILENT
+    ? NO_OUTPUT
     : failed(missing.map((path) => `rm: cannot remove '${path}': No such file or directory`).join('\n'));
 }
 
-function move(files: Files, from: string, to: string): Ended {
-  const text = textOf(files, from);
+function move(files: Files, from: string, to: string): ProgramResult {
+  const text = readFileText(files, from);
   if (text === undefined) return failed(`mv: cannot stat '${from}': No such file or directory`);
-  const isFolder = to.endsWith('/') || (textOf(files, to) === undefined && filesAt(files, to).length > 0);
+  const isFolder = to.endsWith('/') || (readFileText(files, to) === undefined && filesAt(files, to).length > 0);
   files.remove(fileName(from));
   files.write(isFolder ? [folderName(to), baseName(from)].filter(Boolean).join('/') : fileName(to), text);
-  return SILENT;
+  return NO_OUTPUT;
 }
 
 // ---- URLs ----
@@ -58,15 +59,15 @@ const WEB_FILE = /^https?:\/\/[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}(?::\d+)?\/(?:\S*\/)
 const baseName = (path: string): string => /([^/?#]*)(?:[?#].*)?$/.exec(path)?.[1] ?? '';
 
 /** Returns the text of the tab for a URL. If there is none, opens the tab and asks the user to paste the content. */
-function fromWeb(files: Files, address: string, name = baseName(address)): string | Ended {
-  const text = textOf(files, name) ?? '';
+function textForUrl(files: Files, address: string, name = baseName(address)): string | ProgramResult {
+  const text = readFileText(files, name) ?? '';
   if (text !== '') return text;
   files.open(fileName(name));
   return { ...failed(files.absent(address, fileName(name))), isProse: true };
 }
 
 /** Replaces URLs in kubectl's arguments with tab names, or returns a message if a tab has to be filled first. */
-export function withTabs(files: Files, words: readonly string[]): readonly string[] | Ended {
+export function withTabs(files: Files, words: readonly string[]): readonly string[] | ProgramResult {
   const end = words.indexOf('--');
   const tabs: string[] = [];
   for (const [i, word] of words.entries()) {
@@ -77,7 +78,7 @@ export function withTabs(files: Files, words: readonly string[]): readonly strin
     }
     const names: string[] = [];
     for (const path of word.slice(flag.length).split(',')) {
-      const text = /^https?:/.test(path) ? fromWeb(files, path) : '';
+      const text = /^https?:/.test(path) ? textForUrl(files, path) : '';
       if (typeof text !== 'string') return text;
       names.push(text === '' ? path : baseName(path));
     }
@@ -87,27 +88,27 @@ export function withTabs(files: Files, words: readonly string[]): readonly strin
 }
 
 /** Handles `wget URL -O FILE` and `curl -LO URL`. Returns undefined if the command is not a file download. */
-function download(files: Files, program: 'curl' | 'wget', words: readonly string[]): Ended | undefined {
+function download(files: Files, program: 'curl' | 'wget', words: readonly string[]): ProgramResult | undefined {
   const args = readArgs(words, program === 'curl' ? 'oHXdAuem' : 'OPT', ['output']);
   const address = args.words.find((word) => WEB_FILE.test(word));
   if (address === undefined) return undefined;
   const path = program === 'curl' ? args.value('o', 'output') : args.value('O');
   const isPrinted = path === '-' || (program === 'curl' && path === undefined && !args.has('O'));
-  const text = fromWeb(files, address, isPrinted ? undefined : path);
+  const text = textForUrl(files, address, isPrinted ? undefined : path);
   return typeof text === 'string' ? out(isPrinted ? text : '') : text;
 }
 
 /** The programs that deal with files; undefined if it is none of them. */
-export function fileProgram(files: Files, name: string, args: readonly string[], input = ''): Ended | undefined {
+export function fileProgram(files: Files, name: string, args: readonly string[], input = ''): ProgramResult | undefined {
   const paths = args.filter((arg) => !arg.startsWith('-'));
   switch (name) {
     case 'ls':
       return list(files, paths[0] ?? '.');
     case 'mkdir':
-      return SILENT;
+      return NO_OUTPUT;
     case 'touch':
-      for (const path of paths) if (textOf(files, path) === undefined) files.write(fileName(path), '');
-      return SILENT;
+      for (const path of paths) if (readFileText(files, path) === undefined) files.write(fileName(path), '');
+      return NO_OUTPUT;
     case 'rm':
       return remove(
         files,
@@ -117,7 +118,7 @@ export function fileProgram(files: Files, name: string, args: readonly string[],
     case 'mv':
       return move(files, paths[0] ?? '', paths[1] ?? '');
     case 'tee':
-      for (const path of paths) files.write(fileName(path), (args.includes('-a') ? (textOf(files, path) ?? '') : '') + input);
+      for (const path of paths) files.write(fileName(path), (args.includes('-a') ? (readFileText(files, path) ?? '') : '') + input);
       return out(input);
     case 'curl':
     case 'wget':

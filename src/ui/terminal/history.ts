@@ -16,18 +16,18 @@ function stored(): readonly string[] {
 
 let lines = stored();
 
-export function remember(line: string): void {
+export function addToHistory(line: string): void {
   if (line.trim() === '' || lines.at(-1) === line) return;
   lines = [...lines, line].slice(-LINES_MAX);
   writeStored(HISTORY, JSON.stringify(lines));
 }
 
 /** The line that was typed so many lines ago (1: the last one). */
-export function remembered(ago: number): string | undefined {
+export function historyEntry(ago: number): string | undefined {
   return ago > 0 ? lines.at(-ago) : undefined;
 }
 
 export const draft = (): string => readStored(DRAFT) ?? '';
-export function keepDraft(text: string): void {
+export function saveDraft(text: string): void {
   writeStored(DRAFT, text === '' ? undefined : text);
 }

@@ -2,18 +2,18 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandLine } from '../../protocol/index.ts';
 import { parseLine } from '../../shell/parser.ts';
 import { ShellState, runScript } from './host.ts';
-import type { Surroundings } from './programs.ts';
-import type { Said } from './said.ts';
+import type { TerminalEnvironment } from './programs.ts';
+import type { ProgramOutput } from './output.ts';
 
 const PODS = 'NAME   READY\nweb-1  1/1\ndb-1   1/1\nweb-2  0/1\n';
 
 let files: Map<string, string>;
 let asked: CommandLine[];
-let around: Surroundings;
+let around: TerminalEnvironment;
 let state: ShellState;
 
 /** Answers `get pods` with a table and everything else with its own arguments. */
-function answer(line: CommandLine): Promise<Said> {
+function answer(line: CommandLine): Promise<ProgramOutput> {
   asked.push(line);
   const [verb] = line.args;
   return Promise.resolve(
@@ -31,7 +31,7 @@ beforeEach(() => {
   asked = [];
   around = {
     kubectl: answer,
-    glance: answer,
+    runReadOnly: answer,
     clear: () => undefined,
     help: () => 'help\n',
     unknown: (name) => `${name}: not here`,
@@ -193,7 +193,7 @@ describe('the shell', () => {
 
   it('shows a growing text behind what reads line by line', async () => {
     const shown: string[] = [];
-    const growing: Surroundings['kubectl'] = (_line, hear) => {
+    const growing: TerminalEnvironment['kubectl'] = (_line, hear) => {
       for (const length of [13, 26, PODS.length]) hear({ stdout: PODS.slice(0, length), stderr: '', exitCode: undefined });
       return Promise.resolve({ stdout: PODS, stderr: '', exitCode: 0 });
     };

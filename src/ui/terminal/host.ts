@@ -8,11 +8,11 @@ import { ASSIGNMENT, Variables } from '../../shell/variables.ts';
 import { expandText, expandWord } from '../../shell/words.ts';
 import { ExpansionError, expandAsync, expandBraces, hasBraces } from './expansion.ts';
 import type { AsyncScope } from './expansion.ts';
-import { fileName, textOf } from './files.ts';
+import { fileName, readFileText } from './files.ts';
 import { DEPTH_MAX, JOBS_MAX, LimitError, TimeSlice, withinLimit } from './limits.ts';
 import { runProgram } from './programs.ts';
-import type { Process, Stdin, Surroundings } from './programs.ts';
-import { EXIT_CODE_INTERRUPTED, type Ended, type Said, SILENT, failed } from './said.ts';
+import type { Process, Stdin, TerminalEnvironment } from './programs.ts';
+import { EXIT_CODE_INTERRUPTED, type ProgramResult, type ProgramOutput, NO_OUTPUT, failed } from './output.ts';
 import { Transcript, merged } from './transcript.ts';
 
 /** The shell state that persists between command lines. */
@@ -27,11 +27,11 @@ export class ShellState {
   }
 }
 
-type Hear = (said: Said) => void;
+type OutputListener = (said: ProgramOutput) => void;
 
 /** State shared by all commands of one running line. */
 interface Line {
-  readonly around: Surroundings;
+  readonly around: TerminalEnvironment;
   readonly signal: AbortSignal;
   readonly slice: TimeSlice;
   /** How many background jobs are running. */
@@ -41,7 +41,7 @@ interface Line {
 
 const EXIT_CODE_SYNTAX = 2;
 /** These print a line as soon as they have read it; the others wait for the end. */
-const LINEWISE = new Set(['grep', 'egrep', 'cut', 'sed', 'tr', 'rev']);
+const LINE_BUFFERED = new Set(['grep', 'egrep', 'cut', 'sed', 'tr', 'rev']);
 /** After so many updates a line is probably a loop, and is redrawn at intervals. */
 const IMMEDIATE_UPDATES = 100;
 const REDRAW_MS = 100;
@@ -50,7 +50,7 @@ const REDRAW_MS = 100;
 export async function runScript(
   script: ShellNode,
   { around, state, signal }: Pick<Line, 'around' | 'state' | 'signal'>,
-  show: (outputs: readonly Said[]) => void,
+  show: (outputs: readonly ProgramOutput[]) => void,
 ): Promise<void> {
   let updates = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -206,14 +206,15 @@ class Frame implements InterpreterHost, AsyncScope {
   /** Each stage reads everything that the previous one printed. */
   private async pipeline(nodes: readonly ShellNode[]): Promise<number> {
     const slots = nodes.map(() => this.transcript.open());
-    let output: Ended = SILENT;
+    let output: ProgramResult = NO_OUTPUT;
     try {
       const stages: Stage[] = [];
       for (const node of nodes) stages.push({ node, words: node.kind === 'command' ? await this.commandWords(node) : [] });
       for (const [i, stage] of stages.entries()) {
         const rest = stages.slice(i + 1);
-        const hear: Hear = (said) => slots[0]?.update(rest.length === 0 ? said : { ...said, stdout: filtered(said.stdout, rest) });
-        output = await this.stage(stage, i === 0 ? this.stdin : { text: output.stdout, isOwn: true }, hear);
+        const onOutput: OutputListener = (said) =>
+          slots[0]?.update(rest.length === 0 ? said : { ...said, stdout: filtered(said.stdout, rest) });
+        output = await this.stage(stage, i === 0 ? this.stdin : { text: output.stdout, isOwn: true }, onOutput);
         const errors = output.stderr === '' ? undefined : { ...output, stdout: '' };
         slots.shift()?.finish(rest.length === 0 ? output : errors);
       }
@@ -229,16 +230,16 @@ class Frame implements InterpreterHost, AsyncScope {
     return this.expandAll(first < 0 ? [] : words.slice(first));
   }
 
-  private async stage({ node, words }: Stage, piped: Stdin | undefined, hear: Hear): Promise<Ended> {
-    if (node.kind !== 'command') return this.subshell(node, piped, hear);
+  private async stage({ node, words }: Stage, piped: Stdin | undefined, onOutput: OutputListener): Promise<ProgramResult> {
+    if (node.kind !== 'command') return this.subshell(node, piped, onOutput);
     const { input, inputText } = node.redirects;
     const path = input === undefined ? undefined : await this.expandText(input);
-    const fileText = path === '/dev/null' ? '' : path === undefined ? undefined : textOf(this.line.around.files, path);
+    const fileText = path === '/dev/null' ? '' : path === undefined ? undefined : readFileText(this.line.around.files, path);
     if (path !== undefined && fileText === undefined) return failed(`sh: ${path}: No such file or directory`);
     const text = inputText === undefined ? fileText : `${await this.expandText(inputText)}\n`;
     const stdin = text === undefined ? piped : { text, isOwn: true };
     const redirects = await this.expandTargets(node.redirects);
-    const listen: Hear = (said) => hear(this.redirected(said, redirects, false));
+    const listen: OutputListener = (said) => onOutput(this.redirected(said, redirects, false));
     const output = await (node.body ? this.compound(node, node.body, stdin, listen) : this.simple(node.words, words, stdin, listen));
     return this.redirected(output, redirects, true);
   }
@@ -250,7 +251,7 @@ class Frame implements InterpreterHost, AsyncScope {
   }
 
   /** Sends both streams where they are redirected. Files are written only when the command has ended. */
-  private redirected<S extends Said>(said: S, redirects: Redirects, hasEnded: boolean): S {
+  private redirected<S extends ProgramOutput>(said: S, redirects: Redirects, hasEnded: boolean): S {
     const { output, errors, errorsToOutput, outputToErrors, duplicatesFirst } = redirects;
     const { files } = this.line.around;
     const screen = { stdout: { text: '' }, stderr: { text: '' } };
@@ -261,7 +262,7 @@ class Frame implements InterpreterHost, AsyncScope {
     (errorsToOutput ? (duplicatesFirst ? screen.stdout : ownStdout) : ownStderr).text += said.stderr;
     for (const file of [outputFile, errorsFile])
       if (hasEnded && file && !file.path.startsWith('/dev/'))
-        files.write(fileName(file.path), withinLimit((file.append ? (textOf(files, file.path) ?? '') : '') + file.text));
+        files.write(fileName(file.path), withinLimit((file.append ? (readFileText(files, file.path) ?? '') : '') + file.text));
     return { ...said, stdout: screen.stdout.text, stderr: screen.stderr.text };
   }
 
@@ -271,10 +272,10 @@ class Frame implements InterpreterHost, AsyncScope {
   private async capture(
     node: ShellNode,
     stdin: Stdin | undefined,
-    hear: Hear,
+    onOutput: OutputListener,
     line = this.line,
-  ): Promise<{ readonly said: Ended; readonly frame: Frame }> {
-    const transcript = new Transcript('pipe', () => hear(merged(transcript.outputs)));
+  ): Promise<{ readonly said: ProgramResult; readonly frame: Frame }> {
+    const transcript = new Transcript('pipe', () => onOutput(merged(transcript.outputs)));
     if (stdin) stdin.isOwn = false;
     const frame = new Frame(line, transcript, stdin, this.depth + 1);
     const exitCode = await frame.runWithJobs(node);
@@ -283,16 +284,21 @@ class Frame implements InterpreterHost, AsyncScope {
     return { said: { ...said, exitCode }, frame };
   }
 
-  private async subshell(node: ShellNode, stdin: Stdin | undefined, hear: Hear, line = this.line): Promise<Ended> {
-    return (await this.capture(node, stdin, hear, line)).said;
+  private async subshell(node: ShellNode, stdin: Stdin | undefined, onOutput: OutputListener, line = this.line): Promise<ProgramResult> {
+    return (await this.capture(node, stdin, onOutput, line)).said;
   }
 
-  private async compound({ isSubshell }: NodeOf<'command'>, body: ShellNode, stdin: Stdin | undefined, hear: Hear): Promise<Ended> {
+  private async compound(
+    { isSubshell }: NodeOf<'command'>,
+    body: ShellNode,
+    stdin: Stdin | undefined,
+    onOutput: OutputListener,
+  ): Promise<ProgramResult> {
     if (isSubshell) {
       const state = this.line.state.copy();
-      return this.subshell(body, stdin, hear, { ...this.line, state });
+      return this.subshell(body, stdin, onOutput, { ...this.line, state });
     }
-    const { said, frame } = await this.capture(body, stdin, hear);
+    const { said, frame } = await this.capture(body, stdin, onOutput);
     [this.leaving, this.exitCode, this.returnCode] = [frame.leaving, frame.exitCode, frame.returnCode];
     return said;
   }
@@ -301,14 +307,14 @@ class Frame implements InterpreterHost, AsyncScope {
     body: ShellNode,
     [name = '', ...args]: readonly string[],
     stdin: Stdin | undefined,
-    hear: Hear,
-  ): Promise<Ended> {
+    onOutput: OutputListener,
+  ): Promise<ProgramResult> {
     const { variables } = this;
     const [outerName, outerArgs] = [variables.get('0'), variables.arguments];
     variables.set('0', name);
     variables.arguments = args;
     try {
-      const { said, frame } = await this.capture(body, stdin, hear);
+      const { said, frame } = await this.capture(body, stdin, onOutput);
       this.exitCode = frame.exitCode;
       return { ...said, exitCode: frame.returnCode ?? said.exitCode };
     } finally {
@@ -321,10 +327,15 @@ class Frame implements InterpreterHost, AsyncScope {
   // ---- simple commands ----
 
   /** Assignments before a command last only while it runs. */
-  private async simple(written: readonly string[], words: readonly string[], stdin: Stdin | undefined, hear: Hear): Promise<Ended> {
+  private async simple(
+    written: readonly string[],
+    words: readonly string[],
+    stdin: Stdin | undefined,
+    onOutput: OutputListener,
+  ): Promise<ProgramResult> {
     const { variables } = this;
     const [, array] = /^(\w+)=\($/.exec(written[0] ?? '') ?? [];
-    if (array !== undefined) return { ...SILENT, exitCode: variables.setItems(array, words) };
+    if (array !== undefined) return { ...NO_OUTPUT, exitCode: variables.setItems(array, words) };
     const previous = new Map<string, string | undefined>();
     try {
       for (const word of written) {
@@ -333,7 +344,7 @@ class Frame implements InterpreterHost, AsyncScope {
         if (words.length > 0) previous.set(name, variables.get(name));
         variables.set(name, await this.expandText(value));
       }
-      return words.length === 0 ? SILENT : await this.command(words, stdin, hear, 0);
+      return words.length === 0 ? NO_OUTPUT : await this.command(words, stdin, onOutput, 0);
     } finally {
       for (const [name, value] of previous)
         if (value === undefined) variables.delete(name);
@@ -341,27 +352,32 @@ class Frame implements InterpreterHost, AsyncScope {
     }
   }
 
-  private async command(words: readonly string[], stdin: Stdin | undefined, hear: Hear, depth: number): Promise<Ended> {
+  private async command(
+    words: readonly string[],
+    stdin: Stdin | undefined,
+    onOutput: OutputListener,
+    depth: number,
+  ): Promise<ProgramResult> {
     if (depth > DEPTH_MAX) throw new LimitError('depth');
     const { around, signal, slice, state } = this.line;
     await slice.yieldIfUsedUp();
     const [name = '', code] = words;
     const body = this.functions.get(name);
-    if (body) return this.callFunction(body, words, stdin, hear);
+    if (body) return this.callFunction(body, words, stdin, onOutput);
     if (name === 'break' || name === 'continue' || name === 'return') {
       this.leaving = name;
       if (name === 'return') this.returnCode = Number(code ?? state.lastCode) || 0;
-      return SILENT;
+      return NO_OUTPUT;
     }
     if (name === 'exit') {
       this.exitCode = Number(code ?? state.lastCode) || 0;
-      return { ...SILENT, exitCode: this.exitCode };
+      return { ...NO_OUTPUT, exitCode: this.exitCode };
     }
     const process: Process = {
       around,
       signal,
       stdin,
-      hear,
+      hear: onOutput,
       variables: state.variables,
       aliases: state.aliases,
       run: (other, input, listen) => this.command(other, input, listen, depth + 1),
@@ -382,7 +398,7 @@ function filtered(text: string, rest: readonly Stage[]): string {
   let shown = text;
   for (const { node, words } of rest) {
     const [name = '', ...args] = words;
-    if (!LINEWISE.has(name) || node.kind !== 'command' || node.redirects.output) return '';
+    if (!LINE_BUFFERED.has(name) || node.kind !== 'command' || node.redirects.output) return '';
     shown = filters[name]?.(args, shown).text ?? '';
   }
   return shown;

@@ -1,20 +1,20 @@
 // jq itself, compiled for browsers. It is large, and loaded when somebody first uses it.
-import type { Ended } from './said.ts';
+import type { ProgramResult } from './output.ts';
 
 /** How many words an option takes with it. */
-const VALUES: Readonly<Record<string, number>> = { '--arg': 2, '--argjson': 2, '--indent': 1 };
+const OPTION_ARITY: Readonly<Record<string, number>> = { '--arg': 2, '--argjson': 2, '--indent': 1 };
 
-interface Asked {
+interface JqArguments {
   readonly filter: string;
   readonly flags: readonly string[];
   readonly paths: readonly string[];
 }
 
-export function readJq(args: readonly string[]): Asked {
+export function readJq(args: readonly string[]): JqArguments {
   const [flags, words]: readonly [string[], string[]] = [[], []];
   for (let i = 0; i < args.length; i++) {
     const word = args[i] ?? '';
-    const count = VALUES[word] ?? 0;
+    const count = OPTION_ARITY[word] ?? 0;
     if (word.startsWith('-') && word !== '-') flags.push(...args.slice(i, i + count + 1));
     else words.push(word);
     i += count;
@@ -24,17 +24,17 @@ export function readJq(args: readonly string[]): Asked {
 }
 
 /** Its exit codes follow from what it complains about. */
-function codeOf(problem: string): number {
+function exitCodeOf(problem: string): number {
   return problem.includes('compile error') ? 3 : problem.includes('parse error') ? 2 : 5;
 }
 
-export async function jq({ filter, flags }: Asked, text: string): Promise<Ended> {
+export async function jq({ filter, flags }: JqArguments, text: string): Promise<ProgramResult> {
   const { raw } = await import('jq-wasm');
   try {
     const stdout = await raw(text, filter, [...flags]);
     return { stdout: stdout === '' ? '' : `${stdout}\n`, stderr: '', exitCode: 0 };
   } catch (error) {
     const problem = (error as Error).message.replace(/^Failed to execute raw query: /, '');
-    return { stdout: '', stderr: `${problem}\n`, exitCode: codeOf(problem) };
+    return { stdout: '', stderr: `${problem}\n`, exitCode: exitCodeOf(problem) };
   }
 }

@@ -1,12 +1,12 @@
 // The terminal's log: one entry for each typed line, and for each command submitted from elsewhere.
 import { create } from 'zustand';
-import type { Said } from './said.ts';
+import type { ProgramOutput } from './output.ts';
 
 export interface Entry {
   readonly id: number;
   readonly typed: string;
   /** The output of its commands so far, in order. */
-  readonly said: readonly Said[];
+  readonly said: readonly ProgramOutput[];
   /** `waiting`: typed while the one before it still ran. */
   readonly state: 'waiting' | 'running' | 'ended';
   /** It has changed the cluster, and that has been undone. */
@@ -20,7 +20,7 @@ export const useLog = create<{ readonly entries: readonly Entry[] }>()(() => ({ 
 
 let lastId = 0;
 
-export function addEntry(typed: string, state: Entry['state'], said: readonly Said[] = []): number {
+export function addEntry(typed: string, state: Entry['state'], said: readonly ProgramOutput[] = []): number {
   lastId += 1;
   const entry: Entry = { id: lastId, typed, said, state, undone: false };
   useLog.setState(({ entries }) => ({ entries: [...entries, entry].slice(-ENTRIES_MAX) }));
@@ -45,7 +45,7 @@ export function clearLog(clearing = 0): void {
   useLog.setState(({ entries }) => ({ entries: entries.filter(({ id, state }) => state !== 'ended' && id !== clearing) }));
 }
 
-export const isReading = ({ reads, exitCode }: Said): boolean => reads !== undefined && exitCode === undefined;
+export const isReading = ({ reads, exitCode }: ProgramOutput): boolean => reads !== undefined && exitCode === undefined;
 
 /** Whether what is typed goes to a running command. */
 export function isTaken({ entries }: { readonly entries: readonly Entry[] }): boolean {

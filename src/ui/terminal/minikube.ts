@@ -1,13 +1,13 @@
 // Emulates `minikube` as tutorials use it. The cluster already exists, so queries about it are answered, and commands that start, build or
 // open something print the equivalent in Wheelhouse.
-import type { Ended } from './said.ts';
+import type { ProgramResult } from './output.ts';
 
 /** Texts for the user: keys below `minikube`. */
 export type MinikubeText = 'runs' | 'dashboard' | 'service' | 'tunnel' | 'addon' | 'end' | 'other';
 
-export interface MinikubeSurroundings {
-  readonly kubectl: (args: readonly string[]) => Promise<Ended>;
-  readonly ssh: (args: readonly string[]) => Promise<Ended>;
+export interface MinikubeEnvironment {
+  readonly kubectl: (args: readonly string[]) => Promise<ProgramResult>;
+  readonly ssh: (args: readonly string[]) => Promise<ProgramResult>;
   readonly say: (text: MinikubeText) => string;
 }
 
@@ -15,10 +15,13 @@ const STATUS = 'minikube\ntype: Control Plane\nhost: Running\nkubelet: Running\n
 const ADDRESS = '{.items[0].status.addresses[?(@.type=="InternalIP")].address}';
 const NODE_PORTS = '{range .spec.ports[*]}{.nodePort}{"\\n"}{end}';
 
-const out = (stdout: string): Ended => ({ stdout, stderr: '', exitCode: 0 });
+const out = (stdout: string): ProgramResult => ({ stdout, stderr: '', exitCode: 0 });
 
-export async function minikube([verb = '', ...args]: readonly string[], { kubectl, ssh, say }: MinikubeSurroundings): Promise<Ended> {
-  const told = (text: MinikubeText): Ended => ({ ...out(`${say(text)}\n`), isProse: true });
+export async function minikube(
+  [verb = '', ...args]: readonly string[],
+  { kubectl, ssh, say }: MinikubeEnvironment,
+): Promise<ProgramResult> {
+  const told = (text: MinikubeText): ProgramResult => ({ ...out(`${say(text)}\n`), isProse: true });
   const address = async (): Promise<string> => (await kubectl(['get', 'nodes', '-o', `jsonpath=${ADDRESS}`])).stdout.trim();
   switch (verb) {
     case 'ip':

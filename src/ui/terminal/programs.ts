@@ -9,20 +9,20 @@ import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../shell/programs/xarg
 import type { ShellNode } from '../../shell/syntax.ts';
 import type { Variables } from '../../shell/variables.ts';
 import type { CommandLine } from '../../protocol/index.ts';
-import { type Files, fileName, fileProgram, isAt, textOf, withTabs } from './files.ts';
+import { type Files, fileName, fileProgram, isAt, readFileText, withTabs } from './files.ts';
 import { jq, readJq } from './jq.ts';
 import { type MinikubeText, minikube } from './minikube.ts';
-import { EXIT_CODE_INTERRUPTED, type Ended, type Said, SILENT, failed, out } from './said.ts';
+import { EXIT_CODE_INTERRUPTED, type ProgramResult, type ProgramOutput, NO_OUTPUT, failed, out } from './output.ts';
 import { merged } from './transcript.ts';
 import { isVerb } from './verbs.ts';
 
 /** The page, as the terminal's programs see it. */
-export interface Surroundings {
+export interface TerminalEnvironment {
   /** `hear` gets the output as it grows. Rejects with a message for the user. */
-  kubectl(line: CommandLine, hear: (said: Said) => void, signal: AbortSignal): Promise<Said>;
+  kubectl(line: CommandLine, hear: (programOutput: ProgramOutput) => void, signal: AbortSignal): Promise<ProgramOutput>;
   readonly files: Files;
   /** Runs a read-only command on a copy of the cluster, without showing its requests. */
-  glance(line: CommandLine): Promise<Said>;
+  runReadOnly(line: CommandLine): Promise<ProgramOutput>;
   clear(): void;
   help(): string;
   /** The message for a program that the terminal does not have. */
@@ -38,22 +38,25 @@ export interface Stdin {
 }
 
 export interface Process {
-  readonly around: Surroundings;
+  readonly around: TerminalEnvironment;
   readonly signal: AbortSignal;
   readonly stdin: Stdin | undefined;
   readonly variables: Variables;
   readonly aliases: Map<string, string>;
-  readonly hear: (said: Said) => void;
-  run(words: readonly string[], stdin: Stdin | undefined, hear: (said: Said) => void): Promise<Ended>;
-  runScript(script: ShellNode, around: Surroundings): Promise<Ended>;
+  readonly hear: (programOutput: ProgramOutput) => void;
+  run(words: readonly string[], stdin: Stdin | undefined, hear: (programOutput: ProgramOutput) => void): Promise<ProgramResult>;
+  runScript(script: ShellNode, around: TerminalEnvironment): Promise<ProgramResult>;
 }
 
 const EXIT_CODE_NOT_FOUND = 127;
 const EDITORS = new Set(['vi', 'vim', 'nvim', 'nano', 'emacs', 'code']);
 const WATCH_MS = 2_000;
 
-const asEnded = (said: Said): Ended => ({ ...said, exitCode: said.exitCode ?? EXIT_CODE_INTERRUPTED });
-const printed = ({ text, exitCode, error }: Filtered): Ended => ({
+const asResult = (programOutput: ProgramOutput): ProgramResult => ({
+  ...programOutput,
+  exitCode: programOutput.exitCode ?? EXIT_CODE_INTERRUPTED,
+});
+const printed = ({ text, exitCode, error }: Filtered): ProgramResult => ({
   stdout: text,
   stderr: error === undefined ? '' : `${error}\n`,
   exitCode,
@@ -65,7 +68,7 @@ function readAll({ stdin }: Process): string {
   return text;
 }
 
-export function runProgram(words: readonly string[], process: Process): Ended | Promise<Ended> {
+export function runProgram(words: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> {
   const [name = '', ...args] = words;
   const { around } = process;
   if (name === 'kubectl' || name === 'k') return kubectl(args, process);
@@ -81,21 +84,21 @@ export function runProgram(words: readonly string[], process: Process): Ended | 
 }
 
 /** The programs that wait for the cluster, a download or other commands. */
-function external(name: string, args: readonly string[], process: Process): Ended | Promise<Ended> | undefined {
+function external(name: string, args: readonly string[], process: Process): ProgramResult | Promise<ProgramResult> | undefined {
   const { around, hear, signal } = process;
   switch (name) {
     case 'curl':
     case 'sleep':
     case 'date':
-      return around.kubectl({ program: name, args, files: [] }, hear, signal).then(asEnded);
+      return around.kubectl({ program: name, args, files: [] }, hear, signal).then(asResult);
     case 'ssh':
-      return around.kubectl({ program: name, args, files: stdinFile(args, process) }, hear, signal).then(asEnded);
+      return around.kubectl({ program: name, args, files: stdinFile(args, process) }, hear, signal).then(asResult);
     // Tutorials on security create their cluster with kind.
     case 'minikube':
     case 'kind':
       return minikube(args, {
         kubectl: (words) => kubectl(words, process),
-        ssh: (words) => around.kubectl({ program: 'ssh', args: words, files: [] }, hear, signal).then(asEnded),
+        ssh: (words) => around.kubectl({ program: 'ssh', args: words, files: [] }, hear, signal).then(asResult),
         say: (text) => around.minikube(text),
       });
     case 'jq': {
@@ -112,18 +115,18 @@ function external(name: string, args: readonly string[], process: Process): Ende
   }
 }
 
-function builtin(name: string, args: readonly string[], process: Process): Ended | undefined {
+function builtin(name: string, args: readonly string[], process: Process): ProgramResult | undefined {
   const { around, variables } = process;
-  if (changeVariables(name, args, variables)) return SILENT;
+  if (changeVariables(name, args, variables)) return NO_OUTPUT;
   if (EDITORS.has(name)) {
     for (const path of args) if (!path.startsWith('-')) around.files.open(fileName(path));
-    return SILENT;
+    return NO_OUTPUT;
   }
   switch (name) {
     case '':
     case 'true':
     case ':':
-      return SILENT;
+      return NO_OUTPUT;
     case 'false':
       return out('', 1);
     case 'echo':
@@ -138,12 +141,12 @@ function builtin(name: string, args: readonly string[], process: Process): Ended
     case 'pwd':
       return out('.\n');
     case 'cd':
-      return /^(?:\.|~|-|\/)?\/?$/.test(args[0] ?? '.') ? SILENT : failed(around.unknown(name));
+      return /^(?:\.|~|-|\/)?\/?$/.test(args[0] ?? '.') ? NO_OUTPUT : failed(around.unknown(name));
     case 'help':
       return { ...out(around.help()), isProse: true };
     case 'clear':
       around.clear();
-      return SILENT;
+      return NO_OUTPUT;
     case 'alias':
       return defineAliases(args, process.aliases);
     case 'test':
@@ -164,7 +167,7 @@ function builtin(name: string, args: readonly string[], process: Process): Ended
 }
 
 function testFile(test: string, path: string, files: Files): boolean {
-  const text = textOf(files, path);
+  const text = readFileText(files, path);
   const isFolder = text === undefined && path !== '' && files.all().some((file) => isAt(path, file));
   if (test === '-d') return isFolder;
   if (test === '-s') return Boolean(text);
@@ -172,7 +175,7 @@ function testFile(test: string, path: string, files: Files): boolean {
 }
 
 /** `alias kn='kubectl config set-context --current --namespace'`; without arguments it lists them. */
-function defineAliases(args: readonly string[], aliases: Map<string, string>): Ended {
+function defineAliases(args: readonly string[], aliases: Map<string, string>): ProgramResult {
   for (const word of args) {
     const [, name, value = ''] = /^([\w-]+)=(.*)$/s.exec(word) ?? [];
     if (name !== undefined) aliases.set(name, value);
@@ -181,7 +184,7 @@ function defineAliases(args: readonly string[], aliases: Map<string, string>): E
 }
 
 /** Assigns the words of the next line to the named variables; the last one gets the rest. */
-function readLine(args: readonly string[], { stdin, around, variables }: Process): Ended {
+function readLine(args: readonly string[], { stdin, around, variables }: Process): ProgramResult {
   if (!stdin) return failed(around.unknown('read'));
   const isAtEnd = stdin.text === '';
   const [line = ''] = stdin.text.split('\n', 1);
@@ -198,16 +201,18 @@ function readLine(args: readonly string[], { stdin, around, variables }: Process
 }
 
 /** Prints the named files, or standard input if there are none. */
-function concatenate(name: string, paths: readonly string[], process: Process): Ended {
-  const texts = (paths.length > 0 ? paths : ['-']).map((path) => (path === '-' ? readAll(process) : textOf(process.around.files, path)));
+function concatenate(name: string, paths: readonly string[], process: Process): ProgramResult {
+  const texts = (paths.length > 0 ? paths : ['-']).map((path) =>
+    path === '-' ? readAll(process) : readFileText(process.around.files, path),
+  );
   const missing = texts.indexOf(undefined);
   return missing >= 0 ? failed(`${name}: ${paths[missing] ?? ''}: No such file or directory`) : out(texts.join(''));
 }
 
-function filter(name: string, args: readonly string[], process: Process): Ended | undefined {
+function filter(name: string, args: readonly string[], process: Process): ProgramResult | undefined {
   const tool = Object.hasOwn(filters, name) ? filters[name] : undefined;
   if (!tool) return undefined;
-  const apply = (paths: readonly string[]): Ended => {
+  const apply = (paths: readonly string[]): ProgramResult => {
     const input = concatenate(name, paths, process);
     return input.exitCode === 0 ? printed(tool(args, input.stdout)) : input;
   };
@@ -218,33 +223,33 @@ function filter(name: string, args: readonly string[], process: Process): Ended 
     if (result.exitCode === 0) process.around.files.write(fileName(path), result.stdout);
     return { ...result, stdout: '' };
   });
-  return results.find(({ exitCode }) => exitCode !== 0) ?? SILENT;
+  return results.find(({ exitCode }) => exitCode !== 0) ?? NO_OUTPUT;
 }
 
-async function xargs(args: readonly string[], process: Process): Promise<Ended> {
+async function xargs(args: readonly string[], process: Process): Promise<ProgramResult> {
   const lines = readAll(process)
     .split('\n')
     .filter((line) => line.trim() !== '');
-  let all = SILENT;
+  let all = NO_OUTPUT;
   for (const words of xargsCommands(args, lines)) {
     if (process.signal.aborted) break;
     const before = all;
-    const result = await process.run(words, undefined, (said) => process.hear(merged([before, said])));
+    const result = await process.run(words, undefined, (programOutput) => process.hear(merged([before, programOutput])));
     all = { ...merged([before, result]), exitCode: result.exitCode === 0 ? before.exitCode : EXIT_CODE_XARGS_FAILED };
   }
   return all;
 }
 
 /** Repeats a command, and replaces its previous output each time. */
-async function watch(words: readonly string[], process: Process): Promise<Ended> {
+async function watch(words: readonly string[], process: Process): Promise<ProgramResult> {
   const { around, signal } = process;
   const text = words.slice(words.findIndex((word, i) => !word.startsWith('-') && words[i - 1] !== '-n')).join(' ');
   const parsed = parseLine(text);
   if (parsed.kind !== 'script' || text.trim() === '') return failed('Usage:\n watch [options] command');
   const header = `Every ${(WATCH_MS / 1000).toFixed(1)}s: ${text}\n\n`;
-  let last: Said = SILENT;
+  let last: ProgramOutput = NO_OUTPUT;
   while (!signal.aborted) {
-    const { stdout, stderr } = await process.runScript(parsed.script, { ...around, kubectl: (line) => around.glance(line) });
+    const { stdout, stderr } = await process.runScript(parsed.script, { ...around, kubectl: (line) => around.runReadOnly(line) });
     last = { stdout: header + stdout, stderr, exitCode: undefined, follows: true };
     process.hear(last);
     await pause(WATCH_MS, signal);
@@ -273,7 +278,7 @@ function stdinFile(args: readonly string[], process: Process): CommandLine['file
 }
 
 /** Passes kubectl the files that its arguments name. `.` stands for all of the editor's files. */
-async function kubectl(words: readonly string[], process: Process): Promise<Ended> {
+async function kubectl(words: readonly string[], process: Process): Promise<ProgramResult> {
   const { around } = process;
   const tabs = withTabs(around.files, withKubeconfig(words, process.variables));
   if ('exitCode' in tabs) return tabs;
@@ -285,7 +290,7 @@ async function kubectl(words: readonly string[], process: Process): Promise<Ende
   // A kustomization names files that name other files.
   const isBuilt = args[0] === 'kustomize' || args.some((arg) => /^(?:-k|--kustomize)/.test(arg));
   const files = [...all.filter((file) => isBuilt || named.some((path) => isAt(path, file))), ...stdinFile(args, process)];
-  const result = asEnded(await around.kubectl({ args, files }, process.hear, process.signal));
+  const result = asResult(await around.kubectl({ args, files }, process.hear, process.signal));
   if (args[0] === 'config') await saveKubeconfig(args, around);
   return result;
 }
@@ -297,9 +302,9 @@ function withKubeconfig([verb = '', ...rest]: readonly string[], variables: Vari
 }
 
 /** Writes a kubeconfig that kubectl has changed to its editor tab. */
-async function saveKubeconfig(args: readonly string[], around: Surroundings): Promise<void> {
+async function saveKubeconfig(args: readonly string[], around: TerminalEnvironment): Promise<void> {
   const [, name] = /^--kubeconfig=([^:]+)$/.exec(args.find((word) => word.startsWith('--kubeconfig=')) ?? '') ?? [];
   if (name === undefined || name.endsWith('.kube/config') || !args.some((word) => /^(?:set|use|unset|delete|rename)/.test(word))) return;
-  const { stdout, exitCode } = await around.glance({ args: ['config', 'view', '--raw', `--kubeconfig=${name}`], files: [] });
+  const { stdout, exitCode } = await around.runReadOnly({ args: ['config', 'view', '--raw', `--kubeconfig=${name}`], files: [] });
   if (exitCode === 0) around.files.write(fileName(name), stdout);
 }

@@ -8,7 +8,7 @@ import { WorldHost } from '../../worker/host.ts';
 import type { CommandEnvelope, Reply } from '../../protocol/index.ts';
 import { useFiles } from '../editor/files.ts';
 import { complete } from './complete.ts';
-import { knownNow } from './known.ts';
+import { completionSources } from './completion-sources.ts';
 import { type Entry, clearLog, useLog } from './log.ts';
 import { interrupt, start, submit } from './session.ts';
 
@@ -16,7 +16,7 @@ startTranslations();
 await import('./texts.ts');
 
 /** The real world without a thread of its own. */
-class WorkerHere extends EventTarget {
+class InlineWorker extends EventTarget {
   onmessage: ((event: { readonly data: { readonly id: number; readonly reply: Reply } }) => void) | null = null;
   onerror: (() => void) | null = null;
   private host: WorldHost | undefined;
@@ -32,13 +32,13 @@ class WorkerHere extends EventTarget {
   private answer(command: CommandEnvelope['command']): Reply {
     if (command.type !== 'open') return (this.host as WorldHost).handle(command);
     this.host = new WorldHost(command.config, command.session);
-    return this.host.jumped();
+    return this.host.fullUpdate();
   }
 }
-Object.assign(globalThis, { Worker: WorkerHere });
+Object.assign(globalThis, { Worker: InlineWorker });
 
 const entries = (): readonly Entry[] => useLog.getState().entries;
-const textOf = (entry: Entry | undefined): string => (entry?.said ?? []).map(({ stdout, stderr }) => stdout + stderr).join('');
+const entryText = (entry: Entry | undefined): string => (entry?.said ?? []).map(({ stdout, stderr }) => stdout + stderr).join('');
 const untilEnded = (count: number): Promise<void> =>
   vi.waitFor(() => expect(entries().filter(({ state }) => state === 'ended')).toHaveLength(count), { timeout: 20_000 });
 
@@ -47,7 +47,7 @@ async function type(line: string): Promise<string> {
   const count = entries().filter(({ state }) => state === 'ended').length;
   expect(submit(line)).toBe(true);
   await untilEnded(count + 1);
-  return textOf(entries().at(-1));
+  return entryText(entries().at(-1));
 }
 
 beforeEach(async () => {
@@ -81,7 +81,7 @@ it('reads at once and writes as the world goes', async () => {
 it('follows until Control-C, and other lines run beside it', async () => {
   submit('kubectl get pods -w');
   expect(await type('kubectl apply -f web.yaml')).toBe('pod/web created\n');
-  await vi.waitFor(() => expect(textOf(entries()[0])).toMatch(/web .* Running/), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(entries()[0])).toMatch(/web .* Running/), { timeout: 20_000 });
   expect(entries()[0]?.state).toBe('running');
   interrupt();
   await untilEnded(2);
@@ -91,7 +91,7 @@ it('follows until Control-C, and other lines run beside it', async () => {
 it('opens a port, and lines beside it find it there until Control-C', async () => {
   submit('kubectl proxy');
   expect(await type('curl -s http://localhost:8001/api/v1/namespaces/default | grep phase')).toBe('    "phase": "Active"\n');
-  expect(textOf(entries()[0])).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n.*curl/);
+  expect(entryText(entries()[0])).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n.*curl/);
   await type('kubectl apply -f web.yaml');
   await type('kubectl wait --for=condition=Ready pod/web');
   submit('kubectl port-forward web 8080:80');
@@ -107,9 +107,9 @@ it('types into a shell in a container until that ends', async () => {
   await type('kubectl wait --for=condition=Ready pod/web');
   submit('kubectl exec -it web -- sh');
   const shell = (): Entry | undefined => entries().find(({ typed }) => typed.includes('exec'));
-  await vi.waitFor(() => expect(textOf(shell())).toMatch(/# $/), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(shell())).toMatch(/# $/), { timeout: 20_000 });
   submit('hostname');
-  await vi.waitFor(() => expect(textOf(shell())).toContain('hostname\r\nweb\r\n'), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(shell())).toContain('hostname\r\nweb\r\n'), { timeout: 20_000 });
   interrupt();
   submit('exit');
   await vi.waitFor(() => expect(shell()?.state).toBe('ended'), { timeout: 20_000 });
@@ -119,12 +119,12 @@ it('types into a shell in a container until that ends', async () => {
 it('logs in to a machine, and leaves it again', async () => {
   submit('ssh node-1');
   const session = (): Entry | undefined => entries().find(({ typed }) => typed === 'ssh node-1');
-  await vi.waitFor(() => expect(textOf(session())).toMatch(/# $/), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(session())).toMatch(/# $/), { timeout: 20_000 });
   // What is clicked runs here and not there.
   start('kubectl get nodes -o name');
-  await vi.waitFor(() => expect(textOf(entries().at(-1))).toBe('node/node-1\n'), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(entries().at(-1))).toBe('node/node-1\n'), { timeout: 20_000 });
   submit('systemctl is-active kubelet');
-  await vi.waitFor(() => expect(textOf(entries().at(-1))).toContain('kubelet\r\nactive\r\n'), { timeout: 20_000 });
+  await vi.waitFor(() => expect(entryText(entries().at(-1))).toContain('kubelet\r\nactive\r\n'), { timeout: 20_000 });
   submit('exit');
   await vi.waitFor(() => expect(session()?.state).toBe('ended'), { timeout: 20_000 });
   expect(await type("ssh node-1 'cat /etc/hostname' | tr a-z A-Z")).toBe('NODE-1\n');
@@ -132,7 +132,7 @@ it('logs in to a machine, and leaves it again', async () => {
 }, 90_000);
 
 it('completes with what kubectl and the cluster know', async () => {
-  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await knownNow())).choices;
+  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await completionSources())).choices;
   expect(await choices('kubectl get no')).toEqual(['nodes']);
   expect(await choices('kubectl describe node ')).toEqual(['node-1']);
   expect(await choices('kubectl rollout st')).toEqual(['status']);
@@ -178,7 +178,7 @@ it('shows what buttons gave the session, and strikes out what was undone', async
   await world.input({ type: 'kubectl', args: ['create', 'namespace', 'shop'], files: [] });
   await untilEnded(1);
   expect(entries()).toMatchObject([{ typed: 'kubectl create namespace shop', undone: false }]);
-  expect(textOf(entries()[0])).toBe('namespace/shop created\n');
+  expect(entryText(entries()[0])).toBe('namespace/shop created\n');
   await world.undo();
   expect(entries()).toMatchObject([{ undone: true }]);
 }, 60_000);

@@ -7,15 +7,15 @@ import { WorldFailure } from '../../state/worker-client.ts';
 import { activateFile, addFile, closeFile, fileNamed, flushEdits, useFiles, writeFile } from '../editor/files.ts';
 import { failureText } from '../session/failures.ts';
 import { reasonOf } from '../shared/notices.ts';
-import { kubectl, readerOf, stopCommand, typeInto } from './commands.ts';
+import { kubectl, entryInputMode, stopCommand, typeInto } from './commands.ts';
 import { edit } from './edit.ts';
-import { remember } from './history.ts';
+import { addToHistory } from './history.ts';
 import { ShellState, runScript } from './host.ts';
 import { addEntry, changeEntry, clearLog } from './log.ts';
 import type { MinikubeText } from './minikube.ts';
 import { LimitError } from './limits.ts';
-import type { Surroundings } from './programs.ts';
-import type { Said } from './said.ts';
+import type { TerminalEnvironment } from './programs.ts';
+import type { ProgramOutput } from './output.ts';
 
 const t = (
   key:
@@ -24,7 +24,7 @@ const t = (
     | 'listens'
     | `minikube.${MinikubeText}`
     | 'unknown'
-    | (typeof ELSEWHERE)[number][1]
+    | (typeof UNAVAILABLE_PROGRAMS)[number][1]
     | 'syntax'
     | 'onlyReads'
     | `limit.${LimitError['limit']}`,
@@ -32,7 +32,7 @@ const t = (
 ): string => i18next.t(key, { ns: 'terminal', ...values });
 
 /** Programs that are not here, and the text that says what to do instead. */
-const ELSEWHERE = [
+const UNAVAILABLE_PROGRAMS = [
   [/^(?:wget|nc|telnet|ping)$/, 'fromPod'],
   [/^(?:nslookup|dig|host)$/, 'names'],
   [/^(?:docker|podman|nerdctl|buildah)$/, 'images'],
@@ -41,7 +41,7 @@ const ELSEWHERE = [
   [/^read$/, 'nothingToRead'],
 ] as const;
 
-const files: Surroundings['files'] = {
+const files: TerminalEnvironment['files'] = {
   all() {
     flushEdits();
     return useFiles.getState().files;
@@ -62,36 +62,36 @@ const files: Surroundings['files'] = {
 const state = new ShellState();
 
 /** Adds a hint when curl exits with 6 or 28: cluster DNS names and internal addresses are unreachable from outside. */
-const withHint = (name: string, said: Said): Said =>
-  name === 'curl' && (said.exitCode === 6 || said.exitCode === 28)
-    ? { ...said, stderr: `${said.stderr}${t('fromPod', { name })}\n` }
-    : said;
+const withHint = (name: string, programOutput: ProgramOutput): ProgramOutput =>
+  name === 'curl' && (programOutput.exitCode === 6 || programOutput.exitCode === 28)
+    ? { ...programOutput, stderr: `${programOutput.stderr}${t('fromPod', { name })}\n` }
+    : programOutput;
 
 /** Commands that open ports which only this terminal can reach. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
-function surroundingsOf(entry: number): Surroundings {
+function environmentOf(entry: number): TerminalEnvironment {
   return {
     files,
     clear: () => clearLog(entry),
     help: () => t('help'),
-    unknown: (name) => t(ELSEWHERE.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
+    unknown: (name) => t(UNAVAILABLE_PROGRAMS.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
     minikube: (text) => t(`minikube.${text}`),
     async kubectl(line, hear, signal) {
       const { program, args } = line;
       if (program) return withHint(program, await kubectl(entry, line, hear, signal));
       // The next line may connect to the port, so it waits until the port is open.
-      const told = (said: Said): void =>
+      const told = (programOutput: ProgramOutput): void =>
         hear(
-          said.exitCode === undefined && said.stdout !== ''
-            ? { ...said, stderr: `${said.stderr}${t('listens')}\n` }
-            : { ...said, follows: false },
+          programOutput.exitCode === undefined && programOutput.stdout !== ''
+            ? { ...programOutput, stderr: `${programOutput.stderr}${t('listens')}\n` }
+            : { ...programOutput, follows: false },
         );
-      const run = (asked: readonly string[]): Promise<Said> =>
+      const run = (asked: readonly string[]): Promise<ProgramOutput> =>
         kubectl(entry, { ...line, args: asked }, LISTENERS.has(args[0] ?? '') ? told : hear, signal);
       return args[0] === 'edit' ? edit(args.slice(1), run) : run(args);
     },
-    async glance(line) {
+    async runReadOnly(line) {
       const { output } = await world.query({ ...line, type: 'look' });
       return output ?? { stdout: '', stderr: `${t('onlyReads')}\n`, exitCode: 1 };
     },
@@ -112,13 +112,13 @@ function run(entry: number, script: ShellNode): Promise<void> {
   running.set(entry, control);
   changeEntry(entry, { state: 'running' });
   return new Promise((free) => {
-    let last: readonly Said[] = [];
-    const show = (said: readonly Said[]): void => {
-      last = said;
-      changeEntry(entry, { said });
-      if (said.some(({ follows, exitCode }) => follows === true && exitCode === undefined)) free();
+    let last: readonly ProgramOutput[] = [];
+    const show = (programOutput: readonly ProgramOutput[]): void => {
+      last = programOutput;
+      changeEntry(entry, { said: programOutput });
+      if (programOutput.some(({ follows, exitCode }) => follows === true && exitCode === undefined)) free();
     };
-    runScript(script, { around: surroundingsOf(entry), state, signal: control.signal }, show)
+    runScript(script, { around: environmentOf(entry), state, signal: control.signal }, show)
       .catch((error: unknown) => changeEntry(entry, { said: [...last, { stdout: '', stderr: `${messageOf(error)}\n`, exitCode: 1 }] }))
       .finally(() => {
         running.delete(entry);
@@ -128,7 +128,7 @@ function run(entry: number, script: ShellNode): Promise<void> {
   });
 }
 
-let turn = Promise.resolve();
+let lineQueue = Promise.resolve();
 
 /** Sends a line to a command that reads input, or else runs it. Returns false, and does nothing, if the line is incomplete. */
 export const submit = (text: string): boolean => typeInto(`${text}\n`) || start(text);
@@ -137,11 +137,11 @@ export const submit = (text: string): boolean => typeInto(`${text}\n`) || start(
 export function start(text: string): boolean {
   const parsed = parseLine(text);
   if (parsed.kind === 'unfinished') return false;
-  remember(text);
+  addToHistory(text);
   if (parsed.kind === 'invalid') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
   else {
     const entry = addEntry(text, 'waiting');
-    turn = turn.then(() => run(entry, parsed.script));
+    lineQueue = lineQueue.then(() => run(entry, parsed.script));
   }
   return true;
 }
@@ -159,11 +159,11 @@ export function stop(entry: number | undefined): void {
 /** Ctrl+C goes to a container's TTY if one is attached, or else to the newest running command. */
 export function interrupt(): void {
   const newest = [...running.keys()].at(-1);
-  if (readerOf(newest) !== 'terminal' || !typeInto(INTERRUPT)) stop(newest);
+  if (entryInputMode(newest) !== 'terminal' || !typeInto(INTERRUPT)) stop(newest);
 }
 
 /** Ctrl+D ends the input. */
 export function endInput(): void {
-  const isTerminal = readerOf() === 'terminal';
+  const isTerminal = entryInputMode() === 'terminal';
   typeInto(isTerminal ? END : '', !isTerminal);
 }

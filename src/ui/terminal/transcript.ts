@@ -1,12 +1,12 @@
 // The output of a script: one slot for each command, so that a background command keeps growing in its place.
 import { checkLength } from './limits.ts';
-import type { Said } from './said.ts';
+import type { ProgramOutput } from './output.ts';
 
 export interface Slot {
   /** Replaces what the command has printed so far. */
-  update(said: Said): void;
+  update(said: ProgramOutput): void;
   /** Without output, it gives up the slot. */
-  finish(said?: Said): void;
+  finish(said?: ProgramOutput): void;
 }
 
 /** With more slots than this, the finished ones are merged, so that a loop does not add a slot for each iteration. */
@@ -22,14 +22,14 @@ function lastLines(text: string, length: number): string {
 }
 
 /** Joins the streams of several commands; the other fields are those of the last one. */
-export function merged(outputs: readonly Said[]): Said {
+export function merged(outputs: readonly ProgramOutput[]): ProgramOutput {
   let [stdout, stderr] = ['', ''];
   for (const said of outputs) [stdout, stderr] = [stdout + said.stdout, stderr + said.stderr];
   return { exitCode: 0, ...outputs.at(-1), stdout, stderr };
 }
 
 interface Entry {
-  said: Said | undefined;
+  said: ProgramOutput | undefined;
   isFinished: boolean;
 }
 
@@ -44,7 +44,7 @@ export class Transcript {
     this.onChange = onChange;
   }
 
-  get outputs(): readonly Said[] {
+  get outputs(): readonly ProgramOutput[] {
     return this.entries.flatMap(({ said }) => said ?? []);
   }
 
@@ -75,7 +75,7 @@ export class Transcript {
     this.entries = compacted;
   }
 
-  private bounded(said: Said): Said {
+  private bounded(said: ProgramOutput): ProgramOutput {
     if (this.destination === 'screen')
       return { ...said, stdout: lastLines(said.stdout, SHOWN_STDOUT_MAX), stderr: lastLines(said.stderr, SHOWN_STDERR_MAX) };
     checkLength(said.stdout.length + said.stderr.length);

@@ -8,8 +8,8 @@ import { TestCluster } from '../../testing/clusters.ts';
 import type { CommandLine } from '../../protocol/index.ts';
 import { parseLine } from '../../shell/parser.ts';
 import { ShellState, runScript } from './host.ts';
-import type { Surroundings } from './programs.ts';
-import type { Said } from './said.ts';
+import type { TerminalEnvironment } from './programs.ts';
+import type { ProgramOutput } from './output.ts';
 
 /** Somebody at the terminal. What follows the cluster, or reads what is typed, goes on behind the next line. */
 class Learner {
@@ -17,9 +17,9 @@ class Learner {
   readonly files = new Map<string, string>();
   private newest = 0;
   private readonly state = new ShellState();
-  private readonly around: Surroundings = {
-    kubectl: (line) => Promise.resolve(this.give(line)),
-    glance: (line) => Promise.resolve(this.give(line)),
+  private readonly around: TerminalEnvironment = {
+    kubectl: (line) => Promise.resolve(this.runLine(line)),
+    runReadOnly: (line) => Promise.resolve(this.runLine(line)),
     clear: () => undefined,
     help: () => '',
     unknown: (name) => name,
@@ -37,7 +37,7 @@ class Learner {
   async type(text: string): Promise<string> {
     const parsed = parseLine(text);
     if (parsed.kind !== 'script') throw new Error(parsed.kind);
-    let shown: readonly Said[] = [];
+    let shown: readonly ProgramOutput[] = [];
     await runScript(parsed.script, { around: this.around, state: this.state, signal: new AbortController().signal }, (said) => {
       shown = said;
     });
@@ -49,10 +49,10 @@ class Learner {
     const typed: TypeInto = { type: 'kubectl-type', run: this.newest, sent: { connection: 0, port: 0, text, end: false } };
     this.cluster.session.input(KUBECTL, typed);
     this.cluster.run(2);
-    return this.said(this.newest).stdout.replaceAll('\r', '');
+    return this.outputOf(this.newest).stdout.replaceAll('\r', '');
   }
 
-  said(run: number): Said {
+  outputOf(run: number): ProgramOutput {
     const said = outputOf(this.cluster.session.kernel.stateOf(KUBECTL) as KubectlState, run);
     if (!said) throw new Error('there is no such command');
     return said;
@@ -62,7 +62,7 @@ class Learner {
     return this.newest;
   }
 
-  private give(line: CommandLine): Said {
+  private runLine(line: CommandLine): ProgramOutput {
     const { session } = this.cluster;
     session.input(KUBECTL, { type: 'kubectl-run', ...line });
     const id = session.kernel.lastId;
@@ -70,9 +70,9 @@ class Learner {
     const goesOn = line.args.some((word) => /^(?:-w|--watch|-[it]+|--tty)$/.test(word)) ? 12 : 400;
     for (let waited = 0; waited < goesOn; waited += 0.5) {
       this.cluster.run(0.5);
-      if (this.said(id).exitCode !== undefined || isListening(session.kernel.stateOf(KUBECTL) as KubectlState, id)) break;
+      if (this.outputOf(id).exitCode !== undefined || isListening(session.kernel.stateOf(KUBECTL) as KubectlState, id)) break;
     }
-    return this.said(id);
+    return this.outputOf(id);
   }
 }
 
@@ -147,7 +147,7 @@ it('StatefulSet Basics: names, volumes and order stay, and a watch beside it see
   await learner.type('kubectl set image sts/web nginx=registry.k8s.io/nginx-slim:0.24; kubectl rollout status sts/web');
   const image = `kubectl get pod "web-$p" --template '{{range $i, $c := .spec.containers}}{{$c.image}}{{end}}'; echo`;
   expect(await learner.type(`for p in 0 1; do ${image}; done`)).toBe('registry.k8s.io/nginx-slim:0.21\nregistry.k8s.io/nginx-slim:0.24\n');
-  const seen = learner.said(watch).stdout;
+  const seen = learner.outputOf(watch).stdout;
   // Each pod has run, once anew after it was deleted; and web-1 a third time, updated.
   expect(['web-0', 'web-1'].map((name) => seen.match(new RegExp(`^${name} +1/1 +Running`, 'gm'))?.length)).toEqual([2, 3]);
 });

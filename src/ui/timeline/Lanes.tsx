@@ -11,7 +11,7 @@ import { TimeAxis } from '../../view/timeline/time-axis.ts';
 import { usePreferences, useUiScale } from '../shared/preferences.ts';
 import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { inspectMessage } from '../views/flow/inspect.ts';
-import { LANE_PX_MIN, drawLanes, markNear, rulerPx, timelineInk } from './drawLanes.ts';
+import { LANE_PX_MIN, drawLanes, markNear, rulerPx, timelinePalette } from './drawLanes.ts';
 import type { Frame } from './drawLanes.ts';
 import { useChain } from './useChain.ts';
 import { useSize } from '../shared/useSize.ts';
@@ -89,10 +89,10 @@ function useFrame({ nodesLabel, scale, scrolled, hovered, width, height }: View)
 }
 
 /** What a mark says when one points at it. */
-function Tip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
+function MarkTooltip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
   const { t } = useTranslation('timeline');
   return (
-    <span className={styles['tip']} style={tipPlace(axis.xOf(mark.index) * scale - scroll, width)}>
+    <span className={styles['tip']} style={tooltipPosition(axis.xOf(mark.index) * scale - scroll, width)}>
       {mark.label} · {mark.input ? '' : `${mark.from} → ${mark.to} · `}
       {formatVirtualTime(mark.deliverUs)}
       {mark.refused ? ` · ${t('refused')}` : ''}
@@ -122,7 +122,7 @@ export function Lanes({ label, nodesLabel }: Props): React.JSX.Element {
   const ruler = rulerPx(uiScale);
   useEffect(() => {
     const context = canvas.current?.getContext('2d');
-    if (context && width > 0) drawLanes(context, frame, timelineInk(context.canvas));
+    if (context && width > 0) drawLanes(context, frame, timelinePalette(context.canvas));
   });
   return (
     <div className={styles['scroller']}>
@@ -148,7 +148,7 @@ export function Lanes({ label, nodesLabel }: Props): React.JSX.Element {
             onScale={setScale}
             onScroll={(x) => setScrolled({ position, selected, at: x })}
           />
-          {hovered && <Tip mark={hovered} frame={frame} />}
+          {hovered && <MarkTooltip mark={hovered} frame={frame} />}
           {(busy || untouched) && <p className={styles['empty']}>{busy ? t('busy') : t('empty')}</p>}
         </div>
       </div>
@@ -161,7 +161,7 @@ interface Scrolled {
   readonly position: number;
   readonly selected: number;
 }
-interface Looked {
+interface ScrollInputs {
   readonly position: number;
   readonly selected: number;
   readonly selectedX: number | undefined;
@@ -171,7 +171,7 @@ interface Looked {
 }
 
 /** Looking around ends when the playhead moves: then the view follows it again. A message selected elsewhere is brought into view. */
-function useScroll({ position, selected, selectedX, playheadX, width, beginX }: Looked, scrolled: Scrolled | undefined): number {
+function useScroll({ position, selected, selectedX, playheadX, width, beginX }: ScrollInputs, scrolled: Scrolled | undefined): number {
   const [since, setSince] = useState({ selected, position });
   if (since.selected !== selected) setSince({ selected, position });
   if (scrolled?.position === position && scrolled.selected === selected) return scrolled.at;
@@ -236,7 +236,7 @@ function Track({ label, canvas, frame, onHover, onScale, onScroll }: TrackProps)
 }
 
 /** At the left edge a tip begins at its mark, at the right edge it ends there: it is never cut. */
-function tipPlace(x: number, width: number): React.CSSProperties {
+function tooltipPosition(x: number, width: number): React.CSSProperties {
   const share = Math.min(1, Math.max(0, x / Math.max(1, width)));
   return { left: `${share * 100}%`, transform: `translateX(${-share * 100}%)` };
 }

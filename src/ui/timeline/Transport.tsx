@@ -64,7 +64,7 @@ export function Transport({ asList, onList }: { readonly asList: boolean; readon
   };
   return (
     <div ref={bar} className={styles['transport']} role="toolbar" aria-label={t('transport')}>
-      <Moves tight={tight} />
+      <StepButtons tight={tight} />
       {isStory && !tight && <ChapterBar />}
       {roomy && !isStory && <StepBy />}
       {roomy ? <Speed /> : <PaceMenu />}
@@ -94,7 +94,7 @@ export function Transport({ asList, onList }: { readonly asList: boolean; readon
   );
 }
 
-function Moves({ tight }: { readonly tight: boolean }): React.JSX.Element {
+function StepButtons({ tight }: { readonly tight: boolean }): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const ready = useWorld((state) => state.status === 'ready');
   const past = useWorld((state) => state.model.position < state.model.endPosition);

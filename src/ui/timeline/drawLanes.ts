@@ -22,7 +22,7 @@ export interface Frame {
   /** How much larger letters are than usual. */
   readonly uiScale: number;
 }
-export interface TimelineInk {
+export interface TimelinePalette {
   readonly line: string;
   readonly strong: string;
   readonly text: string;
@@ -46,7 +46,7 @@ const RULER_GAP_PX = 8;
 /** A lane needs room for its label. */
 export const LANE_PX_MIN = 14;
 
-export function timelineInk(element: HTMLElement): TimelineInk {
+export function timelinePalette(element: HTMLElement): TimelinePalette {
   const style = getComputedStyle(element);
   const token = (name: string): string => style.getPropertyValue(name).trim();
   return {
@@ -68,12 +68,12 @@ const laneHeight = (frame: Frame): number => (frame.height - rulerPx(frame.uiSca
 const laneY = (frame: Frame, lane: number): number => rulerPx(frame.uiScale) + (lane + 0.5) * laneHeight(frame);
 const screenX = (frame: Frame, index: number): number => frame.axis.xOf(index) * frame.scale - frame.scroll;
 
-export function drawLanes(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk): void {
+export function drawLanes(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette): void {
   const ratio = devicePixelRatio;
   context.canvas.width = Math.round(frame.width * ratio);
   context.canvas.height = Math.round(frame.height * ratio);
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  drawGround(context, frame, ink);
+  drawBackground(context, frame, ink);
   const first = Math.max(frame.first, frame.axis.indexAt(frame.scroll / frame.scale) - 40);
   const last = Math.min(frame.marks.count - 1, frame.axis.indexAt((frame.scroll + frame.width) / frame.scale) + 1);
   drawRuler(context, frame, ink, first, last);
@@ -83,7 +83,7 @@ export function drawLanes(context: CanvasRenderingContext2D, frame: Frame, ink: 
   drawPlayhead(context, frame, ink);
 }
 
-function drawGround(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk): void {
+function drawBackground(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette): void {
   context.clearRect(0, 0, frame.width, frame.height);
   context.strokeStyle = ink.line;
   context.lineWidth = 1;
@@ -97,7 +97,7 @@ function drawGround(context: CanvasRenderingContext2D, frame: Frame, ink: Timeli
 }
 
 /** Times where there is room for them; the axis is not linear, so each says its own. */
-function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
+function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
   context.font = `${ink.size}px ${ink.font}`;
   context.fillStyle = ink.faint;
   context.textBaseline = 'middle';
@@ -119,7 +119,7 @@ function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: Timelin
 function drawMark(
   context: CanvasRenderingContext2D,
   frame: Frame,
-  ink: TimelineInk,
+  ink: TimelinePalette,
   index: number,
   lines: boolean,
   beat: ReadonlySet<number>,
@@ -160,7 +160,7 @@ function line(context: CanvasRenderingContext2D, x1: number, y1: number, x2: num
   context.stroke();
 }
 
-function drawPlayhead(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk): void {
+function drawPlayhead(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette): void {
   const x = Math.round(frame.playheadX - frame.scroll) + 0.5;
   line(context, x, 0, x, frame.height, ink.now, 2);
   context.fillStyle = ink.now;
@@ -172,7 +172,7 @@ function drawPlayhead(context: CanvasRenderingContext2D, frame: Frame, ink: Time
 }
 
 /** The whole chain of causes as one line: along the lane of each receiver until it sends the next message. */
-function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
+function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
   const chain = new Set(frame.chain);
   let before: { readonly x: number; readonly lane: number } | undefined;
   for (

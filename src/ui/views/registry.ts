@@ -1,12 +1,12 @@
 // Every view of the page. An entry here gives a view its tab, its `?view=` value, lazy loading, and a name that lessons can open.
 import type { ComponentType } from 'react';
 import type { ViewId } from '../../protocol/index.ts';
-import { later } from '../shared/later.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 
 export const VIEWS: Readonly<Record<ViewId, ComponentType>> = {
-  flow: later(async () => (await import('./flow/Stage.tsx')).Stage),
-  apps: later(async () => (await import('./apps/AppsView.tsx')).AppsView),
-  scheduling: later(async () => (await import('./scheduling/SchedulingView.tsx')).SchedulingView),
+  flow: lazyComponent(async () => (await import('./flow/Stage.tsx')).Stage),
+  apps: lazyComponent(async () => (await import('./apps/AppsView.tsx')).AppsView),
+  scheduling: lazyComponent(async () => (await import('./scheduling/SchedulingView.tsx')).SchedulingView),
 };
 
 /** In the order of the tabs. */

@@ -39,7 +39,7 @@ const VARIANTS = [
   { variant: 'low', width: 590, height: 196 },
 ] as const;
 /** A space larger than this is filled by zooming in. */
-const USUAL = { width: 1010, height: 620 } as const;
+const DEFAULT_SIZE = { width: 1010, height: 620 } as const;
 const LARGEST = { width: 1280, height: 820, zoom: 1.6 } as const;
 /** Makes 12 px text 18 px. */
 const PRESENTER_ZOOM = 1.5;
@@ -49,7 +49,7 @@ const SMALLEST_ZOOM = 0.75;
 /** Chooses the variant that keeps text largest in a space of `width` × `height` screen px. */
 export function frameFor(width: number, height: number, presenter: boolean): Frame {
   const base = presenter ? PRESENTER_ZOOM : 1;
-  const wanted = Math.max(base, Math.min(width / USUAL.width, height / USUAL.height, LARGEST.zoom * base));
+  const wanted = Math.max(base, Math.min(width / DEFAULT_SIZE.width, height / DEFAULT_SIZE.height, LARGEST.zoom * base));
   const best = VARIANTS.map((each) => ({ ...each, zoom: Math.min(wanted, width / each.width, height / each.height) })).reduce((a, b) =>
     b.zoom > a.zoom ? b : a,
   );

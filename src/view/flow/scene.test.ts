@@ -6,9 +6,9 @@ import type { Box, Curve } from './curve.ts';
 import { podGridFor } from './density.ts';
 import { nameOnTile } from './grid.ts';
 import { frameFor } from './layout.ts';
-import { parkingPlaces, writtenParts } from './parking.ts';
+import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween } from './routes.ts';
-import { anchorOf, nearnessAt, sceneFor, viewInto } from './scene.ts';
+import { anchorOf, zoomStepAt, sceneFor, viewInto } from './scene.ts';
 import type { Cluster, Scene } from './scene.ts';
 import { arrowsOf, podTravel, wavesArrived } from './story.ts';
 
@@ -129,7 +129,7 @@ describe('the grid of nodes', () => {
 
   it.each([3, 30, 300, 1000])('shows the components of one of %i nodes from near', (count) => {
     const whole = sceneFor(cluster(count), LAPTOP);
-    const nearness = nearnessAt(viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1).zoom, 1);
+    const nearness = zoomStepAt(viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1).zoom, 1);
     expect(nearness).toBeGreaterThan(1);
     expect(sceneFor(cluster(count), LAPTOP, nearness).shown).toBe('parts');
   });
@@ -144,10 +144,10 @@ describe('the grid of nodes', () => {
 
 describe('message labels', () => {
   const park = (scene: Scene, pairs: readonly (readonly [string, string])[]): readonly Box[] =>
-    parkingPlaces(
+    placeLabels(
       pairs.map(([from, to]) => ({ curve: curveBetween(scene, from, to) as Curve, width: 118, height: 24 })),
       scene.extent,
-      writtenParts(scene, () => 1),
+      textAreas(scene, () => 1),
     ).map(({ x, y }) => ({ x: x - 59, y: y - 9, width: 118, height: 18 }));
 
   it.each(SCREENS.slice(0, 3))('cover neither text nor each other on %s', (_, frame) => {
@@ -155,7 +155,7 @@ describe('message labels', () => {
     const pairs = ['etcd', 'kube-scheduler', 'kube-controller-manager'].map((to) => ['kube-apiserver', to] as const);
     const labels = park(scene, [...pairs, ['kubelet/node-1', 'cni/node-1']]);
     expect(clashes(labels)).toEqual([]);
-    expect(labels.filter((label) => writtenParts(scene, () => 1).some((box) => overlap(box, label)))).toEqual([]);
+    expect(labels.filter((label) => textAreas(scene, () => 1).some((box) => overlap(box, label)))).toEqual([]);
   });
 
   it.each([30, 300])('of a call inside one of %i nodes rest near that node', (count) => {

@@ -113,11 +113,11 @@ export function anchorOf(scene: Scene, actor: string): Anchor | undefined {
 }
 
 /** The zoom factors at which tiles are laid out again. Between two factors text scales up, so it is never smaller than 12 px. */
-const NEARNESSES = [1, 1.4, 2, 3, 4.5, 6.5, 9.5, 14, 20, 28, 40, 56] as const;
+const ZOOM_STEPS = [1, 1.4, 2, 3, 4.5, 6.5, 9.5, 14, 20, 28, 40, 56] as const;
 
 /** Returns the nearness for a zoom; `whole` is the zoom that shows the whole scene. */
-export function nearnessAt(zoom: number, whole: number): number {
-  return NEARNESSES.findLast((each) => zoom >= each * whole * 0.99) ?? 1;
+export function zoomStepAt(zoom: number, whole: number): number {
+  return ZOOM_STEPS.findLast((each) => zoom >= each * whole * 0.99) ?? 1;
 }
 
 const EDGE = 12;

@@ -3,7 +3,7 @@ import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Hop, StoryStep } from '../../protocol/index.ts';
 import { reversed } from './curve.ts';
 import type { Curve, Point } from './curve.ts';
-import { parkingPlaces, writtenParts } from './parking.ts';
+import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween, trunkOf } from './routes.ts';
 import { anchorOf } from './scene.ts';
 import type { Scene } from './scene.ts';
@@ -77,7 +77,7 @@ export function labelsOf(
     width: Math.min(LABEL.widest, hop.label.length * LABEL.letter + LABEL.sides) / scene.nearness,
     height: LABEL.height / scene.nearness,
   }));
-  const places = parkingPlaces(capsules, scene.extent, writtenParts(scene, podCount));
+  const places = placeLabels(capsules, scene.extent, textAreas(scene, podCount));
   return labelled.flatMap((arrow, i) => {
     const place = places[i];
     return place && !place.tie ? [{ arrow, x: place.x, y: place.y }] : [];

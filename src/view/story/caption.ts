@@ -12,8 +12,8 @@ export interface CaptionPart {
 
 type Key = keyof typeof en.say;
 /** Does not compile if a code has no English sentence. */
-type Worded<Code extends string> = Code extends Key ? Code : `${Code}_other` extends Key ? Code : never;
-const worded = (code: CaptionCode): Worded<CaptionCode> => code;
+type TranslatedCode<Code extends string> = Code extends Key ? Code : `${Code}_other` extends Key ? Code : never;
+const captionKey = (code: CaptionCode): TranslatedCode<CaptionCode> => code;
 
 /** Surround the index of a workload in the translated text. Names of objects cannot contain them. */
 const [OPEN, CLOSE] = ['\uE000', '\uE001'];
@@ -40,7 +40,7 @@ export function captionParts({ code, params, workloads }: Caption, i18n: I18n): 
     values['time'] = seconds >= 120 ? t('story:minutes', { minutes: Math.round(seconds / 60) }) : t('story:seconds', { seconds });
   }
   for (const name of ACTOR_PARAMS) if (params[name]) values[name] = actorName(String(params[name]), t);
-  const text = t(`story:say.${keyOf(worded(code), params['count'], i18n)}`, { replace: values });
+  const text = t(`story:say.${keyOf(captionKey(code), params['count'], i18n)}`, { replace: values });
   return tidy(text)
     .split(MARKED)
     .map((piece, index): CaptionPart => {

@@ -8,7 +8,7 @@ import type { Explanation } from '../../sim/kernel/actor.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { ApiRequest, ApiResponse } from '../../sim/wire/api.ts';
-import { decidedDuring, requestBehind } from '../request-behind.ts';
+import { messageBeingHandled, findCausingRequest } from '../causing-request.ts';
 import { senderKind } from './presenter.ts';
 import type { Caption } from './presenter.ts';
 
@@ -43,7 +43,7 @@ interface ExplainedAttempt extends Explanation {
 /** Takes the winner and the runner-up from the scheduler's explanation of the attempt. */
 function bindingCaption({ body }: ApiRequest, entry: TraceEntry, kernel: Kernel): Caption {
   const node = (body as { readonly target?: { readonly name?: string } }).target?.name ?? '';
-  const explained: ExplainedAttempt | undefined = decidedDuring(kernel, entry)?.explanations.find(({ about }) => about === 'attempt');
+  const explained: ExplainedAttempt | undefined = messageBeingHandled(kernel, entry)?.explanations.find(({ about }) => about === 'attempt');
   const { total, second, secondTotal = 0, feasible = 1 } = explained?.summary ?? {};
   if (total === undefined) return ['bind', { node }];
   if (second === undefined || second === '') return ['bindOnly', { node, feasible }];
@@ -80,7 +80,7 @@ interface ObjectOrStatus {
 }
 
 export function responseCaption({ code, body, headers }: ApiResponse, entry: TraceEntry, kernel: Kernel): Caption {
-  const request = requestBehind(kernel, entry, 'api-request')?.body;
+  const request = findCausingRequest(kernel, entry, 'api-request')?.body;
   const { reason = '', message = '', metadata } = body as ObjectOrStatus;
   const name = metadata?.name ?? (request ? objectName(request) : '');
   const params = { code, verb: request?.verb ?? '', resource: request?.resource ?? '', name };

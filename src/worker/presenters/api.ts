@@ -4,7 +4,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { CLOUD_CONTROLLER_MANAGER, METRICS_SERVER } from '../../sim/wire/actors.ts';
 import type { ApiRequest, RequestVerb, WatchEvent } from '../../sim/wire/api.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { requestCaption, responseCaption } from './api-captions.ts';
 import { isForegroundChange, isForegroundRequest, isRead } from './background.ts';
 import { internal } from './calls.ts';
@@ -33,7 +33,7 @@ export const API_PRESENTERS = {
   },
   'api-response': {
     kind: (_, entry, kernel) => {
-      const request = requestBehind(kernel, entry, 'api-request');
+      const request = findCausingRequest(kernel, entry, 'api-request');
       return request && !isRead(request.body) ? 'write' : 'read';
     },
     label: ({ code }) => (code === 0 ? 'refused' : `${code}`),
@@ -42,7 +42,7 @@ export const API_PRESENTERS = {
     response: true,
     // A 404 for a GET is an answer, not a refusal.
     refused: ({ code }, entry, kernel) =>
-      code === 404 ? requestBehind(kernel, entry, 'api-request')?.body.verb !== 'get' : code === 0 || code >= 400,
+      code === 404 ? findCausingRequest(kernel, entry, 'api-request')?.body.verb !== 'get' : code === 0 || code >= 400,
     caption: responseCaption,
   },
   'watch-event': {
@@ -59,7 +59,7 @@ export const API_PRESENTERS = {
   'aggregated-request': {
     kind: 'read',
     label: (_, entry, kernel) => {
-      const request = requestBehind(kernel, entry, 'api-request');
+      const request = findCausingRequest(kernel, entry, 'api-request');
       return request ? requestLabel(request.body) : '';
     },
     foreground: followsForegroundRequest,
@@ -92,7 +92,7 @@ export function requestLabel({
 }
 
 function followsForegroundRequest(_: unknown, entry: TraceEntry, kernel: Kernel): boolean {
-  const request = requestBehind(kernel, entry, 'api-request');
+  const request = findCausingRequest(kernel, entry, 'api-request');
   return request !== undefined && isForegroundRequest(request.body, request, kernel);
 }
 

@@ -4,7 +4,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { NETWORK_PLUGIN } from '../../sim/node/network/agent.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { EtcdTxn, Operation } from '../../sim/wire/etcd.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { senderKind } from './presenter.ts';
 
 /** Leases are heartbeats, and events repeat what is shown anyway. */
@@ -17,7 +17,7 @@ export function isForegroundRequest(request: ApiRequest, entry: TraceEntry, kern
   const sender = senderKind(kernel, entry);
   if (sender === 'kubectl') return true;
   // The network plugin forwards the requests of containers.
-  if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) return requestBehind(kernel, entry, 'net-dial')?.body.isTyped === true;
+  if (sender === 'cni' && request.userAgent !== NETWORK_PLUGIN) return findCausingRequest(kernel, entry, 'net-dial')?.body.isTyped === true;
   if (isRead(request)) return false;
   if (sender !== 'kubelet') return true;
   return request.subresource !== 'token' && !(request.resource === 'nodes' && isHeartbeat(request.body));
@@ -32,7 +32,7 @@ function isHeartbeat(patch: unknown): boolean {
 /** Whether a write or watch event for this resource is shown. etcd stores nodes under `minions`. */
 export function isForegroundChange(resource: string, entry: TraceEntry, kernel: Kernel): boolean {
   if (resource !== 'minions' && resource !== 'nodes') return !BACKGROUND_RESOURCES.has(resource);
-  const request = requestBehind(kernel, entry, 'api-request');
+  const request = findCausingRequest(kernel, entry, 'api-request');
   return request === undefined || isForegroundRequest(request.body, request, kernel);
 }
 

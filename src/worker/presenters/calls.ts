@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { RuntimeState } from '../../sim/node/runtime/state.ts';
 import { runtimeId } from '../../sim/wire/actors.ts';
 import type { MessageType } from '../../sim/wire/message.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { instanceAt } from './presenter.ts';
 import type { Caption, Presenter } from './presenter.ts';
 
@@ -38,7 +38,7 @@ export function callCaption(kernel: Kernel, entry: TraceEntry, label: string, ou
   const { type, error }: Call = entry.body;
   const isResponse = type.endsWith(RESPONSE_SUFFIX);
   const requestType = (isResponse ? type.slice(0, -RESPONSE_SUFFIX.length) : type) as MessageType;
-  const request = (isResponse ? requestBehind(kernel, entry, requestType)?.body : undefined) ?? entry.body;
+  const request = (isResponse ? findCausingRequest(kernel, entry, requestType)?.body : undefined) ?? entry.body;
   const node = instanceAt(kernel, entry);
   const params = { label, ...scalarFields(request), ...runtimeNames(kernel, node, request) };
   if (error) return [node === '' ? 'storage_failed' : 'node_failed', { ...params, message: error.message }];

@@ -1,6 +1,6 @@
 // Calls from the cloud controller manager to the cloud, and the load balancer's health checks.
 import type { LoadBalancerCall } from '../../sim/wire/cloud.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { internal, responseTo } from './calls.ts';
 import type { Caption, Presenters } from './presenter.ts';
 
@@ -20,7 +20,7 @@ export const CLOUD_PRESENTERS = {
     response: true,
     refused: ({ code }) => code >= 400 && code !== 404,
     caption: ({ code, body }, entry, kernel) => {
-      const request = requestBehind(kernel, entry, 'cloud-request');
+      const request = findCausingRequest(kernel, entry, 'cloud-request');
       const [method, params] = request ? cloudCaption(request.body.call) : ['cloud'];
       const { address = '', message = '' } = body as { readonly address?: string; readonly message?: string };
       return [code >= 400 ? 'cloud_failed' : `${method}_done`, { ...params, address, message }];

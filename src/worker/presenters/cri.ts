@@ -2,7 +2,7 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { PodTimer } from '../../sim/node/kubelet/state.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { backgroundCall, call, callCaption, internal, responseTo } from './calls.ts';
 import type { Presenters } from './presenter.ts';
 import { sandboxFindings, stopFindings } from '../story/message-milestones.ts';
@@ -27,13 +27,14 @@ export const CRI_PRESENTERS = {
   'cri-image-status': { ...call('ImageStatus'), foreground: (_, entry, kernel) => !isRetry(kernel, entry) },
   'cri-image-status-response': {
     ...responseTo(call('ImageStatus')),
-    foreground: ({ error }, entry, kernel) => error !== undefined || !isRetry(kernel, requestBehind(kernel, entry, 'cri-image-status')),
+    foreground: ({ error }, entry, kernel) =>
+      error !== undefined || !isRetry(kernel, findCausingRequest(kernel, entry, 'cri-image-status')),
     caption: ({ image }, entry, kernel) => callCaption(kernel, entry, 'ImageStatus', image === undefined ? 'missing' : 'done'),
   },
   'cri-pull-image': { ...call('PullImage'), foreground: (_, entry, kernel) => !isRetry(kernel, entry) },
   'cri-pull-image-response': {
     ...responseTo(call('PullImage')),
-    foreground: ({ error }, entry, kernel) => error !== undefined || !isRetry(kernel, requestBehind(kernel, entry, 'cri-pull-image')),
+    foreground: ({ error }, entry, kernel) => error !== undefined || !isRetry(kernel, findCausingRequest(kernel, entry, 'cri-pull-image')),
   },
   'cri-remove-image': call('RemoveImage'),
   'cri-remove-image-response': responseTo(call('RemoveImage')),

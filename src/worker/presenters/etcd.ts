@@ -4,8 +4,8 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { EtcdResponse, EtcdTxn, EtcdWatchEvent } from '../../sim/wire/etcd.ts';
 import { hasType } from '../../sim/wire/message.ts';
-import { podNews, podWords } from '../pod-summary.ts';
-import { requestBehind } from '../request-behind.ts';
+import { classifyPodChange, podCaptionParams } from '../pod-summary.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { isForegroundChange, isForegroundTxn, mainOperation, resourceOf } from './background.ts';
 import { internal } from './calls.ts';
 import { instanceAt } from './presenter.ts';
@@ -32,15 +32,15 @@ export const ETCD_PRESENTERS = {
     caption: ({ key }) => ['etcdRange', { key }],
   },
   'etcd-response': {
-    kind: (_, entry, kernel) => (requestBehind(kernel, entry, 'etcd-txn') ? 'write' : 'read'),
+    kind: (_, entry, kernel) => (findCausingRequest(kernel, entry, 'etcd-txn') ? 'write' : 'read'),
     label: ({ revision }) => `rev ${revision}`,
     foreground: (_, entry, kernel) => {
-      const txn = requestBehind(kernel, entry, 'etcd-txn');
+      const txn = findCausingRequest(kernel, entry, 'etcd-txn');
       return txn !== undefined && isForegroundTxn(txn.body, txn, kernel);
     },
     response: true,
     refused: ({ error, succeeded }, entry, kernel) =>
-      error !== undefined || (!succeeded && requestBehind(kernel, entry, 'etcd-txn') !== undefined),
+      error !== undefined || (!succeeded && findCausingRequest(kernel, entry, 'etcd-txn') !== undefined),
     caption: responseCaption,
   },
   'etcd-watch-event': {
@@ -77,8 +77,8 @@ function watchEventCaption({ events: [first], revision }: EtcdWatchEvent, entry:
   if (first?.type === 'PUT' && first.kv.value.kind === 'Pod') {
     const pod = first.kv.value as Pod;
     const nowMs = (kernel.config.epochUs + entry.deliverUs) / 1000;
-    const change = podNews(first.previous?.value as Pod | undefined, pod, nowMs);
-    if (change) return [`etcdTellsPod_${change}`, { ...podWords(pod, nowMs), revision }];
+    const change = classifyPodChange(first.previous?.value as Pod | undefined, pod, nowMs);
+    if (change) return [`etcdTellsPod_${change}`, { ...podCaptionParams(pod, nowMs), revision }];
   }
   return [first?.type === 'DELETE' ? 'etcdTellsDelete' : 'etcdTellsPut', { key: first?.kv.key ?? '', revision }];
 }

@@ -4,7 +4,7 @@ import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { CLUSTER, LOAD_BALANCER } from '../../sim/wire/actors.ts';
 import type { Dial, NameAnswer, NetConnect, NetDial, NetDialResponse } from '../../sim/wire/network.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { backgroundCall, call, responseTo, scalarFields } from './calls.ts';
 import { receiverKind, senderKind } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
@@ -28,7 +28,7 @@ export const NETWORK_PRESENTERS = {
   'net-dial-response': {
     kind: 'node',
     label: ({ text, outcome }) => httpStatus(text) ?? outcome,
-    foreground: (_, entry, kernel) => requestBehind(kernel, entry, 'net-dial')?.body.isTyped === true,
+    foreground: (_, entry, kernel) => findCausingRequest(kernel, entry, 'net-dial')?.body.isTyped === true,
     response: true,
     refused: ({ outcome }) => outcome !== 'answered',
     caption: dialResponseCaption,
@@ -43,13 +43,13 @@ export const NETWORK_PRESENTERS = {
   'net-connect-response': {
     kind: 'node',
     label: ({ answer, text, outcome }) => (answer ? resolvedTo(answer.question, answer) || answer.rcode : (httpStatus(text) ?? outcome)),
-    foreground: (_, entry, kernel) => requestBehind(kernel, entry, 'net-connect')?.body.isTyped === true,
+    foreground: (_, entry, kernel) => findCausingRequest(kernel, entry, 'net-connect')?.body.isTyped === true,
     response: true,
     refused: ({ outcome }) => outcome !== 'answered',
     caption: (response, entry, kernel) => {
       const { answer, outcome } = response;
       if (answer) return [`dns_${answer.rcode}`, { name: answer.question, address: resolvedTo(answer.question, answer) }];
-      return [`net_connect_${outcome}`, { ...scalarFields(requestBehind(kernel, entry, 'net-connect')?.body ?? response), host: '' }];
+      return [`net_connect_${outcome}`, { ...scalarFields(findCausingRequest(kernel, entry, 'net-connect')?.body ?? response), host: '' }];
     },
   },
   // Repeats the net-connect that has just reached the same machine.
@@ -87,7 +87,7 @@ function dialCaption(request: NetDial, entry: TraceEntry, kernel: Kernel): Capti
 
 function dialResponseCaption(response: NetDialResponse, entry: TraceEntry, kernel: Kernel): Caption {
   const { outcome, name, text } = response;
-  const request = requestBehind(kernel, entry, 'net-dial')?.body;
+  const request = findCausingRequest(kernel, entry, 'net-dial')?.body;
   const lookup = request && request.outside === undefined ? lookupCaption(request, response) : undefined;
   if (lookup) return lookup;
   if (receiverKind(kernel, entry) === KUBECTL)

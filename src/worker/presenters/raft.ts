@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Command } from '../../sim/wire/etcd.ts';
 import { hasType } from '../../sim/wire/message.ts';
 import type { RaftAppend, RaftVoteResponse } from '../../sim/wire/raft.ts';
-import { requestBehind } from '../request-behind.ts';
+import { findCausingRequest } from '../causing-request.ts';
 import { isForegroundTxn } from './background.ts';
 import { internal } from './calls.ts';
 import type { Caption, Presenters } from './presenter.ts';
@@ -38,7 +38,7 @@ export const RAFT_PRESENTERS = {
     label: ({ rejected, index }) => (rejected ? 'gap' : `ok ${index}`),
     // The acknowledgement of a commit index is not shown.
     foreground: ({ rejected }, entry, kernel) => {
-      const append = requestBehind(kernel, entry, 'raft-append');
+      const append = findCausingRequest(kernel, entry, 'raft-append');
       return append !== undefined && (append.body.entries.length > 0 || rejected) && isForegroundAppend(append.body, append, kernel);
     },
     response: true,
@@ -54,7 +54,7 @@ export const RAFT_PRESENTERS = {
   },
   'raft-pre-vote-response': {
     ...VOTE_RESPONSE,
-    foreground: (_, entry, kernel) => isFirstAttempt(kernel, requestBehind(kernel, entry, 'raft-pre-vote')),
+    foreground: (_, entry, kernel) => isFirstAttempt(kernel, findCausingRequest(kernel, entry, 'raft-pre-vote')),
     caption: ({ granted }) => [granted ? 'raftWouldVote' : 'raftWouldNotVote'],
   },
   'raft-vote': { kind: 'read', label: 'vote?', foreground: true, caption: ({ term }) => ['raftVote', { term }] },
@@ -79,7 +79,7 @@ function isForegroundAppend({ entries }: RaftAppend<Command>, entry: TraceEntry,
   if (entries.length > 0) return entries.some(({ data }) => data === undefined || isForegroundCommand(data, entry, kernel));
   // After a heartbeat the leader only probes for lost entries.
   if (hasType(kernel.trace.bodyOf(entry.cause), 'raft-heartbeat-response')) return false;
-  const committed = requestBehind(kernel, entry, 'raft-append');
+  const committed = findCausingRequest(kernel, entry, 'raft-append');
   return committed !== undefined && committed.body.entries.length > 0 && isForegroundAppend(committed.body, committed, kernel);
 }
 

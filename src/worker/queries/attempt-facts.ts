@@ -13,7 +13,7 @@ import { formatLabelSelector, formatSelector, matchesLabelSelector, selectorOf }
 import type { NodeInfo } from '../../sim/scheduler/node-info.ts';
 import { type PodInfo, podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import type { SchedulerState } from '../../sim/scheduler/state.ts';
-import type { AttemptNode, PodAsk } from '../../protocol/index.ts';
+import type { AttemptNode, PodConstraint } from '../../protocol/index.ts';
 
 /** A taint or toleration as kubectl writes taints: `team=a:NoSchedule`. */
 function taintText({ key, value, effect }: Taint | Toleration): string {
@@ -25,15 +25,15 @@ function termText({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm)
 }
 
 const podsText = ({ labelSelector, topologyKey }: PodAffinityTerm): string => `${formatLabelSelector(labelSelector)} (${topologyKey})`;
-const weighed = ({ weight, podAffinityTerm }: WeightedPodAffinityTerm): string => `${podsText(podAffinityTerm)}: weight ${weight}`;
+const weightedTermText = ({ weight, podAffinityTerm }: WeightedPodAffinityTerm): string => `${podsText(podAffinityTerm)}: weight ${weight}`;
 
 /** Everything by which the pod chooses its node, in the notation of kubectl; what it does not ask for is left out. */
-export function asksOf({ spec }: Pod): readonly PodAsk[] {
+export function placementConstraints({ spec }: Pod): readonly PodConstraint[] {
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   const required = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   // Those with a limit in time are about eviction: every pod gets them.
   const tolerations = (spec?.tolerations ?? []).filter(({ tolerationSeconds }) => tolerationSeconds === undefined);
-  const asks: readonly PodAsk[] = [
+  const asks: readonly PodConstraint[] = [
     {
       kind: 'selects',
       texts: [
@@ -56,8 +56,8 @@ export function asksOf({ spec }: Pod): readonly PodAsk[] {
     },
     { kind: 'near', texts: (podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(podsText) },
     { kind: 'away', texts: (podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(podsText) },
-    { kind: 'ratherNear', texts: (podAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(weighed) },
-    { kind: 'ratherAway', texts: (podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(weighed) },
+    { kind: 'ratherNear', texts: (podAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(weightedTermText) },
+    { kind: 'ratherAway', texts: (podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(weightedTermText) },
   ];
   return asks.filter(({ texts }) => texts.length > 0);
 }
@@ -76,7 +76,7 @@ function labelKeysOf({ spec }: Pod): readonly string[] {
 }
 
 /** Selectors, by their text, of the pods that count where this one is spread, or kept near to or away from others. */
-function countedBy({ spec }: Pod): ReadonlyMap<string, LabelSelector | undefined> {
+function spreadSelectors({ spec }: Pod): ReadonlyMap<string, LabelSelector | undefined> {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   const terms = [podAffinity, podAntiAffinity].flatMap((each) => [
     ...(each?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
@@ -117,7 +117,7 @@ function relationsOf({ metadata, spec }: Pod, other: PodInfo): readonly ('near' 
   return (['near', 'away', 'spread'] as const).filter((relation) => holds[relation]);
 }
 
-function roomOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
+function resourceUsageOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
   const all = info.allocatable(resource);
   return { free: all - info.requested(resource), all };
 }
@@ -127,7 +127,7 @@ export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): rea
   const keys = labelKeysOf(pod);
   const waiting = podInfoOf(pod);
   const regionKey = regionKeyOf(waiting);
-  const selectors = [...countedBy(pod)];
+  const selectors = [...spreadSelectors(pod)];
   const count = (pods: readonly PodInfo[], selector: LabelSelector | undefined): number =>
     pods.filter((each) => each.namespace === pod.metadata.namespace && matchesLabelSelector(selector, each.labels)).length;
   return [...cache.order()].map((slot) => {
@@ -151,8 +151,8 @@ export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): rea
         priority: resident.priority,
         relations: relationsOf(pod, resident),
       })),
-      cpu: roomOn(info, 'cpu'),
-      memory: roomOn(info, 'memory'),
+      cpu: resourceUsageOn(info, 'cpu'),
+      memory: resourceUsageOn(info, 'memory'),
       taints: (node?.spec?.taints ?? []).map(taintText),
       labels: Object.fromEntries(keys.map((key) => [key, labels[key] ?? ''])),
       counted: Object.fromEntries(selectors.map(([text, selector]) => [text, count(pods, selector)])),

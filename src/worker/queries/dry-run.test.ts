@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { WorldHost } from '../host.ts';
-import type { Command, LookAnswer, Update, UserInput } from '../../protocol/index.ts';
+import type { Command, ReadOnlyAnswer, Update, UserInput } from '../../protocol/index.ts';
 
 const CONFIG = { seed: 1, nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }], options: {} };
 const POD = {
@@ -13,16 +13,16 @@ beforeEach(() => {
   host = new WorldHost(CONFIG);
 });
 
-function give(command: Exclude<Command, { readonly type: 'open' }>): Update {
+function send(command: Exclude<Command, { readonly type: 'open' }>): Update {
   const reply = host.handle(command);
   if (reply.type !== 'update') throw new Error(JSON.stringify(reply));
   return reply;
 }
 const kubectl = (args: readonly string[], more: Partial<UserInput> = {}): Update =>
-  give({ type: 'input', input: { type: 'kubectl', args, files: [POD], ...more } as UserInput });
-const look = (...args: readonly string[]): LookAnswer =>
-  host.handle({ type: 'query', query: { type: 'look', args, files: [POD] } }) as LookAnswer;
-const play = (): Update => give({ type: 'advance', us: 5_000_000, maxMessages: 100_000 });
+  send({ type: 'input', input: { type: 'kubectl', args, files: [POD], ...more } as UserInput });
+const readOnlyQuery = (...args: readonly string[]): ReadOnlyAnswer =>
+  host.handle({ type: 'query', query: { type: 'look', args, files: [POD] } }) as ReadOnlyAnswer;
+const play = (): Update => send({ type: 'advance', us: 5_000_000, maxMessages: 100_000 });
 
 it('says when a command that was tried out ended, which the world has yet to reach', () => {
   const { nowUs } = play();
@@ -34,27 +34,27 @@ it('says when a command that was tried out ended, which the world has yet to rea
 describe('looking', () => {
   it('answers what only reads, and does not move the world', () => {
     const { position } = play();
-    expect(look('get', 'nodes').output?.stdout).toMatch(/^NAME +STATUS.*\nnode-1 +Ready /);
-    expect(look('get', 'pod', 'absent').output).toMatchObject({
+    expect(readOnlyQuery('get', 'nodes').output?.stdout).toMatch(/^NAME +STATUS.*\nnode-1 +Ready /);
+    expect(readOnlyQuery('get', 'pod', 'absent').output).toMatchObject({
       exitCode: 1,
       stderr: 'Error from server (NotFound): pods "absent" not found\n',
     });
     expect(play().position).toBeGreaterThanOrEqual(position);
-    expect(look('get', 'pods').output?.stderr).toContain('No resources found');
+    expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('No resources found');
   });
 
   it('leaves off what would write, but not a dry run', () => {
-    expect(look('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
-    expect(look('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
+    expect(readOnlyQuery('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
+    expect(readOnlyQuery('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
     // It asks nobody, and yet the next command must find what it changed.
-    expect(look('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
-    expect(look('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
+    expect(readOnlyQuery('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
+    expect(readOnlyQuery('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
   });
 });
 
 it('finds nobody at the very beginning of a world, where nothing can be given either', () => {
-  give({ type: 'seek', to: { position: 0 } });
-  expect(look('get', 'pods').output?.stderr).toContain('was refused');
+  send({ type: 'seek', to: { position: 0 } });
+  expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('was refused');
   expect(host.handle({ type: 'input', input: { type: 'kubectl', args: ['get', 'pods'], files: [] } })).toMatchObject({
     type: 'failure',
     what: 'notOpen',
@@ -70,7 +70,7 @@ describe('outputs', () => {
     expect(said).toMatchObject({ inputIndex: 0, stdout: 'pod/web created\n' });
     expect(play().outputs).toEqual([]);
     const { endPosition } = play();
-    expect(give({ type: 'seek', to: { position: endPosition } }).outputs).toEqual([said]);
+    expect(send({ type: 'seek', to: { position: endPosition } }).outputs).toEqual([said]);
   });
 
   it('of what only looks are nothing to undo', () => {
@@ -79,6 +79,6 @@ describe('outputs', () => {
     kubectl(['get', 'pods'], { looks: true });
     play();
     expect(host.save().inputs).toHaveLength(2);
-    expect(give({ type: 'undo' }).inputs).toEqual([]);
+    expect(send({ type: 'undo' }).inputs).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ import { API_SERVER } from '../../sim/wire/actors.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
-import type { LookAnswer, TryOutAnswer } from '../../protocol/index.ts';
+import type { ReadOnlyAnswer, DryRunAnswer } from '../../protocol/index.ts';
 
 /** Whether the API server exists. It does not at the very start of a simulation. */
 export const isServed = (kernel: Kernel): boolean => kernel.actorIds().includes(API_SERVER);
@@ -21,17 +21,17 @@ const NOT_SERVED: RunOutput = {
 };
 
 /** Runs a command to completion in a throwaway copy of the cluster. `endUs` in the result is when it finished. */
-export function tryOut(kernel: Kernel, args: readonly string[], files: readonly FileText[]): Omit<TryOutAnswer, 'type'> {
+export function dryRunCommand(kernel: Kernel, args: readonly string[], files: readonly FileText[]): Omit<DryRunAnswer, 'type'> {
   if (!isServed(kernel)) return { ...NOT_SERVED, endUs: kernel.nowUs };
   const copy = kernel.copy();
   return { ...runToEnd(copy, args, files), endUs: copy.nowUs };
 }
 
 /** The longest that kubectl waits for a response. */
-const PATIENCE_US = 60_000_000;
+const RESPONSE_TIMEOUT_US = 60_000_000;
 
 /** Returns the output of a read-only command. The command is abandoned at its first request that is not a plain read. */
-export function look(kernel: Kernel, line: CommandLine): Omit<LookAnswer, 'type'> {
+export function runReadOnlyCommand(kernel: Kernel, line: CommandLine): Omit<ReadOnlyAnswer, 'type'> {
   if (!isServed(kernel)) return { output: NOT_SERVED, follows: false, changes: false };
   const { program, args, files } = line;
   // `sleep` must advance the real cluster's clock, not a copy's.
@@ -42,7 +42,7 @@ export function look(kernel: Kernel, line: CommandLine): Omit<LookAnswer, 'type'
   const { config } = copy.stateOf(KUBECTL) as KubectlState;
   const command: RunCommand = { type: 'kubectl-run', args, files, ...(program && { program }) };
   const messageId = copy.input(KUBECTL, command);
-  for (let untilUs = copy.nowUs + PATIENCE_US; copy.nextTimeUs() <= untilUs;) {
+  for (let untilUs = copy.nowUs + RESPONSE_TIMEOUT_US; copy.nextTimeUs() <= untilUs;) {
     const entry = copy.trace.get(copy.step());
     if (entry && copy.actorId(entry.to) === API_SERVER && copy.actorId(entry.from) === KUBECTL && entry.body.type === 'api-request') {
       const request = entry.body as ApiRequest;

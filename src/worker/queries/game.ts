@@ -9,7 +9,7 @@ import { Nominator } from '../../sim/scheduler/nominator.ts';
 import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { defaultFramework } from '../../sim/scheduler/profile.ts';
 import { schedulePod } from '../../sim/scheduler/schedule-pod.ts';
-import { asksOf, nodesOf } from './attempt-facts.ts';
+import { placementConstraints, nodesOf } from './attempt-facts.ts';
 import { HOSTNAME, type Round, ROUNDS } from './game-rounds.ts';
 
 function moveOf(pod: Pod, node: string, { detail }: Attempt): GameMove {
@@ -79,7 +79,7 @@ export function gameAnswer({ round: name, moves }: GameQuery): GameAnswer {
     queue: round.queue.slice(board.moves.length).map(withRequests),
     turn: next && {
       ...withRequests(next.pod),
-      asks: asksOf(next.pod),
+      asks: placementConstraints(next.pod),
       objections: Object.fromEntries((next.attempt.detail?.filter ?? []).map((row) => [row.node, objectionsOf(row)])),
     },
     scheduler: next ? undefined : play(round, ({ node = '' }) => node).board,

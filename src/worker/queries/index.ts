@@ -15,18 +15,18 @@ import { parseTime } from '../../base/time.ts';
 import { componentAnswer, inspectionOf } from '../component-facts.ts';
 import { inputLabel } from '../presenters/input-label.ts';
 import { describe, narrate } from '../presenters/index.ts';
-import { decidedDuring, requestBehind } from '../request-behind.ts';
+import { messageBeingHandled, findCausingRequest } from '../causing-request.ts';
 import { rolloutAnswer } from './apps-rollout.ts';
 import { appsAnswer } from './apps.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
 import { gameAnswer } from './game.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
-import { requestStory, stagesOf } from './request-path.ts';
+import { traceRequest, stagesOf } from './request-path.ts';
 import type { Picture } from '../picture.ts';
 import { cellsOf, kindAt } from '../picture-kinds.ts';
 import { attemptAnswer, attemptsAnswer, configurationAnswer, nodeObjectAnswer, whatIfAnswer } from './scheduling.ts';
-import { tryOut } from './dry-run.ts';
+import { dryRunCommand } from './dry-run.ts';
 import type {
   Answer,
   CauseStep,
@@ -69,7 +69,7 @@ export function answer(session: Session, picture: Picture, query: Exclude<Query,
     case 'find':
       return find(picture, query.text, query.limit);
     case 'tryOut':
-      return { type: 'tryOut', ...tryOut(session.kernel, query.args, query.files) };
+      return { type: 'tryOut', ...dryRunCommand(session.kernel, query.args, query.files) };
     case 'attempts':
       return attemptsAnswer(session, query.pod, query.limit);
     case 'attempt':
@@ -171,7 +171,7 @@ function historyAnswer(kernel: Kernel, etcd: EtcdState | undefined, picture: Pic
   const told = messagesByRevision(kernel, new Set(events.map(({ kv }) => kv.modRevision)));
   const versions = events.map(({ type, kv }): ObjectVersion => {
     const entry = told.get(kv.modRevision);
-    const request = entry && requestBehind(kernel, entry, 'api-request');
+    const request = entry && findCausingRequest(kernel, entry, 'api-request');
     return {
       revision: kv.modRevision,
       atUs: entry?.deliverUs ?? 0,
@@ -214,14 +214,15 @@ function explain(session: Session, messageId: MessageId, detail: boolean): Expla
   const decision = route.length > 0 ? undefined : decisionBehind(session.kernel, entry);
   const own = route.length > 0 ? route : entry.body.type === 'api-request' ? withFinalStages(session, entry, detail) : entry.explanations;
   const behind =
-    decision && (decision.body.type === 'api-request' ? withFinalStages(session, decision, detail) : inDetail(session, decision));
+    decision &&
+    (decision.body.type === 'api-request' ? withFinalStages(session, decision, detail) : detailedExplanation(session, decision));
   const explanations = [...(behind ?? []), ...own];
   return {
     type: 'explain',
     messageId,
     explanations,
     narration: entry.from === entry.to ? undefined : narrate(session.kernel, entry),
-    request: requestStory(session.kernel, entry),
+    request: traceRequest(session.kernel, entry),
     explainedBy: own.length > 0 ? entry.id : (decision?.id ?? 0),
     causes: causesOf(session.kernel, entry),
     effects: effectsOf(session.kernel, entry),
@@ -246,10 +247,10 @@ function routeFor(kernel: Kernel, { id, body, explanations }: TraceEntry): reado
 /** What its sender was handling when it decided on this message; else the nearest cause that was explained. */
 function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefined {
   const decides = (each: TraceEntry | undefined): boolean => each?.explanations.some(({ about }) => about !== 'request') ?? false;
-  let handled = decidedDuring(kernel, entry);
+  let handled = messageBeingHandled(kernel, entry);
   // What takes several requests goes on with each answer: it was decided before the first of them.
   while (handled?.body.type === 'api-response' && !decides(handled))
-    handled = decidedDuring(kernel, requestBehind(kernel, handled, 'api-request'));
+    handled = messageBeingHandled(kernel, findCausingRequest(kernel, handled, 'api-request'));
   if (decides(handled)) return handled;
   if (entry.explanations.length > 0) return undefined;
   let current = kernel.trace.get(entry.cause);
@@ -264,29 +265,29 @@ function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefin
  * Large explanations (attempt tables) are not kept: the world is taken back to just before the message, which is
  * received again with details on, and then put back where it was.
  */
-function inDetail(session: Session, entry: TraceEntry): readonly Explanation[] {
-  return entry.explanations.some((each) => each.about === 'attempt') ? receivedAgain(session, entry) : entry.explanations;
+function detailedExplanation(session: Session, entry: TraceEntry): readonly Explanation[] {
+  return entry.explanations.some((each) => each.about === 'attempt') ? replayMessage(session, entry) : entry.explanations;
 }
 
 /** The stages as they stood when etcd had answered; in detail with what each admission plugin made of the object. */
 function withFinalStages(session: Session, entry: TraceEntry, detail: boolean): readonly Explanation[] {
   const mutated = (each: Explanation): boolean =>
     each.about === 'request' && (each as RequestExplanation).stages.some(({ code, steps }) => code === 'mutated' && !steps);
-  const detailed = detail && entry.explanations.some(mutated) ? receivedAgain(session, entry) : entry.explanations;
+  const detailed = detail && entry.explanations.some(mutated) ? replayMessage(session, entry) : entry.explanations;
   const final = stagesOf(session.kernel, entry);
   return detailed.map((each) =>
-    each.about === 'request' ? { ...each, stages: merged((each as RequestExplanation).stages, final) } : each,
+    each.about === 'request' ? { ...each, stages: mergeStages((each as RequestExplanation).stages, final) } : each,
   );
 }
 
 /** Stages up to the request's leave for etcd in detail, those after as they ended. */
-function merged(detailed: readonly StageOutcome[], final: readonly StageOutcome[]): readonly StageOutcome[] {
+function mergeStages(detailed: readonly StageOutcome[], final: readonly StageOutcome[]): readonly StageOutcome[] {
   return final.length === 0
     ? detailed
     : final.map((outcome) => detailed.find(({ stage, steps }) => stage === outcome.stage && steps) ?? outcome);
 }
 
-function receivedAgain(session: Session, entry: TraceEntry): readonly Explanation[] {
+function replayMessage(session: Session, entry: TraceEntry): readonly Explanation[] {
   const { kernel } = session;
   const [position, nowUs] = [session.position, kernel.nowUs];
   session.seekTime(Math.max(0, entry.deliverUs - 1));

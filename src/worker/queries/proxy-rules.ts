@@ -12,9 +12,9 @@ import { proxyPorts } from '../../sim/node/kube-proxy/service-ports.ts';
 import type { ProxyNode, ProxyPort } from '../../sim/node/kube-proxy/service-ports.ts';
 import type { ProxyChain, ProxyMode, ProxyRulesAnswer, Query } from '../../protocol/index.ts';
 
-type Asked = Extract<Query, { readonly type: 'proxyRules' }>;
+type ProxyRulesQuery = Extract<Query, { readonly type: 'proxyRules' }>;
 
-export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, mode }: Asked): ProxyRulesAnswer {
+export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, mode }: ProxyRulesQuery): ProxyRulesAnswer {
   const stored = (prefix: string): readonly KeyValue[] => etcd?.store.range(prefix, `${prefix.slice(0, -1)}0`, 0, 0).kvs ?? [];
   const all = stored('/registry/services/specs/')
     .toSorted((a, b) => b.createRevision - a.createRevision)
@@ -23,8 +23,8 @@ export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, m
   const chosen = service ?? services[0] ?? '';
   const slices = stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
   const ranges = stored('/registry/servicecidrs/').flatMap(({ value }) => (value as ServiceCIDR).spec?.cidrs ?? []);
-  const place = placeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges);
-  const text = textOf(
+  const place = proxyNodeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges);
+  const text = formatRules(
     mode,
     proxyPorts({ services: chosen === '' ? all : all.filter((_, i) => services[i] === chosen), slices }, place),
     place,
@@ -32,7 +32,7 @@ export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, m
   return { type: 'proxyRules', services, service: chosen, text, chains: chosen === '' ? [] : chainsOf(text, mode) };
 }
 
-function placeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
+function proxyNodeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
   const { metadata: { name = '', labels = {} } = {}, status } = node ?? {};
   return {
     family: 'IPv4',
@@ -44,7 +44,7 @@ function placeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
   };
 }
 
-function textOf(mode: ProxyMode, ports: readonly ProxyPort[], place: ProxyNode): string {
+function formatRules(mode: ProxyMode, ports: readonly ProxyPort[], place: ProxyNode): string {
   switch (mode) {
     case 'iptables': {
       const { nat, filter } = iptablesRules(ports, place);
@@ -74,7 +74,7 @@ function ipvsText({ virtualServers, ipsets, nat, filter }: IpvsRules): string {
 }
 
 /** The chains in which a connection starts, by table and name. */
-const ENTRIES: Readonly<Record<ProxyMode, readonly string[]>> = {
+const ENTRY_CHAINS: Readonly<Record<ProxyMode, readonly string[]>> = {
   iptables: [
     'nat KUBE-SERVICES',
     'filter KUBE-SERVICES',
@@ -93,7 +93,7 @@ const MARKING = 'KUBE-MARK-MASQ';
 
 /** Lists the chains that a connection traverses, in the order of the jumps. Empty chains are omitted. */
 function chainsOf(text: string, mode: ProxyMode): readonly ProxyChain[] {
-  const places = placesOf(text);
+  const places = groupRules(text);
   const found = new Map<string, ProxyChain>();
   const follow = (place: string): void => {
     const [table = '', name = ''] = place.split(' ');
@@ -104,13 +104,13 @@ function chainsOf(text: string, mode: ProxyMode): readonly ProxyChain[] {
     for (const target of rules.flatMap(targets)) follow(target);
   };
   // In IPVS mode, list everything except the fixed rules that match against the ipsets.
-  for (const place of mode === 'ipvs' ? [...places.keys()].filter((each) => each.startsWith(' ')) : ENTRIES[mode]) follow(place);
+  for (const place of mode === 'ipvs' ? [...places.keys()].filter((each) => each.startsWith(' ')) : ENTRY_CHAINS[mode]) follow(place);
   // Put the marking chain last: many chains jump to it, and it says little about where a connection goes.
   return [...found.values()].sort((a, b) => Number(a.name === MARKING) - Number(b.name === MARKING));
 }
 
 /** Groups rules by table and chain, map elements by table and map, and endpoints by virtual server. All set members form one group. */
-function placesOf(text: string): ReadonlyMap<string, readonly string[]> {
+function groupRules(text: string): ReadonlyMap<string, readonly string[]> {
   const places = new Map<string, string[]>();
   let table = '';
   for (const line of text.split('\n')) {

@@ -5,15 +5,15 @@ import type { RequestExplanation, StageOutcome } from '../../sim/apiserver/expla
 import type { EtcdRange, EtcdResponse, EtcdTxn, EtcdWatchEvent, Operation } from '../../sim/wire/etcd.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
-import { requestBehind } from '../request-behind.ts';
-import type { EtcdStep, RequestStory, Told } from '../../protocol/index.ts';
+import { findCausingRequest } from '../causing-request.ts';
+import type { EtcdStep, RequestTrace, NotifiedWatcher } from '../../protocol/index.ts';
 
 /** How many messages after the request are searched for its effects. */
 const WINDOW = 20_000;
-const TOLD_MAX = 2_000;
+const WATCH_EVENTS_MAX = 2_000;
 
 /** The message types exchanged between the API server, etcd, clients and watchers. */
-const OF_A_REQUEST: ReadonlySet<string> = new Set([
+const REQUEST_MESSAGE_TYPES: ReadonlySet<string> = new Set([
   'api-response',
   'etcd-txn',
   'etcd-range',
@@ -23,16 +23,20 @@ const OF_A_REQUEST: ReadonlySet<string> = new Set([
 ]);
 
 /** Traces the API request that a message belongs to. Returns undefined for other messages. */
-export function requestStory(kernel: Kernel, entry: TraceEntry): RequestStory | undefined {
+export function traceRequest(kernel: Kernel, entry: TraceEntry): RequestTrace | undefined {
   const request =
-    entry.body.type === 'api-request' ? entry : OF_A_REQUEST.has(entry.body.type) ? requestBehind(kernel, entry, 'api-request') : undefined;
+    entry.body.type === 'api-request'
+      ? entry
+      : REQUEST_MESSAGE_TYPES.has(entry.body.type)
+        ? findCausingRequest(kernel, entry, 'api-request')
+        : undefined;
   return request && read(kernel, request);
 }
 
 /** Returns the request's final stage outcomes, as recorded after etcd responded. */
 export function stagesOf(kernel: Kernel, entry: TraceEntry): readonly StageOutcome[] {
   let stages = requestExplanation(entry)?.stages ?? [];
-  for (const follower of followersOf(kernel, entry)) stages = requestExplanation(follower)?.stages ?? stages;
+  for (const follower of messagesCausedBy(kernel, entry)) stages = requestExplanation(follower)?.stages ?? stages;
   return stages;
 }
 
@@ -41,7 +45,7 @@ function requestExplanation({ explanations }: TraceEntry): RequestExplanation | 
 }
 
 /** Lists the messages that the API server and etcd handled or sent because of the request. */
-function followersOf(kernel: Kernel, request: TraceEntry): readonly TraceEntry[] {
+function messagesCausedBy(kernel: Kernel, request: TraceEntry): readonly TraceEntry[] {
   const inside = new Set([request.id]);
   const found: TraceEntry[] = [];
   const end = Math.min(kernel.lastId, request.id + WINDOW);
@@ -53,22 +57,22 @@ function followersOf(kernel: Kernel, request: TraceEntry): readonly TraceEntry[]
     if (type === 'api-response') break;
     if (type !== 'watch-event') inside.add(id);
   }
-  return found.length < TOLD_MAX ? withWatchers(kernel, found, end) : found;
+  return found.length < WATCH_EVENTS_MAX ? withWatchers(kernel, found, end) : found;
 }
 
 /** Adds the watch events, which may be sent after the response. */
 function withWatchers(kernel: Kernel, found: readonly TraceEntry[], end: number): readonly TraceEntry[] {
   const tellers = new Set(found.filter(({ body }) => body.type === 'etcd-watch-event').map(({ id }) => id));
   const all = [...found];
-  for (let id = (found.at(-1)?.id ?? end) + 1; id <= end && all.length < TOLD_MAX; id++) {
+  for (let id = (found.at(-1)?.id ?? end) + 1; id <= end && all.length < WATCH_EVENTS_MAX; id++) {
     const entry = kernel.trace.get(id);
     if (entry && tellers.has(entry.cause)) all.push(entry);
   }
   return all;
 }
 
-function read(kernel: Kernel, request: TraceEntry): RequestStory {
-  const followers = followersOf(kernel, request);
+function read(kernel: Kernel, request: TraceEntry): RequestTrace {
+  const followers = messagesCausedBy(kernel, request);
   const asked = followers.filter(({ body }) => body.type === 'etcd-txn' || body.type === 'etcd-range');
   const changes = followers.flatMap(({ body }) => (body.type === 'etcd-watch-event' ? (body as EtcdWatchEvent).events : []));
   const change = changes.find(({ kv }) => asked.some(({ body }) => writes(body as EtcdTxn | EtcdRange, kv.key)));
@@ -85,7 +89,7 @@ function read(kernel: Kernel, request: TraceEntry): RequestStory {
     before: change?.previous?.value,
     after: change?.type === 'PUT' ? change.kv.value : undefined,
     transactions: asked.map((entry) => etcdStep(entry, followers)),
-    told: followers.flatMap((entry) => toldOf(kernel, entry)),
+    told: followers.flatMap((entry) => notifiedWatchers(kernel, entry)),
     answer: answer && { messageId: answer.id, code: (answer.body as ApiResponse).code, atUs: answer.deliverUs },
   };
 }
@@ -115,7 +119,7 @@ function operationText({ op, key }: Operation): string {
   return `${op} ${key}`;
 }
 
-function toldOf(kernel: Kernel, { id, to, deliverUs, body }: TraceEntry): readonly Told[] {
+function notifiedWatchers(kernel: Kernel, { id, to, deliverUs, body }: TraceEntry): readonly NotifiedWatcher[] {
   if (body.type !== 'watch-event') return [];
   return [{ messageId: id, to: kernel.actorId(to), event: (body as WatchEvent).event, atUs: deliverUs }];
 }

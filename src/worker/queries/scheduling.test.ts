@@ -22,12 +22,12 @@ const ask = <T extends Answer['type']>(query: Query & { readonly type: T }): Ext
   // What crosses to the page has to survive the crossing.
   return structuredClone(reply) as Extract<Answer, { readonly type: T }>;
 };
-const give = (input: UserInput): void => {
+const submitInput = (input: UserInput): void => {
   const reply = host.handle({ type: 'input', input });
   if (reply.type === 'failure') throw new Error(`${reply.what}: ${reply.detail}`);
   host.handle({ type: 'step', granularity: 'quiet', background: false, horizonUs: 60_000_000 });
 };
-const apply = (text: string): void => give({ type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text }] });
+const apply = (text: string): void => submitInput({ type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text }] });
 const attempts = (key: string): AttemptsAnswer => ask({ type: 'attempts', pod: key, limit: 20 });
 const newest = (key: string): number => attempts(key).attempts[0]?.messageId ?? 0;
 const table = (messageId: number): NonNullable<AttemptAnswer['found']> => {
@@ -37,7 +37,7 @@ const table = (messageId: number): NonNullable<AttemptAnswer['found']> => {
 };
 const whatIf = (messageId: number, edits: Partial<WhatIfEdits>): WhatIfAnswer =>
   ask({ type: 'whatIf', messageId, edits: { ...NONE, ...edits } });
-const state = (): Update => host.jumped();
+const state = (): Update => host.fullUpdate();
 
 beforeAll(() => {
   const nodes = ['a', 'b', 'c'].map((zone) => ({ name: `node-${zone}`, cpu: '4', memory: '8Gi', pods: 110, zone }));
@@ -157,7 +157,7 @@ describe('the configuration', () => {
   });
 
   test('a valid one works from the next attempt on, and the session keeps it', () => {
-    give({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
+    submitInput({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
     apply(pod('later', '1'));
     expect(table(newest('default/later')).weights['NodeResourcesFit']).toBe(50);
     expect(table(newest('default/two')).weights['NodeResourcesFit']).toBe(1);

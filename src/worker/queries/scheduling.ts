@@ -16,7 +16,7 @@ import { NO_EDITS, decideAgain } from '../../sim/scheduler/what-if.ts';
 import type { Edits } from '../../sim/scheduler/what-if.ts';
 import type { Session } from '../../sim/session.ts';
 import { parseManifest } from '../../kubectl/manifest.ts';
-import { asksOf, nodesOf } from './attempt-facts.ts';
+import { placementConstraints, nodesOf } from './attempt-facts.ts';
 import { lineOfField } from '../../base/locate-field.ts';
 import { attemptMoment } from '../moments.ts';
 import type { AttemptMoment } from '../moments.ts';
@@ -56,7 +56,7 @@ export function attemptsAnswer(session: Session, pod: string, limit: number): At
     type: 'attempts',
     pod,
     attempts: newest.map(({ id, explanation }) => summaryOf(session, id, explanation)),
-    place: pod === '' ? undefined : placeOf(session, pod),
+    place: pod === '' ? undefined : queuePlaceOf(session, pod),
   };
 }
 
@@ -84,7 +84,7 @@ function summaryOf({ kernel }: Session, messageId: MessageId, explanation: Attem
   };
 }
 
-function placeOf({ kernel }: Session, pod: string): QueuePlace | undefined {
+function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined {
   const state = kernel.stateOf(NAME) as SchedulerState | undefined;
   const found = state?.queue.find(pod);
   if (!state || !found) return undefined;
@@ -123,7 +123,7 @@ export function attemptAnswer(session: Session, messageId: MessageId): AttemptAn
       backoff: explanation.backoff,
       nodes: nodesOf(state, pod),
       requests: { cpu: requests.get('cpu'), memory: requests.get('memory') },
-      asks: asksOf(pod),
+      asks: placementConstraints(pod),
       profile: framework?.schedulerName ?? '',
       filters: framework?.filter.map(({ plugin }) => plugin.name) ?? [],
       weights: Object.fromEntries(framework?.score.map(({ plugin, weight }) => [plugin.name, weight]) ?? []),
@@ -183,7 +183,7 @@ function readObject(
     documents: [first],
     problems: [broken],
   } = parseManifest({ name, text });
-  if (broken) return problem('', bareMessage(broken.message), broken.line);
+  if (broken) return problem('', withoutKubectlPrefix(broken.message), broken.line);
   const kind = byKind('v1', where === 'pod' ? 'Pod' : 'Node');
   if (!first || !kind) return problem('', 'the text is empty');
   const decoded = decodeBody(
@@ -198,7 +198,7 @@ function readObject(
 }
 
 /** Without what kubectl puts before it: the place is told beside it. */
-function bareMessage(message: string): string {
+function withoutKubectlPrefix(message: string): string {
   return message.replace(/^error: error parsing .*?: (?:error converting YAML to JSON: yaml: (?:line \d+: )?)?/, '');
 }
 
@@ -226,7 +226,7 @@ export function configurationOf(yaml: string, problems: EditProblem[]): Schedule
     problems: [broken],
   } = parseManifest({ name, text: yaml });
   if (broken) {
-    problems.push({ where: 'configuration', name, field: '', message: bareMessage(broken.message), line: broken.line });
+    problems.push({ where: 'configuration', name, field: '', message: withoutKubectlPrefix(broken.message), line: broken.line });
     return undefined;
   }
   const result = readConfiguration((documents[0]?.object ?? {}) as Json);

@@ -205,11 +205,11 @@ export function groupMilestones(milestones: readonly Milestone[], fromPosition: 
   const sorted = groups.toSorted((a, b) => a.toPosition - b.toPosition);
   // Where one message is two milestones, such as a start and an exit, the later one is told.
   const distinct = sorted.filter(({ toPosition }, index) => toPosition > fromPosition && toPosition !== sorted[index + 1]?.toPosition);
-  return distinct.map((group, index) => withAftermath(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
+  return distinct.map((group, index) => withTrailingWrites(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
 }
 
 /** Extends a step over the status writes that follow it, unless something new begins among them. */
-function withAftermath(group: Group, milestones: readonly Milestone[], nextEnd: number): Group {
+function withTrailingWrites(group: Group, milestones: readonly Milestone[], nextEnd: number): Group {
   const index = milestones.findLastIndex(({ position }) => position <= group.toPosition);
   const burst = milestones[index]?.burst;
   if (group.wait || !burst || burst.lastPosition >= nextEnd) return group;

@@ -2,8 +2,8 @@
 import type { Session } from '../../sim/session.ts';
 import type { CommandLine, RunOutput } from '../../kubectl/messages.ts';
 import { isQuiet } from '../../protocol/index.ts';
-import type { LookAnswer, SessionInput, StoryFrame, StoryMove, StoryStepAnswer, UserInput } from '../../protocol/index.ts';
-import { look } from '../queries/dry-run.ts';
+import type { ReadOnlyAnswer, SessionInput, StoryFrame, StoryMove, StoryStepAnswer, UserInput } from '../../protocol/index.ts';
+import { runReadOnlyCommand } from '../queries/dry-run.ts';
 import { Storyteller } from './storyteller.ts';
 import type { StorySource } from './storyteller.ts';
 
@@ -61,11 +61,11 @@ export class LiveStory {
   }
 
   /** Answers a read-only command from where the earlier commands have taken effect, and lets the story play on. */
-  look(line: CommandLine): LookAnswer {
+  runReadOnly(line: CommandLine): ReadOnlyAnswer {
     const { session } = this;
     const position = this.isLive ? this.teller.presentPosition() : session.position;
-    if (position === session.position) return { type: 'look', ...look(session.kernel, line) };
-    return { type: 'look', ...session.lookAhead(() => look(session.kernel, line), position), ahead: true };
+    if (position === session.position) return { type: 'look', ...runReadOnlyCommand(session.kernel, line) };
+    return { type: 'look', ...session.lookAhead(() => runReadOnlyCommand(session.kernel, line), position), ahead: true };
   }
 
   /** Returns a command's output at the playhead, or its preview while that says more. */

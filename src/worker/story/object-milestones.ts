@@ -18,9 +18,9 @@ import type { Finding, MilestoneType } from './milestone.ts';
 import { podFinding, podUpdateFindings } from './pod-milestones.ts';
 
 /** Bookkeeping that only experts look at. */
-const UNTOLD_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'VolumeAttachment', 'CSINode', 'PersistentVolume', 'Lease']);
+const OMITTED_KINDS = new Set(['ControllerRevision', 'Endpoints', 'IPAddress', 'VolumeAttachment', 'CSINode', 'PersistentVolume', 'Lease']);
 /** Warning events that report a failure which no object's status shows. */
-const TOLD_WARNINGS = new Set(['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'Unhealthy', 'ProvisioningFailed']);
+const REPORTED_WARNINGS = new Set(['FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox', 'Unhealthy', 'ProvisioningFailed']);
 
 interface Writer {
   /** The kind of actor. */
@@ -55,12 +55,12 @@ function changeFindings({ type, kv, previous }: EtcdEvent, writer: Writer): read
   const before = previous?.value;
   const after = type === 'DELETE' ? undefined : kv.value;
   const isDeleted = before !== undefined && !before.metadata.deletionTimestamp && (!after || Boolean(after.metadata.deletionTimestamp));
-  if (writer.component === KUBECTL && !(UNTOLD_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
+  if (writer.component === KUBECTL && !(OMITTED_KINDS.has(stored.value.kind) && writer.request?.resource === 'services')) {
     const verb = !before ? 'create' : !after ? 'delete' : isDeleted ? 'terminate' : 'update';
     return [objectFinding('store', stored, { verb, custom: byKind(stored.value.apiVersion, stored.value.kind) ? 0 : 1 })];
   }
   if (stored.value.kind === 'Pod') return podFindings(before as Pod | undefined, after as Pod | undefined, isDeleted, writer);
-  if (UNTOLD_KINDS.has(stored.value.kind)) return NO_FINDINGS;
+  if (OMITTED_KINDS.has(stored.value.kind)) return NO_FINDINGS;
   if (stored.value.kind === 'EndpointSlice') return after ? endpointFindings(before as EndpointSlice, after as EndpointSlice) : NO_FINDINGS;
   if (stored.value.kind === 'Node') return after ? nodeFindings(before as Node | undefined, after as Node) : NO_FINDINGS;
   if (isDeleted) return [objectFinding('deleteObject', stored)];
@@ -118,7 +118,7 @@ interface WarningEvent {
 
 function warningFindings({ type, kv }: EtcdEvent): readonly Finding[] {
   const { reason = '', message, involvedObject: { kind, namespace = '', name = '' } = {} } = (kv.value ?? {}) as WarningEvent;
-  if (type === 'DELETE' || !TOLD_WARNINGS.has(reason)) return NO_FINDINGS;
+  if (type === 'DELETE' || !REPORTED_WARNINGS.has(reason)) return NO_FINDINGS;
   const key = kind === 'Pod' ? podKey(namespace, name) : `persistentvolumeclaims/${namespace}/${name}`;
   return [finding('warning', key, { reason, pod: name, message: brief(message) })];
 }

@@ -88,7 +88,7 @@ export function splitRounds(phase: readonly Milestone[]): Rounds {
 const RECURRING: ReadonlySet<MilestoneType> = new Set(['restart', 'crashAgain', 'pullFailed', 'pullFailedAgain', 'warning', 'cron']);
 
 /** Leaves out the workloads that merely go on failing or repeating while the user does something else. */
-export function withoutBystanders(milestones: readonly Milestone[]): readonly Milestone[] {
+export function withoutUnrelatedWorkloads(milestones: readonly Milestone[]): readonly Milestone[] {
   const first = new Map<string, Milestone>();
   const recovered = new Set<string>();
   const subjectOf = ({ workload, key }: Milestone): string => workload || key;

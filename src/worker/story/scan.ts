@@ -42,12 +42,12 @@ const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
 const MAX_DELIVERIES = 300_000;
 /** A cluster that never rests, as under a CronJob, is left after this much more time. */
-const RESTLESS_US = 180_000_000;
+const NEVER_IDLE_LIMIT_US = 180_000_000;
 /** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
 const JOB_US = 125_000_000;
 const CRON_US = 610_000_000;
 /** The user may leave after so much silence and still be told the outcome. */
-const RESTED_US = 10_000_000;
+const IDLE_US = 10_000_000;
 /** A command or a container that is still waiting after this long is left waiting. */
 const WAITING_US = 3_600_000_000;
 const WAITING_CHECK_US = 1_000_000;
@@ -77,7 +77,7 @@ class Scanner {
     const { fromUs, patientUntilUs, quietUs, firstMessageUs } = this.limits;
     const patientUs = Math.max(patientUntilUs, this.expectedUs, fromUs + (this.messages === 0 ? firstMessageUs : 0));
     const startUs = Math.max(patientUs, this.firstMessages[0]?.deliverUs ?? fromUs);
-    return Math.min(Math.max(patientUs, this.lastMessageUs + quietUs), startUs + RESTLESS_US);
+    return Math.min(Math.max(patientUs, this.lastMessageUs + quietUs), startUs + NEVER_IDLE_LIMIT_US);
   }
 
   read(entry: TraceEntry, position: number): void {
@@ -166,5 +166,5 @@ export function scan(session: Session, limits: ScanLimits): Scan {
     nowUs = entry.deliverUs;
     scanner.read(entry, position);
   }
-  return end(nowUs - scanner.lastMessageUs >= RESTED_US ? 'rest' : 'input');
+  return end(nowUs - scanner.lastMessageUs >= IDLE_US ? 'rest' : 'input');
 }

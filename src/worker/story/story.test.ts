@@ -20,14 +20,14 @@ const sample = (id: string) => apply(SAMPLES.find((each) => each.id === id)?.man
 
 function withWeb(replicas: number) {
   const player = new StoryPlayer();
-  player.tell(`create deployment web --image=nginx:1.27 --replicas=${replicas}`);
+  player.playToOutcome(`create deployment web --image=nginx:1.27 --replicas=${replicas}`);
   return player;
 }
 
 describe.each(LANGUAGES)('at default settings in %s', (language) => {
   it('tells the first apply in at most 10 captions and 35 seconds', () => {
     const player = new StoryPlayer();
-    const frames = player.tell(sample('firstDeployment'));
+    const frames = player.playToOutcome(sample('firstDeployment'));
     expect(codes(frames)).toEqual([
       'submit',
       'store',
@@ -50,8 +50,8 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
     ['with a readiness probe', ',"readinessProbe":{"httpGet":{"port":80},"initialDelaySeconds":5}'],
   ])('tells a rolling update of six replicas %s in at most 12 captions and 45 seconds', (_, probe) => {
     const player = withWeb(6);
-    player.tell('expose deployment web --port=80');
-    const frames = player.tell(
+    player.playToOutcome('expose deployment web --port=80');
+    const frames = player.playToOutcome(
       `patch deployment web -p {"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.28"${probe}}]}}}}`,
     );
     expect(frames.length).toBeLessThanOrEqual(12);
@@ -62,7 +62,7 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
 
   it('tells the loss of a node in at most 8 captions and 35 seconds, with both waits', () => {
     const player = withWeb(3);
-    const frames = player.tell({ type: 'nodeStop', node: 'node-2' });
+    const frames = player.playToOutcome({ type: 'nodeStop', node: 'node-2' });
     expect(frames.length).toBeLessThanOrEqual(8);
     expect(scheduledMs(frames, language)).toBeLessThanOrEqual(35_000);
     expect(waits(frames)).toEqual([
@@ -74,7 +74,7 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
 });
 
 it.each(SAMPLES.map(({ id }) => id))('words every step of the sample %s in both languages', (id) => {
-  const frames = new StoryPlayer().tell(sample(id));
+  const frames = new StoryPlayer().playToOutcome(sample(id));
   expect(codes(frames)[0]).toMatch(/^submit/);
   expect(last(frames).result).toBeDefined();
   const texts = LANGUAGES.flatMap((language) => frames.map((frame) => captionText(frame, language)));
@@ -83,7 +83,7 @@ it.each(SAMPLES.map(({ id }) => id))('words every step of the sample %s in both 
 
 describe('the rail', () => {
   it('shows step 7 while step 6 is still open', () => {
-    const frames = new StoryPlayer().tell(sample('firstDeployment'));
+    const frames = new StoryPlayer().playToOutcome(sample('firstDeployment'));
     expect(frames.flatMap((frame) => stages(frame, 'active'))).toEqual([...RAIL_STAGES, 'run']);
     expect(frames.filter((frame) => stages(frame, 'open').includes('run')).map(({ caption }) => caption.code)).toEqual(['network']);
   });
@@ -103,7 +103,7 @@ describe('the rail', () => {
       /configmap "x" not found/,
     ],
   ])('stops where `%s` fails', (line, stage, reason) => {
-    const outcome = last(new StoryPlayer().tell(line));
+    const outcome = last(new StoryPlayer().playToOutcome(line));
     expect(stages(outcome, 'failed')).toEqual([stage]);
     expect(captionText(outcome)).toMatch(reason);
   });
@@ -112,28 +112,30 @@ describe('the rail', () => {
 describe('an outcome', () => {
   it('names the lost quorum when etcd cannot write', () => {
     const player = new StoryPlayer(withEtcdMembers(DEFAULT_CONFIG, 3));
-    expect(last(player.tell({ type: 'componentStop', component: 'etcd/etcd-0' })).caption.code).toBe('quorumHolds');
-    player.tell({ type: 'componentStop', component: 'etcd/etcd-1' });
-    expect(captionText(last(player.tell('create configmap a')))).toMatch(/no quorum.*2 of its 3 members/);
+    expect(last(player.playToOutcome({ type: 'componentStop', component: 'etcd/etcd-0' })).caption.code).toBe('quorumHolds');
+    player.playToOutcome({ type: 'componentStop', component: 'etcd/etcd-1' });
+    expect(captionText(last(player.playToOutcome('create configmap a')))).toMatch(/no quorum.*2 of its 3 members/);
   });
 
   it('names the quota that blocks a controller', () => {
     const player = new StoryPlayer();
-    player.tell('create quota small --hard=pods=1');
-    expect(captionText(last(player.tell('create deployment web --image=nginx --replicas=2')))).toMatch(/^Stuck.*exceeded quota: small/);
+    player.playToOutcome('create quota small --hard=pods=1');
+    expect(captionText(last(player.playToOutcome('create deployment web --image=nginx --replicas=2')))).toMatch(
+      /^Stuck.*exceeded quota: small/,
+    );
   });
 
   it('names an apiVersion that has been removed', () => {
-    const outcome = last(new StoryPlayer().tell(apply('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n')));
+    const outcome = last(new StoryPlayer().playToOutcome(apply('apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata:\n  name: a\n')));
     expect(captionText(outcome)).toMatch(/no Ingress in extensions\/v1beta1/);
   });
 
   it('says that no controller acts on a custom resource', () => {
     const player = new StoryPlayer();
-    player.tell(sample('customResource'));
+    player.playToOutcome(sample('customResource'));
     expect(
       last(
-        player.tell(
+        player.playToOutcome(
           apply(
             SAMPLES.find(({ id }) => id === 'customResource')
               ?.manifest.split('---')
@@ -146,22 +148,22 @@ describe('an outcome', () => {
 
   it('is about the action, not about an older crash loop', () => {
     const player = new StoryPlayer();
-    const loop = player.tell('run bad --image=busybox -- false');
+    const loop = player.playToOutcome('run bad --image=busybox -- false');
     expect(codes(loop).slice(-4)).toEqual(['crash', 'wait_crashBackOff', 'crashAgain', 'stuckCrash']);
     expect(captionText(loop.at(-2) as StoryFrame)).toMatch(/exited [3-9] times/);
-    expect(codes(player.tell('create configmap a'))).toEqual(['submit', 'store', 'doneStored']);
+    expect(codes(player.playToOutcome('create configmap a'))).toEqual(['submit', 'store', 'doneStored']);
   });
 });
 
 it('tells graceful termination as a wait', () => {
   const player = new StoryPlayer();
-  player.tell('run a --image=busybox -- sleep 9999');
-  expect(waits(player.tell('delete pod a'))).toEqual([['termination', expect.closeTo(30, -0.7)]]);
+  player.playToOutcome('run a --image=busybox -- sleep 9999');
+  expect(waits(player.playToOutcome('delete pod a'))).toEqual([['termination', expect.closeTo(30, -0.7)]]);
 });
 
 it('tells a large rollout as counts', () => {
   const player = new StoryPlayer();
-  const frames = player.tell('create deployment web --image=nginx --replicas=200');
+  const frames = player.playToOutcome('create deployment web --image=nginx --replicas=200');
   expect(codes(frames)).toEqual(expect.arrayContaining(['submit', 'store', 'progress', 'doneRunning']));
   expect(frames.length).toBeLessThanOrEqual(8);
   expect(running(player.model)).toHaveLength(200);
@@ -170,7 +172,7 @@ it('tells a large rollout as counts', () => {
 describe('moving by steps', () => {
   it('goes back through the same steps, and skips to the result', () => {
     const player = new StoryPlayer();
-    const frames = player.tell(sample('firstDeployment'));
+    const frames = player.playToOutcome(sample('firstDeployment'));
     const back = frames.slice(1).map(() => player.move('back', false));
     expect(back.toReversed()).toEqual(frames.slice(0, -1));
     expect(player.model.pods.size).toBe(0);
@@ -179,7 +181,7 @@ describe('moving by steps', () => {
 
   it('does not reveal the future that it looked ahead to', () => {
     const player = new StoryPlayer();
-    player.give(sample('firstDeployment'));
+    player.submitInput(sample('firstDeployment'));
     player.move('next');
     expect(player.model.endPosition).toBe(player.model.position);
     expect(player.host.handle({ type: 'query', query: { type: 'attempts', pod: '', limit: 10 } })).toMatchObject({ attempts: [] });
@@ -187,7 +189,7 @@ describe('moving by steps', () => {
 
   it('finds the same step after a reload', () => {
     const player = new StoryPlayer();
-    player.give(sample('firstDeployment'));
+    player.submitInput(sample('firstDeployment'));
     const frame = last([1, 2, 3, 4, 5].map(() => player.move('next')));
     const saved = player.host.save();
     expect(new WorldHost(saved.config, saved).handle({ type: 'query', query: { type: 'storyStep' } })).toMatchObject({ frame });
@@ -195,7 +197,7 @@ describe('moving by steps', () => {
 
   it('stops at each request and each call on a node at the Requests level', () => {
     const player = new StoryPlayer();
-    player.give('run a --image=nginx');
+    player.submitInput('run a --image=nginx');
     const told = Array.from(
       { length: 5 },
       () => player.send({ type: 'step', granularity: 'call', background: false, horizonUs: 1e7 }).narration?.code,
@@ -210,7 +212,7 @@ describe('the terminal', () => {
 
   it('has the output of a command with the first step', () => {
     const player = withWeb(3);
-    player.give('delete pods --all');
+    player.submitInput('delete pods --all');
     player.move('next');
     expect(player.model.outputs.at(-1)).toMatchObject({ inputIndex: 1, exitCode: 0 });
     expect(player.model.pods.size).toBeGreaterThanOrEqual(3);
@@ -219,7 +221,7 @@ describe('the terminal', () => {
 
   it('reads ahead of a playing story, and at the playhead of a paused one', () => {
     const player = new StoryPlayer();
-    player.give(sample('firstDeployment'));
+    player.submitInput(sample('firstDeployment'));
     player.move('next');
     expect(look(player, 'get deployment web')).toMatchObject({ ahead: true, output: { stdout: expect.stringContaining('3/3') } });
     expect(player.move('next', false).caption.code).toBe('store');
@@ -228,9 +230,9 @@ describe('the terminal', () => {
 
   it('runs a second command after the first has taken effect', () => {
     const player = new StoryPlayer();
-    player.give('run a --image=nginx');
+    player.submitInput('run a --image=nginx');
     player.move('next');
-    player.give('exec a -- hostname');
+    player.submitInput('exec a -- hostname');
     player.move('next');
     expect(player.model.outputs.at(-1)).toMatchObject({ stdout: 'a\n', exitCode: 0 });
   });
@@ -272,14 +274,14 @@ describe('for random actions', () => {
         const start = player.model.position;
         // Some actions interrupt the story of the one before.
         for (const { input, steps } of plan) {
-          player.give(input);
+          player.submitInput(input);
           for (let step = 0; step < steps && !player.move('next', false).result; step++);
         }
         const end = player.move('result', false).step.toPosition;
         // The reference replays the same inputs without ever deriving a story.
         const saved = player.host.save();
         const reference = new WorldHost(saved.config, saved);
-        const { marks } = reference.jumped();
+        const { marks } = reference.fullUpdate();
         const foreground = [...marks.position].filter((position) => position > start);
         const owners = new Map(foreground.map((position) => [position, 0]));
         player.send({ type: 'seek', to: { position: start } });

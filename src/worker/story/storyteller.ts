@@ -1,13 +1,13 @@
 // Moves the playhead by story steps. Steps are planned by looking ahead, because a step ends with the last of several parallel pods.
 import type { Session } from '../../sim/session.ts';
 import type { RunOutput } from '../../kubectl/messages.ts';
-import { isAutoscaled, restHorizonUs } from '../../protocol/rest.ts';
+import { isAutoscaled, restHorizonUs } from '../../protocol/idle.ts';
 import type { SessionInput, StoryFrame, StoryMove } from '../../protocol/index.ts';
 import { componentFacts } from '../component-facts.ts';
 import { episodeOf } from './episode.ts';
 import type { Episode, PlannedStep } from './episode.ts';
 import { lostQuorum, outcomeOf, progressCaption } from './outcome.ts';
-import { withoutBystanders } from './phases.ts';
+import { withoutUnrelatedWorkloads } from './phases.ts';
 import { railOf } from './rail.ts';
 import { scan } from './scan.ts';
 
@@ -27,7 +27,7 @@ interface Segment {
   output?: RunOutput | undefined;
 }
 
-interface Place {
+interface StepLocation {
   readonly segment: Segment;
   readonly episode: Episode;
   readonly index: number;
@@ -37,18 +37,18 @@ interface Place {
 const MAX_MESSAGES = 8_000;
 const MAX_WINDOW = 128_000;
 /** At rest, playing on leaps this far to whatever happens next. */
-const LEAP_US = 600_000_000;
+const IDLE_SKIP_US = 600_000_000;
 /** A command that is typed during the story does not skip a wait of this length. */
 const LONG_WAIT_US = 45_000_000;
 
-const plannedAt = ({ episode, index }: Place): PlannedStep => episode.steps[index] as PlannedStep;
+const plannedAt = ({ episode, index }: StepLocation): PlannedStep => episode.steps[index] as PlannedStep;
 
 export class Storyteller {
   private readonly source: StorySource;
   private readonly segments = new Map<number, Segment>();
   private plannedFor: readonly SessionInput[] | undefined;
   /** The step shown last. An outcome may end where the step before it does, so the position alone does not identify it. */
-  private shown: Place | undefined;
+  private shown: StepLocation | undefined;
 
   constructor(source: StorySource) {
     this.source = source;
@@ -98,11 +98,11 @@ export class Storyteller {
   }
 
   /** The step shown last, if the playhead has not moved since. */
-  private current(): Place | undefined {
+  private current(): StepLocation | undefined {
     return this.shown && plannedAt(this.shown).step.toPosition === this.source.session.position ? this.shown : undefined;
   }
 
-  private target(move: StoryMove): Place | undefined {
+  private target(move: StoryMove): StepLocation | undefined {
     const { position } = this.source.session;
     const current = this.current();
     switch (move) {
@@ -123,12 +123,12 @@ export class Storyteller {
   }
 
   /** The last step of the running episode, or of the next one at rest. A large rollout stops after each window, so it can be interrupted. */
-  private result(): Place {
-    const next = this.target('next') as Place;
+  private result(): StepLocation {
+    const next = this.target('next') as StepLocation;
     return { ...next, index: next.episode.steps.length - 1 };
   }
 
-  private containing(position: number): Place | undefined {
+  private containing(position: number): StepLocation | undefined {
     if (position === 0) return undefined;
     const place = this.following(position - 1);
     const after = place.episode.steps[place.index + 1]?.step;
@@ -136,7 +136,7 @@ export class Storyteller {
   }
 
   /** The step that holds the delivery after a position. */
-  private following(position: number): Place {
+  private following(position: number): StepLocation {
     const segment = this.segment(this.source.inputs().findLastIndex((input) => input.position <= position));
     for (let at = 0; ; at++) {
       const episode = segment.episodes[at] ?? this.extend(segment);
@@ -168,19 +168,19 @@ export class Storyteller {
         fromUs,
         patientUntilUs: fromUs + restHorizonUs(inputs.slice(0, inputIndex + 1), fromUs, autoscaled),
         quietUs: restHorizonUs([], fromUs, autoscaled),
-        firstMessageUs: previous?.ending === 'rest' ? LEAP_US : 0,
+        firstMessageUs: previous?.ending === 'rest' ? IDLE_SKIP_US : 0,
         maxMessages: Math.min(MAX_WINDOW, MAX_MESSAGES * 2 ** windows),
       });
       if (!previous) segment.output = this.source.outputOf(inputIndex);
       // Playing on at rest is a request to see what recurs.
-      const milestones = previous ? scanned.milestones : withoutBystanders(scanned.milestones);
+      const milestones = previous ? scanned.milestones : withoutUnrelatedWorkloads(scanned.milestones);
       return episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
     });
     episodes.push(episode);
     return episode;
   }
 
-  private frameOf(place: Place): StoryFrame {
+  private frameOf(place: StepLocation): StoryFrame {
     const { segment, episode, index } = place;
     const { kernel } = this.source.session;
     const { step, caption, stages, failure, messageId } = plannedAt(place);

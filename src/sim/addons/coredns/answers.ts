@@ -4,8 +4,8 @@ import type { NameAnswer } from '../../wire/network.ts';
 import { CLUSTER_DOMAIN, recordOf } from '../../net/names.ts';
 import type { NameSource } from '../../net/names.ts';
 import { DNS_PORT } from '../../net/resolver.ts';
-import { elsewhere, siteNamed } from '../../net/sites.ts';
-import { nameOf } from './corefile.ts';
+import { externalHostHint, siteNamed } from '../../net/sites.ts';
+import { normalizeName } from './corefile.ts';
 import type { Directive, ServerBlock } from './corefile.ts';
 
 /** The cluster's names, and whether the informers have synced. */
@@ -18,13 +18,13 @@ type Plugin = (directive: Directive, name: string, zones: readonly string[], nam
 /** Lines in a `hosts` block that are options rather than addresses. */
 const HOSTS_PROPERTIES = new Set(['fallthrough', 'no_reverse', 'reload', 'ttl']);
 
-const isIn = (name: string, zone: string): boolean => zone === '.' || name === zone || name.endsWith(`.${zone}`);
-const failed = (rcode: NameAnswer['rcode'], name: string, missing = ''): NameAnswer => ({ rcode, name, addresses: [], missing });
+const isInZone = (name: string, zone: string): boolean => zone === '.' || name === zone || name.endsWith(`.${zone}`);
+const errorAnswer = (rcode: NameAnswer['rcode'], name: string, missing = ''): NameAnswer => ({ rcode, name, addresses: [], missing });
 
 /** The longest of the zones that a name is in. */
 function zoneOf(name: string, zones: readonly string[]): string | undefined {
   return zones
-    .filter((zone) => isIn(name, zone))
+    .filter((zone) => isInZone(name, zone))
     .reduce<string | undefined>((best, zone) => (best && best.length >= zone.length ? best : zone), undefined);
 }
 
@@ -38,14 +38,14 @@ export function serverFor(name: string, servers: readonly ServerBlock[]): Server
 }
 
 export function answerName(question: string, { directives, zones }: ServerBlock, names: ClusterNames): NameAnswer {
-  const { name, isHidden } = rewritten(question, directives);
-  for (const [plugin, ask] of CHAIN) {
+  const { name, isHidden } = applyRewrites(question, directives);
+  for (const [plugin, ask] of PLUGIN_CHAIN) {
     for (const directive of directives) {
       const answer = directive.name === plugin ? ask(directive, name, zones, names) : undefined;
       if (answer) return isHidden && answer.name === name ? { ...answer, name: question } : answer;
     }
   }
-  return failed('SERVFAIL', name);
+  return errorAnswer('SERVFAIL', name);
 }
 
 // ---- rewrite ----
@@ -54,7 +54,7 @@ export function answerName(question: string, { directives, zones }: ServerBlock,
  * Applies `rewrite [continue|stop] name [exact|prefix|suffix|substring|regex] FROM TO`. Stops at the first matching rule unless it says
  * `continue`. `isHidden` means that the answer shows the original name.
  */
-function rewritten(question: string, directives: readonly Directive[]): { readonly name: string; readonly isHidden: boolean } {
+function applyRewrites(question: string, directives: readonly Directive[]): { readonly name: string; readonly isHidden: boolean } {
   let name = question;
   let isHidden = false;
   for (const { name: plugin, args } of directives) {
@@ -62,17 +62,17 @@ function rewritten(question: string, directives: readonly Directive[]): { readon
     const goesOn = args[0] === 'continue';
     const [field, ...rule] = goesOn || args[0] === 'stop' ? args.slice(1) : args;
     const [kind = '', from = '', to = ''] = rule.length === 2 ? ['exact', ...rule] : rule;
-    const next = field === 'name' ? renamed(name, kind, from, to) : undefined;
+    const next = field === 'name' ? rewriteName(name, kind, from, to) : undefined;
     if (next === undefined) continue;
-    name = nameOf(next);
+    name = normalizeName(next);
     isHidden = kind === 'exact' || rule.includes('auto');
     if (!goesOn) break;
   }
   return { name, isHidden };
 }
 
-function renamed(name: string, kind: string, from: string, to: string): string | undefined {
-  const [was, is] = [nameOf(from), nameOf(to)];
+function rewriteName(name: string, kind: string, from: string, to: string): string | undefined {
+  const [was, is] = [normalizeName(from), normalizeName(to)];
   switch (kind) {
     case 'exact':
       return name === was ? is : undefined;
@@ -97,22 +97,24 @@ function renamed(name: string, kind: string, from: string, to: string): string |
 /** Whether a plugin leaves names that it does not know to the next one. */
 function fallsThrough({ block }: Directive, name: string): boolean {
   const line = block.find(([property]) => property === 'fallthrough');
-  return line !== undefined && (line.length === 1 || line.slice(1).some((zone) => isIn(name, nameOf(zone))));
+  return line !== undefined && (line.length === 1 || line.slice(1).some((zone) => isInZone(name, normalizeName(zone))));
 }
 
 /** `hosts { ADDRESS NAME... }` */
 const hosts: Plugin = (directive, name, zones) => {
-  const own = directive.args.slice(1).map(nameOf);
+  const own = directive.args.slice(1).map(normalizeName);
   if (!zoneOf(name, own.length > 0 ? own : zones)) return undefined;
   const lines = directive.block.filter(([property = '']) => !HOSTS_PROPERTIES.has(property));
-  const addresses = lines.filter(([, ...called]) => called.some((each) => nameOf(each) === name)).flatMap((line) => line.slice(0, 1));
+  const addresses = lines
+    .filter(([, ...called]) => called.some((each) => normalizeName(each) === name))
+    .flatMap((line) => line.slice(0, 1));
   if (addresses.length > 0) return { rcode: 'NOERROR', name, addresses, missing: '' };
-  return fallsThrough(directive, name) ? undefined : failed('SERVFAIL', name);
+  return fallsThrough(directive, name) ? undefined : errorAnswer('SERVFAIL', name);
 };
 
 /** Names in the configured zone are looked up under the default cluster domain. */
 const kubernetes: Plugin = (directive, name, zones, names) => {
-  const own = directive.args.map(nameOf);
+  const own = directive.args.map(normalizeName);
   const zone = zoneOf(name, own.length > 0 ? own : zones);
   if (zone === undefined) return undefined;
   const isReverse = zone.endsWith('arpa');
@@ -122,17 +124,17 @@ const kubernetes: Plugin = (directive, name, zones, names) => {
   const found = pods === 'disabled' && usual.endsWith(`.pod.${CLUSTER_DOMAIN}`) ? undefined : recordOf(usual, names);
   if (found) return { rcode: 'NOERROR', name: found.name.replace(CLUSTER_DOMAIN, domain), addresses: found.addresses, missing: '' };
   if (fallsThrough(directive, name)) return undefined;
-  return failed(names.isSynced ? 'NXDOMAIN' : 'SERVFAIL', name);
+  return errorAnswer(names.isSynced ? 'NXDOMAIN' : 'SERVFAIL', name);
 };
 
 /** The upstream resolver knows the simulated internet sites, but no cluster names. */
 const forward: Plugin = ({ args: [from = '.'] }, name) => {
-  if (!isIn(name, nameOf(from))) return undefined;
+  if (!isInZone(name, normalizeName(from))) return undefined;
   const site = siteNamed(name);
-  return site ? { rcode: 'NOERROR', name, addresses: [site.address], missing: '' } : failed('NXDOMAIN', name, elsewhere(name));
+  return site ? { rcode: 'NOERROR', name, addresses: [site.address], missing: '' } : errorAnswer('NXDOMAIN', name, externalHostHint(name));
 };
 
-const CHAIN: readonly (readonly [string, Plugin])[] = [
+const PLUGIN_CHAIN: readonly (readonly [string, Plugin])[] = [
   ['hosts', hosts],
   ['kubernetes', kubernetes],
   ['forward', forward],

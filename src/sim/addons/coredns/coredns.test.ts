@@ -16,7 +16,7 @@ const SILENT = ';; connection timed out; no servers could be reached\n\n';
 const FOUND = 'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.0.20\n\n\n';
 
 /** With CoreDNS, whose Corefile may have more lines, and a web server. */
-function installed(corefile = '', more = ''): TestCluster {
+function clusterWithCoreDns(corefile = '', more = ''): TestCluster {
   const cluster = new TestCluster(1, 3);
   cluster.apply(withCorefile(corefile) + more);
   cluster.apply(WEB);
@@ -27,7 +27,7 @@ function installed(corefile = '', more = ''): TestCluster {
 const withCorefile = (lines: string): string => COREDNS_MANIFEST.text.replace('        ready\n', `        ready\n${lines}`);
 
 /** What a script prints in a pod of its own. */
-function printed(cluster: TestCluster, script: string, { seconds = 15, spec = '' } = {}): string {
+function scriptOutput(cluster: TestCluster, script: string, { seconds = 15, spec = '' } = {}): string {
   cluster.apply(`apiVersion: v1
 kind: Pod
 metadata: {name: box}
@@ -42,17 +42,17 @@ spec: {restartPolicy: Never, ${spec} containers: [{name: box, image: "busybox:1.
 describe('CoreDNS', () => {
   it('forwards the names of the stub sites, which a cluster without it resolves too', () => {
     const script = 'nslookup example.com | grep 104; wget -qO- example.com | grep -c h1; wget -qO- example.org 2>&1';
-    const without = printed(new TestCluster(1, 3), script);
+    const without = scriptOutput(new TestCluster(1, 3), script);
     expect(without).toMatch(/^Address: 104\.20\.23\.154\n1\nwget: bad address 'example\.org'/);
-    expect(printed(installed(), script)).toBe(without);
+    expect(scriptOutput(clusterWithCoreDns(), script)).toBe(without);
   });
 
   it('is asked through its Service, with one question after the other', () => {
-    const cluster = installed('        log\n');
+    const cluster = clusterWithCoreDns('        log\n');
     expect(cluster.kubectl(['cluster-info']).stdout).toContain(
       'CoreDNS is running at https://wheelhouse:6443/api/v1/namespaces/kube-system/services/kube-dns:dns/proxy',
     );
-    expect(printed(cluster, 'nslookup web.default.svc.cluster.local; wget -qO- web.default | grep -c Welcome')).toBe(`${FOUND}2\n`);
+    expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local; wget -qO- web.default | grep -c Welcome')).toBe(`${FOUND}2\n`);
     const { trace, lastId } = cluster.session.kernel;
     const bodies = Array.from({ length: lastId }, (_, i) => trace.get(i + 1)?.body);
     const asked = ['web.default.svc.cluster.local', 'web.default.default.svc.cluster.local', 'web.default.svc.cluster.local'];
@@ -69,7 +69,7 @@ describe('CoreDNS', () => {
   });
 
   it('names addresses, for the nslookup that everybody uses', () => {
-    const cluster = installed();
+    const cluster = clusterWithCoreDns();
     cluster.kubectl(['run', 'dnsutils', '--image=busybox:1.28', '--restart=Never', '--', 'nslookup', 'kubernetes.default']);
     cluster.run(10);
     expect(cluster.kubectl(['logs', 'dnsutils']).stdout).toBe(
@@ -78,25 +78,25 @@ describe('CoreDNS', () => {
   });
 
   it('is missed when it has no pods', () => {
-    const cluster = installed();
+    const cluster = clusterWithCoreDns();
     cluster.kubectl(['scale', 'deployment', 'coredns', '-n', 'kube-system', '--replicas=0']);
     cluster.run(20);
     const script =
       'date +%s; nslookup web.default.svc.cluster.local; date +%s; wget -qO- web; curl web; wget -qO- 10.96.0.20 | grep -c Welcome';
-    const [, began, answer, ended, rest] = /^(\d+)\n(.*\n\n)(\d+)\n(.*)$/s.exec(printed(cluster, script, { seconds: 60 })) ?? [];
+    const [, began, answer, ended, rest] = /^(\d+)\n(.*\n\n)(\d+)\n(.*)$/s.exec(scriptOutput(cluster, script, { seconds: 60 })) ?? [];
     expect(answer).toBe(SILENT);
     expect(Number(ended) - Number(began)).toBe(10);
     expect(rest).toBe("wget: bad address 'web'\ncurl: (6) Could not resolve host: web\n2\n");
   });
 
   it('is asked again when one of its pods does not answer', () => {
-    const cluster = installed();
+    const cluster = clusterWithCoreDns();
     const nodes = cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', 'jsonpath={.items[*].spec.nodeName}']).stdout.split(' ');
     const [dead = '', alive] = nodes;
     cluster.do({ type: 'node-stop', node: dead });
     const script =
       'while sleep 1; do a=$(date +%s); n=$(nslookup web.default.svc.cluster.local | grep -c 10.96.0.20); b=$(date +%s); echo $((b - a)) $n; done';
-    const output = printed(cluster, script, { seconds: 35, spec: `nodeName: ${alive},` });
+    const output = scriptOutput(cluster, script, { seconds: 35, spec: `nodeName: ${alive},` });
     // Until the cluster notices, half of the questions go to a machine that is off.
     expect([...new Set(output.split('\n'))]).toEqual(expect.arrayContaining(['0 1', '5 1']));
   });
@@ -108,19 +108,19 @@ kind: NetworkPolicy
 metadata: {name: dns, namespace: kube-system}
 spec: {podSelector: {matchLabels: {k8s-app: kube-dns}}, ingress: [{ports: [${port}]}]}
 `;
-    const cluster = installed('', policy('{port: 53}'));
-    expect(printed(cluster, 'nslookup web.default.svc.cluster.local')).toBe(SILENT);
+    const cluster = clusterWithCoreDns('', policy('{port: 53}'));
+    expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local')).toBe(SILENT);
     cluster.apply(policy('{port: 53, protocol: UDP}'));
-    expect(printed(cluster, 'nslookup web.default.svc.cluster.local')).toBe(FOUND);
+    expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local')).toBe(FOUND);
   });
 
   it('is asked by those alone whose resolv.conf names it', () => {
-    const cluster = installed();
+    const cluster = clusterWithCoreDns();
     const spec = 'dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [default.svc.cluster.local]},';
-    expect(printed(cluster, 'nslookup web.default.svc.cluster.local', { spec })).toBe(FOUND);
+    expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local', { spec })).toBe(FOUND);
     const name = 'web.default.svc.cluster.local';
     const unknown = `** server can't find ${name}: NXDOMAIN\n\n`;
-    expect(printed(cluster, `nslookup ${name}; nslookup ${name} 10.96.0.10`, { spec: 'dnsPolicy: Default,' })).toBe(
+    expect(scriptOutput(cluster, `nslookup ${name}; nslookup ${name} 10.96.0.10`, { spec: 'dnsPolicy: Default,' })).toBe(
       `Server:\t\t172.18.0.1\nAddress:\t172.18.0.1:53\n\n${unknown}${unknown}${FOUND}`,
     );
   });
@@ -128,26 +128,26 @@ spec: {podSelector: {matchLabels: {k8s-app: kube-dns}}, ingress: [{ports: [${por
 
 describe('the Corefile', () => {
   it('is read again when it changes, unless it is wrong', () => {
-    const cluster = installed();
+    const cluster = clusterWithCoreDns();
     cluster.apply(withCorefile('        rewrite name shop.example web.default.svc.cluster.local\n'));
     cluster.run(130);
-    expect(printed(cluster, 'nslookup shop.example')).toBe(FOUND.replace('web.default.svc.cluster.local', 'shop.example'));
+    expect(scriptOutput(cluster, 'nslookup shop.example')).toBe(FOUND.replace('web.default.svc.cluster.local', 'shop.example'));
     cluster.apply(withCorefile('        raedy\n'));
     cluster.run(130);
     expect(cluster.kubectl(['logs', ...DNS_PODS, '--tail=1']).stdout).toContain(
       "[ERROR] plugin/reload: Corefile changed but reload failed: /etc/coredns/Corefile:7 - Error during parsing: Unknown directive 'raedy'\n",
     );
-    expect(printed(cluster, 'nslookup shop.example')).toContain('10.96.0.20');
+    expect(scriptOutput(cluster, 'nslookup shop.example')).toContain('10.96.0.20');
   });
 
   it('keeps new pods from running when it is wrong', () => {
-    const cluster = installed('        raedy\n');
+    const cluster = clusterWithCoreDns('        raedy\n');
     const ended = 'jsonpath={.items[*].status.containerStatuses[0].lastState.terminated.exitCode}';
     expect(cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', ended]).stdout).toBe('1 1');
     expect(cluster.kubectl(['logs', ...DNS_PODS]).stdout).toMatch(
       /^(\/etc\/coredns\/Corefile:7 - Error during parsing: Unknown directive 'raedy'\n){2}$/,
     );
-    expect(printed(cluster, 'nslookup web.default.svc.cluster.local')).toBe(SILENT);
+    expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local')).toBe(SILENT);
   });
 });
 
@@ -161,7 +161,7 @@ it('says that it is not ready as long as it may not see the cluster', () => {
     '[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API\n.:53\n',
   );
   const ip = cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', 'jsonpath={.items[0].status.podIP}']).stdout;
-  expect(printed(cluster, `nslookup web.default.svc.cluster.local ${ip}`)).toContain(
+  expect(scriptOutput(cluster, `nslookup web.default.svc.cluster.local ${ip}`)).toContain(
     "** server can't find web.default.svc.cluster.local: SERVFAIL\n",
   );
   cluster.apply(COREDNS_MANIFEST.text);
@@ -170,8 +170,8 @@ it('says that it is not ready as long as it may not see the cluster', () => {
 });
 
 it('a world with CoreDNS is the same when it is played again', () => {
-  const cluster = installed();
-  printed(cluster, 'while sleep 1; do wget -qO- web; done');
+  const cluster = clusterWithCoreDns();
+  scriptOutput(cluster, 'while sleep 1; do wget -qO- web; done');
   const { session } = cluster;
   const untilUs = session.kernel.nowUs;
   const want = hashWorld(session.kernel.checkpoint());

@@ -37,7 +37,7 @@ const PROPERTIES: Readonly<Record<string, ReadonlySet<string>>> = {
 /** `file` is the name used in error messages. */
 export function readCorefile(text: string, file: string): Corefile {
   try {
-    return { ok: true, servers: new Parser(tokensOf(text), file).servers() };
+    return { ok: true, servers: new Parser(tokenize(text), file).servers() };
   } catch (error) {
     if (error instanceof CorefileError) return { ok: false, message: error.message };
     throw error;
@@ -47,7 +47,7 @@ export function readCorefile(text: string, file: string): Corefile {
 class CorefileError extends Error {}
 
 /** Words and quoted texts; what follows a `#` is a comment. */
-function tokensOf(text: string): readonly Token[] {
+function tokenize(text: string): readonly Token[] {
   return text
     .split('\n')
     .flatMap((content, i) =>
@@ -59,13 +59,13 @@ function tokensOf(text: string): readonly Token[] {
 }
 
 /** Parses a server block key such as `.:53` or `dns://example.org:1053`. */
-function placeOf(key: string): { readonly zone: string; readonly port: number } {
+function parseServerKey(key: string): { readonly zone: string; readonly port: number } {
   const [, zone = '.', port] = /^(?:\w+:\/\/)?(.*?)(?::(\d+))?$/.exec(key) ?? [];
-  return { zone: nameOf(zone), port: Number(port ?? DNS_PORT) };
+  return { zone: normalizeName(zone), port: Number(port ?? DNS_PORT) };
 }
 
 /** Normalizes a name for comparison. The root stays a dot. */
-export const nameOf = (name: string): string => (name === '' ? '.' : name.toLowerCase().replace(/(.)\.$/, '$1'));
+export const normalizeName = (name: string): string => (name === '' ? '.' : name.toLowerCase().replace(/(.)\.$/, '$1'));
 
 class Parser {
   private readonly tokens: readonly Token[];
@@ -91,7 +91,7 @@ class Parser {
       keys.push(token.text.replace(/,$/, ''));
       this.at++;
     }
-    const places = keys.map(placeOf);
+    const places = keys.map(parseServerKey);
     const hasBraces = this.tokens[this.at]?.text === '{';
     if (hasBraces) this.at++;
     const directives: Directive[] = [];
@@ -111,7 +111,7 @@ class Parser {
   private directive(): Directive {
     const token = this.tokens[this.at++] ?? { text: '', line: 0 };
     if (!PLUGINS.has(token.text)) this.fail(`Unknown directive '${token.text}'`, token);
-    const { args, opens } = this.restOf(token);
+    const { args, opens } = this.remainingArguments(token);
     const block: (readonly string[])[] = [];
     if (opens) {
       for (;;) {
@@ -120,14 +120,14 @@ class Parser {
         if (next.text === '}') break;
         const known = PROPERTIES[token.text];
         if (known && !known.has(next.text)) this.fail(`unknown property '${next.text}'`, next, `plugin/${token.text}: `);
-        block.push([next.text, ...this.restOf(next).args]);
+        block.push([next.text, ...this.remainingArguments(next).args]);
       }
     }
     return { name: token.text, args, block };
   }
 
   /** Returns the arguments that follow a token on its line, up to a brace. */
-  private restOf({ line }: Token): { readonly args: readonly string[]; readonly opens: boolean } {
+  private remainingArguments({ line }: Token): { readonly args: readonly string[]; readonly opens: boolean } {
     const args: string[] = [];
     for (let token = this.tokens[this.at]; token?.line === line; token = this.tokens[this.at]) {
       if (token.text === '}') return { args, opens: false };

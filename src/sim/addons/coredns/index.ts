@@ -30,8 +30,8 @@ const RELOAD_US = 30_000_000;
 const RELOAD_JITTER_US = 15_000_000;
 const ANSWER_US = 150;
 /** Defaults when no Corefile is given. */
-const USUAL_FILE = 'Corefile';
-const USUAL_TEXT = '.:53 {\nwhoami\nlog\n}\n';
+const DEFAULT_COREFILE_PATH = 'Corefile';
+const DEFAULT_COREFILE = '.:53 {\nwhoami\nlog\n}\n';
 
 interface Timer {
   readonly type: 'coredns-look' | 'coredns-wait';
@@ -71,35 +71,35 @@ function receive(state: CoreDnsState, message: Message, ctx: Context): void {
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
-      return later('coredns-look', state.args.startUs, ctx);
+      return setTimer('coredns-look', state.args.startUs, ctx);
     case 'coredns-look':
-      return tell({ type: 'read-file', containerId: state.args.containerId, path: state.file || USUAL_FILE }, ctx);
+      return notifyRuntime({ type: 'read-file', containerId: state.args.containerId, path: state.file || DEFAULT_COREFILE_PATH }, ctx);
     case 'coredns-wait':
       return waitForCluster(state, ctx);
     case 'file-read':
-      return state.servers.length === 0 ? begin(state, message.text, ctx) : reload(state, message.text, ctx);
+      return state.servers.length === 0 ? loadCorefile(state, message.text, ctx) : reload(state, message.text, ctx);
     case 'dns-query':
       return answer(state, message, ctx);
     default: {
       const wasSynced = isSynced(state);
       state.client.receive(ctx, message);
       if (wasSynced || !isSynced(state)) return undefined;
-      return state.waitsUntilUs === undefined ? serve(state, ctx) : open(state, ctx);
+      return state.waitsUntilUs === undefined ? reportListeners(state, ctx) : startServing(state, ctx);
     }
   }
 }
 
-function later(type: Timer['type'], us: number, ctx: Context): void {
+function setTimer(type: Timer['type'], us: number, ctx: Context): void {
   const timer: Timer = { type };
   ctx.after(us, timer);
 }
 
-function tell(message: FromProgram, ctx: Context): void {
+function notifyRuntime(message: FromProgram, ctx: Context): void {
   ctx.send(runtimeId(instanceOf(ctx.self)), message);
 }
 
 function print({ args: { containerId } }: CoreDnsState, lines: readonly string[], ctx: Context): void {
-  tell({ type: 'program-prints', containerId, lines }, ctx);
+  notifyRuntime({ type: 'program-prints', containerId, lines }, ctx);
 }
 
 const isSynced = ({ client }: CoreDnsState): boolean => client.informers.size === 0 || client.allSynced;
@@ -109,53 +109,53 @@ const directivesOf = ({ servers }: CoreDnsState, name: string): readonly Directi
 
 // ---- startup and reload ----
 
-function begin(state: CoreDnsState, found: string | undefined, ctx: Context): void {
+function loadCorefile(state: CoreDnsState, found: string | undefined, ctx: Context): void {
   const { file, args } = state;
-  const text = found ?? (file === '' ? USUAL_TEXT : undefined);
-  const corefile = text === undefined ? undefined : readCorefile(text, file || USUAL_FILE);
+  const text = found ?? (file === '' ? DEFAULT_COREFILE : undefined);
+  const corefile = text === undefined ? undefined : readCorefile(text, file || DEFAULT_COREFILE_PATH);
   if (!corefile?.ok) {
     print(state, [corefile ? corefile.message : `loading Caddyfile via flag: open ${file}: no such file or directory`], ctx);
-    return tell({ type: 'program-exits', containerId: args.containerId, exitCode: 1 }, ctx);
+    return notifyRuntime({ type: 'program-exits', containerId: args.containerId, exitCode: 1 }, ctx);
   }
   state.text = text;
   state.servers = corefile.servers;
   state.waitsUntilUs = ctx.nowUs + STARTUP_TIMEOUT_US;
-  follow(state, ctx);
-  if (isSynced(state)) return open(state, ctx);
-  serve(state, ctx);
-  return later('coredns-wait', WAIT_US, ctx);
+  startInformers(state, ctx);
+  if (isSynced(state)) return startServing(state, ctx);
+  reportListeners(state, ctx);
+  return setTimer('coredns-wait', WAIT_US, ctx);
 }
 
 /** Starts watching the cluster if the Corefile uses the kubernetes plugin. */
-function follow(state: CoreDnsState, ctx: Context): void {
+function startInformers(state: CoreDnsState, ctx: Context): void {
   if (directivesOf(state, 'kubernetes').length > 0 && state.client.informers.size === 0) {
     ctx.send(API_SERVER, { type: 'api-connect' });
     for (const spec of INFORMERS) state.client.watch(ctx, spec);
   }
   if (directivesOf(state, 'reload').length > 0)
-    later('coredns-look', RELOAD_US - RELOAD_JITTER_US / 2 + ctx.random.below(RELOAD_JITTER_US), ctx);
+    setTimer('coredns-look', RELOAD_US - RELOAD_JITTER_US / 2 + ctx.random.below(RELOAD_JITTER_US), ctx);
 }
 
 function waitForCluster(state: CoreDnsState, ctx: Context): void {
   if (state.waitsUntilUs === undefined) return;
   if (ctx.nowUs >= state.waitsUntilUs) {
     print(state, ['[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API'], ctx);
-    return open(state, ctx);
+    return startServing(state, ctx);
   }
   print(state, ['[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server'], ctx);
-  later('coredns-wait', WAIT_US, ctx);
+  setTimer('coredns-wait', WAIT_US, ctx);
 }
 
-function open(state: CoreDnsState, ctx: Context): void {
+function startServing(state: CoreDnsState, ctx: Context): void {
   state.waitsUntilUs = undefined;
   const places = state.servers.flatMap(({ zones, port }) => zones.map((zone) => `${zone === '.' ? '' : zone}.:${port}`));
   print(state, [...places, `CoreDNS-${state.args.version}`], ctx);
-  serve(state, ctx);
+  reportListeners(state, ctx);
 }
 
 /** An invalid Corefile is ignored on reload. It only causes a failure when a pod starts with it. */
 function reload(state: CoreDnsState, text: string | undefined, ctx: Context): void {
-  const corefile = text === undefined || text === state.text ? undefined : readCorefile(text, state.file || USUAL_FILE);
+  const corefile = text === undefined || text === state.text ? undefined : readCorefile(text, state.file || DEFAULT_COREFILE_PATH);
   if (corefile) {
     state.text = text;
     if (corefile.ok) state.servers = corefile.servers;
@@ -163,13 +163,13 @@ function reload(state: CoreDnsState, text: string | undefined, ctx: Context): vo
       ? ['[INFO] Reloading complete']
       : [`[ERROR] Restart failed: ${corefile.message}`, `[ERROR] plugin/reload: Corefile changed but reload failed: ${corefile.message}`];
     print(state, ['[INFO] Reloading', ...outcome], ctx);
-    serve(state, ctx);
+    reportListeners(state, ctx);
   }
-  follow(state, ctx);
+  startInformers(state, ctx);
 }
 
 /** Tells the runtime which ports are open, and the responses of the health and ready plugins. */
-function serve(state: CoreDnsState, ctx: Context): void {
+function reportListeners(state: CoreDnsState, ctx: Context): void {
   const at = (plugin: string, path: string, usual: number, status: number): Answers =>
     Object.fromEntries(
       directivesOf(state, plugin).map(({ args: [place = ''] }) => [`${/:(\d+)$/.exec(place)?.[1] ?? usual}/${path}`, status]),
@@ -180,12 +180,12 @@ function serve(state: CoreDnsState, ctx: Context): void {
     ...at('prometheus', 'metrics', 9153, 200),
     ...(state.waitsUntilUs === undefined && Object.fromEntries(state.servers.map(({ port }) => [`${port}/`, 200]))),
   };
-  tell({ type: 'program-serves', containerId: state.args.containerId, answers }, ctx);
+  notifyRuntime({ type: 'program-serves', containerId: state.args.containerId, answers }, ctx);
 }
 
 // ---- answering ----
 
-function namesOf({ client }: CoreDnsState): ClusterNames {
+function clusterNames({ client }: CoreDnsState): ClusterNames {
   if (client.informers.size === 0) return { isSynced: true, service: () => undefined, slices: () => [], servicesAt: () => [] };
   return {
     isSynced: client.allSynced,
@@ -198,7 +198,7 @@ function namesOf({ client }: CoreDnsState): ClusterNames {
 function answer(state: CoreDnsState, { requestId, question, plugin, client }: DnsQuery, ctx: Context): void {
   const server = serverFor(question, state.servers);
   const found: NameAnswer = server
-    ? answerName(question, server, namesOf(state))
+    ? answerName(question, server, clusterNames(state))
     : { rcode: 'REFUSED', name: question, addresses: [], missing: '' };
   const response: NetConnectResponse = {
     type: 'net-connect-response',

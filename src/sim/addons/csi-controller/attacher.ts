@@ -9,7 +9,7 @@ import type { Flow } from './flow.ts';
 import type { Caches } from './provisioner.ts';
 
 const NODE_ID = 'csi.alpha.kubernetes.io/node-id';
-const SHARED = new Set(['ReadWriteMany', 'ReadOnlyMany']);
+const MULTI_NODE_ACCESS_MODES = new Set(['ReadWriteMany', 'ReadOnlyMany']);
 
 /** Returns the finalizer, such as `external-attacher/csi-example-dev`, that is on an attachment and its volume while it may be attached. */
 export function finalizerOf(driver: string): string {
@@ -25,7 +25,7 @@ export function needsWork({ metadata, spec, status }: VolumeAttachment, driver: 
 }
 
 /** Whether the attacher's finalizer can be removed: the volume is being deleted and no attachment refers to it. */
-export function mayRelease(volume: PersistentVolume, driver: string, caches: Caches): boolean {
+export function canRemoveFinalizer(volume: PersistentVolume, driver: string, caches: Caches): boolean {
   const { deletionTimestamp, finalizers, name } = volume.metadata;
   if (deletionTimestamp === undefined || !(finalizers?.includes(finalizerOf(driver)) ?? false)) return false;
   return !caches.all<VolumeAttachment>('volumeattachments').some(({ spec }) => spec.source.persistentVolumeName === name);
@@ -73,7 +73,7 @@ export function attach(flow: Flow, attachment: VolumeAttachment, driver: string,
       },
     });
   }
-  const shared = volume.spec?.accessModes?.some((mode) => SHARED.has(mode)) ?? false;
+  const shared = volume.spec?.accessModes?.some((mode) => MULTI_NODE_ACCESS_MODES.has(mode)) ?? false;
   const published = flow.storage({
     type: 'csi-controller-publish-volume',
     volumeId: volume.spec?.csi?.volumeHandle ?? '',

@@ -27,7 +27,7 @@ export interface FlowOutcome {
   readonly error?: string;
 }
 
-class Waiting {
+class FlowSuspended {
   readonly call: Call;
 
   constructor(call: Call) {
@@ -75,26 +75,26 @@ export class Flow {
   }
 
   private next(call: Call): Answer {
-    if (this.at >= this.entries.length) throw new Waiting(call);
+    if (this.at >= this.entries.length) throw new FlowSuspended(call);
     return this.entries[this.at++] as Answer;
   }
 }
 
 export function runFlow(state: FlowState, body: (flow: Flow) => void): FlowOutcome {
   const flow = new Flow(state.entries);
-  let ending: Waiting | FlowError | undefined;
+  let ending: FlowSuspended | FlowError | undefined;
   try {
     body(flow);
   } catch (thrown) {
-    if (!(thrown instanceof Waiting) && !(thrown instanceof FlowError)) throw thrown;
+    if (!(thrown instanceof FlowSuspended) && !(thrown instanceof FlowError)) throw thrown;
     ending = thrown;
   }
   const events = flow.events.slice(state.events);
   const next: FlowState = { entries: flow.entries, events: flow.events.length };
-  if (ending instanceof Waiting) return { state: next, events, call: ending.call };
+  if (ending instanceof FlowSuspended) return { state: next, events, call: ending.call };
   return ending ? { state: next, events, error: ending.message } : { state: next, events };
 }
 
-export function answered(state: FlowState, answer: Answer): FlowState {
+export function withResponse(state: FlowState, answer: Answer): FlowState {
   return { ...state, entries: [...state.entries, answer] };
 }

@@ -22,13 +22,13 @@ import { WorkQueue } from '../../client/work-queue.ts';
 import type { QueueTimer } from '../../client/work-queue.ts';
 import type { Actor, Context, Explanation, StartMessage } from '../../kernel/actor.ts';
 import { CSI_DRIVER } from '../../wire/csi-node.ts';
-import { attach, detach, mayRelease, needsWork, releaseVolume } from './attacher.ts';
-import { answered, NEW_FLOW, runFlow } from './flow.ts';
+import { attach, detach, canRemoveFinalizer, needsWork, releaseVolume } from './attacher.ts';
+import { withResponse, NEW_FLOW, runFlow } from './flow.ts';
 import type { Answer, Call, Flow, FlowState } from './flow.ts';
 import type { CsiControllerRequest, CsiControllerResponse } from '../../wire/csi-controller.ts';
 import { deleteVolume, provision, shouldDelete, shouldProvision } from './provisioner.ts';
 import type { Caches } from './provisioner.ts';
-import { asksForMore, resize, shouldResize } from './resizer.ts';
+import { requestsMoreStorage, resize, shouldResize } from './resizer.ts';
 import { storageBackend } from './storage-backend.ts';
 
 /** The default StorageClass. */
@@ -89,7 +89,7 @@ export interface CsiExplanation extends Explanation {
 }
 
 /** A sync under way. */
-interface Op {
+interface SyncOperation {
   readonly flow: FlowState;
   readonly subject: ApiObject;
   readonly doing: string;
@@ -101,7 +101,7 @@ export class CsiControllerState {
   recorder = new EventRecorder('');
   resizerRecorder = new EventRecorder(`external-resizer ${CSI_DRIVER}`);
   identity = '';
-  readonly ops = new Map<string, Op>();
+  readonly ops = new Map<string, SyncOperation>();
   /** The keys waiting for storage calls, by call ID. */
   readonly calls = new Map<number, string>();
   nextCall = 1;
@@ -142,7 +142,7 @@ function receive(state: CsiControllerState, message: Message, ctx: Context): voi
       return;
     case 'queue-timer':
       state.queue.onTimer(message, ctx.messageId);
-      work(state, ctx);
+      processQueue(state, ctx);
       return;
     case 'csi-event-retry':
       sendEvents(state, message.recorder, ctx);
@@ -163,7 +163,7 @@ function receive(state: CsiControllerState, message: Message, ctx: Context): voi
     case 'informer-retry':
     case 'request-due':
       for (const event of state.client.receive(ctx, message)) onClientEvent(state, event, ctx);
-      work(state, ctx);
+      processQueue(state, ctx);
       return;
     default:
       unreachable(message);
@@ -210,8 +210,8 @@ function onClientEvent(state: CsiControllerState, event: ClientEvent<Tag>, ctx: 
       return;
     case 'response': {
       const { tag, response } = event;
-      if (tag.kind === 'op') onAnswer(state, tag.key, { code: response.code, body: response.body as ApiObject }, ctx);
-      else if (tag.kind === 'event') onEventAnswer(state, tag.recorder, response.code, ctx);
+      if (tag.kind === 'op') onFlowResponse(state, tag.key, { code: response.code, body: response.body as ApiObject }, ctx);
+      else if (tag.kind === 'event') onEventResponse(state, tag.recorder, response.code, ctx);
     }
   }
 }
@@ -224,21 +224,21 @@ function onChange(state: CsiControllerState, { type, informer, object, old }: Ch
         state.provisioned.delete(object.metadata.uid ?? '');
         return;
       }
-      add(state, CLAIM + key, ctx);
-      if (asksForMore(object as PersistentVolumeClaim, old as PersistentVolumeClaim | undefined)) add(state, RESIZE + key, ctx);
+      enqueue(state, CLAIM + key, ctx);
+      if (requestsMoreStorage(object as PersistentVolumeClaim, old as PersistentVolumeClaim | undefined)) enqueue(state, RESIZE + key, ctx);
       return;
     case 'storageclasses':
-      state.client.informer('persistentvolumeclaims').objects.forEach((_, claim) => add(state, CLAIM + claim, ctx));
+      state.client.informer('persistentvolumeclaims').objects.forEach((_, claim) => enqueue(state, CLAIM + claim, ctx));
       return;
     case 'persistentvolumes':
       if (type === 'deleted') return;
-      add(state, VOLUME + key, ctx);
-      add(state, RELEASE + key, ctx);
-      if (type === 'added') add(state, RESIZE + claimKeyOf(object as PersistentVolume), ctx);
+      enqueue(state, VOLUME + key, ctx);
+      enqueue(state, RELEASE + key, ctx);
+      if (type === 'added') enqueue(state, RESIZE + claimKeyOf(object as PersistentVolume), ctx);
       return;
     case 'volumeattachments': {
-      if (type !== 'deleted') add(state, ATTACHMENT + key, ctx);
-      else add(state, RELEASE + ((object as VolumeAttachment).spec.source.persistentVolumeName ?? ''), ctx);
+      if (type !== 'deleted') enqueue(state, ATTACHMENT + key, ctx);
+      else enqueue(state, RELEASE + ((object as VolumeAttachment).spec.source.persistentVolumeName ?? ''), ctx);
     }
   }
 }
@@ -248,7 +248,7 @@ function claimKeyOf({ spec }: PersistentVolume): string {
 }
 
 /** Returns the object for a key if it needs work. */
-function subjectOf(state: CsiControllerState, key: string): ApiObject | undefined {
+function objectToSync(state: CsiControllerState, key: string): ApiObject | undefined {
   const subject = candidate(state, key);
   const settled = state.settled.get(key);
   if (!subject || settled === undefined) return subject;
@@ -258,8 +258,8 @@ function subjectOf(state: CsiControllerState, key: string): ApiObject | undefine
 }
 
 /** Queues a key only if its object needs work. */
-function add(state: CsiControllerState, key: string, ctx: Context): void {
-  if (subjectOf(state, key)) state.queue.add(key, ctx.messageId);
+function enqueue(state: CsiControllerState, key: string, ctx: Context): void {
+  if (objectToSync(state, key)) state.queue.add(key, ctx.messageId);
 }
 
 function candidate(state: CsiControllerState, key: string): ApiObject | undefined {
@@ -280,14 +280,14 @@ function candidate(state: CsiControllerState, key: string): ApiObject | undefine
     return attachment && needsWork(attachment, CSI_DRIVER) ? attachment : undefined;
   }
   const volume = caches.get<PersistentVolume>('persistentvolumes', name);
-  const needed = volume && (key.startsWith(VOLUME) ? shouldDelete(volume, CSI_DRIVER) : mayRelease(volume, CSI_DRIVER, caches));
+  const needed = volume && (key.startsWith(VOLUME) ? shouldDelete(volume, CSI_DRIVER) : canRemoveFinalizer(volume, CSI_DRIVER, caches));
   return needed ? volume : undefined;
 }
 
-function work(state: CsiControllerState, ctx: Context): void {
+function processQueue(state: CsiControllerState, ctx: Context): void {
   if (!state.client.allSynced) return;
   for (let item = state.queue.take(); item; item = state.queue.take()) {
-    const subject = subjectOf(state, item.key);
+    const subject = objectToSync(state, item.key);
     if (!subject) {
       state.queue.done(item.key);
       continue;
@@ -299,7 +299,7 @@ function work(state: CsiControllerState, ctx: Context): void {
   }
 }
 
-function body(state: CsiControllerState, key: string, subject: ApiObject, ctx: Context): (flow: Flow) => void {
+function syncFunction(state: CsiControllerState, key: string, subject: ApiObject, ctx: Context): (flow: Flow) => void {
   const caches = cachesOf(state);
   if (key.startsWith(CLAIM)) return (flow) => provision(flow, subject as PersistentVolumeClaim, CSI_DRIVER, state.identity, caches);
   if (key.startsWith(RESIZE)) return (flow) => resize(flow, subject as PersistentVolumeClaim, CSI_DRIVER, ctx.unixUs, caches);
@@ -310,8 +310,8 @@ function body(state: CsiControllerState, key: string, subject: ApiObject, ctx: C
   return (flow) => change(flow, attachment, CSI_DRIVER, ctx.unixUs, caches);
 }
 
-function run(state: CsiControllerState, key: string, op: Op, ctx: Context): void {
-  const outcome = runFlow(op.flow, body(state, key, op.subject, ctx));
+function run(state: CsiControllerState, key: string, op: SyncOperation, ctx: Context): void {
+  const outcome = runFlow(op.flow, syncFunction(state, key, op.subject, ctx));
   const recorder: Recorder = key.startsWith(RESIZE) ? 'resizerRecorder' : 'recorder';
   for (const event of outcome.events) state[recorder].record(event, ctx, ctx.messageId);
   if (outcome.events.length > 0) sendEvents(state, recorder, ctx);
@@ -371,18 +371,18 @@ function finish(state: CsiControllerState, key: string, subject: ApiObject, erro
   state.queue.done(key);
 }
 
-function onAnswer(state: CsiControllerState, key: string, answer: Answer, ctx: Context): void {
+function onFlowResponse(state: CsiControllerState, key: string, answer: Answer, ctx: Context): void {
   const op = state.ops.get(key);
   assert(op !== undefined, `an answer for ${key}, which nobody works on`);
-  run(state, key, { ...op, flow: answered(op.flow, answer) }, ctx);
+  run(state, key, { ...op, flow: withResponse(op.flow, answer) }, ctx);
 }
 
 function onStorage(state: CsiControllerState, response: CsiControllerResponse, ctx: Context): void {
   const key = state.calls.get(response.requestId);
   if (key === undefined) return;
   state.calls.delete(response.requestId);
-  onAnswer(state, key, response, ctx);
-  work(state, ctx);
+  onFlowResponse(state, key, response, ctx);
+  processQueue(state, ctx);
 }
 
 function sendEvents(state: CsiControllerState, recorder: Recorder, ctx: Context): void {
@@ -390,7 +390,7 @@ function sendEvents(state: CsiControllerState, recorder: Recorder, ctx: Context)
   if (spec) state.client.request(ctx, spec, { kind: 'event', recorder }, recorder === 'resizerRecorder' ? RESIZER : PROVISIONER);
 }
 
-function onEventAnswer(state: CsiControllerState, recorder: Recorder, code: number, ctx: Context): void {
+function onEventResponse(state: CsiControllerState, recorder: Recorder, code: number, ctx: Context): void {
   const delayUs = state[recorder].onAnswer(code, ctx);
   const retry: EventRetry = { type: 'csi-event-retry', recorder };
   if (delayUs > 0) ctx.after(delayUs, retry);

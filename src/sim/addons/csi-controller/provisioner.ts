@@ -20,14 +20,14 @@ export interface Caches {
 }
 
 /** Provisioners of small local clusters, which tutorials name in their StorageClasses. The built-in driver handles them too. */
-const OTHER_NAMES = new Set(['k8s.io/minikube-hostpath', 'rancher.io/local-path']);
+const PROVISIONER_ALIASES = new Set(['k8s.io/minikube-hostpath', 'rancher.io/local-path']);
 
 /** Whether the claim is ready to be provisioned by this driver. */
 export function shouldProvision(claim: PersistentVolumeClaim, driver: string, caches: Caches): boolean {
   const { annotations, deletionTimestamp } = claim.metadata;
   const provisioner = annotations?.[STORAGE_PROVISIONER] ?? '';
   if (deletionTimestamp !== undefined || (claim.spec?.volumeName ?? '') !== '') return false;
-  if (provisioner !== driver && !OTHER_NAMES.has(provisioner)) return false;
+  if (provisioner !== driver && !PROVISIONER_ALIASES.has(provisioner)) return false;
   const storageClass = caches.get<StorageClass>('storageclasses', storageClassOf(claim));
   if (!storageClass) return false;
   return storageClass.volumeBindingMode !== 'WaitForFirstConsumer' || annotations?.[SELECTED_NODE] !== undefined;

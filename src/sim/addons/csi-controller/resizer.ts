@@ -9,9 +9,9 @@ import { FlowError } from './flow.ts';
 import type { Flow } from './flow.ts';
 import type { Caches } from './provisioner.ts';
 
-const OF_RESIZING = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError']);
+const RESIZE_CONDITIONS = new Set(['Resizing', 'FileSystemResizePending', 'ControllerResizeError', 'NodeResizeError']);
 
-function requested(claim: PersistentVolumeClaim): string | number {
+function requestedStorage(claim: PersistentVolumeClaim): string | number {
   return claim.spec?.resources?.requests?.['storage'] ?? 0;
 }
 
@@ -20,14 +20,14 @@ function isLess(a: string | number, b: string | number): boolean {
 }
 
 /** A claim that is seen for the first time, or that asks for more than before. */
-export function asksForMore(claim: PersistentVolumeClaim, old: PersistentVolumeClaim | undefined): boolean {
-  return !old || isLess(requested(old), requested(claim));
+export function requestsMoreStorage(claim: PersistentVolumeClaim, old: PersistentVolumeClaim | undefined): boolean {
+  return !old || isLess(requestedStorage(old), requestedStorage(claim));
 }
 
 /** Whether a claim bound to one of this driver's volumes requests more than its capacity. */
 export function shouldResize(claim: PersistentVolumeClaim, driver: string, caches: Caches): boolean {
   const { spec, status, metadata } = claim;
-  if (status?.phase !== 'Bound' || !spec?.volumeName || !isLess(status.capacity?.['storage'] ?? 0, requested(claim))) return false;
+  if (status?.phase !== 'Bound' || !spec?.volumeName || !isLess(status.capacity?.['storage'] ?? 0, requestedStorage(claim))) return false;
   const volume = caches.get<PersistentVolume>('persistentvolumes', spec.volumeName)?.spec;
   return volume?.csi?.driver === driver && volume.claimRef?.uid === metadata.uid && volume?.claimRef?.namespace === metadata.namespace;
 }
@@ -41,8 +41,8 @@ export function resize(flow: Flow, claim: PersistentVolumeClaim, driver: string,
   const { allocatedResources, allocatedResourceStatuses, conditions = [] } = claim.status ?? {};
   // Finish a resize in progress before starting on a newer request.
   const begun = allocatedResourceStatuses?.['storage'] === 'ControllerResizeInProgress' ? allocatedResources?.['storage'] : undefined;
-  const size = begun ?? requested(claim);
-  const others = conditions.filter(({ type }) => !OF_RESIZING.has(type));
+  const size = begun ?? requestedStorage(claim);
+  const others = conditions.filter(({ type }) => !RESIZE_CONDITIONS.has(type));
   const resizing: PersistentVolumeClaimCondition = { type: 'Resizing', status: 'True', lastTransitionTime };
   const marked = patchClaim(flow, claim, {
     conditions: [...others, resizing],

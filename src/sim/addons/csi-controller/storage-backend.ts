@@ -56,7 +56,7 @@ function receive(state: BackendState, message: BackendMessage, ctx: Context): vo
       return;
     case 'csi-delete-volume':
       remove(state, message.volumeId);
-      answer(ctx, { type: 'csi-delete-volume-response', requestId: message.requestId }, DELETE_US);
+      respond(ctx, { type: 'csi-delete-volume-response', requestId: message.requestId }, DELETE_US);
       return;
     case 'csi-controller-publish-volume':
       publish(state, message, ctx);
@@ -64,7 +64,7 @@ function receive(state: BackendState, message: BackendMessage, ctx: Context): vo
     case 'csi-controller-unpublish-volume': {
       const volume = state.volumes.get(message.volumeId);
       if (volume) state.volumes.set(volume.id, { ...volume, nodes: volume.nodes.filter((node) => node !== message.nodeId) });
-      answer(ctx, { type: 'csi-controller-unpublish-volume-response', requestId: message.requestId }, DETACH_US);
+      respond(ctx, { type: 'csi-controller-unpublish-volume-response', requestId: message.requestId }, DETACH_US);
       return;
     }
     case 'csi-controller-expand-volume':
@@ -72,7 +72,7 @@ function receive(state: BackendState, message: BackendMessage, ctx: Context): vo
       return;
     case 'storage-read': {
       const { isShared, files } = state.volumes.get(message.volumeId) ?? { isShared: false, files: NO_FILES };
-      answer(ctx, { ...message, type: 'storage-read-response', isShared, files }, 0);
+      respond(ctx, { ...message, type: 'storage-read-response', isShared, files }, 0);
       return;
     }
     case 'storage-write':
@@ -83,20 +83,20 @@ function receive(state: BackendState, message: BackendMessage, ctx: Context): vo
   }
 }
 
-function answer(ctx: Context, response: CsiControllerResponse | StorageContent | StorageWritten, processingUs: number): void {
+function respond(ctx: Context, response: CsiControllerResponse | StorageContent | StorageWritten, processingUs: number): void {
   ctx.send(ctx.from, response, processingUs);
 }
 
-function wholeGib(bytes: number): number {
+function roundUpToGib(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / GIB)) * GIB;
 }
 
 function create(state: BackendState, { requestId, name, requiredBytes }: CreateVolumeRequest, ctx: Context): void {
   const existing = state.volumes.get(state.names.get(name) ?? '');
-  const bytes = existing?.bytes ?? wholeGib(requiredBytes);
+  const bytes = existing?.bytes ?? roundUpToGib(requiredBytes);
   if (!existing && state.usedBytes + bytes > POOL_BYTES) {
     const error: RpcStatus = { code: 'ResourceExhausted', message: `not enough free space for ${bytes} bytes` };
-    answer(ctx, { type: 'csi-create-volume-response', requestId, volumeId: '', capacityBytes: 0, error }, CREATE_US);
+    respond(ctx, { type: 'csi-create-volume-response', requestId, volumeId: '', capacityBytes: 0, error }, CREATE_US);
     return;
   }
   const volumeId = existing?.id ?? `vol-${randomUuid(ctx.stable?.streamFor(name, 'volume id') ?? ctx.random)}`;
@@ -105,7 +105,7 @@ function create(state: BackendState, { requestId, name, requiredBytes }: CreateV
     state.volumes.set(volumeId, { id: volumeId, bytes, nodes: [], isShared: false, files: NO_FILES });
     state.usedBytes += bytes;
   }
-  answer(
+  respond(
     ctx,
     { type: 'csi-create-volume-response', requestId, volumeId, capacityBytes: bytes },
     CREATE_US + ctx.random.below(CREATE_JITTER_US),
@@ -136,7 +136,7 @@ function publish(state: BackendState, { requestId, volumeId, nodeId, shared }: C
   if (volume && !error && !volume.nodes.includes(nodeId))
     state.volumes.set(volumeId, { ...volume, isShared: shared, nodes: [...volume.nodes, nodeId] });
   const publishContext: Readonly<Record<string, string>> = error ? {} : { devicePath: `/dev/disk/by-id/${volumeId}` };
-  answer(
+  respond(
     ctx,
     { type: 'csi-controller-publish-volume-response', requestId, publishContext, ...(error ? { error } : {}) },
     ATTACH_US + ctx.random.below(ATTACH_JITTER_US),
@@ -158,13 +158,13 @@ function write(state: BackendState, { requestId, volumeId, files }: WriteStorage
     };
     for (const machine of machines) if (machine !== ctx.from) ctx.send(machine, content);
   }
-  if (requestId !== 0) answer(ctx, { type: 'storage-write-response', requestId, volumeId }, 0);
+  if (requestId !== 0) respond(ctx, { type: 'storage-write-response', requestId, volumeId }, 0);
 }
 
 /** A volume never becomes smaller. */
 function expand(state: BackendState, { requestId, volumeId, requiredBytes }: ControllerExpandVolumeRequest, ctx: Context): void {
   const volume = state.volumes.get(volumeId);
-  const bytes = Math.max(volume?.bytes ?? 0, wholeGib(requiredBytes));
+  const bytes = Math.max(volume?.bytes ?? 0, roundUpToGib(requiredBytes));
   const added = bytes - (volume?.bytes ?? 0);
   const error: RpcStatus | undefined = !volume
     ? { code: 'NotFound', message: `volume ${volumeId} does not exist` }
@@ -175,7 +175,7 @@ function expand(state: BackendState, { requestId, volumeId, requiredBytes }: Con
     state.volumes.set(volumeId, { ...volume, bytes });
     state.usedBytes += added;
   }
-  answer(
+  respond(
     ctx,
     { type: 'csi-controller-expand-volume-response', requestId, capacityBytes: error ? 0 : bytes, ...(error ? { error } : {}) },
     EXPAND_US,

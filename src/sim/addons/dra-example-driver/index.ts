@@ -17,7 +17,7 @@ import type { DriverConnection } from '../../wire/dra.ts';
 import type { ProgramArgs, ProgramPrints } from '../../wire/programs.ts';
 
 const RETRY_US = 5_000_000;
-const USUAL_COUNT = '8';
+const DEFAULT_DEVICE_COUNT = '8';
 const CONNECTED: DriverConnection = { type: 'dra-driver-connection', driver: EXAMPLE_DRIVER, isConnected: true };
 
 interface Timer {
@@ -43,7 +43,7 @@ function receive(state: DriverState, message: Message, ctx: Context): void {
     case 'start':
       ctx.send(API_SERVER, { type: 'api-connect' });
       ctx.send(kubeletId(node), CONNECTED, state.args.startUs);
-      return later(state.args.startUs, ctx);
+      return setTimer(state.args.startUs, ctx);
     case 'publish-devices':
       return state.client.request(
         ctx,
@@ -52,17 +52,17 @@ function receive(state: DriverState, message: Message, ctx: Context): void {
       );
     default:
       for (const event of state.client.receive(ctx, message))
-        if (event.kind === 'response') onAnswer(state, event.tag, event.response, ctx);
+        if (event.kind === 'response') onApiResponse(state, event.tag, event.response, ctx);
   }
 }
 
-function later(us: number, ctx: Context): void {
+function setTimer(us: number, ctx: Context): void {
   const timer: Timer = { type: 'publish-devices' };
   ctx.after(us, timer);
 }
 
 /** Reuses the ResourceSlices from an earlier run on this node. Otherwise fetches the Node that will own them, and publishes them. */
-function onAnswer({ client, args }: DriverState, tag: 'slices' | 'node' | 'slice', { code, body }: ApiResponse, ctx: Context): void {
+function onApiResponse({ client, args }: DriverState, tag: 'slices' | 'node' | 'slice', { code, body }: ApiResponse, ctx: Context): void {
   if (code >= 400 || code === 0) {
     const { message = '' } = body as { readonly message?: string };
     const text = `"Unhandled Error" err=${goQuote(`failed to publish resources: ${message}`)}`;
@@ -72,7 +72,7 @@ function onAnswer({ client, args }: DriverState, tag: 'slices' | 'node' | 'slice
       lines: [klogLine('E', ctx.unixUs, 1, 'resourceslicecontroller.go:496', text)],
     };
     ctx.send(runtimeId(instanceOf(ctx.self)), print);
-    return later(RETRY_US, ctx);
+    return setTimer(RETRY_US, ctx);
   }
   if (tag === 'slices' && (body as unknown as { readonly items: readonly ResourceSlice[] }).items.length === 0)
     client.request(ctx, getRequest(NODES, '', instanceOf(ctx.self)), 'node');
@@ -81,7 +81,7 @@ function onAnswer({ client, args }: DriverState, tag: 'slices' | 'node' | 'slice
 }
 
 function sliceOf({ metadata: { name = '', uid = '' } }: Node, { variables }: ProgramArgs, ctx: Context): ResourceSlice {
-  const count = Number(variables.find((variable) => variable.name === 'NUM_DEVICES')?.value ?? USUAL_COUNT);
+  const count = Number(variables.find((variable) => variable.name === 'NUM_DEVICES')?.value ?? DEFAULT_DEVICE_COUNT);
   return {
     apiVersion: 'resource.k8s.io/v1',
     kind: 'ResourceSlice',

@@ -19,14 +19,14 @@ export interface ClassFlags {
   readonly withoutClass: boolean;
 }
 
-const OLD_ANNOTATION = 'kubernetes.io/ingress.class';
+const LEGACY_CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const ANNOTATION = 'nginx.ingress.kubernetes.io/';
 const CATCH_ALL = '_';
 const ROOT = '/';
 
 /** Whether this controller is responsible for an Ingress. */
 export function isServed({ metadata, spec }: Ingress, classOf: IngressSource['classOf'], flags: ClassFlags): boolean {
-  const annotated = metadata.annotations?.[OLD_ANNOTATION] ?? '';
+  const annotated = metadata.annotations?.[LEGACY_CLASS_ANNOTATION] ?? '';
   if (annotated !== '') return annotated === flags.annotation;
   const name = spec?.ingressClassName;
   return name === undefined ? flags.withoutClass : classOf(name)?.spec?.controller === flags.controller;
@@ -75,7 +75,7 @@ class Builder {
       for (const path of http?.paths ?? []) {
         if (!path.backend.service) continue;
         const upstream = this.upstreamOf(namespace, path.backend.service);
-        for (const place of usesPatterns ? [{ path: path.path || ROOT, kind: 'pattern' } as const] : placesOf(path))
+        for (const place of usesPatterns ? [{ path: path.path || ROOT, kind: 'pattern' } as const] : locationsForPath(path))
           if (!locations.some((each) => each.path === place.path && each.kind === place.kind))
             locations.push({ ...place, upstream, rewrite, needsTls });
       }
@@ -103,7 +103,7 @@ class Builder {
 }
 
 /** nginx matches prefixes by character, but pathType Prefix matches whole segments, so it needs two locations. */
-function placesOf({ path = '', pathType }: HTTPIngressPath): readonly Pick<Location, 'path' | 'kind'>[] {
+function locationsForPath({ path = '', pathType }: HTTPIngressPath): readonly Pick<Location, 'path' | 'kind'>[] {
   if (pathType === 'Exact') return [{ path: path || ROOT, kind: 'exact' }];
   if (pathType !== 'Prefix' || path === '' || path === ROOT) return [{ path: path || ROOT, kind: 'prefix' }];
   const whole = path.replace(/\/$/, '');

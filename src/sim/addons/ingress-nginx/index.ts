@@ -90,7 +90,7 @@ function receive(state: IngressControllerState, message: Message, ctx: Context):
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
-      return later('ingress-begin', state.args.startUs, ctx);
+      return setTimer('ingress-begin', state.args.startUs, ctx);
     case 'ingress-begin':
       ctx.send(API_SERVER, { type: 'api-connect' });
       for (const spec of INFORMERS) state.client.watch(ctx, spec);
@@ -98,7 +98,7 @@ function receive(state: IngressControllerState, message: Message, ctx: Context):
     case 'ingress-sync':
       return sync(state, ctx);
     case 'ingress-status':
-      return publish(state, ctx);
+      return publishStatuses(state, ctx);
     case 'ingress-events':
       return sendEvents(state, ctx);
     case 'lease-attempt':
@@ -109,7 +109,7 @@ function receive(state: IngressControllerState, message: Message, ctx: Context):
   }
 }
 
-function later(type: Timer['type'], us: number, ctx: Context): void {
+function setTimer(type: Timer['type'], us: number, ctx: Context): void {
   const timer: Timer = { type };
   ctx.after(us, timer);
 }
@@ -121,16 +121,16 @@ const sendLease =
 
 /** Only the leader updates Ingress statuses. */
 function onLeadership(state: IngressControllerState, change: LeadershipChange, ctx: Context): void {
-  if (change === 'elected') publish(state, ctx);
+  if (change === 'elected') publishStatuses(state, ctx);
   if (change === 'lost') state.leader.begin(ctx, sendLease(state, ctx));
 }
 
 function onClientEvent(state: IngressControllerState, event: ClientEvent<Tag>, ctx: Context): void {
   if (event.kind !== 'response') {
-    if (event.kind === 'change') note(state, event.change, ctx);
+    if (event.kind === 'change') recordEvent(state, event.change, ctx);
     if (!state.client.allSynced || state.isDue) return;
     state.isDue = true;
-    return later('ingress-sync', Math.max(0, state.toldUs + SYNC_EVERY_US - ctx.nowUs), ctx);
+    return setTimer('ingress-sync', Math.max(0, state.toldUs + SYNC_EVERY_US - ctx.nowUs), ctx);
   }
   const { tag, response } = event;
   if (tag.kind === 'lease') {
@@ -139,10 +139,10 @@ function onClientEvent(state: IngressControllerState, event: ClientEvent<Tag>, c
   }
   if (tag.kind === 'status') return undefined;
   const delayUs = state.recorder.onAnswer(response.code, ctx);
-  return delayUs > 0 ? later('ingress-events', delayUs, ctx) : sendEvents(state, ctx);
+  return delayUs > 0 ? setTimer('ingress-events', delayUs, ctx) : sendEvents(state, ctx);
 }
 
-function note(state: IngressControllerState, { informer, type, object }: Change, ctx: Context): void {
+function recordEvent(state: IngressControllerState, { informer, type, object }: Change, ctx: Context): void {
   if (informer !== 'ingresses' || type === 'deleted' || !isServed(object as Ingress, sourceOf(state).classOf, state.flags)) return;
   state.recorder.record({ about: object, type: 'Normal', reason: 'Sync', message: 'Scheduled for sync' }, ctx, ctx.messageId);
   sendEvents(state, ctx);
@@ -180,9 +180,9 @@ function sync(state: IngressControllerState, ctx: Context): void {
 
 // ---- the status of Ingresses ----
 
-function publish(state: IngressControllerState, ctx: Context): void {
+function publishStatuses(state: IngressControllerState, ctx: Context): void {
   if (!state.leader.elector.leading) return;
-  later('ingress-status', STATUS_EVERY_US, ctx);
+  setTimer('ingress-status', STATUS_EVERY_US, ctx);
   if (!state.client.allSynced) return;
   const ingress = addressesOf(state);
   if (!ingress) return;

@@ -34,7 +34,7 @@ spec: {${more}, rules: [{host: "${host}", http: {paths: [${paths.join(', ')}]}}]
 /** The first address that the cloud gives out. */
 const ADDRESS = '203.0.113.2';
 
-function installed(manifest: string): TestCluster {
+function clusterWithIngress(manifest: string): TestCluster {
   const cluster = new TestCluster(1, 3, undefined, ['cloud-controller-manager']);
   cluster.apply(ingressNginx.text);
   cluster.apply(app('shop', 2) + app('blog') + app('gone', 0) + manifest);
@@ -43,7 +43,7 @@ function installed(manifest: string): TestCluster {
 }
 
 /** Which app has answered, or with what status nginx has. */
-function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
   const { host, pathname } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -86,7 +86,7 @@ webhooks:
 
 describe('ingress-nginx', () => {
   it('sends requests on by host and path', () => {
-    const cluster = installed(
+    const cluster = clusterWithIngress(
       ingress('web', 'example.com', [
         to('/', 'Prefix', 'shop'),
         to('/blog', 'Prefix', 'blog', 'number: 8080'),
@@ -95,7 +95,7 @@ describe('ingress-nginx', () => {
         to('/im', 'ImplementationSpecific', 'blog'),
       ]) + ingress('all', '*.blog.example.com', [to('/a', 'Prefix', 'blog')]),
     );
-    const answers = (urls: readonly string[]): readonly string[] => urls.map((url) => asks(cluster, url));
+    const answers = (urls: readonly string[]): readonly string[] => urls.map((url) => responderOf(cluster, url));
     expect(answers(['http://example.com/', 'http://example.com/blogs', 'http://example.com/blog', 'http://example.com/blog/a'])).toEqual([
       'shop',
       'shop',
@@ -121,7 +121,7 @@ describe('ingress-nginx', () => {
 
   it('serves its own class, and says in the Ingress where it can be reached', () => {
     const paths = [to('/', 'Prefix', 'shop')];
-    const cluster = installed(
+    const cluster = clusterWithIngress(
       ingress('web', 'web.example', paths) +
         ingress('other', 'other.example', paths, 'ingressClassName: traefik') +
         ingress('none', 'none.example', paths, 'defaultBackend: {service: {name: blog, port: {name: web}}}') +
@@ -135,7 +135,12 @@ describe('ingress-nginx', () => {
       ['other', undefined],
       ['web', ADDRESS],
     ]);
-    expect(['web', 'other', 'none', 'old'].map((host) => asks(cluster, `http://${host}.example/`))).toEqual(['shop', '404', '404', 'shop']);
+    expect(['web', 'other', 'none', 'old'].map((host) => responderOf(cluster, `http://${host}.example/`))).toEqual([
+      'shop',
+      '404',
+      '404',
+      'shop',
+    ]);
     expect(cluster.kubectl(['describe', 'ingress', 'web']).stdout).toMatch(
       /Normal +Sync +\S+( \(x2 over \S+\))? +nginx-ingress-controller +Scheduled for sync/,
     );
@@ -143,7 +148,7 @@ describe('ingress-nginx', () => {
 
   it('rewrites paths, has a default backend, and sends to TLS who should use it', () => {
     const rewrite = '"nginx.ingress.kubernetes.io/rewrite-target": "/$2"';
-    const cluster = installed(
+    const cluster = clusterWithIngress(
       ingress('cut', 'cut.example', [to('/api(/|$)(.*)', 'ImplementationSpecific', 'shop')], 'ingressClassName: nginx', rewrite) +
         ingress('safe', 'safe.example', [to('/', 'Prefix', 'shop')], 'ingressClassName: nginx, tls: [{hosts: [safe.example]}]') +
         ingress(
@@ -156,7 +161,7 @@ describe('ingress-nginx', () => {
     expect(cluster.curl(`${ADDRESS}/api/v1/x?y=1`, '-H', 'Host: cut.example').stdout).toContain(
       '\nGET /v1/x?y=1 HTTP/1.1\nHost: cut.example\n',
     );
-    expect([asks(cluster, 'http://rest.example/a'), asks(cluster, 'http://rest.example/shop')]).toEqual(['blog', 'shop']);
+    expect([responderOf(cluster, 'http://rest.example/a'), responderOf(cluster, 'http://rest.example/shop')]).toEqual(['blog', 'shop']);
     expect(cluster.curl('-i', ADDRESS, '-H', 'Host: safe.example').stdout).toMatch(
       /^HTTP\/1.1 308 Permanent Redirect\r\n(.*\r\n)*Location: https:\/\/safe.example\/\r\n/,
     );
@@ -178,14 +183,14 @@ describe('ingress-nginx', () => {
   });
 
   it('follows the pods, and starts again when it is killed', () => {
-    const cluster = installed(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
-    expect(asks(cluster, 'http://web.example/')).toBe('503');
+    const cluster = clusterWithIngress(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
+    expect(responderOf(cluster, 'http://web.example/')).toBe('503');
     cluster.kubectl(['scale', 'deployment', 'gone', '--replicas=1']);
     cluster.run(10);
-    expect(asks(cluster, 'http://web.example/')).toBe('gone');
+    expect(responderOf(cluster, 'http://web.example/')).toBe('gone');
     cluster.kubectl(['delete', 'pods', '-n', 'ingress-nginx', '--all', '--wait=false']);
     cluster.run(40);
-    expect(asks(cluster, 'http://web.example/')).toBe('gone');
+    expect(responderOf(cluster, 'http://web.example/')).toBe('gone');
     const { session } = cluster;
     const untilUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());

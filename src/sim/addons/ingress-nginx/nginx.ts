@@ -1,7 +1,7 @@
 // The ingress controller's nginx: location matching, request forwarding and its own responses.
 import { dateParts, headerOf } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
-import type { Asking, Decision, Passed, ProxyProgram } from '../../net/proxying.ts';
+import type { ProxyRequest, Decision, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
 import { capturesOf } from '../../../go/regexp.ts';
 import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
 
@@ -28,7 +28,7 @@ function locationFor({ servers }: NginxConfiguration, asked: HttpAsked): Locatio
 }
 
 /** The path that the pod sees. */
-function rewritten({ path: pattern, rewrite }: Location, path: string): string {
+function rewritePath({ path: pattern, rewrite }: Location, path: string): string {
   const [before = '', query] = path.split('?');
   const captures = rewrite === '' ? undefined : capturesOf(`(?i)${pattern}`, before);
   if (!captures) return path;
@@ -37,7 +37,7 @@ function rewritten({ path: pattern, rewrite }: Location, path: string): string {
 }
 
 /** Builds the upstream request, with headers that describe the original client and request. */
-function passedOn(asked: HttpAsked, path: string, client: string, id: string, secure: boolean): HttpAsked {
+function upstreamRequest(asked: HttpAsked, path: string, client: string, id: string, secure: boolean): HttpAsked {
   const host = headerOf(asked, 'host');
   const scheme = secure ? 'https' : 'http';
   const added = [
@@ -57,7 +57,7 @@ function passedOn(asked: HttpAsked, path: string, client: string, id: string, se
 }
 
 /** Decides whether to forward a request or respond directly. */
-function decide(configuration: NginxConfiguration, asking: Asking): Decision {
+function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, client, id } = asking;
   const location = locationFor(configuration, asked);
   const upstream = location?.upstream ?? '';
@@ -66,7 +66,7 @@ function decide(configuration: NginxConfiguration, asking: Asking): Decision {
   if (!location || upstream === '') return { status: 404, upstream };
   const addresses = configuration.upstreams[upstream] ?? [];
   if (addresses.length === 0) return { status: 503, upstream };
-  const passed = passedOn(asked, rewritten(location, asked.path), client, id, secure);
+  const passed = upstreamRequest(asked, rewritePath(location, asked.path), client, id, secure);
   return { asked: passed, addresses, upstream, answerHeaders: { remove: ['Server'] } };
 }
 
@@ -76,7 +76,7 @@ function logLine(
   client: string,
   asked: HttpAsked,
   text: string,
-  { upstream, address, tookUs }: Passed,
+  { upstream, address, tookUs }: UpstreamResult,
   id: string,
 ): string {
   const { day, month, year, time } = dateParts(unixUs);
@@ -89,4 +89,4 @@ function logLine(
   return `${client} - - [${day}/${month}/${year}:${time} +0000] "${asked.method} ${asked.path} ${asked.version}" ${status} ${bytes} "-" "${headerOf(asked, 'user-agent') || '-'}" ${sent} ${seconds} [${upstream || 'upstream-default-backend'}] [] ${behind} ${id}`;
 }
 
-export const ingressProxy: ProxyProgram<NginxConfiguration> = { kind: 'ingress', decide, logLine };
+export const ingressProxy: ProxyProgram<NginxConfiguration> = { kind: 'ingress', decide: routeRequest, logLine };

@@ -58,7 +58,7 @@ function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { ki
       return { kind, apiVersion: API_VERSION, ...metrics };
     }
     case 'list': {
-      const wanted = selected([...objects.values()], namespace, options).sort(by(sortKey));
+      const wanted = selectObjects([...objects.values()], namespace, options).sort(by(sortKey));
       return {
         kind: `${kind}List`,
         apiVersion: API_VERSION,
@@ -81,7 +81,7 @@ function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { ki
 /** The NUL separator sorts a namespace before any longer namespace that it is a prefix of. */
 const sortKey = ({ metadata: { namespace = '', name = '' } }: ApiObject): string => `${namespace}\u0000${name}`;
 
-function selected(objects: readonly ApiObject[], namespace: string, { labelSelector, fieldSelector }: RequestOptions): ApiObject[] {
+function selectObjects(objects: readonly ApiObject[], namespace: string, { labelSelector, fieldSelector }: RequestOptions): ApiObject[] {
   try {
     const labels = labelSelector === undefined ? EVERYTHING : parseSelector(labelSelector);
     const fields = parseFieldSelector(fieldSelector ?? '');

@@ -97,13 +97,13 @@ function receive(state: MetricsServerState, message: Message, ctx: Context): voi
     case 'start':
       return start(state, ctx);
     case 'metrics-server-up':
-      return follow(state, ctx);
+      return startInformers(state, ctx);
     case 'scrape':
       return scrape(state, ctx);
     case 'scrape-timeout':
       return store(state);
     case 'kubelet-metrics-response':
-      return onMeasured(state, message, ctx);
+      return onScrapeResponse(state, message, ctx);
     case 'aggregated-request':
       return onRequest(state, message, ctx);
     default:
@@ -119,7 +119,7 @@ function start(state: MetricsServerState, ctx: Context): void {
   ctx.after(START_US, up);
 }
 
-function follow(state: MetricsServerState, ctx: Context): void {
+function startInformers(state: MetricsServerState, ctx: Context): void {
   state.client.watch(ctx, { name: 'nodes', gvr: NODES });
   state.client.watch(ctx, { name: 'pods', gvr: PODS });
 }
@@ -162,7 +162,7 @@ function scrape(state: MetricsServerState, ctx: Context): void {
   else state.deadline = ctx.after(delayMs * 1000 + SCRAPE_TIMEOUT_US, deadline);
 }
 
-function onMeasured(state: MetricsServerState, answer: ResourceMetrics, ctx: Context): void {
+function onScrapeResponse(state: MetricsServerState, answer: ResourceMetrics, ctx: Context): void {
   if (answer.requestId !== state.round || state.awaited === 0) return;
   state.answers.set(instanceOf(ctx.from), answer);
   if (--state.awaited > 0) return;

@@ -19,22 +19,24 @@ metadata: {name: idle}
 spec: {containers: [{name: main, image: 'nginx:1.27'}, {name: side, image: 'redis:8'}]}
 `;
 
-const measured = (): TestCluster => new TestCluster(1, 3, undefined, ['metrics-server']);
-const said = (cluster: TestCluster, ...args: readonly string[]): string => {
+const clusterWithMetrics = (): TestCluster => new TestCluster(1, 3, undefined, ['metrics-server']);
+const kubectlOutput = (cluster: TestCluster, ...args: readonly string[]): string => {
   const { stdout, stderr } = cluster.kubectl(args);
   return (stdout + stderr).trimEnd();
 };
 
 describe('metrics-server', () => {
   it('knows what has been measured twice', () => {
-    const cluster = measured();
+    const cluster = clusterWithMetrics();
     cluster.apply(IDLE);
-    expect(said(cluster, 'top', 'pods')).toBe('error: metrics not available yet');
-    expect(said(cluster, 'top', 'pod', 'idle')).toBe('Error from server (NotFound): podmetrics.metrics.k8s.io "default/idle" not found');
+    expect(kubectlOutput(cluster, 'top', 'pods')).toBe('error: metrics not available yet');
+    expect(kubectlOutput(cluster, 'top', 'pod', 'idle')).toBe(
+      'Error from server (NotFound): podmetrics.metrics.k8s.io "default/idle" not found',
+    );
     cluster.run(30);
-    expect(said(cluster, 'top', 'pod', '--no-headers')).toMatch(/^idle +2m +\d+Mi$/);
+    expect(kubectlOutput(cluster, 'top', 'pod', '--no-headers')).toMatch(/^idle +2m +\d+Mi$/);
     expect(
-      said(cluster, 'top', 'pod', '--containers', '--sort-by=cpu', '--sum')
+      kubectlOutput(cluster, 'top', 'pod', '--containers', '--sort-by=cpu', '--sum')
         .split('\n')
         .map((line) => line.trim().split(/ +/)),
     ).toEqual([
@@ -44,32 +46,34 @@ describe('metrics-server', () => {
       ['________', '________'],
       ['2m', expect.stringMatching(/^\d+Mi$/)],
     ]);
-    expect(said(cluster, 'top', 'nodes', '--sort-by=cpu').split('\n')).toHaveLength(4);
-    expect(said(cluster, 'top', 'pods', '-l', 'app=none')).toBe('No resources found in default namespace.');
-    expect(said(cluster, 'top', 'node', 'node-9')).toBe('Error from server (NotFound): nodes "node-9" not found');
-    expect(said(cluster, 'get', 'pods.metrics.k8s.io').split('\n')[0]).toMatch(/^NAME +CPU +MEMORY +WINDOW$/);
+    expect(kubectlOutput(cluster, 'top', 'nodes', '--sort-by=cpu').split('\n')).toHaveLength(4);
+    expect(kubectlOutput(cluster, 'top', 'pods', '-l', 'app=none')).toBe('No resources found in default namespace.');
+    expect(kubectlOutput(cluster, 'top', 'node', 'node-9')).toBe('Error from server (NotFound): nodes "node-9" not found');
+    expect(kubectlOutput(cluster, 'get', 'pods.metrics.k8s.io').split('\n')[0]).toMatch(/^NAME +CPU +MEMORY +WINDOW$/);
   });
 
   it('forgets a node that is silent', () => {
-    const cluster = measured();
+    const cluster = clusterWithMetrics();
     cluster.run(30);
     cluster.do({ type: 'node-stop', node: 'node-2' });
     cluster.run(30);
-    expect(said(cluster, 'top', 'nodes')).toMatch(/node-1 .*\nnode-3 .*\nnode-2 +<unknown> +<unknown> +<unknown> +<unknown>$/);
+    expect(kubectlOutput(cluster, 'top', 'nodes')).toMatch(/node-1 .*\nnode-3 .*\nnode-2 +<unknown> +<unknown> +<unknown> +<unknown>$/);
   });
 
   it('is the metrics API: where it does not run there is none', () => {
-    const [with_, without] = [measured(), new TestCluster(1)];
-    expect(said(with_, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toMatch(/^nodes .*NodeMetrics\npods .*PodMetrics$/);
-    expect(said(with_, 'get', 'apiservice', 'v1beta1.metrics.k8s.io', '--no-headers')).toMatch(
+    const [with_, without] = [clusterWithMetrics(), new TestCluster(1)];
+    expect(kubectlOutput(with_, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toMatch(
+      /^nodes .*NodeMetrics\npods .*PodMetrics$/,
+    );
+    expect(kubectlOutput(with_, 'get', 'apiservice', 'v1beta1.metrics.k8s.io', '--no-headers')).toMatch(
       /^v1beta1.metrics.k8s.io +kube-system\/metrics-server +True /,
     );
-    expect(said(without, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toBe('');
-    expect(said(without, 'top', 'nodes')).toBe('error: Metrics API not available');
+    expect(kubectlOutput(without, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toBe('');
+    expect(kubectlOutput(without, 'top', 'nodes')).toBe('error: Metrics API not available');
   });
 
   it('goes on from a checkpoint in the middle of a round', () => {
-    const { session } = measured();
+    const { session } = clusterWithMetrics();
     session.runUntil(60_000_000);
     const [position, want] = [session.position, hashWorld(session.kernel.checkpoint())];
     const asked = Array.from({ length: position }, (_, i) => session.kernel.trace.get(session.kernel.trace.idAt(i + 1))).findLast(
@@ -84,7 +88,7 @@ describe('metrics-server', () => {
 });
 
 it('a HorizontalPodAutoscaler scales by what is measured', () => {
-  const cluster = measured();
+  const cluster = clusterWithMetrics();
   cluster.apply(WEB);
   cluster.run(30);
   cluster.kubectl(['autoscale', 'deployment', 'web', '--cpu=50%', '--max=6']);
@@ -95,5 +99,5 @@ it('a HorizontalPodAutoscaler scales by what is measured', () => {
   }
   // ceil(1 × 200 / 50) = 4; then 16, of which 6 are allowed.
   expect([...sizes].filter((size) => size > 0)).toEqual([4, 6]);
-  expect(said(cluster, 'get', 'hpa', '--no-headers')).toMatch(/^web +Deployment\/web +cpu: 200%\/50% +1 +6 +6 /);
+  expect(kubectlOutput(cluster, 'get', 'hpa', '--no-headers')).toMatch(/^web +Deployment\/web +cpu: 200%\/50% +1 +6 +6 /);
 });

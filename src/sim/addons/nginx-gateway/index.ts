@@ -24,7 +24,7 @@ import type { AttachedRoute } from './configuration.ts';
 import { checkListeners } from './listeners.ts';
 import { GATEWAY_API } from './objects.ts';
 import type { Gateway, GatewayClass, HttpRoute, ReferenceGrant } from './objects.ts';
-import { deploymentWith, managedBy, nameOf, resourcesOf, serviceWith } from './resources.ts';
+import { updatedDeployment, managedBy, nameOf, resourcesOf, updatedService } from './resources.ts';
 import { attach } from './routes.ts';
 import type { GatewaySource } from './source.ts';
 import { withClassStatus, withGatewayStatus, withRouteStatus } from './status.ts';
@@ -34,7 +34,7 @@ const CLASSES = gatewayApi('gatewayclasses');
 const GATEWAYS = gatewayApi('gateways');
 const ROUTES = gatewayApi('httproutes');
 /** Only generation changes matter for these resources, because the controller writes their statuses itself. */
-const OWN = new Set(['gatewayclasses', 'gateways', 'httproutes']);
+const STATUS_OWNED_RESOURCES = new Set(['gatewayclasses', 'gateways', 'httproutes']);
 
 const informersFor = (className: string): readonly InformerSpec[] => {
   const made = { labelSelector: managedBy(className) };
@@ -107,15 +107,15 @@ function receive(state: GatewayControllerState, message: Message, ctx: Context):
   if (!ctx.exists(runtimeId(instanceOf(ctx.self)))) return ctx.halt(ctx.self);
   switch (message.type) {
     case 'start':
-      return later('gateway-begin', state.args.startUs, ctx);
+      return setTimer('gateway-begin', state.args.startUs, ctx);
     case 'gateway-begin':
       ctx.send(API_SERVER, { type: 'api-connect' });
       for (const spec of informersFor(state.className)) state.client.watch(ctx, spec);
-      return later('gateway-timeout', CACHE_TIMEOUT_US, ctx);
+      return setTimer('gateway-timeout', CACHE_TIMEOUT_US, ctx);
     case 'gateway-sync':
       return sync(state, ctx);
     case 'gateway-timeout':
-      return state.isReady ? undefined : giveUp(state, ctx);
+      return state.isReady ? undefined : exitOnCacheTimeout(state, ctx);
     case 'lease-attempt':
     case 'lease-timeout':
       return onLeadership(state, state.leader.onTimer(message, ctx, sendLease(state, ctx)), ctx);
@@ -124,20 +124,20 @@ function receive(state: GatewayControllerState, message: Message, ctx: Context):
   }
 }
 
-function later(type: Timer['type'], us: number, ctx: Context): void {
+function setTimer(type: Timer['type'], us: number, ctx: Context): void {
   const timer: Timer = { type };
   ctx.after(us, timer);
 }
 
-function tellRuntime(message: FromProgram, ctx: Context): void {
+function notifyRuntime(message: FromProgram, ctx: Context): void {
   ctx.send(runtimeId(instanceOf(ctx.self)), message);
 }
 
 function log({ args: { containerId } }: GatewayControllerState, level: string, msg: string, ctx: Context): void {
-  tellRuntime({ type: 'program-prints', containerId, lines: [JSON.stringify({ level, ts: formatTime(ctx.unixUs), msg })] }, ctx);
+  notifyRuntime({ type: 'program-prints', containerId, lines: [JSON.stringify({ level, ts: formatTime(ctx.unixUs), msg })] }, ctx);
 }
 
-function giveUp(state: GatewayControllerState, ctx: Context): void {
+function exitOnCacheTimeout(state: GatewayControllerState, ctx: Context): void {
   const missing = [...state.client.informers.values()].find(({ synced }) => !synced)?.spec.gvr;
   log(
     state,
@@ -145,7 +145,7 @@ function giveUp(state: GatewayControllerState, ctx: Context): void {
     `failed to wait for ${missing?.resource}.${missing?.group} caches to sync: timed out waiting for cache to be synced`,
     ctx,
   );
-  tellRuntime({ type: 'program-exits', containerId: state.args.containerId, exitCode: 1 }, ctx);
+  notifyRuntime({ type: 'program-exits', containerId: state.args.containerId, exitCode: 1 }, ctx);
 }
 
 const sendLease =
@@ -154,28 +154,28 @@ const sendLease =
     client.request(ctx, spec, { kind: 'lease', attempt });
 
 function onLeadership(state: GatewayControllerState, change: LeadershipChange, ctx: Context): void {
-  if (change === 'elected') syncSoon(state, ctx);
+  if (change === 'elected') scheduleSync(state, ctx);
   if (change === 'lost') state.leader.begin(ctx, sendLease(state, ctx));
 }
 
 function onClientEvent(state: GatewayControllerState, event: ClientEvent<Tag>, ctx: Context): void {
-  if (event.kind !== 'response') return event.kind === 'change' && !matters(event.change) ? undefined : syncSoon(state, ctx);
+  if (event.kind !== 'response') return event.kind === 'change' && !isRelevantChange(event.change) ? undefined : scheduleSync(state, ctx);
   const { tag, response } = event;
   if (tag.kind === 'lease') {
     const change = state.leader.onAnswer(tag.attempt, response.code, response.body as ApiObject, ctx, sendLease(state, ctx));
     return onLeadership(state, change, ctx);
   }
   // On a conflict, sync again once the caches have the other write.
-  return response.code === 409 ? syncSoon(state, ctx) : undefined;
+  return response.code === 409 ? scheduleSync(state, ctx) : undefined;
 }
 
-const matters = ({ informer, object, old }: Change): boolean =>
-  !OWN.has(informer) || object.metadata.generation !== old?.metadata.generation;
+const isRelevantChange = ({ informer, object, old }: Change): boolean =>
+  !STATUS_OWNED_RESOURCES.has(informer) || object.metadata.generation !== old?.metadata.generation;
 
-function syncSoon(state: GatewayControllerState, ctx: Context): void {
+function scheduleSync(state: GatewayControllerState, ctx: Context): void {
   if (state.isDue || !state.client.allSynced) return;
   state.isDue = true;
-  later('gateway-sync', SYNC_US, ctx);
+  setTimer('gateway-sync', SYNC_US, ctx);
 }
 
 function sourceOf({ client, className, controllerName }: GatewayControllerState): GatewaySource {
@@ -200,7 +200,7 @@ function sync(state: GatewayControllerState, ctx: Context): void {
   if (!state.isReady) {
     state.isReady = true;
     const answers = { '8081/readyz': 200, '8443/': 200, '9113/metrics': 200 };
-    tellRuntime({ type: 'program-serves', containerId: state.args.containerId, answers }, ctx);
+    notifyRuntime({ type: 'program-serves', containerId: state.args.containerId, answers }, ctx);
     state.leader.begin(ctx, sendLease(state, ctx));
   }
   const source = sourceOf(state);
@@ -229,9 +229,9 @@ function syncGateway(
   const routes = source.routes
     .map((route): AttachedRoute => ({ route, attachments: attach(route, gateway, listeners, source) }))
     .filter(({ attachments }) => attachments.length > 0);
-  tellNginx(state, gateway, configure(listeners, routes, source), told, ctx);
+  pushConfiguration(state, gateway, configure(listeners, routes, source), told, ctx);
   if (state.leader.elector.leading) {
-    provide(state, gateway, ctx);
+    provisionResources(state, gateway, ctx);
     const service = source.service(gateway.metadata.namespace ?? '', nameOf(gateway));
     writeStatus(state, GATEWAYS, withGatewayStatus(gateway, listeners, routes, service, ctx.unixUs), ctx);
   }
@@ -243,7 +243,7 @@ function writeStatus({ client }: GatewayControllerState, gvr: GroupVersionResour
 }
 
 /** Sends the configuration to each of the Gateway's nginx pods when it starts and whenever it changes. */
-function tellNginx(
+function pushConfiguration(
   state: GatewayControllerState,
   gateway: Gateway,
   configuration: GatewayConfiguration,
@@ -265,7 +265,7 @@ function tellNginx(
 }
 
 /** Creates the Gateway's ServiceAccount, Service and Deployment, or updates their ports. */
-function provide({ client, args }: GatewayControllerState, gateway: Gateway, ctx: Context): void {
+function provisionResources({ client, args }: GatewayControllerState, gateway: Gateway, ctx: Context): void {
   const { namespace = '' } = gateway.metadata;
   const { account, service, deployment } = resourcesOf(gateway, args.version);
   const send = (spec: RequestSpec): void => client.request(ctx, spec, { kind: 'write' });
@@ -277,9 +277,9 @@ function provide({ client, args }: GatewayControllerState, gateway: Gateway, ctx
     send(createRequest(SERVICES, service, namespace));
   }
   if (!foundDeployment) send(createRequest(DEPLOYMENTS, deployment, namespace));
-  const changedService = foundService && serviceWith(foundService, service);
+  const changedService = foundService && updatedService(foundService, service);
   if (changedService) send(updateRequest(SERVICES, changedService));
-  const changedDeployment = foundDeployment && deploymentWith(foundDeployment, deployment);
+  const changedDeployment = foundDeployment && updatedDeployment(foundDeployment, deployment);
   if (changedDeployment) send(updateRequest(DEPLOYMENTS, changedDeployment));
 }
 

@@ -1,5 +1,5 @@
 // Validates a Gateway's listeners.
-import { no } from './conditions.ts';
+import { falseCondition } from './conditions.ts';
 import { GATEWAY_API } from './objects.ts';
 import type { Condition, Gateway, Listener } from './objects.ts';
 import { isGranted } from './source.ts';
@@ -24,27 +24,31 @@ export function checkListeners(gateway: Gateway, source: GatewaySource): readonl
     const wrongKind = kindProblems(listener);
     if (wrongKind.length > 0) return { listener, problems: wrongKind, isAttachable: false };
     const clashes = listeners.some(({ port, protocol }) => port === listener.port && protocol !== listener.protocol);
-    return { listener, problems: clashes ? clashing(listener) : certificateProblems(gateway, listener, source), isAttachable: true };
+    return {
+      listener,
+      problems: clashes ? conflictConditions(listener) : certificateProblems(gateway, listener, source),
+      isAttachable: true,
+    };
   });
 }
 
 function kindProblems({ protocol, allowedRoutes }: Listener): readonly Condition[] {
   if (!PROTOCOLS.includes(protocol)) {
     const message = `protocol: Unsupported value: "${protocol}": supported values: ${PROTOCOLS.map((each) => `"${each}"`).join(', ')}`;
-    return [no('Accepted', 'UnsupportedProtocol', message), no('Programmed', 'Invalid', message)];
+    return [falseCondition('Accepted', 'UnsupportedProtocol', message), falseCondition('Programmed', 'Invalid', message)];
   }
   const wrong = allowedRoutes?.kinds?.find(({ group = GATEWAY_API, kind }) => group !== GATEWAY_API || !ROUTE_KINDS.includes(kind));
   if (!wrong) return [];
   const message = `Unsupported route kind for protocol ${protocol} "${wrong.group ?? GATEWAY_API}/${wrong.kind}"`;
-  return [no('ResolvedRefs', 'InvalidRouteKinds', message), no('Programmed', 'Invalid', message)];
+  return [falseCondition('ResolvedRefs', 'InvalidRouteKinds', message), falseCondition('Programmed', 'Invalid', message)];
 }
 
-function clashing({ port }: Listener): readonly Condition[] {
+function conflictConditions({ port }: Listener): readonly Condition[] {
   const message = `Multiple listeners for the same port ${port} specify incompatible protocols; ensure only one protocol per port`;
   return [
-    no('Accepted', 'ProtocolConflict', message),
-    { ...no('Conflicted', 'ProtocolConflict', message), status: 'True' },
-    no('Programmed', 'ProtocolConflict', message),
+    falseCondition('Accepted', 'ProtocolConflict', message),
+    { ...falseCondition('Conflicted', 'ProtocolConflict', message), status: 'True' },
+    falseCondition('Programmed', 'ProtocolConflict', message),
   ];
 }
 
@@ -52,9 +56,9 @@ function clashing({ port }: Listener): readonly Condition[] {
 function certificateProblems({ metadata }: Gateway, { protocol, tls }: Listener, source: GatewaySource): readonly Condition[] {
   if (protocol !== 'HTTPS') return [];
   const problem = (reason: string, message: string): readonly Condition[] => [
-    no('Accepted', reason, message),
-    no('ResolvedRefs', reason, message),
-    no('Programmed', 'Invalid', message),
+    falseCondition('Accepted', reason, message),
+    falseCondition('ResolvedRefs', reason, message),
+    falseCondition('Programmed', 'Invalid', message),
   ];
   const references = tls?.certificateRefs ?? [];
   if (references.length === 0)

@@ -52,7 +52,7 @@ const to = (name: string, weight = 1): { readonly name: string; readonly port: n
 /** The first address that the cloud gives out. */
 const ADDRESS = '203.0.113.2';
 
-function installed(manifest: string): TestCluster {
+function clusterWithGateway(manifest: string): TestCluster {
   const cluster = new TestCluster(1, 3, undefined, ['cloud-controller-manager']);
   cluster.apply(nginxGateway.text);
   cluster.apply(CLASS + app('shop') + app('blog') + app('gone', 0) + manifest);
@@ -61,7 +61,7 @@ function installed(manifest: string): TestCluster {
 }
 
 /** Which app has answered, or with what status nginx has. */
-function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
   const { host, pathname, search } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}${search}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -71,7 +71,7 @@ const reasons = (conditions: readonly Condition[] = []): readonly string[] => co
 
 describe('a Gateway', () => {
   it('gets an nginx and a Service of its own, and says where it can be reached', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     const [found] = cluster.stored<Gateway>('gateway.networking.k8s.io/gateways');
     expect(found?.status?.addresses).toEqual([{ type: 'IPAddress', value: ADDRESS }]);
     expect(reasons(found?.status?.conditions)).toEqual(['Accepted Accepted', 'Programmed Programmed']);
@@ -79,14 +79,14 @@ describe('a Gateway', () => {
     const owners = (objects: readonly ApiObject[]): unknown =>
       objects.find(({ metadata }) => metadata.name === 'web-nginx')?.metadata.ownerReferences?.[0]?.kind;
     expect(owners(cluster.stored<Deployment & ApiObject>('deployments'))).toBe('Gateway');
-    expect(asks(cluster, 'http://any.example/')).toBe('shop');
+    expect(responderOf(cluster, 'http://any.example/')).toBe('shop');
     cluster.kubectl(['delete', 'gateway', 'web']);
     cluster.run(40);
     expect(cluster.stored<Service & ApiObject>('services/specs/default').map(({ metadata }) => metadata.name)).not.toContain('web-nginx');
   });
 
   it('takes up a new port, and refuses listeners that it cannot serve', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     cluster.apply(
       gateway(
         `${HTTP}, {name: more, port: 8080, protocol: HTTP}, {name: raw, port: 9000, protocol: TCP}, {name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: none}]}}`,
@@ -105,7 +105,7 @@ describe('a Gateway', () => {
   });
 
   it('speaks TLS with a certificate from a Secret', () => {
-    const cluster = installed('');
+    const cluster = clusterWithGateway('');
     cluster.kubectl(['create', 'secret', 'generic', 'cert', '--from-literal=tls.crt=x', '--from-literal=tls.key=x']);
     const safe = '{name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: cert}]}}';
     cluster.apply(gateway(safe) + route('all', '', [{ backendRefs: [to('shop')] }]));
@@ -117,7 +117,7 @@ describe('a Gateway', () => {
 
 describe('an HTTPRoute', () => {
   it('sends requests on by host, path, method, header and parameter', () => {
-    const cluster = installed(
+    const cluster = clusterWithGateway(
       gateway() +
         route('site', 'example.com', [
           { backendRefs: [to('shop')] },
@@ -132,12 +132,12 @@ describe('an HTTPRoute', () => {
         route('wide', '"*.example.com"', [{ backendRefs: [to('blog')] }]),
     );
     const answers = ['/', '/blogs', '/blog', '/blog/a', '/blog/old', '/?v=2', '/?v=3'].map((path) =>
-      asks(cluster, `http://example.com${path}`),
+      responderOf(cluster, `http://example.com${path}`),
     );
     expect(answers).toEqual(['shop', 'shop', 'blog', 'blog', '503', 'blog', 'shop']);
-    expect(asks(cluster, 'http://example.com/', '-H', 'X-Tester: yes')).toBe('blog');
-    expect(asks(cluster, 'http://example.com/', '-X', 'POST')).toBe('500');
-    expect(['me.example.com', 'other.org'].map((host) => asks(cluster, `http://${host}/`))).toEqual(['blog', '404']);
+    expect(responderOf(cluster, 'http://example.com/', '-H', 'X-Tester: yes')).toBe('blog');
+    expect(responderOf(cluster, 'http://example.com/', '-X', 'POST')).toBe('500');
+    expect(['me.example.com', 'other.org'].map((host) => responderOf(cluster, `http://${host}/`))).toEqual(['blog', '404']);
     const [site] = cluster.stored<HttpRoute>('gateway.networking.k8s.io/httproutes');
     expect(site?.status?.parents?.[0]?.conditions.map(({ message }) => message)).toEqual([
       'The Route is accepted',
@@ -147,8 +147,8 @@ describe('an HTTPRoute', () => {
   });
 
   it('divides requests by weight', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
-    const answers = Array.from({ length: 40 }, () => asks(cluster, 'http://example.com/'));
+    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
+    const answers = Array.from({ length: 40 }, () => responderOf(cluster, 'http://example.com/'));
     const blogs = answers.filter((name) => name === 'blog').length;
     expect(answers.every((name) => name === 'shop' || name === 'blog')).toBe(true);
     expect(blogs).toBeGreaterThan(3);
@@ -157,7 +157,7 @@ describe('an HTTPRoute', () => {
 
   it('changes paths and headers, and sends elsewhere', () => {
     const under = (value: string): Pick<RouteRule, 'matches'> => ({ matches: [{ path: { type: 'PathPrefix', value } }] });
-    const cluster = installed(
+    const cluster = clusterWithGateway(
       gateway() +
         route('all', '', [
           {
@@ -190,7 +190,7 @@ describe('an HTTPRoute', () => {
   });
 
   it('needs leave from other namespaces: of the Gateway for itself, and of a ReferenceGrant for its backends', () => {
-    const cluster = installed('');
+    const cluster = clusterWithGateway('');
     cluster.kubectl(['create', 'namespace', 'team']);
     cluster.apply(
       gateway() +
@@ -237,7 +237,7 @@ describe('the controller', () => {
   });
 
   it('comes to the same in a world that was turned back', () => {
-    const { session } = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+    const { session } = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     const untilUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     session.seek(Math.floor(session.position / 2));

@@ -1,33 +1,33 @@
 // A Gateway's nginx: rule matching and request handling (models the configuration that NGINX Gateway Fabric writes).
 import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
-import { headerOf, keepsOpen } from '../../net/http-text.ts';
+import { headerOf, isKeepAlive } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
-import { askedWith } from '../../net/proxying.ts';
-import type { Asking, Decision, OwnStatus, ProxyProgram } from '../../net/proxying.ts';
+import { withRequestHeaders } from '../../net/proxy-program.ts';
+import type { ProxyRequest, Decision, LocalStatus, ProxyProgram } from '../../net/proxy-program.ts';
 import { accessLine } from '../../net/access-log.ts';
 import type { GatewayConfiguration, PathChange, Redirect, Rule, ValueMatch, VirtualServer, WeightedUpstream } from '../../wire/nginx.ts';
-import { EVERY_HOST, covers } from './routes.ts';
+import { ANY_HOST, covers } from './routes.ts';
 
-function decide(configuration: GatewayConfiguration, asking: Asking): Decision {
+function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest): Decision {
   const { asked, port, secure, random } = asking;
-  if (!secure && configuration.ports.some((each) => each.port === port && each.secure)) return own(400);
-  const rule = serverFor(configuration, port, hostOf(asked))?.rules.find((each) => fits(each, asked));
-  if (!rule) return own(404);
-  if (rule.redirect) return redirected(rule.redirect, rule, asking);
-  const upstream = choose(rule.backends, random.below(10_000) / 10_000);
-  if (upstream === '') return own(500);
+  if (!secure && configuration.ports.some((each) => each.port === port && each.secure)) return localResponse(400);
+  const rule = serverFor(configuration, port, hostOf(asked))?.rules.find((each) => matchesRule(each, asked));
+  if (!rule) return localResponse(404);
+  if (rule.redirect) return redirectResponse(rule.redirect, rule, asking);
+  const upstream = pickBackend(rule.backends, random.below(10_000) / 10_000);
+  if (upstream === '') return localResponse(500);
   const addresses = configuration.upstreams[upstream] ?? [];
   if (addresses.length === 0) return { status: 503, upstream };
   const { set = [], ...others } = rule.responseHeaders ?? {};
   // nginx sets these two headers itself, overriding the upstream's.
   const between = [
     { name: 'Server', value: 'nginx' },
-    { name: 'Connection', value: keepsOpen(asked) ? 'keep-alive' : 'close' },
+    { name: 'Connection', value: isKeepAlive(asked) ? 'keep-alive' : 'close' },
   ];
-  return { asked: passedOn(rule, asking), addresses, upstream, answerHeaders: { ...others, set: [...between, ...set] } };
+  return { asked: upstreamRequest(rule, asking), addresses, upstream, answerHeaders: { ...others, set: [...between, ...set] } };
 }
 
-const own = (status: OwnStatus): Decision => ({ status, upstream: '' });
+const localResponse = (status: LocalStatus): Decision => ({ status, upstream: '' });
 const hostOf = (asked: HttpAsked): string => headerOf(asked, 'host').replace(/:\d+$/, '').toLowerCase();
 
 /** Returns the server with that exact host, or else the most specific wildcard match. */
@@ -37,11 +37,11 @@ function serverFor({ servers }: GatewayConfiguration, port: number, host: string
   return (
     here.find((server) => server.host === host) ??
     wide.toSorted((a, b) => b.host.length - a.host.length)[0] ??
-    here.find((server) => server.host === EVERY_HOST)
+    here.find((server) => server.host === ANY_HOST)
   );
 }
 
-function fits({ path, kind, method, headers, queryParams }: Rule, asked: HttpAsked): boolean {
+function matchesRule({ path, kind, method, headers, queryParams }: Rule, asked: HttpAsked): boolean {
   const [place = '/', query = ''] = asked.path.split('?');
   const isPlace =
     kind === 'Exact'
@@ -52,16 +52,16 @@ function fits({ path, kind, method, headers, queryParams }: Rule, asked: HttpAsk
   if (!isPlace || (method !== '' && method !== asked.method)) return false;
   const given = query.split('&').map((each) => each.split('='));
   return (
-    headers.every((wanted) => isValue(wanted, headerOf(asked, wanted.name.toLowerCase()))) &&
-    queryParams.every((wanted) => isValue(wanted, given.find(([name]) => name === wanted.name)?.[1] ?? ''))
+    headers.every((wanted) => matchesValue(wanted, headerOf(asked, wanted.name.toLowerCase()))) &&
+    queryParams.every((wanted) => matchesValue(wanted, given.find(([name]) => name === wanted.name)?.[1] ?? ''))
   );
 }
 
-const isValue = ({ type, value }: ValueMatch, given: string): boolean =>
+const matchesValue = ({ type, value }: ValueMatch, given: string): boolean =>
   type === 'RegularExpression' ? given !== '' && matchesPattern(value, given) : given === value;
 
 /** @param chance a random number in [0, 1) */
-function choose(backends: readonly WeightedUpstream[], chance: number): string {
+function pickBackend(backends: readonly WeightedUpstream[], chance: number): string {
   const total = backends.reduce((sum, { weight }) => sum + weight, 0);
   let left = chance * total;
   for (const { upstream, weight } of backends) {
@@ -71,21 +71,25 @@ function choose(backends: readonly WeightedUpstream[], chance: number): string {
   return '';
 }
 
-function redirected({ scheme, hostname, port, path, statusCode = 302 }: Redirect, rule: Rule, { asked, ...asking }: Asking): Decision {
+function redirectResponse(
+  { scheme, hostname, port, path, statusCode = 302 }: Redirect,
+  rule: Rule,
+  { asked, ...asking }: ProxyRequest,
+): Decision {
   const usedScheme = scheme ?? (asking.secure ? 'https' : 'http');
   const usual = { http: 80, https: 443 }[usedScheme];
   const hidesPort = scheme !== undefined && (port === undefined || port === usual);
   const host = hostname ?? hostOf(asked);
   const place = hidesPort ? host : `${host}:${port ?? asking.port}`;
   return {
-    status: statusCode as OwnStatus,
-    location: `${usedScheme}://${place}${path ? changedPath(path, rule, asked.path) : asked.path}`,
+    status: statusCode as LocalStatus,
+    location: `${usedScheme}://${place}${path ? rewritePath(path, rule, asked.path) : asked.path}`,
     upstream: '',
   };
 }
 
 /** Returns the path after a rewrite or redirect filter. */
-function changedPath({ type, replaceFullPath = '', replacePrefixMatch = '' }: PathChange, { path }: Rule, asked: string): string {
+function rewritePath({ type, replaceFullPath = '', replacePrefixMatch = '' }: PathChange, { path }: Rule, asked: string): string {
   const [place = '/', query] = asked.split('?');
   const end = query === undefined ? '' : `?${query}`;
   if (type === 'ReplaceFullPath') return replaceFullPath + end;
@@ -95,7 +99,7 @@ function changedPath({ type, replaceFullPath = '', replacePrefixMatch = '' }: Pa
 }
 
 /** Builds the upstream request, with headers that describe the original client and request. */
-function passedOn(rule: Rule, { asked, client, port, secure }: Asking): HttpAsked {
+function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyRequest): HttpAsked {
   const before = headerOf(asked, 'x-forwarded-for');
   const known = [
     { name: 'Host', value: rule.hostname ?? headerOf(asked, 'host') },
@@ -106,8 +110,8 @@ function passedOn(rule: Rule, { asked, client, port, secure }: Asking): HttpAske
     { name: 'X-Forwarded-Port', value: String(port) },
     { name: 'Connection', value: 'close' },
   ];
-  const path = rule.pathChange ? changedPath(rule.pathChange, rule, asked.path) : asked.path;
-  return askedWith(askedWith({ ...asked, path }, { set: known }), rule.requestHeaders ?? {});
+  const path = rule.pathChange ? rewritePath(rule.pathChange, rule, asked.path) : asked.path;
+  return withRequestHeaders(withRequestHeaders({ ...asked, path }, { set: known }), rule.requestHeaders ?? {});
 }
 
 /** A line of the log, in nginx's format `combined`. */
@@ -117,4 +121,4 @@ function logLine(unixUs: number, client: string, asked: HttpAsked, text: string)
   return `${accessLine('apache', access, text.length - text.indexOf('\r\n\r\n') - 4)} "-" "${headerOf(asked, 'user-agent') || '-'}"`;
 }
 
-export const gatewayProxy: ProxyProgram<GatewayConfiguration> = { kind: 'gateway', decide, logLine };
+export const gatewayProxy: ProxyProgram<GatewayConfiguration> = { kind: 'gateway', decide: routeRequest, logLine };

@@ -86,13 +86,13 @@ export function resourcesOf(gateway: Gateway, version: string): GatewayResources
 }
 
 /** Returns the Service updated with the desired ports, or undefined if it already has them. */
-export function serviceWith(found: Service & ApiObject, { spec: wanted }: Service): (Service & ApiObject) | undefined {
+export function updatedService(found: Service & ApiObject, { spec: wanted }: Service): (Service & ApiObject) | undefined {
   const [had, has] = [found.spec?.ports ?? [], wanted?.ports ?? []];
   if (had.map(({ port }) => port).join() === has.map(({ port }) => port).join()) return undefined;
   return { ...found, spec: { ...found.spec, ports: has.map((each) => had.find(({ port }) => port === each.port) ?? each) } };
 }
 
-export function deploymentWith(found: Deployment & ApiObject, { spec: wanted }: Deployment): (Deployment & ApiObject) | undefined {
+export function updatedDeployment(found: Deployment & ApiObject, { spec: wanted }: Deployment): (Deployment & ApiObject) | undefined {
   const [container] = found.spec?.template.spec?.containers ?? [];
   const ports = wanted?.template.spec?.containers[0]?.ports ?? [];
   const placesOf = (all: readonly ContainerPort[] = []): string => all.map(({ containerPort }) => containerPort).join();

@@ -1,6 +1,6 @@
 // Which routes belong to which listeners of a Gateway, and which of their backends exist.
 import { matchesLabelSelector } from '../../api/selectors.ts';
-import { ROUTE_ACCEPTED, ROUTE_REFUSED, ROUTE_RESOLVED, no } from './conditions.ts';
+import { ROUTE_ACCEPTED, ROUTE_REJECTED, ROUTE_RESOLVED, falseCondition } from './conditions.ts';
 import type { CheckedListener } from './listeners.ts';
 import { GATEWAY_API } from './objects.ts';
 import type { BackendReference, Condition, Gateway, HttpRoute, Listener, ParentReference } from './objects.ts';
@@ -25,10 +25,10 @@ export function attach(
   const own = route.metadata.namespace ?? '';
   const isMeant = ({ group = GATEWAY_API, kind = 'Gateway', namespace = own, name }: ParentReference): boolean =>
     group === GATEWAY_API && kind === 'Gateway' && namespace === gateway.metadata.namespace && name === gateway.metadata.name;
-  return (route.spec.parentRefs ?? []).filter(isMeant).map((parentRef) => attachBy(parentRef, route, gateway, listeners, source));
+  return (route.spec.parentRefs ?? []).filter(isMeant).map((parentRef) => attachToParent(parentRef, route, gateway, listeners, source));
 }
 
-function attachBy(
+function attachToParent(
   parentRef: ParentReference,
   route: HttpRoute,
   gateway: Gateway,
@@ -41,20 +41,20 @@ function attachBy(
   const meant = all.filter(
     ({ listener }) => (sectionName === undefined || listener.name === sectionName) && (port === undefined || listener.port === port),
   );
-  if (meant.length === 0) return result(ROUTE_REFUSED.noParent);
+  if (meant.length === 0) return result(ROUTE_REJECTED.noParent);
   const attachable = meant.filter(({ isAttachable }) => isAttachable);
-  if (attachable.length === 0) return result(ROUTE_REFUSED.invalidListener);
+  if (attachable.length === 0) return result(ROUTE_REJECTED.invalidListener);
   const allowing = attachable.filter(({ listener }) => allows(listener, route, gateway, source));
-  if (allowing.length === 0) return result(ROUTE_REFUSED.notAllowed);
+  if (allowing.length === 0) return result(ROUTE_REJECTED.notAllowed);
   for (const { listener } of allowing) {
-    const own = hostsFor(listener, route.spec.hostnames ?? []);
-    if (own.length > 0) hosts.set(listener.name, withoutOthers(own, listener, all));
+    const own = intersectHostnames(listener, route.spec.hostnames ?? []);
+    if (own.length > 0) hosts.set(listener.name, withoutShadowedHosts(own, listener, all));
   }
-  if (hosts.size === 0) return result(ROUTE_REFUSED.noHostname);
+  if (hosts.size === 0) return result(ROUTE_REJECTED.noHostname);
   return result(
     allowing.some(({ listener, problems }) => hosts.has(listener.name) && problems.length === 0)
       ? ROUTE_ACCEPTED
-      : ROUTE_REFUSED.invalidListener,
+      : ROUTE_REJECTED.invalidListener,
   );
 }
 
@@ -67,13 +67,13 @@ function allows({ allowedRoutes }: Listener, { metadata }: HttpRoute, gateway: G
 }
 
 /** Any host. */
-export const EVERY_HOST = '';
+export const ANY_HOST = '';
 
 /** Intersects a listener's hostname with a route's hostnames, keeping the more specific of each pair. */
-function hostsFor({ hostname = EVERY_HOST }: Listener, names: readonly string[]): readonly string[] {
+function intersectHostnames({ hostname = ANY_HOST }: Listener, names: readonly string[]): readonly string[] {
   if (names.length === 0) return [hostname];
   return names.flatMap((name) => {
-    if (hostname === EVERY_HOST || covers(hostname, name)) return [name];
+    if (hostname === ANY_HOST || covers(hostname, name)) return [name];
     return covers(name, hostname) ? [hostname] : [];
   });
 }
@@ -83,10 +83,10 @@ export const covers = (wide: string, narrow: string): boolean =>
   wide === narrow || (wide.startsWith('*.') && narrow.endsWith(wide.slice(1)));
 
 /** Drops the hosts that another listener on the same port names exactly. */
-function withoutOthers(hosts: readonly string[], { name, port }: Listener, all: readonly CheckedListener[]): readonly string[] {
+function withoutShadowedHosts(hosts: readonly string[], { name, port }: Listener, all: readonly CheckedListener[]): readonly string[] {
   return hosts.filter(
     (host) =>
-      host === EVERY_HOST || !all.some(({ listener }) => listener.name !== name && listener.port === port && listener.hostname === host),
+      host === ANY_HOST || !all.some(({ listener }) => listener.name !== name && listener.port === port && listener.hostname === host),
   );
 }
 
@@ -100,16 +100,16 @@ export interface ResolvedBackend {
 export function resolveBackend(reference: BackendReference, path: string, { metadata }: HttpRoute, source: GatewaySource): ResolvedBackend {
   const own = metadata.namespace ?? '';
   const { namespace = own } = reference;
-  return { reference, namespace, problem: problemOf({ ...reference, namespace }, path, own, source) };
+  return { reference, namespace, problem: backendProblem({ ...reference, namespace }, path, own, source) };
 }
 
-function problemOf(
+function backendProblem(
   { group = '', kind = 'Service', namespace, name, port }: BackendReference & { readonly namespace: string },
   path: string,
   own: string,
   source: GatewaySource,
 ): Condition | undefined {
-  const unresolved = (reason: string, message: string): Condition => no('ResolvedRefs', reason, message);
+  const unresolved = (reason: string, message: string): Condition => falseCondition('ResolvedRefs', reason, message);
   if (group !== '' && group !== 'core')
     return unresolved('InvalidKind', `${path}.group: Unsupported value: "${group}": supported values: "core", ""`);
   if (kind !== 'Service') return unresolved('InvalidKind', `${path}.kind: Unsupported value: "${kind}": supported values: "Service"`);

@@ -16,7 +16,7 @@ function conditionsOf(conditions: readonly Condition[], generation: number | und
 }
 
 /** Whether two statuses are equal, ignoring transition times. */
-function saysSame(a: unknown, b: unknown): boolean {
+function isSameStatus(a: unknown, b: unknown): boolean {
   const timeless = (status: unknown): string => JSON.stringify(status, (key, value) => (key === 'lastTransitionTime' ? undefined : value));
   return timeless(a) === timeless(b);
 }
@@ -25,7 +25,7 @@ export function withClassStatus(gatewayClass: GatewayClass, isServed: boolean, u
   const { metadata, spec, status } = gatewayClass;
   const served = spec.parametersRef ? [...CLASS_ACCEPTED, CLASS_PARAMETERS] : CLASS_ACCEPTED;
   const conditions = conditionsOf(isServed ? served : [CLASS_IGNORED], metadata.generation, unixUs);
-  return saysSame(status?.conditions, conditions) ? undefined : { ...gatewayClass, status: { ...status, conditions } };
+  return isSameStatus(status?.conditions, conditions) ? undefined : { ...gatewayClass, status: { ...status, conditions } };
 }
 
 /** @param service the one in front of the Gateway's nginx */
@@ -49,7 +49,7 @@ export function withGatewayStatus(
     })),
   };
   const { addresses, conditions, listeners: before } = gateway.status ?? {};
-  return saysSame({ addresses: addresses ?? [], conditions, listeners: before }, status) ? undefined : { ...gateway, status };
+  return isSameStatus({ addresses: addresses ?? [], conditions, listeners: before }, status) ? undefined : { ...gateway, status };
 }
 
 function addressesOf(service: Service | undefined): readonly { readonly type: string; readonly value: string }[] {
@@ -80,5 +80,5 @@ export function withRouteStatus(
   const before = route.status?.parents ?? [];
   const others = before.filter((parent) => parent.controllerName !== controllerName);
   const said = [...others, ...parents];
-  return saysSame(before, said) ? undefined : { ...route, status: { parents: said } };
+  return isSameStatus(before, said) ? undefined : { ...route, status: { parents: said } };
 }

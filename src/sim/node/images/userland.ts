@@ -22,7 +22,7 @@ const RARE = words(
 );
 const BUSYBOX = /(?:^|\/)busybox(?::|@|$)/;
 /** Additional programs, by image name suffix. */
-const OWN: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
+const IMAGE_PROGRAMS: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
   [/alpine|netshoot|\/curl$|\/bash$/, words('apk')],
   [/busybox|alpine|netshoot|\/curl$/, NETWORK],
   [/busybox|alpine/, RARE],
@@ -45,13 +45,13 @@ const OWN: readonly (readonly [RegExp, ReadonlySet<string>])[] = [
   [/zookeeper/, words('zkCli.sh zkServer.sh zookeeper-ready java')],
 ];
 /** Programs on a node that are not simulated. */
-const ON_MACHINE = words(
+const NODE_PROGRAMS = words(
   'sudo kill pkill killall apt apt-get apt-cache apt-mark dpkg perl python3 ip ss nft iptables iptables-save ipvsadm ipset lsblk dmesg mount ssh scp rsync tmux nano vim reboot shutdown poweroff hostnamectl timedatectl loginctl useradd kubeadm kubelet kubectl containerd ctr runc',
 );
 const PROCPS = words('ps top free uptime pgrep vmstat w');
 const SYSTEM_FOLDER = /^\/(?:usr\/(?:local\/)?)?s?bin\/[^/]+$/;
 /** Directories for users' own files. They are empty in public images. */
-const OWN_FOLDER = /^\/(?:app|code|data|home|mnt|root|scripts?|src|tmp|work(?:space|dir)?)\//;
+const USER_FOLDER = /^\/(?:app|code|data|home|mnt|root|scripts?|src|tmp|work(?:space|dir)?)\//;
 
 /** Whether the image's contents are well known. Other images may contain anything. */
 function isPublic({ image }: Userland): boolean {
@@ -59,7 +59,7 @@ function isPublic({ image }: Userland): boolean {
 }
 
 /** Whether it is certain that an image does not have a program that others have. */
-export function lacks({ image, name, isMachine }: Userland, program: string): boolean {
+export function lacksProgram({ image, name, isMachine }: Userland, program: string): boolean {
   if (isMachine || /netshoot/.test(name)) return false;
   if (/busybox|alpine|\/curl\b/.test(name)) return program === 'bash' && !/bash/.test(name);
   // Debian's slim images lack procps. Base images for development have it.
@@ -78,15 +78,18 @@ export function isSimulated(program: string): boolean {
 }
 
 /** Whether an image has a program beyond the simulated basic tools. */
-export function hasOwn({ image, name, isMachine }: Userland, program: string): boolean {
-  if (isMachine) return COMMON.has(program) || ON_MACHINE.has(program) || MACHINE_PROGRAMS.has(program);
+export function hasImageProgram({ image, name, isMachine }: Userland, program: string): boolean {
+  if (isMachine) return COMMON.has(program) || NODE_PROGRAMS.has(program) || MACHINE_PROGRAMS.has(program);
   if (SERVER_PROGRAMS.has(program)) return image.kind === 'server';
-  return COMMON.has(program) || OWN.some(([pattern, programs]) => pattern.test(`${image.repository} ${name}`) && programs.has(program));
+  return (
+    COMMON.has(program) ||
+    IMAGE_PROGRAMS.some(([pattern, programs]) => pattern.test(`${image.repository} ${name}`) && programs.has(program))
+  );
 }
 
 export function isInstalled(userland: Userland, program: string): boolean {
-  if (userland.image.bare || lacks(userland, program)) return false;
-  return !isPublic(userland) || isSimulated(program) || hasOwn(userland, program);
+  if (userland.image.bare || lacksProgram(userland, program)) return false;
+  return !isPublic(userland) || isSimulated(program) || hasImageProgram(userland, program);
 }
 
 /** Returns runc's error if it cannot execute a program, otherwise undefined. */
@@ -96,7 +99,7 @@ export function execProblem(userland: Userland, program: string, process: Hosted
   if (!program.includes('/'))
     return isInstalled(userland, program) || process.isAdded(program) ? undefined : `exec: ${quoted}: executable file not found in $PATH`;
   const path = absolute(program, folder);
-  if (files.isBrought(path, atUs) || files.isFolder(path, atUs))
+  if (files.isUserProvided(path, atUs) || files.isFolder(path, atUs))
     return files.isFolder(path, atUs)
       ? `exec: ${quoted}: is a directory`
       : files.isExecutable(path, atUs)
@@ -104,6 +107,8 @@ export function execProblem(userland: Userland, program: string, process: Hosted
         : `exec: ${quoted}: permission denied`;
   const isThere = SYSTEM_FOLDER.test(path)
     ? isInstalled(userland, path.slice(path.lastIndexOf('/') + 1))
-    : !userland.image.bare && !files.isMounted(path) && !(isPublic(userland) && (userland.image.kind === 'shell' || OWN_FOLDER.test(path)));
+    : !userland.image.bare &&
+      !files.isMounted(path) &&
+      !(isPublic(userland) && (userland.image.kind === 'shell' || USER_FOLDER.test(path)));
   return isThere ? undefined : `exec: ${quoted}: stat ${program}: no such file or directory`;
 }

@@ -3,7 +3,7 @@
 import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
-import { digest, loopedBack } from './service-ports.ts';
+import { digest, allowsNodeTraffic } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
 /** Above this many endpoints, rule comments are omitted to reduce the load on the kernel. */
@@ -110,7 +110,7 @@ class PortRules {
       this.nat.add('KUBE-SERVICES', `${toClusterIp} -j ${chains[internal.policy]}`);
       // Masquerade traffic from outside the pod CIDR, so that replies return through this node.
       this.nat.add(chains[internal.policy], `${toClusterIp} ! -s ${this.node.podCidr} ${MASQUERADE}`);
-    } else this.refuse('KUBE-SERVICES', internal.verdict, this.to(clusterIp));
+    } else this.writeRejectRule('KUBE-SERVICES', internal.verdict, this.to(clusterIp));
     this.writeExternal();
     if (healthCheckNodePort > 0)
       this.filter.add(
@@ -118,8 +118,8 @@ class PortRules {
         `${comment(`${id} health check node port`)} -m tcp -p tcp --dport ${healthCheckNodePort} -j ACCEPT`,
       );
     if (exists && isAccessible) this.writeExternalChain();
-    if (cluster.length > 0) this.choose(chains.cluster, cluster);
-    if (local.length > 0) this.choose(chains.local, local);
+    if (cluster.length > 0) this.writeBalancingRules(chains.cluster, cluster);
+    if (local.length > 0) this.writeBalancingRules(chains.local, local);
     for (const target of reachable) this.writeEndpoint(target);
   }
 
@@ -128,7 +128,7 @@ class PortRules {
     return `-m ${protocol} -p ${protocol} -d ${address} --dport ${port}`;
   }
 
-  private refuse(chain: string, verdict: 'drop' | 'reject', match: string): void {
+  private writeRejectRule(chain: string, verdict: 'drop' | 'reject', match: string): void {
     this.filter.add(
       chain,
       `${comment(`${this.port.id} has no ${verdict === 'drop' ? 'local ' : ''}endpoints`)} ${match} -j ${verdict.toUpperCase()}`,
@@ -165,8 +165,8 @@ class PortRules {
       if (nodePort > 0) this.nat.add('KUBE-NODEPORTS', `${comment(id)} ${toNodePort} -j ${external}`);
     }
     if (verdict !== 'accept') {
-      for (const address of [...externalIps, ...loadBalancerIps]) this.refuse('KUBE-EXTERNAL-SERVICES', verdict, this.to(address));
-      if (nodePort > 0) this.refuse('KUBE-EXTERNAL-SERVICES', verdict, `-m addrtype --dst-type LOCAL ${toNodePort}`);
+      for (const address of [...externalIps, ...loadBalancerIps]) this.writeRejectRule('KUBE-EXTERNAL-SERVICES', verdict, this.to(address));
+      if (nodePort > 0) this.writeRejectRule('KUBE-EXTERNAL-SERVICES', verdict, `-m addrtype --dst-type LOCAL ${toNodePort}`);
     }
     if (hasFirewall && loadBalancerIps.length > 0) this.writeFirewall();
   }
@@ -181,7 +181,7 @@ class PortRules {
     } = this;
     for (const address of loadBalancerIps)
       this.filter.add('KUBE-PROXY-FIREWALL', `${comment(`${id} traffic not accepted by ${firewall}`)} ${this.to(address)} -j DROP`);
-    for (const source of [...sourceRanges, ...loopedBack(this.port, this.node)])
+    for (const source of [...sourceRanges, ...allowsNodeTraffic(this.port, this.node)])
       this.nat.add(firewall, `${comment(`${id} loadbalancer IP`)} -s ${source} -j ${external}`);
     this.nat.add(firewall, comment(`other traffic to ${id} will be dropped by KUBE-PROXY-FIREWALL`));
   }
@@ -211,14 +211,14 @@ class PortRules {
     return `KUBE-SEP-${digest(this.port.id + this.port.protocol + joinHostPort(target), 16)}`;
   }
 
-  private said(text: string): string {
+  private commentArgument(text: string): string {
     return this.isLarge ? '' : `${comment(text)} `;
   }
 
   /** Writes one rule per endpoint, with probabilities that make all endpoints equally likely. */
-  private choose(chain: string, targets: readonly Target[]): void {
+  private writeBalancingRules(chain: string, targets: readonly Target[]): void {
     const { id, affinitySeconds } = this.port;
-    const named = targets.map((target) => ({ to: this.chainOf(target), text: this.said(`${id} -> ${joinHostPort(target)}`) }));
+    const named = targets.map((target) => ({ to: this.chainOf(target), text: this.commentArgument(`${id} -> ${joinHostPort(target)}`) }));
     if (affinitySeconds > 0)
       this.nat.add(
         chain,
@@ -238,8 +238,8 @@ class PortRules {
     const chain = this.chainOf(target);
     this.nat.add(
       chain,
-      `${this.said(id)}-s ${target.address} ${MASQUERADE}`,
-      `${this.said(id)}${affinitySeconds > 0 ? `-m recent --name ${chain} --set ` : ''}-m ${protocol} -p ${protocol} -j DNAT --to-destination ${joinHostPort(target)}`,
+      `${this.commentArgument(id)}-s ${target.address} ${MASQUERADE}`,
+      `${this.commentArgument(id)}${affinitySeconds > 0 ? `-m recent --name ${chain} --set ` : ''}-m ${protocol} -p ${protocol} -j DNAT --to-destination ${joinHostPort(target)}`,
     );
   }
 }

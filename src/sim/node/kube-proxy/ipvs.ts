@@ -5,7 +5,7 @@ import { IP_SETS } from './ip-sets.ts';
 import type { IpSet } from './ip-sets.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
 import { forwardRules, masqueradeRules } from './iptables.ts';
-import { loopedBack } from './service-ports.ts';
+import { allowsNodeTraffic } from './service-ports.ts';
 import type { ProxyNode, ProxyPort, Traffic } from './service-ports.ts';
 
 interface VirtualServer {
@@ -83,7 +83,7 @@ function addEntries(sets: Entries, port: ProxyPort, node: ProxyNode): void {
   if (isLocal) add('KUBE-LOAD-BALANCER-LOCAL', ...loadBalancerIps.map(at));
   if (sourceRanges.length > 0) add('KUBE-LOAD-BALANCER-FW', ...loadBalancerIps.map(at));
   add('KUBE-LOAD-BALANCER-SOURCE-CIDR', ...loadBalancerIps.flatMap((address) => sourceRanges.map((range) => `${at(address)},${range}`)));
-  add('KUBE-LOAD-BALANCER-SOURCE-IP', ...loopedBack(port, node).map((address) => `${at(address)},${address}`));
+  add('KUBE-LOAD-BALANCER-SOURCE-IP', ...allowsNodeTraffic(port, node).map((address) => `${at(address)},${address}`));
   if (nodePort > 0) {
     const [name, entry] =
       protocol === 'sctp'
@@ -96,7 +96,7 @@ function addEntries(sets: Entries, port: ProxyPort, node: ProxyNode): void {
 }
 
 const inSet = (set: IpSet): string => `-m set --match-set ${set} ${IP_SETS[set].match}`;
-const about = (set: IpSet): string => `${comment(IP_SETS[set].comment)} ${inSet(set)}`;
+const setComment = (set: IpSet): string => `${comment(IP_SETS[set].comment)} ${inSet(set)}`;
 
 function natRules(sets: Entries, { family, podCidr }: ProxyNode): string {
   const table = new Table('nat', ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING', 'KUBE-NODE-PORT']);
@@ -106,30 +106,30 @@ function natRules(sets: Entries, { family, podCidr }: ProxyNode): string {
   const add = (chain: string, set: IpSet, ...rules: readonly string[]): void => {
     if (sets.has(set)) table.add(chain, ...rules);
   };
-  add('KUBE-POSTROUTING', 'KUBE-LOOP-BACK', `${about('KUBE-LOOP-BACK')} -j MASQUERADE`);
+  add('KUBE-POSTROUTING', 'KUBE-LOOP-BACK', `${setComment('KUBE-LOOP-BACK')} -j MASQUERADE`);
   table.add('KUBE-POSTROUTING', ...masqueradeRules());
   table.add('KUBE-MARK-MASQ', `-j MARK --or-mark ${MARK}`);
-  add('KUBE-LOAD-BALANCER', 'KUBE-LOAD-BALANCER-LOCAL', `${about('KUBE-LOAD-BALANCER-LOCAL')} -j RETURN`);
+  add('KUBE-LOAD-BALANCER', 'KUBE-LOAD-BALANCER-LOCAL', `${setComment('KUBE-LOAD-BALANCER-LOCAL')} -j RETURN`);
   table.add('KUBE-LOAD-BALANCER', '-j KUBE-MARK-MASQ');
   for (const [protocol, name] of [
     ['tcp', 'TCP'],
     ['udp', 'UDP'],
     ['sctp', 'SCTP-HASH'],
   ] as const) {
-    add('KUBE-NODE-PORT', `KUBE-NODE-PORT-LOCAL-${name}`, `-p ${protocol} ${about(`KUBE-NODE-PORT-LOCAL-${name}`)} -j RETURN`);
-    add('KUBE-NODE-PORT', `KUBE-NODE-PORT-${name}`, `-p ${protocol} ${about(`KUBE-NODE-PORT-${name}`)} -j KUBE-MARK-MASQ`);
+    add('KUBE-NODE-PORT', `KUBE-NODE-PORT-LOCAL-${name}`, `-p ${protocol} ${setComment(`KUBE-NODE-PORT-LOCAL-${name}`)} -j RETURN`);
+    add('KUBE-NODE-PORT', `KUBE-NODE-PORT-${name}`, `-p ${protocol} ${setComment(`KUBE-NODE-PORT-${name}`)} -j KUBE-MARK-MASQ`);
   }
   table.add('KUBE-SERVICES', `-s ${family === 'IPv6' ? '::1/128' : '127.0.0.0/8'} -j RETURN`);
-  add('KUBE-SERVICES', 'KUBE-LOAD-BALANCER', `${about('KUBE-LOAD-BALANCER')} -j KUBE-LOAD-BALANCER`);
-  add('KUBE-SERVICES', 'KUBE-CLUSTER-IP', `${about('KUBE-CLUSTER-IP')} ! -s ${podCidr} -j KUBE-MARK-MASQ`);
-  add('KUBE-SERVICES', 'KUBE-EXTERNAL-IP', `${about('KUBE-EXTERNAL-IP')} -j KUBE-MARK-MASQ`);
+  add('KUBE-SERVICES', 'KUBE-LOAD-BALANCER', `${setComment('KUBE-LOAD-BALANCER')} -j KUBE-LOAD-BALANCER`);
+  add('KUBE-SERVICES', 'KUBE-CLUSTER-IP', `${setComment('KUBE-CLUSTER-IP')} ! -s ${podCidr} -j KUBE-MARK-MASQ`);
+  add('KUBE-SERVICES', 'KUBE-EXTERNAL-IP', `${setComment('KUBE-EXTERNAL-IP')} -j KUBE-MARK-MASQ`);
   // Accept traffic from another machine, or to a local address.
   for (const set of ['KUBE-EXTERNAL-IP', 'KUBE-EXTERNAL-IP-LOCAL'] as const) {
     add(
       'KUBE-SERVICES',
       set,
-      `${about(set)} -m physdev ! --physdev-is-in -m addrtype ! --src-type LOCAL -j ACCEPT`,
-      `${about(set)} -m addrtype --dst-type LOCAL -j ACCEPT`,
+      `${setComment(set)} -m physdev ! --physdev-is-in -m addrtype ! --src-type LOCAL -j ACCEPT`,
+      `${setComment(set)} -m addrtype --dst-type LOCAL -j ACCEPT`,
     );
   }
   table.add('KUBE-SERVICES', '-m addrtype --dst-type LOCAL -j KUBE-NODE-PORT');
@@ -149,14 +149,14 @@ function filterRules(sets: Entries, ports: readonly ProxyPort[], node: ProxyNode
   table.add('FORWARD', firewall, `${comment('kubernetes forwarding rules')} -j KUBE-FORWARD`);
   table.add('OUTPUT', `${comment('kubernetes ipvs access filter')} -j KUBE-IPVS-OUT-FILTER`);
   if (sets.has('KUBE-LOAD-BALANCER-FW'))
-    table.add('KUBE-PROXY-FIREWALL', `${about('KUBE-LOAD-BALANCER-FW')} -j KUBE-SOURCE-RANGES-FIREWALL`);
+    table.add('KUBE-PROXY-FIREWALL', `${setComment('KUBE-LOAD-BALANCER-FW')} -j KUBE-SOURCE-RANGES-FIREWALL`);
   for (const set of ['KUBE-LOAD-BALANCER-SOURCE-CIDR', 'KUBE-LOAD-BALANCER-SOURCE-IP'] as const) {
-    if (sets.has(set)) table.add('KUBE-SOURCE-RANGES-FIREWALL', `${about(set)} -j RETURN`);
+    if (sets.has(set)) table.add('KUBE-SOURCE-RANGES-FIREWALL', `${setComment(set)} -j RETURN`);
   }
   table.add('KUBE-SOURCE-RANGES-FIREWALL', '-j DROP');
-  table.add('KUBE-IPVS-OUT-FILTER', ...ports.flatMap((port) => barred(port, node)).sort());
+  table.add('KUBE-IPVS-OUT-FILTER', ...ports.flatMap((port) => sourceDropRules(port, node)).sort());
   table.add('KUBE-FORWARD', ...forwardRules());
-  table.add('KUBE-NODE-PORT', `${about('KUBE-HEALTH-CHECK-NODE-PORT')} -j ACCEPT`);
+  table.add('KUBE-NODE-PORT', `${setComment('KUBE-HEALTH-CHECK-NODE-PORT')} -j ACCEPT`);
   // Whatever else listens on this node must not be reached through the addresses of Services.
   for (const set of [
     'KUBE-LOAD-BALANCER',
@@ -171,8 +171,8 @@ function filterRules(sets: Entries, ports: readonly ProxyPort[], node: ProxyNode
 }
 
 /** A node outside the source ranges must not use the load balancer's addresses, although they are bound to it. */
-function barred(port: ProxyPort, node: ProxyNode): readonly string[] {
+function sourceDropRules(port: ProxyPort, node: ProxyNode): readonly string[] {
   const { protocol, loadBalancerIps, sourceRanges } = port;
-  if (sourceRanges.length === 0 || loopedBack(port, node).length > 0) return [];
+  if (sourceRanges.length === 0 || allowsNodeTraffic(port, node).length > 0) return [];
   return loadBalancerIps.map((address) => `-s ${address} -m ipvs --vaddr ${address} --vproto ${protocol} --vport ${port.port} -j DROP`);
 }

@@ -42,7 +42,7 @@ export class NftTable {
    * Carries over the state that a sync leaves unchanged: unreferenced Service chains (emptied, because the kernel cannot delete them
    * immediately), existing sets with their settings, and elements whose target is the same.
    */
-  follow(before: NftTable): void {
+  carryOver(before: NftTable): void {
     for (const [name, { about }] of before.chains) if (!this.chains.has(name)) this.chain(name, about);
     for (const [name, { about, elements }] of before.containers) {
       const now = this.containers.get(name);

@@ -4,7 +4,7 @@ import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK } from './iptables-save.ts';
 import { NftTable } from './nft-table.ts';
-import { digest, loopedBack } from './service-ports.ts';
+import { digest, allowsNodeTraffic } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
 const NAME_MAX = 240;
@@ -17,7 +17,7 @@ export function nftablesRules(ports: readonly ProxyPort[], node: ProxyNode, befo
   const table = new NftTable(ip);
   addBase(table, node, ip);
   for (const port of ports) new PortChains(port, node, ip, table).write();
-  if (before) table.follow(before);
+  if (before) table.carryOver(before);
   return table;
 }
 
@@ -88,7 +88,7 @@ function addBase(table: NftTable, { family, address, podCidr, serviceCidr }: Pro
 }
 
 /** Prefixes a hash, so that a truncated name stays unique. */
-function named(text: string): string {
+function hashedName(text: string): string {
   const name = `${digest(text, 8)}-${text}`;
   return name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 3)}...` : name;
 }
@@ -108,7 +108,7 @@ class PortChains {
     this.ip = ip;
     this.table = table;
     this.name = `${port.namespace}/${port.service}/${port.protocol}/${port.portName}`;
-    const base = named(this.name);
+    const base = hashedName(this.name);
     this.chains = { cluster: `service-${base}`, local: `local-${base}`, external: `external-${base}`, firewall: `firewall-${base}` };
   }
 
@@ -137,20 +137,20 @@ class PortChains {
     table.element('cluster-ips', clusterIp);
     const to = (address: string): string => `${address} . ${protocol} . ${this.port.port}`;
     if (internal.verdict === 'accept') table.element('service-ips', to(clusterIp), `goto ${chains[internal.policy]}`);
-    else this.refuse('no-endpoint-services', to(clusterIp), internal.verdict);
+    else this.addRejectElement('no-endpoint-services', to(clusterIp), internal.verdict);
     const outside = [...externalIps, ...loadBalancerIps].map((address) => ['services', to(address)] as const);
     for (const [kind, key] of nodePort > 0 ? [...outside, ['nodeports', `${protocol} . ${nodePort}`] as const] : outside) {
       if (exists) table.element(kind === 'services' ? 'service-ips' : 'service-nodeports', key, `goto ${chains.external}`);
-      if (external.verdict !== 'accept') this.refuse(`no-endpoint-${kind}`, key, external.verdict);
+      if (external.verdict !== 'accept') this.addRejectElement(`no-endpoint-${kind}`, key, external.verdict);
     }
     if (this.port.sourceRanges.length > 0 && loadBalancerIps.length > 0) this.writeFirewall(loadBalancerIps.map(to));
     if (exists && isAccessible) this.writeExternalChain();
-    if (cluster.length > 0) this.choose(chains.cluster, cluster);
-    if (local.length > 0) this.choose(chains.local, local);
+    if (cluster.length > 0) this.writeBalancingRule(chains.cluster, cluster);
+    if (local.length > 0) this.writeBalancingRule(chains.local, local);
     if (affinitySeconds > 0) for (const target of reachable) this.writeEndpoint(target);
   }
 
-  private refuse(map: string, key: string, verdict: 'drop' | 'reject'): void {
+  private addRejectElement(map: string, key: string, verdict: 'drop' | 'reject'): void {
     this.table.element(map, key, verdict === 'drop' ? 'drop' : 'goto reject-chain', this.port.id);
   }
 
@@ -159,7 +159,7 @@ class PortChains {
     for (const key of keys) this.table.element('firewall-ips', key, `goto ${firewall}`);
     this.table.rule(
       firewall,
-      `${this.ip} saddr != { ${[...this.port.sourceRanges, ...loopedBack(this.port, this.node)].join(' , ')} } drop`,
+      `${this.ip} saddr != { ${[...this.port.sourceRanges, ...allowsNodeTraffic(this.port, this.node)].join(' , ')} } drop`,
     );
   }
 
@@ -183,11 +183,11 @@ class PortChains {
   }
 
   private nameOf({ address, port }: Target): string {
-    return named(`${this.name}__${address.replaceAll(':', '.')}/${port}`);
+    return hashedName(`${this.name}__${address.replaceAll(':', '.')}/${port}`);
   }
 
   /** Writes one rule for all endpoints. Endpoints get their own chains only with session affinity. */
-  private choose(chain: string, targets: readonly Target[]): void {
+  private writeBalancingRule(chain: string, targets: readonly Target[]): void {
     const {
       port: { protocol, affinitySeconds },
       ip,

@@ -4,10 +4,10 @@ import { sha256 } from '../../../base/sha256.ts';
 import type { EndpointSlice, Service, ServicePort, ServiceSpec } from '../../api/generated/types.ts';
 import { cidrContains, formatCidr, formatIp, isIpv4, parseCidr, parseIp } from '../../api/validation/ip.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
-import type { From, Target, Usable } from '../../net/endpoints.ts';
+import type { TrafficOrigin, Target, UsableEndpoints } from '../../net/endpoints.ts';
 
 /** kube-proxy's node and cluster configuration for one IP family. */
-export interface ProxyNode extends From {
+export interface ProxyNode extends TrafficOrigin {
   readonly family: 'IPv4' | 'IPv6';
   readonly address: string;
   /** The cluster-wide pod CIDR. */
@@ -26,7 +26,7 @@ export interface Traffic {
   readonly verdict: 'accept' | 'drop' | 'reject';
 }
 
-export interface ProxyPort extends Usable {
+export interface ProxyPort extends UsableEndpoints {
   /** `namespace/name:port`, as in rule comments. */
   readonly id: string;
   readonly namespace: string;
@@ -93,7 +93,7 @@ function proxyPort(
   { metadata: { namespace = '', name: service = '' }, spec = {}, status }: Service,
   { name: portName = '', port, nodePort = 0, protocol = 'TCP' }: ServicePort,
   clusterIp: string,
-  usable: Usable,
+  usable: UsableEndpoints,
   family: string,
 ): ProxyPort {
   const ofFamily = (addresses: readonly string[]): readonly string[] =>
@@ -157,7 +157,7 @@ export function digest(text: string, length: number): string {
  * If the node is in the source ranges, its own traffic to the load balancer loops back locally with the load balancer's address as the
  * source. Returns those addresses.
  */
-export function loopedBack({ sourceRanges, loadBalancerIps }: ProxyPort, { address }: ProxyNode): readonly string[] {
+export function allowsNodeTraffic({ sourceRanges, loadBalancerIps }: ProxyPort, { address }: ProxyNode): readonly string[] {
   const ip = parseIp(address);
   return ip && sourceRanges.some((range) => cidrContains(range, ip, ip.bytes.length * 8)) ? loadBalancerIps : [];
 }

@@ -28,7 +28,7 @@ import type { ContainerView, KubeletState, PodWorker, ResizeProgress } from './s
 /**
  * Sets PodResizeInProgress. An existing condition keeps its generation, and its reason unless given a new one. Returns whether it changed.
  */
-function noteProgress(worker: PodWorker, reason: string, message: string, ctx: Context): boolean {
+function setResizeInProgress(worker: PodWorker, reason: string, message: string, ctx: Context): boolean {
   const old = worker.resizeInProgress;
   if (old && reason === '') return false;
   worker.resizeInProgress = resizeCondition(
@@ -46,7 +46,7 @@ function noteProgress(worker: PodWorker, reason: string, message: string, ctx: C
 export function reviewResize(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.resize = undefined;
   if (isResizing(worker)) {
-    noteProgress(worker, '', '', ctx);
+    setResizeInProgress(worker, '', '', ctx);
     return;
   }
   const done = worker.resizeInProgress;
@@ -94,11 +94,11 @@ function resourcesAfter(
   return partlyActuated(view.actuated ?? NO_RESOURCES, resourcesFor(worker.pod, specOf(worker.pod, view)), name);
 }
 
-export function updateAnswered(state: KubeletState, worker: PodWorker, { error }: UpdateContainerResourcesResponse, ctx: Context): void {
+export function onUpdateResponse(state: KubeletState, worker: PodWorker, { error }: UpdateContainerResourcesResponse, ctx: Context): void {
   const [first, ...rest] = worker.resize?.updates ?? [];
   if (worker.phase !== 'resizing' || !first) return;
   if (error) {
-    fail(state, worker, errorText(error), ctx);
+    failResize(state, worker, errorText(error), ctx);
     return;
   }
   const view = worker.containers[first.view] as ContainerView;
@@ -108,10 +108,10 @@ export function updateAnswered(state: KubeletState, worker: PodWorker, { error }
 }
 
 /** Fails the resize. The next sync retries the remaining updates. */
-function fail(state: KubeletState, worker: PodWorker, message: string, ctx: Context): void {
+function failResize(state: KubeletState, worker: PodWorker, message: string, ctx: Context): void {
   worker.resize = { updates: [] };
   worker.syncError = true;
-  if (!noteProgress(worker, 'Error', message, ctx)) return;
+  if (!setResizeInProgress(worker, 'Error', message, ctx)) return;
   podEvent(
     state,
     ctx,
@@ -144,15 +144,17 @@ function lowersMemory(worker: ReadonlyWorker, updates: ResizeProgress['updates']
   return updates.some(({ view }) => lowerLimit(worker, worker.containers[view] as ContainerView) !== undefined);
 }
 
-export function statsAnswered(state: KubeletState, worker: PodWorker, response: ReadMemoryResponse, ctx: Context): void {
+export function onStatsResponse(state: KubeletState, worker: PodWorker, response: ReadMemoryResponse, ctx: Context): void {
   if (worker.phase !== 'resizing') return;
-  const message = response.error ? `unable to read memory usage for pod ${goQuote(formatPod(worker.pod))}` : refusalOf(worker, response);
+  const message = response.error
+    ? `unable to read memory usage for pod ${goQuote(formatPod(worker.pod))}`
+    : memoryResizeError(worker, response);
   if (message === '') updateNext(state, worker, ctx);
-  else fail(state, worker, message, ctx);
+  else failResize(state, worker, message, ctx);
 }
 
 /** Models validateMemoryResizeAction, which reports the pod's usage in its container errors too. */
-function refusalOf(worker: ReadonlyWorker, { containers }: ReadMemoryResponse): string {
+function memoryResizeError(worker: ReadonlyWorker, { containers }: ReadMemoryResponse): string {
   const used = containers.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   const errors: string[] = [];
   const spec = worker.pod.spec ?? { containers: [] };

@@ -16,7 +16,7 @@ export function rejectionOf(pod: Pod, node: Node, others: readonly Pod[]): Rejec
   return resourceRejection(pod, node, others) ?? predicateRejection(pod, node, others);
 }
 
-function outOf(resource: string, requested: number, used: number, capacity: number): Rejection {
+function insufficientResource(resource: string, requested: number, used: number, capacity: number): Rejection {
   return {
     reason: `OutOf${resource}`,
     message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
@@ -30,7 +30,7 @@ export const specRequests = (pod: Pod): Resources => podRequests({ ...pod, statu
 function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Rejection | undefined {
   const allocatable = node.status?.allocatable ?? {};
   const pods = value(allocatable['pods'] ?? 0);
-  if (others.length + 1 > pods) return outOf('pods', 1, others.length, pods);
+  if (others.length + 1 > pods) return insufficientResource('pods', 1, others.length, pods);
   const wanted = specRequests(pod);
   const used = new Resources();
   for (const other of others) used.add(requestsOf(other));
@@ -39,7 +39,7 @@ function resourceRejection(pod: Pod, node: Node, others: readonly Pod[]): Reject
     const capacity = allocatable[name] ?? (isScalarResource(name) ? undefined : 0);
     if (capacity === undefined) continue;
     const [amount, taken, all] = [wanted.get(name), used.get(name), amountOf(name, capacity)];
-    if (amount > 0 && amount > all - taken) return outOf(name, amount, taken, all);
+    if (amount > 0 && amount > all - taken) return insufficientResource(name, amount, taken, all);
   }
   return undefined;
 }

@@ -21,7 +21,7 @@ import { sysctlRejection } from './sysctls.ts';
 const RETRY_US = 180_000_000;
 
 /** Returns why a pod, at its current or desired size, does not fit alongside the active admitted pods. */
-export function rejectionBy(state: KubeletState, pod: Pod): Rejection | undefined {
+export function admissionRejection(state: KubeletState, pod: Pod): Rejection | undefined {
   const others: Pod[] = [];
   for (const worker of state.pods.values()) {
     const isActive = worker.phase !== 'terminated' && worker.phase !== 'unmounting' && worker.phase !== 'rejected' && !worker.gone;
@@ -31,7 +31,7 @@ export function rejectionBy(state: KubeletState, pod: Pod): Rejection | undefine
 }
 
 /** Handles a new or withdrawn resize request. Returns whether anything changed. */
-export function considerResize(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
+export function onResizeRequest(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const { desired, pod, resizePending } = worker;
   if (desired === pod) {
     worker.resizePending = undefined;
@@ -75,7 +75,7 @@ export function retryResizes(state: KubeletState, ctx: Context): void {
     const worker = state.pods.edit(uid);
     if (!worker || worker.gone || hasEnded(worker)) continue;
     const { pod, resizePending } = worker;
-    decide(state, worker, ctx);
+    admitResize(state, worker, ctx);
     if (worker.resizePending) waiting.push(uid);
     if (worker.pod !== pod || worker.resizePending !== resizePending) requestSync(state, worker, ctx);
   }
@@ -84,9 +84,9 @@ export function retryResizes(state: KubeletState, ctx: Context): void {
   if (waiting.length > 0) state.resizeTimer = ctx.after(RETRY_US, timer);
 }
 
-function decide(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function admitResize(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const { desired, resizePending: before } = worker;
-  const rejection = desired === worker.pod ? undefined : rejectionBy(state, desired);
+  const rejection = desired === worker.pod ? undefined : admissionRejection(state, desired);
   const generation = desired.metadata.generation ?? 0;
   const now = formatTime(ctx.unixUs);
   worker.resizePending = rejection && resizeCondition('PodResizePending', 'Deferred', rejection.message, before, generation, now);

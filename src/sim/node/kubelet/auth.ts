@@ -6,18 +6,18 @@ import type { ApiResponse } from '../../wire/api.ts';
 import { createRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HEALTH_PORT } from '../../wire/ports.ts';
-import { notTls } from '../network/api-calls.ts';
+import { plainHttpError } from '../network/api-calls.ts';
 import { headerOf } from '../../net/http-text.ts';
 import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
-import { onHttpRequest } from './paths.ts';
-import { answerWith } from './server.ts';
+import { onHttpRequest } from './http-endpoints.ts';
+import { respondWith } from './server.ts';
 import type { KubeletState } from './state.ts';
-import { receiveVisitor } from './visitors.ts';
+import { registerHttpClient } from './http-clients.ts';
 
 const VERBS: Readonly<Record<string, string | undefined>> = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' };
 
 /** Node subresources that authorize each path, most specific first. One suffices (GetRequestAttributes, KubeletFineGrainedAuthz). */
-const NEEDED: readonly (readonly [path: RegExp, subresources: readonly string[]])[] = [
+const SUBRESOURCES_BY_PATH: readonly (readonly [path: RegExp, subresources: readonly string[]])[] = [
   [/^\/(?:running)?pods(?:\/|$)/, ['pods', 'proxy']],
   [/^\/healthz(?:\/|$)/, ['healthz', 'proxy']],
   [/^\/configz(?:\/|$)/, ['configz', 'proxy']],
@@ -25,7 +25,7 @@ const NEEDED: readonly (readonly [path: RegExp, subresources: readonly string[]]
   [/^\/metrics(?:\/|$)/, ['metrics']],
   [/^\/logs(?:\/|$)/, ['log']],
 ];
-const ANYTHING = ['proxy'];
+const DEFAULT_SUBRESOURCES = ['proxy'];
 
 interface ReviewedUser {
   readonly username?: string;
@@ -35,22 +35,22 @@ interface ReviewedUser {
 }
 
 /** Handles an incoming connection to a kubelet port. */
-export function onVisit(state: KubeletState, message: NetConnect, ctx: Context): void {
+export function onConnection(state: KubeletState, message: NetConnect, ctx: Context): void {
   const { requestId, port, asked, secure = false } = message;
   const isOpen = port === HEALTH_PORT;
   if (!asked || (!isOpen && !secure)) {
-    const text = asked ? notTls(asked, ctx.unixUs) : '';
+    const text = asked ? plainHttpError(asked, ctx.unixUs) : '';
     const response: NetConnectResponse = { type: 'net-connect-response', requestId, outcome: 'answered', text, secure: !isOpen };
     ctx.send(ctx.from, response);
     return;
   }
-  const id = receiveVisitor(state, message, asked, ctx);
+  const id = registerHttpClient(state, message, asked, ctx);
   if (isOpen) {
     const { method, path } = asked;
     return onHttpRequest(state, { type: 'kubelet-http', requestId: id, method, path: path.startsWith('/healthz') ? path : '' }, ctx);
   }
   const token = headerOf(asked, 'authorization').replace(/^Bearer +/i, '');
-  if (token === '') return answerWith(state, id, UNAUTHORIZED, ctx);
+  if (token === '') return respondWith(state, id, UNAUTHORIZED, ctx);
   const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
   state.client.request(ctx, createRequest(TOKEN_REVIEWS, review, ''), { kind: 'token-review', uid: String(id) });
 }
@@ -61,7 +61,7 @@ export function onTokenReviewed(state: KubeletState, id: number, { body }: ApiRe
   const { authenticated, user } =
     (body as { readonly status?: { readonly authenticated?: boolean; readonly user?: ReviewedUser } }).status ?? {};
   if (authenticated && user) reviewAccess(state, id, user, 0, ctx);
-  else answerWith(state, id, UNAUTHORIZED, ctx);
+  else respondWith(state, id, UNAUTHORIZED, ctx);
 }
 
 /** Sends a SubjectAccessReview for the candidate subresource at `index`. */
@@ -69,11 +69,11 @@ function reviewAccess(state: KubeletState, id: number, { username = '', ...user 
   const asked = state.visitors.get(id)?.asked;
   if (!asked) return;
   const verb = VERBS[asked.method] ?? '';
-  const needed = NEEDED.find(([path]) => path.test(asked.path.split('?')[0] ?? ''))?.[1] ?? ANYTHING;
+  const needed = SUBRESOURCES_BY_PATH.find(([path]) => path.test(asked.path.split('?')[0] ?? ''))?.[1] ?? DEFAULT_SUBRESOURCES;
   const subresource = needed[index];
   if (subresource === undefined) {
     const text = `Forbidden (user=${username}, verb=${verb}, resource=nodes, subresource(s)=[${needed.join(' ')}])\n`;
-    return answerWith(state, id, { status: 403, text }, ctx);
+    return respondWith(state, id, { status: 403, text }, ctx);
   }
   const resourceAttributes = { verb, version: 'v1', resource: 'nodes', subresource, name: state.nodeName };
   const review = {

@@ -15,7 +15,7 @@ const REQUEST_TIMEOUT_US = 120_000_000;
 /** Pulls and hooks have no deadline of their own. After this long the connection is considered broken. */
 const SLOW_TIMEOUT_US = 900_000_000;
 /** Calls that are expected to be slow, so a missing response does not mean that the runtime is down. */
-const SLOW: ReadonlySet<CallKind> = new Set<CallKind>(['pull', 'stop', 'post-start', 'pre-stop', 'stage']);
+const SLOW_CALLS: ReadonlySet<CallKind> = new Set<CallKind>(['pull', 'stop', 'post-start', 'pre-stop', 'stage']);
 
 function timeoutOf(kind: CallKind): number {
   if (kind === 'run-sandbox') return 2 * REQUEST_TIMEOUT_US;
@@ -61,7 +61,7 @@ export function takeCall(state: KubeletState, requestId: number): Call | undefin
 
 /** Whether a normally fast call has been pending long enough to consider the runtime down. */
 export function isRuntimeSilent(state: KubeletState, nowUs: number): boolean {
-  for (const call of state.calls.values()) if (!SLOW.has(call.kind) && nowUs - call.sentUs >= RUNTIME_SILENT_US) return true;
+  for (const call of state.calls.values()) if (!SLOW_CALLS.has(call.kind) && nowUs - call.sentUs >= RUNTIME_SILENT_US) return true;
   return false;
 }
 

@@ -2,7 +2,7 @@
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/generated/types.ts';
 import type { ContainerKind } from './state.ts';
 
-export type Verdict = Pick<PodCondition, 'status' | 'reason' | 'message'>;
+export type ConditionResult = Pick<PodCondition, 'status' | 'reason' | 'message'>;
 
 /** These conditions are present only while they are true. */
 export const RESIZE_CONDITIONS: readonly string[] = ['PodResizePending', 'PodResizeInProgress'];
@@ -16,20 +16,20 @@ export const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
   ...RESIZE_CONDITIONS,
 ]);
 
-export const TRUE: Verdict = { status: 'True' };
-export const FALSE: Verdict = { status: 'False' };
+export const TRUE: ConditionResult = { status: 'True' };
+export const FALSE: ConditionResult = { status: 'False' };
 
 /** Formats a list as Go's %s formats a []string. */
 function goList(names: readonly string[]): string {
   return `[${names.join(' ')}]`;
 }
 
-function falseBecause(reason: string, message?: string): Verdict {
+function falseBecause(reason: string, message?: string): ConditionResult {
   return message === undefined ? { status: 'False', reason } : { status: 'False', reason, message };
 }
 
 /** A container of the pod with its status. */
-export interface StatusOf {
+export interface ContainerWithStatus {
   readonly name: string;
   readonly kind: ContainerKind;
   readonly status: ContainerStatus;
@@ -38,17 +38,17 @@ export interface StatusOf {
 const UNREADY: readonly string[] = [];
 
 /** Returns the names of the containers that fail a check, in spec order. */
-function namesWhere(list: readonly StatusOf[], fails: (each: StatusOf) => boolean): readonly string[] {
+function namesWhere(list: readonly ContainerWithStatus[], fails: (each: ContainerWithStatus) => boolean): readonly string[] {
   let names: string[] | undefined;
   for (const each of list) if (fails(each)) (names ??= []).push(each.name);
   return names ?? UNREADY;
 }
 
-const isUnready = ({ kind, status }: StatusOf): boolean => (kind === 'container' || kind === 'sidecar') && !status.ready;
-const isIncomplete = ({ kind, status }: StatusOf): boolean =>
+const isUnready = ({ kind, status }: ContainerWithStatus): boolean => (kind === 'container' || kind === 'sidecar') && !status.ready;
+const isIncomplete = ({ kind, status }: ContainerWithStatus): boolean =>
   kind === 'sidecar' ? status.started !== true : kind === 'init' && !status.ready;
 
-export function containersReady(list: readonly StatusOf[], phase: PodStatus['phase']): Verdict {
+export function containersReady(list: readonly ContainerWithStatus[], phase: PodStatus['phase']): ConditionResult {
   if (phase === 'Succeeded') return falseBecause('PodCompleted');
   if (phase === 'Failed') return falseBecause('PodFailed');
   const unready = namesWhere(list, isUnready);
@@ -56,7 +56,7 @@ export function containersReady(list: readonly StatusOf[], phase: PodStatus['pha
 }
 
 /** A pod is Ready when ContainersReady and all its readiness gates are true. */
-export function podReady(pod: Pod, containers: Verdict, conditions: readonly PodCondition[]): Verdict {
+export function podReady(pod: Pod, containers: ConditionResult, conditions: readonly PodCondition[]): ConditionResult {
   if (containers.status !== 'True') return containers;
   const missing: string[] = [];
   for (const gate of pod.spec?.readinessGates ?? []) {
@@ -68,9 +68,13 @@ export function podReady(pod: Pod, containers: Verdict, conditions: readonly Pod
   return missing.length === 0 ? TRUE : falseBecause('ReadinessGatesNotReady', missing.join(', '));
 }
 
-const COMPLETED: Verdict = { status: 'True', reason: 'PodCompleted' };
+const COMPLETED: ConditionResult = { status: 'True', reason: 'PodCompleted' };
 
-export function initialized(list: readonly StatusOf[], phase: PodStatus['phase'], old: PodCondition | undefined): Verdict {
+export function initialized(
+  list: readonly ContainerWithStatus[],
+  phase: PodStatus['phase'],
+  old: PodCondition | undefined,
+): ConditionResult {
   if (phase === 'Succeeded') return COMPLETED;
   const incomplete = namesWhere(list, isIncomplete);
   // Once initialized a pod stays so, even if its init containers run again.
@@ -84,7 +88,7 @@ export function initialized(list: readonly StatusOf[], phase: PodStatus['phase']
 /** Builds a condition, keeping the transition time unless the status changes. `now` is in RFC 3339 format. */
 export function condition(
   type: string,
-  verdict: Verdict,
+  verdict: ConditionResult,
   old: PodCondition | undefined,
   generation: number | undefined,
   now: string,

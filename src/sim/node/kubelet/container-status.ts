@@ -7,7 +7,7 @@ import { fullName } from '../../../catalog/images/reference.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
 import { isExited, isRunning, resultOf, shouldBeRestarted, specOf } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
-import { removedStatus } from './reset.ts';
+import { removedStatus } from './restart-all.ts';
 import { actualResources } from './resources.ts';
 import type { ContainerView } from './state.ts';
 import { ROOT_USER } from '../shell/access.ts';
@@ -41,12 +41,12 @@ export function stateOf(container: RuntimeContainer): ContainerState {
   }
 }
 
-const mountsOf = new WeakMap<object, readonly VolumeMountStatus[]>();
+const mountStatusCache = new WeakMap<object, readonly VolumeMountStatus[]>();
 
 /** Cached, so that containers with the same volumeMounts array share one result. */
 function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined {
   if (!spec.volumeMounts || spec.volumeMounts.length === 0) return undefined;
-  let mounts = mountsOf.get(spec.volumeMounts);
+  let mounts = mountStatusCache.get(spec.volumeMounts);
   if (!mounts) {
     mounts = mapped(spec.volumeMounts, ({ name, mountPath, readOnly, recursiveReadOnly }) => ({
       name,
@@ -56,7 +56,7 @@ function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined
         recursiveReadOnly: recursiveReadOnly === 'Enabled' || recursiveReadOnly === 'IfPossible' ? 'Enabled' : 'Disabled',
       }),
     }));
-    mountsOf.set(spec.volumeMounts, mounts);
+    mountStatusCache.set(spec.volumeMounts, mounts);
   }
   return mounts;
 }
@@ -75,7 +75,13 @@ export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly li
 }
 
 /** Builds the status of a container that exists in the runtime. */
-function known(pod: Pod, view: ContainerView, current: RuntimeContainer, spec: Container, old: ContainerStatus | undefined): MutableStatus {
+function existingStatus(
+  pod: Pod,
+  view: ContainerView,
+  current: RuntimeContainer,
+  spec: Container,
+  old: ContainerStatus | undefined,
+): MutableStatus {
   const lastState = isExited(view.previous) ? stateOf(view.previous) : (old?.lastState ?? NO_STATE);
   const mounts = volumeMounts(spec);
   const requests = spec.resources?.requests;
@@ -98,7 +104,7 @@ function known(pod: Pod, view: ContainerView, current: RuntimeContainer, spec: C
 }
 
 /** Builds the status of a container that is not in the runtime: not yet created, or lost. */
-function unknown(
+function missingStatus(
   view: ContainerView,
   spec: Container,
   old: ContainerStatus | undefined,
@@ -161,8 +167,8 @@ export function containerStatus(worker: ReadonlyWorker, view: ContainerView, old
   const spec = specOf(worker.pod, view);
   const hasInit = worker.containers[0]?.kind !== 'container';
   const status = view.current
-    ? known(worker.pod, view, view.current, spec, old)
-    : unknown(view, spec, old, hasInit, worker.pod.metadata.deletionTimestamp !== undefined, removedStatus(worker, old));
+    ? existingStatus(worker.pod, view, view.current, spec, old)
+    : missingStatus(view, spec, old, hasInit, worker.pod.metadata.deletionTimestamp !== undefined, removedStatus(worker, old));
   addWaiting(worker, view, status);
   // An ephemeral container is never reported as started or ready.
   if (view.kind === 'ephemeral') {

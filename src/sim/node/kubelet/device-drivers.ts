@@ -7,7 +7,7 @@ import type { DriverConnection } from '../../wire/dra.ts';
 import type { KubeletState, WipeTimer } from './state.ts';
 
 /** Grace period that allows a driver to be upgraded. */
-const WIPING_DELAY_US = 30_000_000;
+const WIPE_DELAY_US = 30_000_000;
 const FIRST_RETRY_US = 1_000_000;
 const MAX_RETRY_US = 300_000_000;
 
@@ -19,7 +19,7 @@ export function onDriverMessage(state: KubeletState, message: DriverConnection |
 
 function onConnection(state: KubeletState, { driver, isConnected }: DriverConnection, ctx: Context): void {
   const pending = state.wipes.get(driver);
-  if (!isConnected && !pending) wipeAfter(state, driver, WIPING_DELAY_US, FIRST_RETRY_US, ctx);
+  if (!isConnected && !pending) wipeAfter(state, driver, WIPE_DELAY_US, FIRST_RETRY_US, ctx);
   if (!isConnected || !pending) return;
   ctx.cancel(pending.timer);
   state.wipes.delete(driver);

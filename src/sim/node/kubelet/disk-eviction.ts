@@ -8,7 +8,7 @@ import type { PodStorage } from '../../wire/machine.ts';
 import type { ImageFsInfoResponse } from '../../wire/cri.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { isExited } from './containers.ts';
-import { byRank, evict, evictable, isEvicting, underPressure } from './eviction.ts';
+import { byRank, evict, evictable, isEvicting, setPressure } from './eviction.ts';
 import type { Candidate } from './eviction.ts';
 import { nodeEvent } from './events.ts';
 import type { KubeletState, PodWorker } from './state.ts';
@@ -20,7 +20,7 @@ const IDLE_CONTAINER_BYTES = 36 * 1024;
 const STORAGE = 'ephemeral-storage';
 
 export function onDiskLow(state: KubeletState, ctx: Context): void {
-  underPressure(state, 'DiskPressure', ctx);
+  setPressure(state, 'DiskPressure', ctx);
   if (isEvicting(state)) return;
   nodeEvent(state, ctx, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${STORAGE}`);
   removeDeadContainers(state, ctx);
@@ -74,7 +74,8 @@ function candidate(worker: Readonly<PodWorker>, used: PodStorage | undefined): C
 
 /** Disk sizes are rounded down to whole blocks. */
 const BLOCK_BYTES = 4096;
-const inUnits = (bytes: number): string => formatQuantity(quantityFromValue(Math.floor(bytes / BLOCK_BYTES) * BLOCK_BYTES, 'BinarySI'));
+const formatDiskSize = (bytes: number): string =>
+  formatQuantity(quantityFromValue(Math.floor(bytes / BLOCK_BYTES) * BLOCK_BYTES, 'BinarySI'));
 
 function evictionMessage({ spec }: Pod, availableBytes: number, used: PodStorage | undefined): string {
   const thresholdBytes = availableBytes < EVICTION_NODEFS_BYTES ? EVICTION_NODEFS_BYTES : EVICTION_IMAGEFS_BYTES;
@@ -83,8 +84,8 @@ function evictionMessage({ spec }: Pod, availableBytes: number, used: PodStorage
     const request = requested(own.find((each) => each.name === name));
     const usedBytes = bytes + IDLE_CONTAINER_BYTES;
     return usedBytes > value(request)
-      ? [`Container ${name} was using ${inUnits(usedBytes)}, request is ${request}, has larger consumption of ${STORAGE}. `]
+      ? [`Container ${name} was using ${formatDiskSize(usedBytes)}, request is ${request}, has larger consumption of ${STORAGE}. `]
       : [];
   });
-  return `The node was low on resource: ${STORAGE}. Threshold quantity: ${inUnits(thresholdBytes)}, available: ${inUnits(availableBytes)}. ${greedy.join('')}`;
+  return `The node was low on resource: ${STORAGE}. Threshold quantity: ${formatDiskSize(thresholdBytes)}, available: ${formatDiskSize(availableBytes)}. ${greedy.join('')}`;
 }

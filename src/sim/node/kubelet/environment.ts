@@ -10,12 +10,12 @@ import { serviceVariables } from './service-variables.ts';
 import type { KubeletState, PodWorker } from './state.ts';
 
 type Values = Readonly<Record<string, string>>;
-type Found = { readonly values: Values } | { readonly problem: string } | 'waiting';
+type LookupResult = { readonly values: Values } | { readonly problem: string } | 'waiting';
 /** The value of a variable; undefined if there is none of that name. */
-export type ValueOfName = (name: string) => string | undefined;
+export type VariableLookup = (name: string) => string | undefined;
 export type Environment = { readonly variables: readonly Variable[] } | { readonly problem: string } | 'waiting';
 
-const NOTHING = { values: {} };
+const EMPTY_RESULT = { values: {} };
 
 interface Source {
   readonly kind: 'ConfigMap' | 'Secret';
@@ -59,7 +59,7 @@ function valueOf(
   { name, value = '', valueFrom }: EnvVar,
   before: ReadonlyMap<string, string>,
   ctx: Context,
-): Found {
+): LookupResult {
   const reference = valueFrom?.configMapKeyRef ?? valueFrom?.secretKeyRef;
   if (reference)
     return valuesOf(
@@ -80,7 +80,7 @@ function valueOf(
     const isThere = [...containers, ...initContainers].some(({ volumeMounts = [] }) =>
       volumeMounts.some((each) => each.name === volumeName),
     );
-    return isThere ? NOTHING : { problem: `cannot find the volume ${JSON.stringify(volumeName)} referenced by FileKeyRef` };
+    return isThere ? EMPTY_RESULT : { problem: `cannot find the volume ${JSON.stringify(volumeName)} referenced by FileKeyRef` };
   }
   if (valueFrom?.fieldRef) return { values: { [name]: fieldOf(state, worker, valueFrom.fieldRef.fieldPath) } };
   if (valueFrom?.resourceFieldRef) {
@@ -90,20 +90,20 @@ function valueOf(
     if (!container) return { problem: `container ${containerName} not found` };
     return { values: { [name]: resourceOf(state, container, valueFrom.resourceFieldRef) } };
   }
-  return { values: { [name]: withVariables(value, (each) => before.get(each)) } };
+  return { values: { [name]: expandVariables(value, (each) => before.get(each)) } };
 }
 
 /** Returns all values of the source or the requested key, or an error message if a required one is missing. */
-function valuesOf(state: KubeletState, worker: PodWorker, source: Source, ctx: Context): Found {
+function valuesOf(state: KubeletState, worker: PodWorker, source: Source, ctx: Context): LookupResult {
   const namespace = worker.pod.metadata.namespace ?? '';
   const found = fetchObject(state, ctx, source.kind === 'Secret' ? SECRETS : CONFIG_MAPS, namespace, source.name, worker.uid);
   if (found === 'waiting') return 'waiting';
-  if (!found.object) return source.optional ? NOTHING : { problem: found.problem };
+  if (!found.object) return source.optional ? EMPTY_RESULT : { problem: found.problem };
   const values = dataOf(found.object as ConfigMap);
   if (source.key === '') return { values };
   const value = values[source.key];
   if (value !== undefined) return { values: { [source.key]: value } };
-  return source.optional ? NOTHING : { problem: `couldn't find key ${source.key} in ${source.kind} ${namespace}/${source.name}` };
+  return source.optional ? EMPTY_RESULT : { problem: `couldn't find key ${source.key} in ${source.kind} ${namespace}/${source.name}` };
 }
 
 /** Returns the decoded data of a ConfigMap or Secret. */
@@ -121,7 +121,7 @@ export function missingVariable({ volumeMounts = [] }: Container, variables: rea
 }
 
 /** Expands `$(NAME)` in values, commands and arguments. `$$` is a literal dollar sign, and unknown names are left as they are. */
-export function withVariables(text: string, valueOfName: ValueOfName): string {
+export function expandVariables(text: string, valueOfName: VariableLookup): string {
   return text.includes('$')
     ? text.replaceAll(/\$(?:\$|\(([^)]*)\))/g, (whole, name?: string) => (name === undefined ? '$' : (valueOfName(name) ?? whole)))
     : text;

@@ -55,7 +55,7 @@ export function sendEvents(state: KubeletState, ctx: Context): void {
   ctx.cause = cause;
 }
 
-export function onEventAnswer(state: KubeletState, code: number, ctx: Context): void {
+export function onEventResponse(state: KubeletState, code: number, ctx: Context): void {
   const waitUs = state.recorder.onAnswer(code, ctx);
   const timer: NodeTimer = { type: 'node-timer', what: 'events' };
   if (waitUs > 0) ctx.after(waitUs, timer);

@@ -13,8 +13,8 @@ import { requestNodeStatus } from './node-status.ts';
 import { qosClassOf } from '../../api/qos.ts';
 import { requestsOf } from './requests.ts';
 import type { KubeletState, NodeTimer, PodWorker, Pressure } from './state.ts';
-import { passedLimit } from './storage-limits.ts';
-import { hasEnded, requestEnd } from './sync.ts';
+import { exceededLimitMessage } from './storage-limits.ts';
+import { hasEnded, requestTermination } from './sync.ts';
 
 /** evictionPressureTransitionPeriod: how long a condition stays set after pressure was last observed. */
 const TRANSITION_US = 300_000_000;
@@ -30,14 +30,14 @@ export interface Candidate {
 }
 
 /** Sets a node pressure condition and restarts its transition period. */
-export function underPressure(state: KubeletState, what: Pressure, ctx: Context): void {
+export function setPressure(state: KubeletState, what: Pressure, ctx: Context): void {
   if (state.pressures[what] !== 0) ctx.cancel(state.pressures[what]);
   const timer: NodeTimer = { type: 'node-timer', what };
   state.pressures = { ...state.pressures, [what]: ctx.after(TRANSITION_US, timer) };
   requestNodeStatus(state, ctx);
 }
 
-export function pressureIsOver(state: KubeletState, what: Pressure, ctx: Context): void {
+export function clearPressure(state: KubeletState, what: Pressure, ctx: Context): void {
   state.pressures = { ...state.pressures, [what]: 0 };
   requestNodeStatus(state, ctx);
 }
@@ -52,7 +52,7 @@ export function evictable(state: KubeletState): readonly Readonly<PodWorker>[] {
 }
 
 export function onMemoryLow(state: KubeletState, message: MemoryLow, ctx: Context): void {
-  underPressure(state, 'MemoryPressure', ctx);
+  setPressure(state, 'MemoryPressure', ctx);
   if (isEvicting(state)) return;
   nodeEvent(state, ctx, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
   const [first] = evictable(state)
@@ -65,7 +65,7 @@ export function onMemoryLow(state: KubeletState, message: MemoryLow, ctx: Contex
 /** Evicts a pod whose measured usage exceeds its local storage limits. */
 export function onStorageUsed(state: KubeletState, used: StorageUsed, ctx: Context): void {
   const worker = state.pods.edit(used.podUid);
-  const message = worker && !hasEnded(worker) && !isCritical(state, worker.pod) ? passedLimit(worker.pod, used) : undefined;
+  const message = worker && !hasEnded(worker) && !isCritical(state, worker.pod) ? exceededLimitMessage(worker.pod, used) : undefined;
   if (worker && message !== undefined) evict(state, worker, message, false, ctx);
 }
 
@@ -88,7 +88,8 @@ export function byRank(a: Candidate, b: Candidate): number {
 }
 
 /** Memory sizes are rounded down to whole pages. */
-const inPages = (bytes: number): string => formatQuantity(quantityFromValue(Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES, 'BinarySI'));
+const formatMemorySize = (bytes: number): string =>
+  formatQuantity(quantityFromValue(Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES, 'BinarySI'));
 
 function evictionMessage({ metadata, spec }: Pod, { availableBytes, containers }: MemoryLow): string {
   const own = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
@@ -97,17 +98,17 @@ function evictionMessage({ metadata, spec }: Pod, { availableBytes, containers }
     .flatMap(({ name, memoryBytes }) => {
       const request = own.find((each) => each.name === name)?.resources?.requests?.['memory'] ?? '0';
       return memoryBytes > value(request)
-        ? [`Container ${name} was using ${inPages(memoryBytes)}, request is ${request}, has larger consumption of memory. `]
+        ? [`Container ${name} was using ${formatMemorySize(memoryBytes)}, request is ${request}, has larger consumption of memory. `]
         : [];
     });
-  return `The node was low on resource: memory. Threshold quantity: ${inPages(EVICTION_MEMORY_BYTES)}, available: ${inPages(availableBytes)}. ${greedy.join('')}`;
+  return `The node was low on resource: memory. Threshold quantity: ${formatMemorySize(EVICTION_MEMORY_BYTES)}, available: ${formatMemorySize(availableBytes)}. ${greedy.join('')}`;
 }
 
 export function evict(state: KubeletState, worker: PodWorker, message: string, isDisruption: boolean, ctx: Context): void {
   podEvent(state, ctx, worker.pod, 'Warning', 'Evicted', message);
   worker.failure = { reason: 'Evicted', message, isDisruption };
   worker.graceOverride = GRACE_SECONDS;
-  requestEnd(state, worker, ctx);
+  requestTermination(state, worker, ctx);
 }
 
 /** DiskPressure rejects all non-critical pods. MemoryPressure rejects BestEffort pods that do not tolerate it. */

@@ -82,7 +82,7 @@ export function onImageStatus(
 }
 
 /** Warns about missing image pull secrets. The pull proceeds without them. */
-export function lookForPullSecrets(state: KubeletState, { pod, uid }: PodWorker, ctx: Context): void {
+export function checkPullSecrets(state: KubeletState, { pod, uid }: PodWorker, ctx: Context): void {
   if (!pod.spec?.imagePullSecrets) return;
   const { namespace = '' } = pod.metadata;
   const names = pod.spec.imagePullSecrets.flatMap(({ name }) => name ?? []);

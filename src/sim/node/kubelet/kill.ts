@@ -53,7 +53,7 @@ export function killContainer(state: KubeletState, worker: PodWorker, action: Ki
     const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'ordering', view: action.view };
     ctx.after(grace * 1_000_000, timer);
     runHook(state, worker, action.view, hook, view.current.id, 'pre-stop', ctx);
-  } else if (ordered) takeTurns(state, worker, ctx);
+  } else if (ordered) stopInOrder(state, worker, ctx);
   else stop(state, worker, action.view, ctx);
 }
 
@@ -77,7 +77,7 @@ function stop(state: KubeletState, worker: PodWorker, index: number, ctx: Contex
 }
 
 /** @param response undefined if a sleep hook finished or the grace period expired */
-export function preStopAnswered(
+export function onPreStopResponse(
   state: KubeletState,
   worker: PodWorker,
   index: number,
@@ -92,11 +92,11 @@ export function preStopAnswered(
   // A hook that outlasted the grace period was killed with its container.
   if (kill.step !== 'preStop') return;
   changeKill(worker, index, { step: 'ordering' });
-  takeTurns(state, worker, ctx);
+  stopInOrder(state, worker, ctx);
 }
 
 /** Stops a container whose grace period expired during its preStop hook or while waiting for other containers to stop. */
-export function graceExpired(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
+export function onGraceExpired(state: KubeletState, worker: PodWorker, index: number, ctx: Context): void {
   const kill = worker.kills.find((each) => each.view === index && (each.step === 'preStop' || each.step === 'ordering'));
   if (kill && ctx.nowUs - kill.startedUs >= kill.graceSeconds * 1_000_000) stop(state, worker, index, ctx);
 }
@@ -113,11 +113,11 @@ export function killAll(state: KubeletState, worker: PodWorker, ctx: Context): v
   }
 }
 
-function takeTurns(state: KubeletState, worker: PodWorker, ctx: Context): void {
-  for (const kill of worker.kills) if (kill.step === 'ordering' && isItsTurn(worker, kill)) stop(state, worker, kill.view, ctx);
+function stopInOrder(state: KubeletState, worker: PodWorker, ctx: Context): void {
+  for (const kill of worker.kills) if (kill.step === 'ordering' && isNextToStop(worker, kill)) stop(state, worker, kill.view, ctx);
 }
 
-function isItsTurn(worker: PodWorker, kill: KillProgress): boolean {
+function isNextToStop(worker: PodWorker, kill: KillProgress): boolean {
   if (worker.containers[kill.view]?.kind !== 'sidecar' || worker.phase !== 'terminating') return true;
   return worker.containers.every((view, index) => {
     const before = view.kind === 'container' || (view.kind === 'sidecar' && index > kill.view);
@@ -125,7 +125,7 @@ function isItsTurn(worker: PodWorker, kill: KillProgress): boolean {
   });
 }
 
-export function stopAnswered(state: KubeletState, worker: PodWorker, index: number, error: RpcError | undefined, ctx: Context): void {
+export function onStopResponse(state: KubeletState, worker: PodWorker, index: number, error: RpcError | undefined, ctx: Context): void {
   relistPod(state, worker, ctx);
   const view = worker.containers[index];
   if (error && view && isRunning(view)) {
@@ -134,7 +134,7 @@ export function stopAnswered(state: KubeletState, worker: PodWorker, index: numb
     return;
   }
   changeKill(worker, index, { step: 'stopped' });
-  takeTurns(state, worker, ctx);
+  stopInOrder(state, worker, ctx);
 }
 
 /** Removes all containers of an evicted pod, including their logs (ShouldPodContentBeRemoved). */

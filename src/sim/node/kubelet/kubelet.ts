@@ -19,22 +19,22 @@ import type { ContainerEvent, ListContainerStatsResponse } from '../../wire/cri.
 import type { NetConnect } from '../../wire/network.ts';
 import type { KubeletServerRequest, StreamPart } from '../../wire/streams.ts';
 import { retryAfter, retryResizes } from './allocation.ts';
-import { onContainerEvent, onNodeAnswer, onRelistTimer, relist } from './answers.ts';
+import { onContainerEvent, onNodeResponse, onRelistTimer, relist } from './responses.ts';
 import { expiredCalls } from './calls.ts';
 import type { NodeResponse } from './calls.ts';
 import { onDriverMessage, onWiped } from './device-drivers.ts';
 import { sameJson } from './equal.ts';
-import { onEventAnswer, sendEvents } from './events.ts';
+import { onEventResponse, sendEvents } from './events.ts';
 import { onDiskLow } from './disk-eviction.ts';
-import { onMemoryLow, onStorageUsed, pressureIsOver } from './eviction.ts';
-import { graceExpired, preStopAnswered } from './kill.ts';
-import { onLeaseAnswer, onLeaseTimer } from './lease.ts';
+import { onMemoryLow, onStorageUsed, clearPressure } from './eviction.ts';
+import { onGraceExpired, onPreStopResponse } from './kill.ts';
+import { onLeaseResponse, onLeaseTimer } from './lease.ts';
 import { isMirror } from './mirror-pods.ts';
 import { bootIdOf, KUBELET_VERSION } from './node-object.ts';
 import {
   adoptNode,
-  askRuntime,
-  askStatus,
+  queryRuntime,
+  requestRuntimeStatus,
   collectContainers,
   configureNetwork,
   isSchedulable,
@@ -45,23 +45,23 @@ import {
   requestNodeStatus,
   sameReadiness,
   startKubelet,
-  waitForGc,
+  scheduleContainerGc,
   watchRuntime,
 } from './node-status.ts';
 import { onObjectChange } from './object-changes.ts';
 import { onObject } from './objects.ts';
-import { onAccessReviewed, onTokenReviewed, onVisit } from './auth.ts';
-import { onHttpRequest, onStats } from './paths.ts';
+import { onAccessReviewed, onTokenReviewed, onConnection } from './auth.ts';
+import { onHttpRequest, onStats } from './http-endpoints.ts';
 import { onPodChange, removeOrphans } from './pods.ts';
 import { onProbeTimer } from './prober.ts';
 import { onServerRequest, onStreamPart } from './server.ts';
-import { environmentArrived, postStartAnswered } from './start.ts';
+import { onEnvironmentFetched, onPostStartResponse } from './start.ts';
 import { cloneKubelet, newPods } from './state.ts';
 import { onToken } from './pod-token.ts';
 import type { KubeletState, KubeletTag, KubeletTimer, NodeTimer, PodTimer, PodWorker } from './state.ts';
-import { keepHouse, listManifests, onManifestsFound, onMirrorChange, onMirrorWritten } from './static-pods.ts';
+import { runHousekeeping, listManifests, onManifestsFound, onMirrorChange, onMirrorWritten } from './static-pods.ts';
 import { onPodDeleted, onStatusRetry, onStatusWritten } from './status-manager.ts';
-import { advance, claimsArrived, listed, mountNow, requestSync, unmounted } from './sync.ts';
+import { advance, onClaimsFetched, onPodRelisted, mountNow, requestSync, unmountLocalVolumes } from './sync.ts';
 import { writeVolumes } from './volume-files.ts';
 
 type KubeletMessage =
@@ -178,8 +178,8 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
       onStorageUsed(state, message, ctx);
       return;
     case 'runtime-lost':
-      askStatus(state, ctx);
-      waitForGc(state, ctx);
+      requestRuntimeStatus(state, ctx);
+      scheduleContainerGc(state, ctx);
       return;
     case 'dra-driver-connection':
     case 'wipe-timer':
@@ -213,7 +213,7 @@ function receive(state: KubeletState, message: KubeletMessage, ctx: Context): vo
       onStatusRetry(state, message.uid, ctx);
       return;
     default:
-      onNodeAnswer(state, message, ctx);
+      onNodeResponse(state, message, ctx);
   }
 }
 
@@ -225,7 +225,7 @@ function serve(
 ): void {
   switch (message.type) {
     case 'net-connect':
-      return onVisit(state, message, ctx);
+      return onConnection(state, message, ctx);
     case 'kubelet-http':
       return onHttpRequest(state, message, ctx);
     case 'stream-part':
@@ -248,7 +248,7 @@ function start(state: KubeletState, ctx: Context): void {
 function onNodeTimer(state: KubeletState, { what }: NodeTimer, ctx: Context): void {
   switch (what) {
     case 'runtime':
-      askRuntime(state, ctx);
+      queryRuntime(state, ctx);
       return;
     case 'container-gc':
       collectContainers(state, ctx);
@@ -276,14 +276,14 @@ function onNodeTimer(state: KubeletState, { what }: NodeTimer, ctx: Context): vo
       return;
     case 'MemoryPressure':
     case 'DiskPressure':
-      pressureIsOver(state, what, ctx);
+      clearPressure(state, what, ctx);
       return;
     case 'manifests':
       listManifests(state, ctx);
       return;
     case 'housekeeping':
       state.housekeepingTimer = 0;
-      keepHouse(state, ctx);
+      runHousekeeping(state, ctx);
       return;
     default:
       unreachable(what);
@@ -292,7 +292,7 @@ function onNodeTimer(state: KubeletState, { what }: NodeTimer, ctx: Context): vo
 
 function expireCalls(state: KubeletState, ctx: Context): void {
   const expired = expiredCalls(state, ctx.nowUs);
-  for (const response of expired) onNodeAnswer(state, response, ctx);
+  for (const response of expired) onNodeResponse(state, response, ctx);
   if (expired.length > 0 && state.listed) relist(state, ctx);
 }
 
@@ -302,7 +302,7 @@ function onPodTimer(state: KubeletState, timer: PodTimer, ctx: Context): void {
   switch (timer.what) {
     case 'requeue':
       worker.requeueTimer = 0;
-      if (worker.pending) listed(state, worker, ctx);
+      if (worker.pending) onPodRelisted(state, worker, ctx);
       else requestSync(state, worker, ctx);
       return;
     case 'deadline':
@@ -314,16 +314,16 @@ function onPodTimer(state: KubeletState, timer: PodTimer, ctx: Context): void {
       mountNow(state, worker, ctx);
       return;
     case 'unmounted':
-      if (worker.phase === 'unmounting') unmounted(state, worker, ctx);
+      if (worker.phase === 'unmounting') unmountLocalVolumes(state, worker, ctx);
       return;
     case 'post-start':
-      postStartAnswered(state, worker, timer.view, undefined, ctx);
+      onPostStartResponse(state, worker, timer.view, undefined, ctx);
       break;
     case 'pre-stop':
-      preStopAnswered(state, worker, timer.view, undefined, ctx);
+      onPreStopResponse(state, worker, timer.view, undefined, ctx);
       break;
     case 'ordering':
-      graceExpired(state, worker, timer.view, ctx);
+      onGraceExpired(state, worker, timer.view, ctx);
       break;
     default:
       unreachable(timer.what);
@@ -378,7 +378,7 @@ function onResponse(
     case 'lease-get':
     case 'lease-create':
     case 'lease-update':
-      onLeaseAnswer(state, tag.kind, response, ctx);
+      onLeaseResponse(state, tag.kind, response, ctx);
       return;
     case 'pod-status': {
       const before = state.pods.get(tag.uid)?.pod;
@@ -394,7 +394,7 @@ function onResponse(
       onMirrorWritten(state, tag.kind, tag.uid, response, ctx);
       return;
     case 'event':
-      onEventAnswer(state, response.code, ctx);
+      onEventResponse(state, response.code, ctx);
       return;
     case 'object':
       for (const uid of onObject(state, request, response, ctx)) resume(state, state.pods.edit(uid), ctx);
@@ -424,9 +424,9 @@ function onResponse(
 function resume(state: KubeletState, worker: PodWorker | undefined, ctx: Context): void {
   if (!worker) return;
   if (worker.phase === 'mountingVolumes' && worker.mountTimer === 0) mountNow(state, worker, ctx);
-  else if (worker.phase === 'creatingSandbox') claimsArrived(state, worker, undefined, ctx);
+  else if (worker.phase === 'creatingSandbox') onClaimsFetched(state, worker, undefined, ctx);
   else if (worker.phase === 'startingContainers') {
-    environmentArrived(state, worker, ctx);
+    onEnvironmentFetched(state, worker, ctx);
     advance(state, worker, ctx);
   }
 }

@@ -58,7 +58,7 @@ export function onLeaseTimer(state: KubeletState, ctx: Context): void {
   else ensureLease(state, ctx);
 }
 
-export function onLeaseAnswer(
+export function onLeaseResponse(
   state: KubeletState,
   kind: 'lease-get' | 'lease-create' | 'lease-update',
   response: ApiResponse,

@@ -18,7 +18,7 @@ export const CONFIG_SOURCE = 'kubernetes.io/config.source';
 export const CONFIG_SEEN = 'kubernetes.io/config.seen';
 const UID_DIGITS = 32;
 /** Static pods tolerate all NoExecute taints. */
-const STAYS: Toleration = { operator: 'Exists', effect: 'NoExecute' };
+const TOLERATE_NO_EXECUTE: Toleration = { operator: 'Exists', effect: 'NoExecute' };
 
 /** @param path the file's path, from which the pod's UID is derived */
 export function readManifest(path: string, text: string, nodeName: string, unixUs: number): Manifest {
@@ -26,7 +26,7 @@ export function readManifest(path: string, text: string, nodeName: string, unixU
   const decoded = decode(text);
   if (typeof decoded === 'string') return refuse(`${path}: couldn't parse as pod(${decoded}), please check config file`);
   if (!decoded.metadata?.name) return refuse('invalid pod: name is needed for the pod');
-  const pod = placed(podKind.applyDefaults(decoded as Pod) as Pod, path, nodeName, unixUs);
+  const pod = applyStaticPodDefaults(podKind.applyDefaults(decoded as Pod) as Pod, path, nodeName, unixUs);
   const errors = podKind.validate(pod);
   if (errors.length > 0) return refuse(`invalid pod: [${errors.map((error) => `${error.path}: ${error.message}`).join(' ')}]`);
   const reference = pod.spec && apiReferenceOf(pod.spec);
@@ -53,11 +53,13 @@ function decode(text: string): Partial<Pod> | string {
  * Models applyDefaults: adds the node name to the pod's name and derives the UID from the manifest. A UID in the file, for example one
  * copied from the API, is ignored because another pod may have it.
  */
-function placed(pod: Pod, path: string, nodeName: string, unixUs: number): Pod {
+function applyStaticPodDefaults(pod: Pod, path: string, nodeName: string, unixUs: number): Pod {
   const { name = '', namespace = 'default', annotations } = pod.metadata;
   const uid = digestOf(`${canonicalJson(pod)}host:${nodeName}file:${path}`).slice(-UID_DIGITS);
   const { tolerations = [], ...spec } = pod.spec ?? { containers: [] };
-  const others = tolerations.filter(({ key, operator, effect }) => key || operator !== STAYS.operator || effect !== STAYS.effect);
+  const others = tolerations.filter(
+    ({ key, operator, effect }) => key || operator !== TOLERATE_NO_EXECUTE.operator || effect !== TOLERATE_NO_EXECUTE.effect,
+  );
   return {
     ...pod,
     metadata: {
@@ -67,7 +69,7 @@ function placed(pod: Pod, path: string, nodeName: string, unixUs: number): Pod {
       uid,
       annotations: { ...annotations, [CONFIG_HASH]: uid, [CONFIG_SEEN]: formatMicroTime(unixUs), [CONFIG_SOURCE]: 'file' },
     },
-    spec: { ...spec, nodeName, tolerations: [...others, STAYS] },
+    spec: { ...spec, nodeName, tolerations: [...others, TOLERATE_NO_EXECUTE] },
     status: { phase: 'Pending' },
   };
 }

@@ -94,7 +94,7 @@ export function cadvisorMetrics(state: KubeletState, stats: ListContainerStatsRe
         const reference = parseImage(image);
         const labels = {
           container: name,
-          id: `${podGroup(pod)}/cri-containerd-${id}.scope`,
+          id: `${podCgroupPath(pod)}/cri-containerd-${id}.scope`,
           image: typeof reference === 'string' ? image : reference.familiar,
           name: id,
           ...namesOf(pod),
@@ -125,7 +125,7 @@ export function cadvisorMetrics(state: KubeletState, stats: ListContainerStatsRe
 }
 
 /** The control group of a pod, as systemd names it. */
-function podGroup({ worker: { uid, pod } }: MeasuredPod): string {
+function podCgroupPath({ worker: { uid, pod } }: MeasuredPod): string {
   const quality = qosClassOf(pod);
   const parent = quality === 'Guaranteed' ? 'kubepods' : `kubepods-${quality.toLowerCase()}`;
   const slice = `${parent}-pod${uid.replaceAll('-', '_')}.slice`;

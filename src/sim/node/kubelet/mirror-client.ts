@@ -55,7 +55,7 @@ function change({ staticPods }: KubeletState, key: string, part: Partial<StaticP
 }
 
 /** Returns whether the request succeeded. A rejected request is retried on the next periodic sync. */
-export function onMirrorAnswer(
+export function onMirrorResponse(
   state: KubeletState,
   kind: 'mirror-create' | 'mirror-delete',
   key: string,

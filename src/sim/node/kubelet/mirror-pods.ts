@@ -26,7 +26,7 @@ export function isMirrored({ pod, mirror }: StaticPod = ORPHAN): boolean {
 }
 
 /** Returns the pod's API object (TranslatePodUID), or undefined for a static pod that has no mirror pod. */
-export function inApi({ staticPods }: KubeletState, { key, pod }: Readonly<PodWorker>): Pod | undefined {
+export function apiPodOf({ staticPods }: KubeletState, { key, pod }: Readonly<PodWorker>): Pod | undefined {
   const known = staticPods.get(key);
   return known ? (isMirrored(known) ? known.mirror : undefined) : pod;
 }

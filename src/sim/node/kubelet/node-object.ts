@@ -104,22 +104,22 @@ export function initialNode(state: KubeletState, unixUs: number): Node {
 }
 
 /** Declared node features of 1.36. They tell the scheduler and the API server which pod features this node supports. */
-const DECLARED = [
+const DECLARED_FEATURES = [
   'ExtendWebSocketsToKubelet',
   'InPlacePodLevelResourcesVerticalScaling',
   'InPlacePodVerticalScalingInitContainers',
   'RestartAllContainersOnContainerExits',
 ];
 const FEATURES = { recursiveReadOnlyMounts: true, userNamespaces: true };
-type Fixed = Pick<
+type StaticStatus = Pick<
   NodeStatus,
   'addresses' | 'capacity' | 'allocatable' | 'daemonEndpoints' | 'declaredFeatures' | 'features' | 'runtimeHandlers'
 >;
-const fixedParts = new WeakMap<NodeArgs, Fixed>();
+const staticStatusCache = new WeakMap<NodeArgs, StaticStatus>();
 
 /** Returns the status fields that never change for a machine. Cached, because a thousand kubelets may report every ten seconds. */
-function fixedPart(args: NodeArgs): Fixed {
-  let fixed = fixedParts.get(args);
+function staticStatus(args: NodeArgs): StaticStatus {
+  let fixed = staticStatusCache.get(args);
   if (!fixed) {
     const capacity = capacityOf(args);
     fixed = {
@@ -130,20 +130,20 @@ function fixedPart(args: NodeArgs): Fixed {
       capacity,
       allocatable: allocatableOf(capacity),
       daemonEndpoints: { kubeletEndpoint: { Port: KUBELET_PORT } },
-      declaredFeatures: DECLARED,
+      declaredFeatures: DECLARED_FEATURES,
       features: { supplementalGroupsPolicy: true },
       runtimeHandlers: [
         { name: '', features: FEATURES },
         { name: 'runc', features: FEATURES },
       ],
     };
-    fixedParts.set(args, fixed);
+    staticStatusCache.set(args, fixed);
   }
   return fixed;
 }
 
 /** Keeps extended resources that were patched into the node's capacity, and makes them fully allocatable. */
-function withExtended(fixed: Fixed, { capacity: before = {} }: NodeStatus = {}): Fixed {
+function withExtendedResources(fixed: StaticStatus, { capacity: before = {} }: NodeStatus = {}): StaticStatus {
   const names = Object.keys(before).filter(isExtendedResource);
   if (names.length === 0) return fixed;
   const extended = Object.fromEntries(names.map((name) => [name, before[name] ?? '0']));
@@ -156,7 +156,7 @@ export function nodeStatus(state: KubeletState, old: NodeStatus | undefined, uni
   return {
     conditions: conditions(state, old?.conditions ?? [], old === undefined, unixUs),
     nodeInfo: systemInfo(state),
-    ...withExtended(fixedPart(state.args), old),
+    ...withExtendedResources(staticStatus(state.args), old),
     ...(state.images.length > 0 && { images: imagesOf(state.images) }),
     ...((inUse.length > 0 || old?.volumesInUse !== undefined) && { volumesInUse: inUse }),
   };
@@ -187,7 +187,7 @@ const PRESSURES = [
 export const PRESSURE_EVENTS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const;
 
 /** The CSINode is owned by the Node, so it cannot be created first. */
-const noCsiNode = ({ nodeName }: KubeletState): string =>
+const csiNodeNotReadyMessage = ({ nodeName }: KubeletState): string =>
   `failed to initialize CSINode: error updating CSINode annotation: timed out waiting for the condition; caused by: nodes ${JSON.stringify(nodeName)} not found`;
 
 function conditions(state: KubeletState, old: readonly NodeCondition[], isNew: boolean, unixUs: number): readonly NodeCondition[] {
@@ -197,7 +197,9 @@ function conditions(state: KubeletState, old: readonly NodeCondition[], isNew: b
     const [reason, message] = isUnder ? yes : no;
     return nodeCondition(old, type, isUnder ? 'True' : 'False', reason, message, now);
   });
-  const troubles = [state.runtimeTrouble, state.networkTrouble, isNew ? noCsiNode(state) : ''].filter((trouble) => trouble !== '');
+  const troubles = [state.runtimeTrouble, state.networkTrouble, isNew ? csiNodeNotReadyMessage(state) : ''].filter(
+    (trouble) => trouble !== '',
+  );
   made.push(
     troubles.length === 0
       ? nodeCondition(old, 'Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', now)

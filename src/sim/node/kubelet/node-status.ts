@@ -42,11 +42,11 @@ export function startKubelet(state: KubeletState, ctx: Context): void {
 }
 
 /** Requests the runtime's status and lists its contents. */
-export function askRuntime(state: KubeletState, ctx: Context): void {
+export function queryRuntime(state: KubeletState, ctx: Context): void {
   if (state.listed) return;
   for (const [requestId, { kind }] of state.calls)
     if (kind === 'status' || kind === 'list' || kind === 'csi-info') state.calls.delete(requestId);
-  askStatus(state, ctx);
+  requestRuntimeStatus(state, ctx);
   toRuntime(state, ctx, { type: 'cri-list', requestId: newCall(state, ctx, 'list', '', 0) });
   toCsi(state, ctx, { type: 'csi-node-get-info', requestId: newCall(state, ctx, 'csi-info', '', 0) });
   ctx.after(RUNTIME_CHECK_US, nodeTimer('runtime'));
@@ -54,7 +54,7 @@ export function askRuntime(state: KubeletState, ctx: Context): void {
 
 // ---- registration ----
 
-export function registerSoon(state: KubeletState, ctx: Context): void {
+export function scheduleRegistration(state: KubeletState, ctx: Context): void {
   ctx.after(Math.min(REGISTER_FIRST_US * 2 ** Math.min(state.registerTries++, 10), REGISTER_MAX_US), nodeTimer('register'));
 }
 
@@ -68,7 +68,7 @@ export function onRegistered(state: KubeletState, response: ApiResponse, ctx: Co
     return;
   }
   if (response.code !== 200 && response.code !== 201) {
-    registerSoon(state, ctx);
+    scheduleRegistration(state, ctx);
     return;
   }
   const reconciling = reconcilePatch(state, response.body as ApiObject as Node);
@@ -80,7 +80,7 @@ export function onRegistered(state: KubeletState, response: ApiResponse, ctx: Co
   const isRebooted = state.node === undefined && node.status?.nodeInfo?.bootID !== state.bootId;
   state.registered = true;
   state.node = node;
-  announceRegistration(state, node, response.code === 201, isRebooted, ctx);
+  recordRegistrationEvents(state, node, response.code === 201, isRebooted, ctx);
   state.client.watch(ctx, { name: 'nodes', gvr: NODES, options: { fieldSelector: `metadata.name=${state.nodeName}` } });
   configureNetwork(state, ctx);
   writeCsiNode(state, ctx);
@@ -93,7 +93,7 @@ export function onRegistered(state: KubeletState, response: ApiResponse, ctx: Co
  * Records the registration events. The container manager starts with the Node from the API. If there is none, an initial Node is built
  * first and its conditions are recorded. A Node that was marked Unknown gets its new status before it is registered again.
  */
-function announceRegistration(state: KubeletState, node: Node, isNew: boolean, isRebooted: boolean, ctx: Context): void {
+function recordRegistrationEvents(state: KubeletState, node: Node, isNew: boolean, isRebooted: boolean, ctx: Context): void {
   const wasReady = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
   const tellReboot = (): void =>
     nodeEvent(state, ctx, 'Warning', 'Rebooted', `Node ${state.nodeName} has been rebooted, boot id: ${state.bootId}`);
@@ -173,7 +173,7 @@ const HEARTBEAT_ONLY = (status: NodeStatus): NodeStatus => ({
 export const isSchedulable = ({ spec }: Node): boolean => spec?.unschedulable !== true;
 
 /** Records an event when the node has been cordoned or uncordoned. Runs when the status is computed. */
-function announceSchedulability(state: KubeletState, ctx: Context): void {
+function recordSchedulableEvent(state: KubeletState, ctx: Context): void {
   if (!state.node || isSchedulable(state.node) === state.isNodeSchedulable) return;
   state.isNodeSchedulable = !state.isNodeSchedulable;
   const reason = state.isNodeSchedulable ? 'NodeSchedulable' : 'NodeNotSchedulable';
@@ -182,7 +182,7 @@ function announceSchedulability(state: KubeletState, ctx: Context): void {
 
 /** Patches the node's status if it changed, or if it was last reported five minutes ago. */
 export function writeNodeStatus(state: KubeletState, ctx: Context): void {
-  announceSchedulability(state, ctx);
+  recordSchedulableEvent(state, ctx);
   const old = state.node?.status ?? {};
   const next = nodeStatus(state, old, ctx.unixUs);
   const changed = !sameJson(HEARTBEAT_ONLY(old), { ...HEARTBEAT_ONLY(old), ...HEARTBEAT_ONLY(next) });
@@ -193,7 +193,7 @@ export function writeNodeStatus(state: KubeletState, ctx: Context): void {
   if (!changed && ctx.nowUs - state.nodeStatusSentUs < STATUS_REPORT_US / 2) return;
   const patch = nodeStatusPatch(old, next);
   if (!patch) return;
-  announceConditions(state, old, next, ctx);
+  recordConditionEvents(state, old, next, ctx);
   state.nodeStatusInFlight = true;
   state.nodeStatusSentUs = ctx.nowUs;
   state.client.request(
@@ -205,15 +205,15 @@ export function writeNodeStatus(state: KubeletState, ctx: Context): void {
 }
 
 /** Event reasons for condition changes, by condition type and new status. */
-const ANNOUNCED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const CONDITION_EVENTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   MemoryPressure: { True: 'NodeHasInsufficientMemory', False: 'NodeHasSufficientMemory' },
   DiskPressure: { True: 'NodeHasDiskPressure', False: 'NodeHasNoDiskPressure' },
   Ready: { True: 'NodeReady', False: 'NodeNotReady' },
 };
 
-function announceConditions(state: KubeletState, old: NodeStatus, next: NodeStatus, ctx: Context): void {
+function recordConditionEvents(state: KubeletState, old: NodeStatus, next: NodeStatus, ctx: Context): void {
   for (const { type, status } of next.conditions ?? []) {
-    const reason = ANNOUNCED[type]?.[status];
+    const reason = CONDITION_EVENTS[type]?.[status];
     if (reason !== undefined && old.conditions?.find((each) => each.type === type)?.status !== status)
       nodeEvent(state, ctx, 'Normal', reason, `Node ${state.nodeName} status is now: ${reason}`);
   }
@@ -238,7 +238,7 @@ export function adoptNode(state: KubeletState, node: Node): void {
 }
 
 /** Requests the runtime's status. A late or missing response shows that it is unhealthy. */
-export function askStatus(state: KubeletState, ctx: Context): void {
+export function requestRuntimeStatus(state: KubeletState, ctx: Context): void {
   toRuntime(state, ctx, { type: 'cri-status', requestId: newCall(state, ctx, 'status', '', 0) });
 }
 
@@ -246,7 +246,7 @@ export function askStatus(state: KubeletState, ctx: Context): void {
 const GC_US = 60_000_000;
 
 /** Schedules container garbage collection, which runs every minute. It has a visible effect only when the runtime is down. */
-export function waitForGc(state: KubeletState, ctx: Context): void {
+export function scheduleContainerGc(state: KubeletState, ctx: Context): void {
   ctx.after(GC_US - ((ctx.nowUs - state.startedUs) % GC_US), nodeTimer('container-gc'));
 }
 
@@ -254,29 +254,29 @@ export function collectContainers(state: KubeletState, ctx: Context): void {
   const isLost = [...state.calls.values()].some(({ kind }) => kind === 'status');
   if (!isLost) return;
   nodeEvent(state, ctx, 'Warning', 'ContainerGCFailed', CRI_DOWN);
-  waitForGc(state, ctx);
+  scheduleContainerGc(state, ctx);
 }
 
 /** If the runtime has not responded for 30 seconds, polls it again and reports it down in the node status. */
 export function watchRuntime(state: KubeletState, ctx: Context): void {
   if (!isRuntimeSilent(state, ctx.nowUs)) return;
-  askStatus(state, ctx);
-  setTroubles(state, silence(state, ctx), state.networkTrouble, ctx);
+  requestRuntimeStatus(state, ctx);
+  setRuntimeErrors(state, runtimeDownMessage(state, ctx), state.networkTrouble, ctx);
 }
 
-const DOWN = 'container runtime is down';
+const RUNTIME_DOWN = 'container runtime is down';
 /** relistThreshold. */
 const PLEG_US = 180_000_000;
 
-function silence(state: KubeletState, { nowUs }: Context): string {
-  if (!state.runtimeTrouble.includes(DOWN)) state.runtimeLostUs = nowUs - RUNTIME_SILENT_US;
+function runtimeDownMessage(state: KubeletState, { nowUs }: Context): string {
+  if (!state.runtimeTrouble.includes(RUNTIME_DOWN)) state.runtimeLostUs = nowUs - RUNTIME_SILENT_US;
   const silentUs = nowUs - state.runtimeLostUs;
-  if (silentUs < PLEG_US) return DOWN;
-  return `[${DOWN}, PLEG is not healthy: pleg was last seen active ${formatDuration(silentUs)} ago; threshold is ${formatDuration(PLEG_US)}]`;
+  if (silentUs < PLEG_US) return RUNTIME_DOWN;
+  return `[${RUNTIME_DOWN}, PLEG is not healthy: pleg was last seen active ${formatDuration(silentUs)} ago; threshold is ${formatDuration(PLEG_US)}]`;
 }
 
 /** Sets the runtime and network errors ('' for none) and reports a change immediately. */
-export function setTroubles(state: KubeletState, runtime: string, network: string, ctx: Context): void {
+export function setRuntimeErrors(state: KubeletState, runtime: string, network: string, ctx: Context): void {
   if (state.runtimeTrouble === runtime && state.networkTrouble === network) return;
   if (runtime !== '') log(state, 'E', 'kubelet.go:2475', `"Skipping pod synchronization" err=${goQuote(runtime)}`, ctx);
   state.runtimeTrouble = runtime;

@@ -6,9 +6,9 @@ import { getRequest } from '../../client/requests.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { CachedObject, KubeletState } from './state.ts';
 
-const FOUND_US = 60_000_000;
+const FOUND_TTL_US = 60_000_000;
 /** Shorter than the first retry delay, so that every retry fetches a missing object again. */
-const MISSING_US = 400_000;
+const MISSING_TTL_US = 400_000;
 
 function keyOf(resource: string, namespace: string, name: string): string {
   return `${resource}/${namespace}/${name}`;
@@ -34,7 +34,8 @@ export function fetchObject(
 ): CachedObject | 'waiting' {
   const key = keyOf(gvr.resource, namespace, name);
   const cached = state.objects.get(key);
-  if (cached && (state.client.informers.has(key) || ctx.nowUs - cached.fetchedUs < (cached.object ? FOUND_US : MISSING_US))) return cached;
+  if (cached && (state.client.informers.has(key) || ctx.nowUs - cached.fetchedUs < (cached.object ? FOUND_TTL_US : MISSING_TTL_US)))
+    return cached;
   const waiters = state.objectWaiters.get(key);
   if (waiters?.includes(uid)) return 'waiting';
   state.objectWaiters.set(key, [...(waiters ?? []), uid]);
@@ -43,7 +44,7 @@ export function fetchObject(
 }
 
 /** Returns the last fetched version of the object, if any. */
-export function knownObject(state: KubeletState, resource: string, namespace: string, name: string): ApiObject | undefined {
+export function cachedObject(state: KubeletState, resource: string, namespace: string, name: string): ApiObject | undefined {
   return state.objects.get(keyOf(resource, namespace, name))?.object;
 }
 

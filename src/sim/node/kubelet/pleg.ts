@@ -15,7 +15,7 @@ export function untilRelistUs({ startedUs }: KubeletState, { nowUs }: Context): 
 }
 
 /** Queues a container's own exit, to be observed at the next relist. */
-export function exited(state: KubeletState, container: RuntimeContainer, ctx: Context): void {
+export function queueExit(state: KubeletState, container: RuntimeContainer, ctx: Context): void {
   const timer: NodeTimer = { type: 'node-timer', what: 'relist' };
   if (state.exits.length === 0) ctx.after(untilRelistUs(state, ctx), timer);
   state.exits = [...state.exits, container];

@@ -27,7 +27,7 @@ export interface PodActionsExplanation extends Explanation {
   readonly actions: readonly { readonly code: string; readonly params: Readonly<Record<string, string | number>> }[];
 }
 
-const NOTHING: readonly never[] = [];
+const EMPTY_LIST: readonly never[] = [];
 
 export function computePodActions(worker: ReadonlyWorker): PodActions {
   const { sandbox } = worker;
@@ -39,7 +39,7 @@ export function computePodActions(worker: ReadonlyWorker): PodActions {
 /** Restarts all containers in a new sandbox, unless none is left to run. */
 function withNewSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
   const { pod, containers } = worker;
-  const stop: PodActions = { killPod: true, createSandbox: false, attempt, start: NOTHING, kill: NOTHING };
+  const stop: PodActions = { killPod: true, createSandbox: false, attempt, start: EMPTY_LIST, kill: EMPTY_LIST };
   const everCreated = containers.some((view) => view.current !== undefined);
   if (!restartsOnFailure(pod) && attempt !== 0 && everCreated) return stop;
   const wanted: number[] = [];
@@ -50,7 +50,7 @@ function withNewSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
   });
   if (wanted.length === 0 && containers.some((view) => view.kind === 'container' && view.current)) return stop;
   const start = containers[0] && containers[0].kind !== 'container' ? [0] : wanted;
-  return { killPod: true, createSandbox: true, attempt, start, kill: NOTHING };
+  return { killPod: true, createSandbox: true, attempt, start, kill: EMPTY_LIST };
 }
 
 function withSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
@@ -62,7 +62,7 @@ function withSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
     if (view.kind === 'ephemeral' && !view.current && !view.previous) start.push(index);
   });
   const initialized = initActions(worker, start, kill);
-  if (initialized === 'failed') return { killPod: true, createSandbox: false, attempt, start: NOTHING, kill: NOTHING };
+  if (initialized === 'failed') return { killPod: true, createSandbox: false, attempt, start: EMPTY_LIST, kill: EMPTY_LIST };
   if (initialized === 'not yet') return { killPod: false, createSandbox: false, attempt, start, kill };
   let keep = 0;
   let starting = 0;
@@ -90,7 +90,7 @@ function withSandbox(worker: ReadonlyWorker, attempt: number): PodActions {
       reason: reason.reason,
     });
   });
-  if (keep === 0 && starting === 0) return { killPod: true, createSandbox: false, attempt, start: NOTHING, kill };
+  if (keep === 0 && starting === 0) return { killPod: true, createSandbox: false, attempt, start: EMPTY_LIST, kill };
   return { killPod: false, createSandbox: false, attempt, start, kill };
 }
 

@@ -5,13 +5,13 @@ import { findCondition } from '../../api/conditions.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
 import { listOf } from '../../api/quota/resource-list.ts';
 import { condition, containersReady, FALSE, initialized, KUBELET_CONDITIONS, podReady, TRUE } from './conditions.ts';
-import type { StatusOf, Verdict } from './conditions.ts';
+import type { ContainerWithStatus, ConditionResult } from './conditions.ts';
 import { containerStatus } from './container-status.ts';
 import { LISTS, isHostNetwork, restartsAfter } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { sameJson } from './equal.ts';
 import { qosClassOf } from '../../api/qos.ts';
-import { couldReset, isRemoved, resetVerdict } from './reset.ts';
+import { hasRestartAllRule, isRemoved, restartAllCondition } from './restart-all.ts';
 import type { ContainerView } from './state.ts';
 
 export type Phase = NonNullable<PodStatus['phase']>;
@@ -21,7 +21,7 @@ export function isTerminal(phase: PodStatus['phase']): boolean {
 }
 
 const NO_STATE: NonNullable<ContainerStatus['state']> = {};
-const NOTHING: PodStatus = {};
+const EMPTY_STATUS: PodStatus = {};
 const NO_CONDITIONS: readonly PodCondition[] = [];
 
 interface Tally {
@@ -46,7 +46,7 @@ function tallyRegular(pod: Pod, view: ContainerView, status: ContainerStatus, ta
 }
 
 /** getPhase. `podIsTerminal`: the containers have been stopped for good. */
-export function phaseOf(worker: ReadonlyWorker, list: readonly StatusOf[], podIsTerminal: boolean): Phase {
+export function phaseOf(worker: ReadonlyWorker, list: readonly ContainerWithStatus[], podIsTerminal: boolean): Phase {
   const { pod, containers } = worker;
   const tally: Tally = { unknown: 0, running: 0, waiting: 0, stopped: 0, restarting: 0, succeeded: 0 };
   let pendingInit = 0;
@@ -55,7 +55,7 @@ export function phaseOf(worker: ReadonlyWorker, list: readonly StatusOf[], podIs
   let everStarted = false;
   for (let i = 0; i < containers.length; i++) {
     const view = containers[i] as ContainerView;
-    const { status } = list[i] as StatusOf;
+    const { status } = list[i] as ContainerWithStatus;
     const { running, terminated, waiting } = status.state ?? NO_STATE;
     if (view.kind === 'ephemeral') continue;
     if (view.kind === 'container') {
@@ -91,7 +91,7 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
   const { pod, sandbox } = worker;
   // While the containers of an evicted pod are being stopped, its status stays as it was.
   const failure = worker.failure?.reason === 'Evicted' && !podIsTerminal ? undefined : worker.failure;
-  const old = worker.status ?? pod.status ?? NOTHING;
+  const old = worker.status ?? pod.status ?? EMPTY_STATUS;
   const list = statusesOf(worker, old);
   const phase = failure ? 'Failed' : settledPhase(pod, old, phaseOf(worker, list, podIsTerminal));
   // A sandbox that is not ready has an IP only if this kubelet saw it while it was ready.
@@ -109,7 +109,7 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
     hostIPs: old.hostIP === nodeIp && old.hostIPs ? old.hostIPs : [{ ip: nodeIp }],
     startTime: old.startTime ?? now,
     qosClass: qosClassOf(pod),
-    containerStatuses: partOf(list, 'containerStatuses', old),
+    containerStatuses: statusesForField(list, 'containerStatuses', old),
   };
   if (pod.spec?.resources) {
     status.resources = pod.spec.resources;
@@ -128,15 +128,15 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
     status.podIP = podIp;
     status.podIPs = old.podIP === podIp && old.podIPs ? old.podIPs : [{ ip: podIp }];
   }
-  if (list[0]?.kind !== 'container') status.initContainerStatuses = partOf(list, 'initContainerStatuses', old);
-  if (list.at(-1)?.kind === 'ephemeral') status.ephemeralContainerStatuses = partOf(list, 'ephemeralContainerStatuses', old);
+  if (list[0]?.kind !== 'container') status.initContainerStatuses = statusesForField(list, 'initContainerStatuses', old);
+  if (list.at(-1)?.kind === 'ephemeral') status.ephemeralContainerStatuses = statusesForField(list, 'ephemeralContainerStatuses', old);
   if (pod.metadata.generation !== undefined) status.observedGeneration = pod.metadata.generation;
   return status;
 }
 
 /** Returns the status of every container, reusing the previous object where nothing changed. */
-function statusesOf(worker: ReadonlyWorker, old: PodStatus): readonly StatusOf[] {
-  return mapped(worker.containers, (view): StatusOf => {
+function statusesOf(worker: ReadonlyWorker, old: PodStatus): readonly ContainerWithStatus[] {
+  return mapped(worker.containers, (view): ContainerWithStatus => {
     const before = old[LISTS[view.kind].status]?.find(({ name }) => name === view.name);
     const status = containerStatus(worker, view, before);
     return { name: view.name, kind: view.kind, status: before && sameJson(before, status) ? before : status };
@@ -151,8 +151,8 @@ function settledPhase(pod: Pod, old: PodStatus, phase: Phase): Phase {
 }
 
 /** Sorted by name; only init containers keep the order of the spec. */
-function partOf(
-  list: readonly StatusOf[],
+function statusesForField(
+  list: readonly ContainerWithStatus[],
   field: (typeof LISTS)[ContainerView['kind']]['status'],
   { [field]: old }: PodStatus,
 ): readonly ContainerStatus[] {
@@ -170,7 +170,7 @@ function sameItems<T>(old: readonly T[] | undefined, next: readonly T[]): old is
 
 function conditionsOf(
   worker: ReadonlyWorker,
-  list: readonly StatusOf[],
+  list: readonly ContainerWithStatus[],
   phase: Phase,
   old: PodStatus,
   now: string,
@@ -186,7 +186,7 @@ function conditionsOf(
   if (!podIsTerminal && worker.resizePending) next.push(worker.resizePending);
   if (!podIsTerminal && worker.resizeInProgress) next.push(worker.resizeInProgress);
   const ready = containersReady(list, phase);
-  const add = (type: string, verdict: Verdict): void => {
+  const add = (type: string, verdict: ConditionResult): void => {
     next.push(condition(type, verdict, findCondition(before, type), generation, now));
   };
   const podIsReady = podReady(pod, ready, next);
@@ -196,6 +196,6 @@ function conditionsOf(
   add('Ready', podIsReady);
   add('ContainersReady', ready);
   add('PodScheduled', TRUE);
-  if (couldReset(pod)) add('AllContainersRestarting', resetVerdict(worker, phase, old));
+  if (hasRestartAllRule(pod)) add('AllContainersRestarting', restartAllCondition(worker, phase, old));
   return sameItems(old.conditions, next) ? old.conditions : next.slice();
 }

@@ -12,39 +12,39 @@ import type { KubeletState, PodTokens, PodWorker } from './state.ts';
 
 export const TOKEN_VOLUME = 'kube-api-access-';
 /** The token request of the volume that the API server injects. */
-const USUAL: Asked = { audiences: [], expirationSeconds: 3607 };
+const DEFAULT_TOKEN_REQUEST: TokenSpec = { audiences: [], expirationSeconds: 3607 };
 const HOUR_SECONDS = 3600;
 
-interface Asked {
+interface TokenSpec {
   readonly audiences: readonly string[];
   readonly expirationSeconds: number;
 }
 interface TokenRequest extends ApiObject {
-  readonly spec: Asked;
+  readonly spec: TokenSpec;
   readonly status?: { readonly token?: string };
 }
 export const NO_TOKENS: PodTokens = {};
 
-const keyOf = ({ audiences, expirationSeconds }: Asked): string => `${audiences.join(' ')} ${expirationSeconds}`;
-const askedBy = ({ audience, expirationSeconds = HOUR_SECONDS }: ServiceAccountTokenProjection): Asked => ({
+const keyOf = ({ audiences, expirationSeconds }: TokenSpec): string => `${audiences.join(' ')} ${expirationSeconds}`;
+const tokenSpecOf = ({ audience, expirationSeconds = HOUR_SECONDS }: ServiceAccountTokenProjection): TokenSpec => ({
   audiences: audience ? [audience] : [],
   expirationSeconds,
 });
 
 /** Returns the fetched token for a projection, or the default token if no projection is given. */
 export function tokenOf({ tokens }: PodWorker, projection?: ServiceAccountTokenProjection): string | undefined {
-  const found = tokens[keyOf(projection ? askedBy(projection) : USUAL)];
+  const found = tokens[keyOf(projection ? tokenSpecOf(projection) : DEFAULT_TOKEN_REQUEST)];
   return typeof found === 'object' ? found.text : undefined;
 }
 
 /** Whether all tokens for a container's volumes have been fetched. If not, requests them, and the response resumes the pod's sync. */
 export function hasTokens(state: KubeletState, worker: PodWorker, spec: Container, ctx: Context): boolean {
-  const wanted = hasReaders(state, spec) ? wantedBy(worker, spec) : NONE;
-  for (const each of wanted) if (worker.tokens[keyOf(each)] === undefined) ask(state, worker, each, ctx);
+  const wanted = hasReaders(state, spec) ? requiredTokens(worker, spec) : NONE;
+  for (const each of wanted) if (worker.tokens[keyOf(each)] === undefined) requestToken(state, worker, each, ctx);
   return !wanted.some((each) => worker.tokens[keyOf(each)] === 'asked');
 }
 
-const NONE: readonly Asked[] = [];
+const NONE: readonly TokenSpec[] = [];
 
 /** An image with no programs cannot read files, unless an actor simulates it. */
 function hasReaders({ args }: KubeletState, { image = '' }: Container): boolean {
@@ -52,16 +52,16 @@ function hasReaders({ args }: KubeletState, { image = '' }: Container): boolean 
   return 'image' in found && (found.image.bare !== true || found.image.actor !== undefined);
 }
 
-function wantedBy({ pod }: PodWorker, { volumeMounts = [] }: Container): readonly Asked[] {
+function requiredTokens({ pod }: PodWorker, { volumeMounts = [] }: Container): readonly TokenSpec[] {
   const volumes = pod.spec?.volumes?.filter(({ name, projected }) => projected && volumeMounts.some((mount) => mount.name === name)) ?? [];
   return volumes.flatMap(({ name, projected }) =>
     name.startsWith(TOKEN_VOLUME)
-      ? [USUAL]
-      : (projected?.sources ?? []).flatMap(({ serviceAccountToken: token }) => (token ? [askedBy(token)] : [])),
+      ? [DEFAULT_TOKEN_REQUEST]
+      : (projected?.sources ?? []).flatMap(({ serviceAccountToken: token }) => (token ? [tokenSpecOf(token)] : [])),
   );
 }
 
-function ask(state: KubeletState, worker: PodWorker, spec: Asked, ctx: Context): void {
+function requestToken(state: KubeletState, worker: PodWorker, spec: TokenSpec, ctx: Context): void {
   const { name = '', namespace = '', uid = '' } = worker.pod.metadata;
   const request = {
     apiVersion: 'authentication.k8s.io/v1',

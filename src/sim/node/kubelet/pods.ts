@@ -6,9 +6,9 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { Change } from '../../client/informer.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
-import { conditionOf, considerResize, lastAllocation, queueResize, rejectionBy, retryAfter, retryResizes } from './allocation.ts';
+import { conditionOf, onResizeRequest, lastAllocation, queueResize, admissionRejection, retryAfter, retryResizes } from './allocation.ts';
 import { newCall, toRuntime } from './calls.ts';
-import { unpublishInherited } from './devices.ts';
+import { unpublishInherited } from './csi-volumes.ts';
 import { newViews } from './containers.ts';
 import { sameJson } from './equal.ts';
 import { containerEvent, podEvent } from './events.ts';
@@ -18,7 +18,7 @@ import { NO_TOKENS } from './pod-token.ts';
 import { withAllocation } from './resources.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
 import { adoptVersion, queueStatus, reconcileStatus, rejectPod } from './status-manager.ts';
-import { removePod, requestEnd, requestSync } from './sync.ts';
+import { removePod, requestTermination, requestSync } from './sync.ts';
 import { newVolumes } from './volumes.ts';
 
 export function onPodChange(state: KubeletState, change: Change, ctx: Context): void {
@@ -32,13 +32,13 @@ export function onPodChange(state: KubeletState, change: Change, ctx: Context): 
       // The pod was deleted and recreated with the same name while the watch was disconnected.
       const before = change.old?.metadata.uid;
       if (before !== undefined && before !== uid) {
-        podGone(state, before, ctx);
+        onPodRemoved(state, before, ctx);
         addPod(state, pod, ctx);
       } else updatePod(state, pod, ctx);
       return;
     }
     case 'deleted':
-      podGone(state, uid, ctx);
+      onPodRemoved(state, uid, ctx);
   }
 }
 
@@ -80,12 +80,12 @@ function newWorker(state: KubeletState, pod: Pod, ctx: Context): PodWorker {
   };
   const found = state.found.get(uid);
   state.found.delete(uid);
-  if (found) takeOver(worker, found.sandboxes, found.containers);
+  if (found) adoptLeftovers(worker, found.sandboxes, found.containers);
   return state.pods.add(uid, worker);
 }
 
 /** Adopts the sandboxes and containers left in the runtime from before a kubelet restart or a reboot. */
-function takeOver(worker: PodWorker, sandboxes: readonly RuntimeSandbox[], containers: readonly RuntimeContainer[]): void {
+function adoptLeftovers(worker: PodWorker, sandboxes: readonly RuntimeSandbox[], containers: readonly RuntimeContainer[]): void {
   const byAttempt = sandboxes.toSorted((a, b) => b.attempt - a.attempt);
   worker.sandbox = byAttempt[0];
   worker.oldSandboxes = byAttempt.slice(1).map(({ id }) => id);
@@ -102,10 +102,10 @@ export function addPod(state: KubeletState, pod: Pod, ctx: Context): void {
     return;
   }
   if (pod.metadata.deletionTimestamp !== undefined) {
-    requestEnd(state, worker, ctx);
+    requestTermination(state, worker, ctx);
     return;
   }
-  const rejection = rejectionBy(state, worker.pod);
+  const rejection = admissionRejection(state, worker.pod);
   const explanation: PodActionsExplanation = {
     about: 'podActions',
     pod: worker.key,
@@ -130,7 +130,7 @@ export function addPod(state: KubeletState, pod: Pod, ctx: Context): void {
 function addEnded(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.status = worker.pod.status;
   if (worker.sandbox?.state === 'SANDBOX_READY') {
-    requestEnd(state, worker, ctx);
+    requestTermination(state, worker, ctx);
     return;
   }
   worker.phase = 'terminated';
@@ -149,7 +149,7 @@ function updatePod(state: KubeletState, pod: Pod, ctx: Context): void {
   if (deletionTimestamp !== undefined) {
     if (worker.phase === 'terminated' || worker.phase === 'rejected') queueStatus(state, worker.uid, ctx);
     else if (!worker.endRequested || before.metadata.deletionGracePeriodSeconds !== deletionGracePeriodSeconds)
-      requestEnd(state, worker, ctx);
+      requestTermination(state, worker, ctx);
     return;
   }
   retryAfter(state, before, worker.pod, ctx);
@@ -158,13 +158,13 @@ function updatePod(state: KubeletState, pod: Pod, ctx: Context): void {
   const renamed =
     !sameJson(before.metadata.labels, worker.pod.metadata.labels) ||
     !sameJson(before.metadata.annotations, worker.pod.metadata.annotations);
-  if (considerResize(state, worker, ctx)) return;
+  if (onResizeRequest(state, worker, ctx)) return;
   if (before.metadata.generation !== generation || gated || renamed) requestSync(state, worker, ctx);
   else reconcileStatus(state, worker, ctx);
 }
 
 /** Terminates a pod that is no longer desired. A pod deleted from the API gets no grace period. Pass -1 to use the pod's own. */
-export function podGone(state: KubeletState, uid: string, ctx: Context, graceSeconds = 0): void {
+export function onPodRemoved(state: KubeletState, uid: string, ctx: Context, graceSeconds = 0): void {
   const worker = state.pods.edit(uid);
   if (!worker) return;
   worker.gone = true;
@@ -175,7 +175,7 @@ export function podGone(state: KubeletState, uid: string, ctx: Context, graceSec
     return;
   }
   worker.graceOverride = graceSeconds;
-  requestEnd(state, worker, ctx);
+  requestTermination(state, worker, ctx);
 }
 
 /** Stops and removes sandboxes whose pods the API server does not know. Their labels identify the pods. */

@@ -104,7 +104,7 @@ export function onProbeTimer(state: KubeletState, worker: PodWorker, { view: ind
   if (probe.call !== 0 || ctx.unixUs - startedUs < (spec.initialDelaySeconds ?? 0) * 1_000_000) return;
   const port = spec.httpGet?.port ?? spec.tcpSocket?.port;
   if (typeof port === 'string' && portOf(specOf(worker.pod, view), port) === 0)
-    return errored(state, worker, view, type, `strconv.Atoi: parsing "${port}": invalid syntax`, ctx);
+    return recordProbeError(state, worker, view, type, `strconv.Atoi: parsing "${port}": invalid syntax`, ctx);
   const call = newCall(state, ctx, 'probe', worker.uid, index, type);
   setProbe(worker, index, { ...(probeOf(worker.containers[index] as ContainerView, type) as ProbeState), call });
   send(state, worker, view, spec, call, ctx);
@@ -123,13 +123,20 @@ function send(state: KubeletState, worker: PodWorker, view: ContainerView, spec:
 }
 
 /** Records an event for a probe that could not run. The probe result does not change. */
-function errored(state: KubeletState, worker: PodWorker, view: ContainerView, type: ProbeType, problem: string, ctx: Context): void {
+function recordProbeError(
+  state: KubeletState,
+  worker: PodWorker,
+  view: ContainerView,
+  type: ProbeType,
+  problem: string,
+  ctx: Context,
+): void {
   const message = `${TITLES[type]} probe errored and resulted in unknown state: ${problem}`;
   containerEvent(state, ctx, worker.pod, view, 'Warning', 'Unhealthy', message);
 }
 
 /** Handles a probe response. Returns the new result if it changed. */
-export function onProbeAnswer(
+export function onProbeResponse(
   state: KubeletState,
   worker: PodWorker,
   call: Call,
@@ -144,17 +151,17 @@ export function onProbeAnswer(
   const idle: ProbeState = { ...probe, call: 0 };
   setProbe(worker, call.view, idle);
   if (!isRunning(view) || view.current?.id !== probe.containerId) return undefined;
-  const verdict = verdictOf(worker, view, spec, response);
+  const verdict = probeOutcome(worker, view, spec, response);
   if (verdict.kind === 'error') {
-    errored(state, worker, view, type, verdict.text, ctx);
+    recordProbeError(state, worker, view, type, verdict.text, ctx);
     return undefined;
   }
   if (verdict.kind === 'failure')
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'Unhealthy', `${TITLES[type]} probe failed: ${verdict.text}`);
-  return count(worker, call.view, idle, spec, verdict.kind, ctx);
+  return countResult(worker, call.view, idle, spec, verdict.kind, ctx);
 }
 
-function count(
+function countResult(
   worker: PodWorker,
   index: number,
   probe: ProbeState,
@@ -182,10 +189,10 @@ function count(
   return probe.result === result ? undefined : result;
 }
 
-type Verdict = { readonly kind: 'success' } | { readonly kind: 'failure' | 'error'; readonly text: string };
-const SUCCESS: Verdict = { kind: 'success' };
+type ProbeOutcome = { readonly kind: 'success' } | { readonly kind: 'failure' | 'error'; readonly text: string };
+const SUCCESS: ProbeOutcome = { kind: 'success' };
 
-function verdictOf(worker: PodWorker, view: ContainerView, spec: Probe, response: ExecSyncResponse | ConnectResponse): Verdict {
+function probeOutcome(worker: PodWorker, view: ContainerView, spec: Probe, response: ExecSyncResponse | ConnectResponse): ProbeOutcome {
   if (response.type === 'cri-exec-sync-response') {
     if (response.error?.code === 'DeadlineExceeded') {
       return {
@@ -198,7 +205,7 @@ function verdictOf(worker: PodWorker, view: ContainerView, spec: Probe, response
   }
   const port = portOf(specOf(worker.pod, view), spec.httpGet?.port ?? spec.grpc?.port ?? spec.tcpSocket?.port);
   const address = `${spec.httpGet?.host ?? spec.tcpSocket?.host ?? worker.status?.podIP ?? ''}:${port}`;
-  if (spec.grpc) return grpcVerdict(address, spec, response);
+  if (spec.grpc) return grpcOutcome(address, spec, response);
   const refused = `dial tcp ${address}: connect: connection refused`;
   if (!spec.httpGet) return response.outcome === 'answered' ? SUCCESS : { kind: 'failure', text: refused };
   const path = spec.httpGet.path ?? '';
@@ -210,7 +217,7 @@ function verdictOf(worker: PodWorker, view: ContainerView, spec: Probe, response
   return response.statusCode < 400 ? SUCCESS : { kind: 'failure', text: `HTTP probe failed with statuscode: ${response.statusCode}` };
 }
 
-function grpcVerdict(address: string, spec: Probe, response: ConnectResponse): Verdict {
+function grpcOutcome(address: string, spec: Probe, response: ConnectResponse): ProbeOutcome {
   if (response.outcome !== 'answered')
     return {
       kind: 'failure',

@@ -17,7 +17,7 @@ import type {
 } from '../../wire/streams.ts';
 import { LISTS } from './containers.ts';
 import type { ContainerView, KubeletState, PodWorker } from './state.ts';
-import { answerVisitor } from './visitors.ts';
+import { respondToHttpClient } from './http-clients.ts';
 
 export function onServerRequest(state: KubeletState, request: Exclude<KubeletServerRequest, KubeletHttpRequest>, ctx: Context): void {
   switch (request.type) {
@@ -44,12 +44,12 @@ export function onServerRequest(state: KubeletState, request: Exclude<KubeletSer
 
 /** Forwards stream data from the runtime to the client. */
 export function onStreamPart(state: KubeletState, part: StreamPart, ctx: Context): void {
-  tell(state, { ...part, type: 'kubelet-stream' }, ctx);
+  sendToClient(state, { ...part, type: 'kubelet-stream' }, ctx);
 }
 
-function tell(state: KubeletState, message: KubeletStream, ctx: Context): void {
+function sendToClient(state: KubeletState, message: KubeletStream, ctx: Context): void {
   const visitor = state.visitors.get(message.requestId);
-  if (visitor) answerVisitor(state, visitor, message, ctx);
+  if (visitor) respondToHttpClient(state, visitor, message, ctx);
   else ctx.send(API_SERVER, message);
 }
 
@@ -57,22 +57,26 @@ export function toRuntime(state: KubeletState, request: StreamRequest | ListCont
   ctx.send(runtimeId(state.nodeName), request);
 }
 
-const refuse = (state: KubeletState, requestId: number, status: number, text: string, ctx: Context): void =>
-  answerWith(state, requestId, { status, text }, ctx);
+const respondWithError = (state: KubeletState, requestId: number, status: number, text: string, ctx: Context): void =>
+  respondWith(state, requestId, { status, text }, ctx);
 
 /** Sends a complete response. */
-export function answerWith(
+export function respondWith(
   state: KubeletState,
   requestId: number,
   said: Pick<KubeletStream, 'status' | 'text' | 'mediaType'>,
   ctx: Context,
 ): void {
-  tell(state, { type: 'kubelet-stream', requestId, ...said, to: 'out', connection: 0, closes: false, done: true, exitCode: 0 }, ctx);
+  sendToClient(
+    state,
+    { type: 'kubelet-stream', requestId, ...said, to: 'out', connection: 0, closes: false, done: true, exitCode: 0 },
+    ctx,
+  );
 }
 
-type Found = { readonly worker: Readonly<PodWorker>; readonly view: ContainerView } | undefined;
+type ContainerLookup = { readonly worker: Readonly<PodWorker>; readonly view: ContainerView } | undefined;
 
-function find(state: KubeletState, namespace: string, pod: string, container: string): Found {
+function find(state: KubeletState, namespace: string, pod: string, container: string): ContainerLookup {
   for (const worker of state.pods.values()) {
     if (worker.key !== `${namespace}/${pod}`) continue;
     const view = worker.containers.find(({ name }) => name === container);
@@ -85,13 +89,13 @@ function readLogs(state: KubeletState, { requestId, namespace, pod, container, o
   const found = find(state, namespace, pod, container);
   const status = found && statusOf(found);
   const names = `container ${JSON.stringify(container)} in pod ${JSON.stringify(pod)}`;
-  if (!status) return refuse(state, requestId, 400, `${names} is not available`, ctx);
+  if (!status) return respondWithError(state, requestId, 400, `${names} is not available`, ctx);
   const log = logOf(status, names, options.previous);
-  if ('problem' in log) return refuse(state, requestId, 400, log.problem, ctx);
+  if ('problem' in log) return respondWithError(state, requestId, 400, log.problem, ctx);
   toRuntime(state, { type: 'read-log', requestId, containerId: log.id.slice(log.id.indexOf('://') + 3), options }, ctx);
 }
 
-function statusOf({ worker, view }: NonNullable<Found>): ContainerStatus | undefined {
+function statusOf({ worker, view }: NonNullable<ContainerLookup>): ContainerStatus | undefined {
   return (worker.status ?? worker.pod.status)?.[LISTS[view.kind].status]?.find(({ name }) => name === view.name);
 }
 
@@ -110,10 +114,10 @@ function logOf(
   const ended = state?.terminated?.containerID ? state.terminated : last;
   if (ended?.containerID) return { id: ended.containerID };
   if (state?.terminated || last) return { problem: `${names} is terminated` };
-  return { problem: `${names} is waiting to start: ${whyItWaits(state?.waiting?.reason ?? '')}` };
+  return { problem: `${names} is waiting to start: ${waitingMessage(state?.waiting?.reason ?? '')}` };
 }
 
-function whyItWaits(reason: string): string {
+function waitingMessage(reason: string): string {
   switch (reason) {
     case 'ErrImagePull':
       return "image can't be pulled";
@@ -132,7 +136,7 @@ function connect(state: KubeletState, request: ContainerExecRequest | ContainerA
     request.type === 'kubelet-exec'
       ? `container not found (${JSON.stringify(container)})`
       : `container ${container} not found in pod ${pod}_${namespace}`;
-  if (current?.state !== 'CONTAINER_RUNNING') return refuse(state, requestId, 404, ifEnded, ctx);
+  if (current?.state !== 'CONTAINER_RUNNING') return respondWithError(state, requestId, 404, ifEnded, ctx);
   const streams = { requestId, containerId: current.id, ifEnded, stdin, tty };
   toRuntime(
     state,
@@ -147,5 +151,5 @@ function portForward(state: KubeletState, { requestId, namespace, pod }: PodForw
     if (!worker.sandbox) break;
     return toRuntime(state, { type: 'cri-port-forward', requestId, sandboxId: worker.sandbox.id }, ctx);
   }
-  refuse(state, requestId, 404, 'pod does not exist', ctx);
+  respondWithError(state, requestId, 404, 'pod does not exist', ctx);
 }

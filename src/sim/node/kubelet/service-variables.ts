@@ -4,9 +4,9 @@ import type { Variable } from '../../wire/cri.ts';
 import type { KubeletState } from './state.ts';
 
 /** Every pod gets this Service's variables, regardless of its namespace. */
-const MASTER = 'default/kubernetes';
+const KUBERNETES_SERVICE = 'default/kubernetes';
 
-const inCapitals = (name: string): string => name.replaceAll('-', '_').toUpperCase();
+const toVariableName = (name: string): string => name.replaceAll('-', '_').toUpperCase();
 
 /**
  * Returns the variables for a namespace's Services, or only for the kubernetes Service if service links are off. Cached until a Service
@@ -19,7 +19,8 @@ export function serviceVariables(state: KubeletState, namespace: string, links: 
   const services = [...(state.client.informers.get('services')?.objects ?? [])] as [string, Service][];
   const variables = services
     .filter(
-      ([name, { spec }]) => (name === MASTER || (links && name.startsWith(`${namespace}/`))) && (spec?.clusterIP ?? 'None') !== 'None',
+      ([name, { spec }]) =>
+        (name === KUBERNETES_SERVICE || (links && name.startsWith(`${namespace}/`))) && (spec?.clusterIP ?? 'None') !== 'None',
     )
     .flatMap(([, service]) => variablesOf(service));
   state.serviceVariables.set(key, variables);
@@ -28,14 +29,14 @@ export function serviceVariables(state: KubeletState, namespace: string, links: 
 
 function variablesOf({ metadata, spec }: Service): readonly Variable[] {
   const { clusterIP = '', ports = [] } = spec ?? {};
-  const prefix = inCapitals(metadata.name ?? '');
+  const prefix = toVariableName(metadata.name ?? '');
   const first = ports[0]?.port ?? 0;
   return [
     { name: `${prefix}_SERVICE_HOST`, value: clusterIP },
     { name: `${prefix}_SERVICE_PORT`, value: String(first) },
     ...ports
       .filter(({ name = '' }) => name !== '')
-      .map(({ name = '', port }) => ({ name: `${prefix}_SERVICE_PORT_${inCapitals(name)}`, value: String(port) })),
+      .map(({ name = '', port }) => ({ name: `${prefix}_SERVICE_PORT_${toVariableName(name)}`, value: String(port) })),
     ...ports.flatMap((port, i) => linksOf(prefix, clusterIP, port, i === 0)),
   ];
 }

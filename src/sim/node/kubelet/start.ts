@@ -28,7 +28,7 @@ import { formatDuration } from '../../../go/duration.ts';
 import { newCall, toRuntime } from './calls.ts';
 import { userOf } from './container-status.ts';
 import { LISTS, formatPod, isExited, isHostNetwork, setView, specOf } from './containers.ts';
-import { environmentOf, missingVariable, withVariables } from './environment.ts';
+import { environmentOf, missingVariable, expandVariables } from './environment.ts';
 import { containerEvent } from './events.ts';
 import { hookFailure, hookSucceeded, portOf, runHook } from './hooks.ts';
 import { ensureImage, nextPull, onImageStatus, onPulled, rememberImage } from './image-manager.ts';
@@ -51,7 +51,7 @@ export function beginStart(worker: PodWorker, queue: readonly number[]): void {
 
 /** Starts queued containers until a step has to wait. Returns true when the queue is empty. */
 export function advanceStart(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
-  if (worker.start?.step === 'killing' && areKilled(worker)) killedAfterStart(state, worker, ctx);
+  if (worker.start?.step === 'killing' && areKilled(worker)) onKilledAfterPostStart(state, worker, ctx);
   while (worker.start?.step === 'next') {
     const index = worker.start.queue[0];
     if (index === undefined) {
@@ -90,7 +90,7 @@ function startFirst(state: KubeletState, worker: PodWorker, index: number, ctx: 
       );
       const untilUs = ctx.nowUs + leftUs;
       worker.backoffUntilUs = worker.backoffUntilUs === 0 ? untilUs : Math.min(worker.backoffUntilUs, untilUs);
-      fail(
+      failStart(
         state,
         worker,
         index,
@@ -107,7 +107,7 @@ function startFirst(state: KubeletState, worker: PodWorker, index: number, ctx: 
 }
 
 /** Records a start failure as the container's waiting reason. A failed init container aborts the queue. */
-function fail(state: KubeletState, worker: PodWorker, index: number, reason: string, message: string, ctx: Context): void {
+function failStart(state: KubeletState, worker: PodWorker, index: number, reason: string, message: string, ctx: Context): void {
   const view = setView(worker, index, { waiting: { reason, message } });
   const explanation: PodActionsExplanation = {
     about: 'podActions',
@@ -131,7 +131,7 @@ function onImage(state: KubeletState, worker: PodWorker, index: number, outcome:
       return;
     case 'failed': {
       containerEvent(state, ctx, worker.pod, worker.containers[index] as ContainerView, 'Warning', 'Failed', `Error: ${outcome.reason}`);
-      fail(state, worker, index, outcome.reason, outcome.message, ctx);
+      failStart(state, worker, index, outcome.reason, outcome.message, ctx);
     }
   }
 }
@@ -141,13 +141,19 @@ function isExpected(worker: PodWorker, index: number, step: StartStep): boolean 
   return worker.start?.queue[0] === index && worker.start.step === step;
 }
 
-export function imageStatusAnswered(state: KubeletState, worker: PodWorker, call: Call, response: ImageStatusResponse, ctx: Context): void {
+export function onImageStatusResponse(
+  state: KubeletState,
+  worker: PodWorker,
+  call: Call,
+  response: ImageStatusResponse,
+  ctx: Context,
+): void {
   if (!isExpected(worker, call.view, 'inspectingImage')) return;
   onImage(state, worker, call.view, onImageStatus(state, worker, call, response.image, response.error, ctx), ctx);
 }
 
 /** Handles a finished pull. The next pull must start even if this pod is gone. */
-export function pullAnswered(state: KubeletState, call: Call, response: PullImageResponse, ctx: Context): PodWorker | undefined {
+export function onPullResponse(state: KubeletState, call: Call, response: PullImageResponse, ctx: Context): PodWorker | undefined {
   const job = nextPull(state, ctx);
   if (response.image) rememberImage(state, response.image, ctx);
   const worker = state.pods.edit(call.uid);
@@ -169,7 +175,7 @@ function create(state: KubeletState, worker: PodWorker, index: number, ctx: Cont
     'problem' in environment ? environment.problem : (missingVariable(spec, environment.variables) ?? rootProblem(worker.pod, spec));
   if ('problem' in environment || problem !== undefined) {
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${problem}`);
-    fail(state, worker, index, 'CreateContainerConfigError', problem ?? '', ctx);
+    failStart(state, worker, index, 'CreateContainerConfigError', problem ?? '', ctx);
     return;
   }
   setStep(worker, 'creating');
@@ -184,12 +190,12 @@ function create(state: KubeletState, worker: PodWorker, index: number, ctx: Cont
 }
 
 /** Resumes creating the container when an object that its environment refers to arrives. */
-export function environmentArrived(state: KubeletState, worker: PodWorker, ctx: Context): void {
+export function onEnvironmentFetched(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const index = worker.start?.queue[0];
   if (index !== undefined && worker.start?.step === 'resolvingEnvironment') create(state, worker, index, ctx);
 }
 
-const NO_WORDS: readonly string[] = [];
+const NO_ARGS: readonly string[] = [];
 const NO_SPEC: PodSpec = { containers: [] };
 
 function containerConfig(
@@ -200,8 +206,8 @@ function containerConfig(
   env: readonly Variable[],
 ): ContainerConfig {
   const valueOfName = (name: string): string | undefined => env.findLast((variable) => variable.name === name)?.value;
-  const expanded = (words: readonly string[] = NO_WORDS): readonly string[] =>
-    words.length === 0 ? words : words.map((word) => withVariables(word, valueOfName));
+  const expanded = (words: readonly string[] = NO_ARGS): readonly string[] =>
+    words.length === 0 ? words : words.map((word) => expandVariables(word, valueOfName));
   return {
     name: view.name,
     attempt: attemptOf(worker, view),
@@ -217,7 +223,7 @@ function containerConfig(
     stdinOnce: spec.stdinOnce === true,
     tty: spec.tty === true,
     hostname: hostnameOf(state, worker.pod),
-    seesProcessesOf: processesSeenBy(worker.pod, view),
+    seesProcessesOf: pidNamespaceOf(worker.pod, view),
     workingDir: spec.workingDir ?? '/',
     names: namesOf(state, worker),
     user: userOf(worker.pod, spec).linux,
@@ -250,18 +256,18 @@ function hostnameOf({ nodeName }: KubeletState, pod: Pod): string {
 }
 
 /** Returns the PID namespace that a container shares: the host's, the pod's, or that of an ephemeral container's target. */
-function processesSeenBy({ spec }: Pod, view: ContainerView): ContainerConfig['seesProcessesOf'] {
+function pidNamespaceOf({ spec }: Pod, view: ContainerView): ContainerConfig['seesProcessesOf'] {
   if (spec?.hostPID) return HOST;
   if (spec?.shareProcessNamespace) return 'pod';
   return view.kind === 'ephemeral' ? (spec?.ephemeralContainers?.[view.index]?.targetContainerName ?? '') : '';
 }
 
-const USUAL_MESSAGE: TerminationMessage = { path: TERMINATION_LOG, orLog: false };
+const DEFAULT_TERMINATION_MESSAGE: TerminationMessage = { path: TERMINATION_LOG, orLog: false };
 
 /** Nearly all containers use the defaults, so they share one object. */
 function terminationMessageOf({ terminationMessagePath: path = TERMINATION_LOG, terminationMessagePolicy }: Container): TerminationMessage {
   const orLog = terminationMessagePolicy === 'FallbackToLogsOnError';
-  return path === TERMINATION_LOG && !orLog ? USUAL_MESSAGE : { path, orLog };
+  return path === TERMINATION_LOG && !orLog ? DEFAULT_TERMINATION_MESSAGE : { path, orLog };
 }
 
 function namesOf({ clusterDns, args }: KubeletState, { pod, sandbox }: PodWorker): PodNames {
@@ -276,14 +282,20 @@ function attemptOf(worker: PodWorker, view: ContainerView): number {
   return worker.status?.[LISTS[view.kind].status]?.find(({ name }) => name === view.name)?.restartCount ?? 0;
 }
 
-export function createAnswered(state: KubeletState, worker: PodWorker, call: Call, response: CreateContainerResponse, ctx: Context): void {
+export function onCreateResponse(
+  state: KubeletState,
+  worker: PodWorker,
+  call: Call,
+  response: CreateContainerResponse,
+  ctx: Context,
+): void {
   if (!isExpected(worker, call.view, 'creating')) return;
   const view = worker.containers[call.view] as ContainerView;
   if (response.error) {
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${response.error.message}`);
     // The runtime reads variables from env files, so their errors are reported here.
     const reason = response.error.code === 'FailedPrecondition' ? 'CreateContainerConfigError' : 'CreateContainerError';
-    fail(state, worker, call.view, reason, response.error.message, ctx);
+    failStart(state, worker, call.view, reason, response.error.message, ctx);
     return;
   }
   containerEvent(state, ctx, worker.pod, view, 'Normal', 'Created', 'Container created');
@@ -295,12 +307,12 @@ export function createAnswered(state: KubeletState, worker: PodWorker, call: Cal
   });
 }
 
-export function startAnswered(state: KubeletState, worker: PodWorker, call: Call, response: StartContainerResponse, ctx: Context): void {
+export function onStartResponse(state: KubeletState, worker: PodWorker, call: Call, response: StartContainerResponse, ctx: Context): void {
   if (!isExpected(worker, call.view, 'starting')) return;
   const view = worker.containers[call.view] as ContainerView;
   if (response.error) {
     containerEvent(state, ctx, worker.pod, view, 'Warning', 'Failed', `Error: ${response.error.message}`);
-    fail(state, worker, call.view, 'RunContainerError', response.error.message, ctx);
+    failStart(state, worker, call.view, 'RunContainerError', response.error.message, ctx);
     return;
   }
   containerEvent(state, ctx, worker.pod, view, 'Normal', 'Started', 'Container started');
@@ -319,7 +331,7 @@ function started(worker: PodWorker, index: number): void {
 }
 
 /** @param response undefined if a sleep hook finished */
-export function postStartAnswered(
+export function onPostStartResponse(
   state: KubeletState,
   worker: PodWorker,
   index: number,
@@ -343,8 +355,8 @@ export function postStartAnswered(
 }
 
 /** Fails the start once the container whose postStart hook failed has been killed. */
-function killedAfterStart(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function onKilledAfterPostStart(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const { queue, problem } = worker.start as StartProgress;
   worker.kills = [];
-  fail(state, worker, queue[0] ?? 0, 'PostStartHookError', problem, ctx);
+  failStart(state, worker, queue[0] ?? 0, 'PostStartHookError', problem, ctx);
 }

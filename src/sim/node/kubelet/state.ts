@@ -365,15 +365,15 @@ export interface KubeletState {
   readonly staticPods: LazyMap<string, StaticPod>;
   housekeepingTimer: TimerId;
   /** Counts of start attempts. */
-  started: Started;
+  started: StartCounts;
   /** The latest container stats from the runtime. */
   measured: ListContainerStatsResponse | undefined;
   /** Requests that came over the network. */
-  readonly visitors: LazyMap<number, Visitor>;
+  readonly visitors: LazyMap<number, HttpClient>;
 }
 
 /** Start counts for sandboxes and for each kind of container. */
-export type Started = Readonly<Record<'pods' | ContainerKind, number>>;
+export type StartCounts = Readonly<Record<'pods' | ContainerKind, number>>;
 
 export function copyWorker(worker: PodWorker): PodWorker {
   return { ...worker, containers: worker.containers.slice(), volumes: worker.volumes.slice(), kills: worker.kills.slice() };
@@ -400,7 +400,7 @@ export function cloneKubelet(state: KubeletState): KubeletState {
   };
 }
 
-export function countStart(state: KubeletState, what: keyof Started): void {
+export function countStart(state: KubeletState, what: keyof StartCounts): void {
   state.started = { ...state.started, [what]: state.started[what] + 1 };
 }
 
@@ -452,7 +452,7 @@ export type KubeletTimer = PodTimer | ProbeTimer | NodeTimer | StatusRetryTimer 
 export type PodTokens = Readonly<Record<string, { readonly text: string | undefined } | 'asked' | undefined>>;
 
 /** A pending network request to the kubelet's server. Immutable. */
-export interface Visitor {
+export interface HttpClient {
   /** The network plugin that delivered the request, and its request ID there. */
   readonly from: ActorId;
   readonly requestId: number;

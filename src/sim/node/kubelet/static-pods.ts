@@ -11,9 +11,9 @@ import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/files.ts';
 import { log } from './log.ts';
 import { readManifest } from './manifests.ts';
-import { deleteMirror, onMirrorAnswer } from './mirror-client.ts';
+import { deleteMirror, onMirrorResponse } from './mirror-client.ts';
 import { adoptMirror, isMirrored } from './mirror-pods.ts';
-import { addPod, podGone } from './pods.ts';
+import { addPod, onPodRemoved } from './pods.ts';
 import type { KubeletState, NodeTimer, PodTimer, PodWorker, StaticPod } from './state.ts';
 import { writeLater } from './status-manager.ts';
 import { requestSync } from './sync.ts';
@@ -40,12 +40,12 @@ export function onManifestsFound(state: KubeletState, { files }: ManifestsFound,
   if (gone.length + changed.length === 0) return;
   for (const file of gone) {
     state.manifests.delete(file);
-    for (const [key, each] of state.staticPods) if (each.file === file) want(state, key, '', undefined, ctx);
+    for (const [key, each] of state.staticPods) if (each.file === file) setDesiredPod(state, key, '', undefined, ctx);
   }
   for (const file of changed.sort()) {
     const manifest = readManifest(pathOf(file), files[file] ?? '', state.nodeName, ctx.unixUs);
     state.manifests.set(file, manifest);
-    if (manifest.pod) want(state, keyOf(manifest.pod), file, manifest.pod, ctx);
+    if (manifest.pod) setDesiredPod(state, keyOf(manifest.pod), file, manifest.pod, ctx);
     else {
       const problem = `can't process config file ${goQuote(pathOf(file))}: ${manifest.problem}`;
       log(state, 'E', 'file.go:107', `"Unable to process watch event" err=${goQuote(problem)}`, ctx);
@@ -53,7 +53,7 @@ export function onManifestsFound(state: KubeletState, { files }: ManifestsFound,
   }
   const timer: NodeTimer = { type: 'node-timer', what: 'manifests' };
   if (state.manifestsTimer === 0) state.manifestsTimer = ctx.after(LIST_US - ((ctx.nowUs - state.startedUs) % LIST_US), timer);
-  keepHouse(state, ctx);
+  runHousekeeping(state, ctx);
 }
 
 /** Processes all manifests together. If two define the same pod name, the last wins. An unreadable file loses its pod. */
@@ -64,17 +64,17 @@ export function listManifests(state: KubeletState, ctx: Context): void {
     if (pod) wanted.set(keyOf(pod), { file, pod });
     else log(state, 'E', 'file.go:186', `"Could not process manifest file" err=${goQuote(problem)} path=${goQuote(pathOf(file))}`, ctx);
   }
-  for (const key of state.staticPods.keys()) if (!wanted.has(key)) want(state, key, '', undefined, ctx);
-  for (const [key, { file, pod }] of wanted) want(state, key, file, pod, ctx);
-  keepHouse(state, ctx);
+  for (const key of state.staticPods.keys()) if (!wanted.has(key)) setDesiredPod(state, key, '', undefined, ctx);
+  for (const [key, { file, pod }] of wanted) setDesiredPod(state, key, file, pod, ctx);
+  runHousekeeping(state, ctx);
 }
 
 /** Sets or clears the desired static pod for a name, and terminates the pod it replaces. */
-function want(state: KubeletState, key: string, file: string, pod: Pod | undefined, ctx: Context): void {
+function setDesiredPod(state: KubeletState, key: string, file: string, pod: Pod | undefined, ctx: Context): void {
   const before = state.staticPods.get(key);
   const uid = pod?.metadata.uid;
   if (before && before.pod?.metadata.uid === uid) return;
-  if (before?.pod) podGone(state, before.pod.metadata.uid ?? '', ctx, -1);
+  if (before?.pod) onPodRemoved(state, before.pod.metadata.uid ?? '', ctx, -1);
   const other = workerOf(state, key);
   const waitsUntilUs = other && other.uid !== uid ? ctx.nowUs + BACKOFF_US + ctx.random.below(BACKOFF_JITTER_US) : 0;
   state.staticPods.set(key, { mirror: before?.mirror, isAsked: before?.isAsked ?? false, file, pod, waitsUntilUs });
@@ -85,18 +85,18 @@ function workerOf(state: KubeletState, key: string): Readonly<PodWorker> | undef
 }
 
 /** Starts pods that no longer have to wait and deletes the mirrors of terminated pods. Reschedules itself until all have settled. */
-export function keepHouse(state: KubeletState, ctx: Context): void {
+export function runHousekeeping(state: KubeletState, ctx: Context): void {
   let isSettled = true;
-  for (const [key, each] of state.staticPods) if (!settle(state, key, each, ctx)) isSettled = false;
-  if (!isSettled) keepHouseSoon(state, ctx);
+  for (const [key, each] of state.staticPods) if (!reconcileStaticPod(state, key, each, ctx)) isSettled = false;
+  if (!isSettled) scheduleHousekeeping(state, ctx);
 }
 
-function keepHouseSoon(state: KubeletState, ctx: Context): void {
+function scheduleHousekeeping(state: KubeletState, ctx: Context): void {
   const timer: NodeTimer = { type: 'node-timer', what: 'housekeeping' };
   if (state.housekeepingTimer === 0) state.housekeepingTimer = ctx.after(HOUSEKEEPING_US, timer);
 }
 
-function settle(state: KubeletState, key: string, { pod, mirror, isAsked, waitsUntilUs }: StaticPod, ctx: Context): boolean {
+function reconcileStaticPod(state: KubeletState, key: string, { pod, mirror, isAsked, waitsUntilUs }: StaticPod, ctx: Context): boolean {
   const worker = workerOf(state, key);
   if (worker) return !worker.gone;
   if (pod && ctx.nowUs < waitsUntilUs) return false;
@@ -119,7 +119,7 @@ export function onMirrorChange(state: KubeletState, { type, object }: Change, ct
   if (type !== 'deleted') adoptMirror(state, object as ApiObject as Pod);
   else if (known && known.mirror?.metadata.uid === object.metadata.uid) state.staticPods.set(key, { ...known, mirror: undefined });
   const worker = staticWorker(state, key);
-  if (!worker) keepHouseSoon(state, ctx);
+  if (!worker) scheduleHousekeeping(state, ctx);
   else if (isMirrored(state.staticPods.get(key))) writeLater(worker, ctx);
   else requestSync(state, worker, ctx);
 }
@@ -131,9 +131,9 @@ export function onMirrorWritten(
   response: ApiResponse,
   ctx: Context,
 ): void {
-  const isDone = onMirrorAnswer(state, kind, key, response, ctx);
+  const isDone = onMirrorResponse(state, kind, key, response, ctx);
   const worker = staticWorker(state, key);
-  if (!worker) keepHouseSoon(state, ctx);
+  if (!worker) scheduleHousekeeping(state, ctx);
   else if (kind === 'mirror-create' && isDone) writeLater(worker, ctx);
   else if (!isDone && worker.requeueTimer === 0) {
     const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'requeue', view: 0 };

@@ -13,7 +13,7 @@ import { condition, KUBELET_CONDITIONS } from './conditions.ts';
 import { LISTS, newViews } from './containers.ts';
 import type { ReadonlyWorker } from './containers.ts';
 import { sameJson } from './equal.ts';
-import { adoptMirror, inApi, isMirror } from './mirror-pods.ts';
+import { adoptMirror, apiPodOf, isMirror } from './mirror-pods.ts';
 import { generatePodStatus, isTerminal } from './pod-status.ts';
 import { withAllocation } from './resources.ts';
 import type { KubeletState, PodWorker, StatusRetryTimer } from './state.ts';
@@ -75,13 +75,18 @@ export function rejectPod(state: KubeletState, worker: PodWorker, reason: string
   );
 }
 
-const LOST = { reason: 'ContainerStatusUnknown', message: 'The container could not be located when the pod was terminated', exitCode: 137 };
+const STATUS_UNKNOWN = {
+  reason: 'ContainerStatusUnknown',
+  message: 'The container could not be located when the pod was terminated',
+  exitCode: 137,
+};
 
 /** Models TerminatePod: nothing of the pod remains on the node, so its containers are reported as terminated. */
 export function terminateStatus(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const status = worker.status;
   if (status) {
-    const ended = (each: ContainerStatus): ContainerStatus => (each.state?.terminated ? each : { ...each, state: { terminated: LOST } });
+    const ended = (each: ContainerStatus): ContainerStatus =>
+      each.state?.terminated ? each : { ...each, state: { terminated: STATUS_UNKNOWN } };
     const { containerStatuses, initContainerStatuses } = status;
     const begun = Math.max(1, (initContainerStatuses?.findLastIndex(wasStarted) ?? -1) + 1);
     const next: PodStatus = {
@@ -128,7 +133,7 @@ function writeNext(state: KubeletState, ctx: Context): void {
 
 function write(state: KubeletState, worker: PodWorker, status: PodStatus, ctx: Context): void {
   const { namespace = '', name = '' } = worker.pod.metadata;
-  const known = inApi(state, worker);
+  const known = apiPodOf(state, worker);
   if (!known) return;
   const patch = podStatusPatch(
     known.metadata.uid ?? '',

@@ -14,7 +14,7 @@ export function hasStorageLimits({ spec }: Pod): boolean {
   );
 }
 
-const shown = (quantity: string | number): string => formatQuantity(parseQuantity(String(quantity)));
+const canonicalQuantity = (quantity: string | number): string => formatQuantity(parseQuantity(String(quantity)));
 
 /**
  * Returns the size of a memory-backed emptyDir (models CalculateEmptyDirMemorySize): the minimum of node allocatable, the pod's memory
@@ -27,11 +27,11 @@ export function memoryVolumeBytes({ spec }: Pod, sizeLimit: string | number | un
 }
 
 /** Returns the eviction message for the limit that the pod exceeds, or undefined if there is none. */
-export function passedLimit({ spec }: Pod, { volumes, containers }: PodStorage): string | undefined {
+export function exceededLimitMessage({ spec }: Pod, { volumes, containers }: PodStorage): string | undefined {
   for (const { name, emptyDir } of spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit;
     if (limit !== undefined && value(limit) > 0 && (volumes[name] ?? 0) > value(limit))
-      return `Usage of EmptyDir volume "${name}" exceeds the limit "${shown(limit)}". `;
+      return `Usage of EmptyDir volume "${name}" exceeds the limit "${canonicalQuantity(limit)}". `;
   }
   const sum = (of: Readonly<Record<string, number>>): number => Object.values(of).reduce((total, bytes) => total + bytes, 0);
   const inMemory = spec?.volumes?.filter(({ emptyDir }) => emptyDir?.medium === 'Memory').map(({ name }) => volumes[name] ?? 0) ?? [];
@@ -41,7 +41,7 @@ export function passedLimit({ spec }: Pod, { volumes, containers }: PodStorage):
   for (const { name, resources } of spec?.containers ?? []) {
     const limit = resources?.limits?.[STORAGE];
     if (limit !== undefined && value(limit) > 0 && (containers[name] ?? 0) > value(limit))
-      return `Container ${name} exceeded its local ephemeral storage limit "${shown(limit)}". `;
+      return `Container ${name} exceeded its local ephemeral storage limit "${canonicalQuantity(limit)}". `;
   }
   return undefined;
 }

@@ -10,10 +10,10 @@ import type { RunPodSandboxResponse, StopPodSandboxResponse } from '../../wire/c
 import type { RpcError } from '../../wire/rpc.ts';
 import { beginResize, isResized, reviewResize } from './actuation.ts';
 import { errorText, newCall, toRuntime } from './calls.ts';
-import { lookForPullSecrets } from './image-manager.ts';
+import { checkPullSecrets } from './image-manager.ts';
 import { formatPod, isHostNetwork, isRunning, setView } from './containers.ts';
 import { prepareClaims, unprepareClaims } from './device-claims.ts';
-import { advanceDevices, unpublishVolumes } from './devices.ts';
+import { advanceDevices, unpublishVolumes } from './csi-volumes.ts';
 import { podEvent } from './events.ts';
 import { logSyncError } from './log.ts';
 import { areKilled, killAll, killContainer, removeContainers, shortenGrace } from './kill.ts';
@@ -26,14 +26,14 @@ import { isTerminal } from './pod-status.ts';
 import { stopProbes, syncProbes } from './prober.ts';
 import { relistPod, untilRelistUs } from './pleg.ts';
 import { qosClassOf } from '../../api/qos.ts';
-import { isResetting, killForReset, removeForReset } from './reset.ts';
+import { isRestartingAll, killForRestartAll, removeForRestartAll } from './restart-all.ts';
 import { advanceStart, beginStart } from './start.ts';
 import { countStart } from './state.ts';
 import type { KubeletState, PodTimer, PodWorker, WorkerPhase } from './state.ts';
 import { hasStorageLimits } from './storage-limits.ts';
 import { refreshStatus, sandboxReady, terminateStatus } from './status-manager.ts';
 import { writeVolumes } from './volume-files.ts';
-import { areMounted, mountPending, mountSoon } from './volumes.ts';
+import { areMounted, mountPending, scheduleMount } from './volumes.ts';
 
 const NO_LABELS: Readonly<Record<string, string>> = {};
 /** A failed sync is retried after ERROR_BACKOFF_US or when its back-off ends, but no later than the periodic resync. */
@@ -53,7 +53,7 @@ export function requestSync(state: KubeletState, worker: PodWorker, ctx: Context
 }
 
 /** Handles a relist. A change triggers a sync in addition to any that was waiting for the relist, so two may run. */
-export function listed(state: KubeletState, worker: PodWorker, ctx: Context): void {
+export function onPodRelisted(state: KubeletState, worker: PodWorker, ctx: Context): void {
   const hasNews = relistPod(state, worker, ctx);
   if (hasEnded(worker)) advance(state, worker, ctx);
   else if (hasNews || worker.pending) requestSync(state, worker, ctx, hasNews && worker.pending);
@@ -78,29 +78,29 @@ function sync(state: KubeletState, worker: PodWorker, ctx: Context, again = fals
   worker.requeueTimer = 0;
   reviewResize(state, worker, ctx);
   const status = refreshStatus(state, worker, ctx);
-  if (pastDeadline(state, worker, status, ctx)) return;
+  if (failPastDeadline(state, worker, status, ctx)) return;
   syncProbes(worker, ctx);
   if (isTerminal(status.phase)) {
-    finished(state, worker, ctx);
+    tearDownCompleted(state, worker, ctx);
     return;
   }
   if (state.networkTrouble !== '' && !isHostNetwork(worker.pod)) {
     podEvent(state, ctx, worker.pod, 'Warning', 'NetworkNotReady', `${NETWORK_NOT_READY}: ${state.networkTrouble}`);
-    finish(state, worker, ctx, TRANSIENT_BACKOFF_US);
+    completeWork(state, worker, ctx, TRANSIENT_BACKOFF_US);
     return;
   }
   reconcileMirror(state, worker.key, ctx);
-  enter(worker, 'mountingVolumes');
+  enterPhase(worker, 'mountingVolumes');
   if (!areMounted(worker)) {
     explain(worker, ctx, 'mountVolumes', { volumes: worker.volumes.length });
-    mountSoon(worker, ctx);
+    scheduleMount(worker, ctx);
     return;
   }
-  act(state, worker, ctx);
+  startActions(state, worker, ctx);
 }
 
 /** activeDeadlineSeconds: a pod that has been active for too long fails (models active_deadline.go). */
-function pastDeadline(state: KubeletState, worker: PodWorker, status: PodStatus, ctx: Context): boolean {
+function failPastDeadline(state: KubeletState, worker: PodWorker, status: PodStatus, ctx: Context): boolean {
   const seconds = worker.pod.spec?.activeDeadlineSeconds;
   if (seconds === undefined || isTerminal(status.phase)) return false;
   const leftUs = (parseTime(status.startTime ?? '') ?? ctx.unixUs) + seconds * 1_000_000 - ctx.unixUs;
@@ -110,29 +110,29 @@ function pastDeadline(state: KubeletState, worker: PodWorker, status: PodStatus,
     return false;
   }
   worker.failure = { reason: DEADLINE_EXCEEDED, message: 'Pod was active on the node longer than the specified deadline' };
-  noteDeadline(state, worker, ctx);
-  finished(state, worker, ctx);
+  recordDeadlineEvent(state, worker, ctx);
+  tearDownCompleted(state, worker, ctx);
   return true;
 }
 
 /** Tears down a completed pod after the next relist, since every sync waits for one. */
-function finished(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function tearDownCompleted(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.finished) {
-    end(state, worker, ctx, 'podFinished');
+    syncTerminatingPod(state, worker, ctx, 'podFinished');
     return;
   }
   worker.finished = true;
   worker.busy = false;
-  enter(worker, 'waiting');
+  enterPhase(worker, 'waiting');
   requeueAfter(worker, untilRelistUs(state, ctx), ctx);
 }
 
 /** Records a DeadlineExceeded event for each status generated after the deadline. */
-function noteDeadline(state: KubeletState, { failure, pod }: PodWorker, ctx: Context): void {
+function recordDeadlineEvent(state: KubeletState, { failure, pod }: PodWorker, ctx: Context): void {
   if (failure?.reason === DEADLINE_EXCEEDED) podEvent(state, ctx, pod, 'Normal', DEADLINE_EXCEEDED, failure.message);
 }
 
-function enter(worker: PodWorker, phase: WorkerPhase): void {
+function enterPhase(worker: PodWorker, phase: WorkerPhase): void {
   worker.phase = phase;
 }
 
@@ -144,7 +144,7 @@ export function mountNow(state: KubeletState, worker: PodWorker, ctx: Context): 
     podEvent(state, ctx, worker.pod, 'Warning', 'FailedMount', `Unable to attach or mount volumes: ${problem}`);
     worker.syncError = true;
     logSyncError(state, worker, problem, ctx);
-    finish(state, worker, ctx);
+    completeWork(state, worker, ctx);
     return;
   }
   advanceDevices(state, worker, ctx);
@@ -154,34 +154,34 @@ export function mountNow(state: KubeletState, worker: PodWorker, ctx: Context): 
 /** Resumes the worker's current phase if the step it was waiting for has completed. */
 export function advance(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.endRequested && !hasEnded(worker) && isBetweenSteps(worker)) {
-    end(state, worker, ctx, 'podDeleted');
+    syncTerminatingPod(state, worker, ctx, 'podDeleted');
     return;
   }
   switch (worker.phase) {
     case 'mountingVolumes':
-      if (worker.busy && areMounted(worker)) act(state, worker, ctx);
+      if (worker.busy && areMounted(worker)) startActions(state, worker, ctx);
       return;
     case 'killingContainers':
-      if (areKilled(worker)) proceed(state, worker, ctx);
+      if (areKilled(worker)) continueActions(state, worker, ctx);
       return;
     case 'killingPod':
       if (areKilled(worker)) stopSandbox(state, worker, ctx);
       return;
     case 'resizing':
       if (!isResized(worker)) return;
-      enter(worker, 'startingContainers');
+      enterPhase(worker, 'startingContainers');
       advance(state, worker, ctx);
       return;
     case 'startingContainers':
       if (!advanceStart(state, worker, ctx)) return;
       worker.pending ||= worker.resize !== undefined;
-      finish(state, worker, ctx);
+      completeWork(state, worker, ctx);
       return;
     case 'terminating':
       if (areKilled(worker)) stopSandbox(state, worker, ctx);
       return;
     case 'unmounting':
-      if (worker.volumes.every((volume) => volume.phase === 'unmounted')) terminated(state, worker, ctx);
+      if (worker.volumes.every((volume) => volume.phase === 'unmounted')) onTerminated(state, worker, ctx);
       return;
     case 'creatingSandbox':
     case 'synced':
@@ -205,10 +205,10 @@ function isBetweenSteps(worker: PodWorker): boolean {
 }
 
 /** Computes and starts the pod's actions once its volumes are mounted. */
-function act(state: KubeletState, worker: PodWorker, ctx: Context): void {
-  if (isResetting(worker)) {
-    enter(worker, 'killingContainers');
-    killForReset(state, worker, ctx);
+function startActions(state: KubeletState, worker: PodWorker, ctx: Context): void {
+  if (isRestartingAll(worker)) {
+    enterPhase(worker, 'killingContainers');
+    killForRestartAll(state, worker, ctx);
     advance(state, worker, ctx);
     return;
   }
@@ -218,45 +218,45 @@ function act(state: KubeletState, worker: PodWorker, ctx: Context): void {
     if (actions.createSandbox && worker.sandbox)
       podEvent(state, ctx, worker.pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
     if (worker.sandbox || worker.containers.some(isRunning)) {
-      enter(worker, 'killingPod');
+      enterPhase(worker, 'killingPod');
       killAll(state, worker, ctx);
       advance(state, worker, ctx);
       return;
     }
   }
   if (actions.kill.length > 0) {
-    enter(worker, 'killingContainers');
+    enterPhase(worker, 'killingContainers');
     for (const kill of actions.kill) killContainer(state, worker, kill, ctx);
     advance(state, worker, ctx);
     return;
   }
-  carryOut(state, worker, actions, ctx);
+  runActions(state, worker, actions, ctx);
 }
 
 /** Recomputes and runs the remaining actions after the unwanted containers have been killed. */
-function proceed(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function continueActions(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.kills = [];
-  if (isResetting(worker)) {
-    removeForReset(state, worker, ctx);
+  if (isRestartingAll(worker)) {
+    removeForRestartAll(state, worker, ctx);
     worker.pending = true;
-    finish(state, worker, ctx);
+    completeWork(state, worker, ctx);
     return;
   }
   const actions = computePodActions(worker);
-  if (actions.killPod && !actions.createSandbox) finish(state, worker, ctx);
-  else carryOut(state, worker, actions, ctx);
+  if (actions.killPod && !actions.createSandbox) completeWork(state, worker, ctx);
+  else runActions(state, worker, actions, ctx);
 }
 
-function carryOut(state: KubeletState, worker: PodWorker, actions: PodActions, ctx: Context): void {
+function runActions(state: KubeletState, worker: PodWorker, actions: PodActions, ctx: Context): void {
   if (actions.createSandbox) {
     createSandbox(state, worker, actions.attempt, ctx);
     return;
   }
   writeVolumes(state, worker, ctx);
-  lookForPullSecrets(state, worker, ctx);
+  checkPullSecrets(state, worker, ctx);
   beginStart(worker, actions.start);
-  enter(worker, 'resizing');
-  if (!beginResize(state, worker, ctx)) enter(worker, 'startingContainers');
+  enterPhase(worker, 'resizing');
+  if (!beginResize(state, worker, ctx)) enterPhase(worker, 'startingContainers');
   advance(state, worker, ctx);
 }
 
@@ -265,27 +265,27 @@ function carryOut(state: KubeletState, worker: PodWorker, actions: PodActions, c
 /** Prepares devices before the sandbox. A failure is reported, and retried on the periodic resync. */
 function hasDevices(state: KubeletState, worker: PodWorker, ctx: Context): boolean {
   const preparation = prepareClaims(state, worker, ctx);
-  if (typeof preparation === 'object') devicesFailed(state, worker, preparation.problem, ctx);
+  if (typeof preparation === 'object') onDevicesFailed(state, worker, preparation.problem, ctx);
   return preparation === 'ready';
 }
 
-function devicesFailed(state: KubeletState, worker: PodWorker, problem: string, ctx: Context): void {
+function onDevicesFailed(state: KubeletState, worker: PodWorker, problem: string, ctx: Context): void {
   const message = `Failed to prepare dynamic resources: prepare dynamic resources: ${problem}`;
   podEvent(state, ctx, worker.pod, 'Warning', 'FailedPrepareDynamicResources', message);
-  finish(state, worker, ctx, RESYNC_US);
+  completeWork(state, worker, ctx, RESYNC_US);
 }
 
 /** Resumes a pod when one of its claims has been fetched, or prepared by a driver. */
-export function claimsArrived(state: KubeletState, worker: PodWorker, error: RpcError | undefined, ctx: Context): void {
+export function onClaimsFetched(state: KubeletState, worker: PodWorker, error: RpcError | undefined, ctx: Context): void {
   if (worker.phase !== 'creatingSandbox') return;
   for (const call of state.calls.values()) if (call.kind === 'run-sandbox' && call.uid === worker.uid) return;
-  if (worker.endRequested) end(state, worker, ctx, 'podDeleted');
-  else if (error) devicesFailed(state, worker, `NodePrepareResources: ${errorText(error)}`, ctx);
+  if (worker.endRequested) syncTerminatingPod(state, worker, ctx, 'podDeleted');
+  else if (error) onDevicesFailed(state, worker, `NodePrepareResources: ${errorText(error)}`, ctx);
   else createSandbox(state, worker, computePodActions(worker).attempt, ctx);
 }
 
 function createSandbox(state: KubeletState, worker: PodWorker, attempt: number, ctx: Context): void {
-  enter(worker, 'creatingSandbox');
+  enterPhase(worker, 'creatingSandbox');
   if (worker.pod.spec?.resourceClaims !== undefined && !hasDevices(state, worker, ctx)) return;
   const handler = runtimeHandler(state, worker, ctx);
   if (handler === undefined) return;
@@ -318,7 +318,7 @@ function runtimeHandler(state: KubeletState, { pod, uid }: PodWorker, ctx: Conte
   return found === 'waiting' ? undefined : ((found.object as RuntimeClass | undefined)?.handler ?? name);
 }
 
-export function sandboxCreated(state: KubeletState, worker: PodWorker, response: RunPodSandboxResponse, ctx: Context): void {
+export function onSandboxCreated(state: KubeletState, worker: PodWorker, response: RunPodSandboxResponse, ctx: Context): void {
   if (worker.phase !== 'creatingSandbox') return;
   if (response.sandbox) {
     const { id } = response.sandbox;
@@ -327,7 +327,7 @@ export function sandboxCreated(state: KubeletState, worker: PodWorker, response:
     forgetInitContainers(worker);
   }
   if (worker.endRequested) {
-    end(state, worker, ctx, 'podDeleted');
+    syncTerminatingPod(state, worker, ctx, 'podDeleted');
     return;
   }
   if (!response.sandbox) {
@@ -337,7 +337,7 @@ export function sandboxCreated(state: KubeletState, worker: PodWorker, response:
     const name = formatPod(worker.pod);
     const why = `Failed to create sandbox for pod ${goQuote(name)}: ${text}`;
     logSyncError(state, worker, `failed to "CreatePodSandbox" for ${goQuote(name)} with CreatePodSandboxError: ${goQuote(why)}`, ctx);
-    finish(state, worker, ctx);
+    completeWork(state, worker, ctx);
     return;
   }
   // A relist would notice the new sandbox while containers are being started.
@@ -345,7 +345,7 @@ export function sandboxCreated(state: KubeletState, worker: PodWorker, response:
   worker.pending = true;
   const actions = computePodActions(worker);
   explain(worker, ctx, 'sandboxReady', { sandbox: response.sandbox.id, ip: response.sandbox.ip });
-  carryOut(state, worker, actions, ctx);
+  runActions(state, worker, actions, ctx);
 }
 
 /** Init containers run again in a new sandbox. */
@@ -360,7 +360,7 @@ function stopSandbox(state: KubeletState, worker: PodWorker, ctx: Context): void
   const { sandbox } = worker;
   for (const call of state.calls.values()) if (call.kind === 'stop-sandbox' && call.uid === worker.uid) return;
   if (!sandbox || (sandbox.state !== 'SANDBOX_READY' && worker.phase === 'terminating')) {
-    sandboxStopped(state, worker, undefined, ctx);
+    onSandboxStopped(state, worker, undefined, ctx);
     return;
   }
   toRuntime(state, ctx, {
@@ -370,37 +370,37 @@ function stopSandbox(state: KubeletState, worker: PodWorker, ctx: Context): void
   });
 }
 
-export function sandboxStopped(state: KubeletState, worker: PodWorker, response: StopPodSandboxResponse | undefined, ctx: Context): void {
+export function onSandboxStopped(state: KubeletState, worker: PodWorker, response: StopPodSandboxResponse | undefined, ctx: Context): void {
   if (worker.sandbox && !response?.error) worker.sandbox = { ...worker.sandbox, state: 'SANDBOX_NOTREADY' };
   if (worker.phase === 'terminating') {
-    stopped(state, worker, ctx);
+    syncTerminatedPod(state, worker, ctx);
     return;
   }
   if (worker.phase !== 'killingPod') return;
   worker.kills = [];
   if (worker.endRequested) {
-    end(state, worker, ctx, 'podDeleted');
+    syncTerminatingPod(state, worker, ctx, 'podDeleted');
     return;
   }
   const actions = computePodActions(worker);
   if (actions.createSandbox) createSandbox(state, worker, actions.attempt, ctx);
-  else finish(state, worker, ctx);
+  else completeWork(state, worker, ctx);
 }
 
 // ---- the end of a sync ----
 
 /** Models completeWork: schedules the next sync immediately, after a delay, or on the next event. */
-function finish(state: KubeletState, worker: PodWorker, ctx: Context, retryUs = 0): void {
+function completeWork(state: KubeletState, worker: PodWorker, ctx: Context, retryUs = 0): void {
   worker.busy = false;
   worker.kills = [];
-  enter(worker, worker.syncError || retryUs > 0 ? 'waiting' : 'synced');
+  enterPhase(worker, worker.syncError || retryUs > 0 ? 'waiting' : 'synced');
   if (worker.endRequested) {
-    end(state, worker, ctx, 'podDeleted');
+    syncTerminatingPod(state, worker, ctx, 'podDeleted');
     return;
   }
   if (worker.pending && worker.syncError) requeueAfter(worker, untilRelistUs(state, ctx), ctx);
   // Relist the pod immediately after acting on it.
-  else if (worker.pending) listed(state, worker, ctx);
+  else if (worker.pending) onPodRelisted(state, worker, ctx);
   else if (worker.syncError || retryUs > 0) requeue(worker, retryUs, ctx);
 }
 
@@ -418,7 +418,7 @@ function requeueAfter(worker: PodWorker, delayUs: number, ctx: Context): void {
 // ---- pod termination ----
 
 /** Terminates the pod as soon as the current step allows. A repeated call can shorten the grace period. */
-export function requestEnd(state: KubeletState, worker: PodWorker, ctx: Context): void {
+export function requestTermination(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.phase === 'terminating') {
     const seconds = worker.graceOverride >= 0 ? worker.graceOverride : worker.pod.metadata.deletionGracePeriodSeconds;
     if (seconds !== undefined) shortenGrace(state, worker, seconds, ctx);
@@ -426,13 +426,13 @@ export function requestEnd(state: KubeletState, worker: PodWorker, ctx: Context)
   }
   if (hasEnded(worker)) return;
   worker.endRequested = true;
-  if (!worker.busy) end(state, worker, ctx, 'podDeleted');
+  if (!worker.busy) syncTerminatingPod(state, worker, ctx, 'podDeleted');
   else advance(state, worker, ctx);
 }
 
 /** SyncTerminatingPod: containers first, then the sandbox and with it the network. */
-function end(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDeleted' | 'podFinished'): void {
-  enter(worker, 'terminating');
+function syncTerminatingPod(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDeleted' | 'podFinished'): void {
+  enterPhase(worker, 'terminating');
   worker.busy = true;
   worker.start = undefined;
   worker.kills = [];
@@ -442,7 +442,7 @@ function end(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDele
   worker.requeueTimer = 0;
   worker.mountTimer = 0;
   refreshStatus(state, worker, ctx);
-  noteDeadline(state, worker, ctx);
+  recordDeadlineEvent(state, worker, ctx);
   stopProbes(state, worker, ctx, ['startup', 'liveness']);
   explain(worker, ctx, worker.failure?.reason === 'Evicted' ? (worker.failure.isDisruption ? 'podEvicted' : 'podOverLimit') : why, {
     graceSeconds: worker.pod.metadata.deletionGracePeriodSeconds ?? worker.pod.spec?.terminationGracePeriodSeconds ?? 0,
@@ -452,33 +452,33 @@ function end(state: KubeletState, worker: PodWorker, ctx: Context, why: 'podDele
 }
 
 /** Writes the final status, then runs SyncTerminatedPod, which waits for a relist, and unmounts the volumes. */
-function stopped(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function syncTerminatedPod(state: KubeletState, worker: PodWorker, ctx: Context): void {
   relistPod(state, worker, ctx);
   stopProbes(state, worker, ctx);
   // Unprepare first: once the API server sees the pod terminated, its devices may be reallocated.
   if (unprepareClaims(state, worker.uid, ctx)) return;
-  enter(worker, 'unmounting');
+  enterPhase(worker, 'unmounting');
   refreshStatus(state, worker, ctx, true);
   // The real kubelet makes this status twice: as the last of SyncTerminatingPod, and as the first of SyncTerminatedPod.
-  for (let i = 0; i < 2; i++) noteDeadline(state, worker, ctx);
+  for (let i = 0; i < 2; i++) recordDeadlineEvent(state, worker, ctx);
   if (unpublishVolumes(state, worker, ctx)) return;
   if (worker.volumes.some((volume) => volume.phase !== 'pending' && volume.phase !== 'unmounted')) {
     const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'unmounted', view: 0 };
     ctx.after(untilRelistUs(state, ctx) + UNMOUNT_US + ctx.random.below(UNMOUNT_JITTER_US), timer);
     return;
   }
-  unmounted(state, worker, ctx);
+  unmountLocalVolumes(state, worker, ctx);
 }
 
 /** Unmounts all volumes that have no CSI driver at once. */
-export function unmounted(state: KubeletState, worker: PodWorker, ctx: Context): void {
+export function unmountLocalVolumes(state: KubeletState, worker: PodWorker, ctx: Context): void {
   worker.volumes = worker.volumes.map((volume) => (volume.uniqueName === '' ? { ...volume, phase: 'unmounted' } : volume));
   advance(state, worker, ctx);
 }
 
-function terminated(state: KubeletState, worker: PodWorker, ctx: Context): void {
+function onTerminated(state: KubeletState, worker: PodWorker, ctx: Context): void {
   if (worker.phase !== 'unmounting') return;
-  enter(worker, 'terminated');
+  enterPhase(worker, 'terminated');
   worker.busy = false;
   worker.pending = false;
   explain(worker, ctx, 'podTerminated');

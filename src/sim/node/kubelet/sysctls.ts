@@ -4,11 +4,11 @@ import type { Rejection } from './admission.ts';
 
 const SAFE = new Set([
   'kernel.shm_rmid_forced',
-  ...['ip_local_port_range', 'tcp_syncookies', 'ping_group_range', 'ip_unprivileged_port_start', 'ip_local_reserved_ports'].map(ofNetwork),
-  ...['tcp_keepalive_time', 'tcp_fin_timeout', 'tcp_keepalive_intvl', 'tcp_keepalive_probes', 'tcp_rmem', 'tcp_wmem'].map(ofNetwork),
+  ...['ip_local_port_range', 'tcp_syncookies', 'ping_group_range', 'ip_unprivileged_port_start', 'ip_local_reserved_ports'].map(ipv4Sysctl),
+  ...['tcp_keepalive_time', 'tcp_fin_timeout', 'tcp_keepalive_intvl', 'tcp_keepalive_probes', 'tcp_rmem', 'tcp_wmem'].map(ipv4Sysctl),
 ]);
 
-function ofNetwork(name: string): string {
+function ipv4Sysctl(name: string): string {
   return `net.ipv4.${name}`;
 }
 

@@ -5,21 +5,21 @@ import type { Access, Mount } from '../../wire/files.ts';
 type VolumeAccess = Pick<Mount, 'top' | 'accesses'>;
 
 const SETGID = 0o2000;
-const USUAL_MODE = 0o644;
-const NOTHING: VolumeAccess = {};
+const DEFAULT_MODE = 0o644;
+const EMPTY_ACCESS: VolumeAccess = {};
 
-function groupedFolder(mode: number, fsGroup: number | undefined): Access {
+function fsGroupFolderAccess(mode: number, fsGroup: number | undefined): Access {
   return { uid: 0, gid: fsGroup ?? 0, mode: fsGroup === undefined ? mode : mode | SETGID };
 }
 
 /** @param isWritten whether the kubelet writes the volume's contents */
 export function volumeAccess(pod: Pod, volume: Volume | undefined, isWritten: boolean): VolumeAccess {
   const fsGroup = pod.spec?.securityContext?.fsGroup;
-  if (!volume || volume.hostPath) return NOTHING;
+  if (!volume || volume.hostPath) return EMPTY_ACCESS;
   // A memory-backed emptyDir has the default tmpfs mode.
-  if (volume.emptyDir) return { top: groupedFolder(volume.emptyDir.medium === 'Memory' ? 0o1777 : 0o777, fsGroup) };
-  if (!isWritten) return fsGroup === undefined ? NOTHING : { top: groupedFolder(0o775, fsGroup) };
-  return { top: groupedFolder(volume.configMap ? 0o777 : 0o1777, fsGroup), accesses: accessesOf(pod, volume) };
+  if (volume.emptyDir) return { top: fsGroupFolderAccess(volume.emptyDir.medium === 'Memory' ? 0o1777 : 0o777, fsGroup) };
+  if (!isWritten) return fsGroup === undefined ? EMPTY_ACCESS : { top: fsGroupFolderAccess(0o775, fsGroup) };
+  return { top: fsGroupFolderAccess(volume.configMap ? 0o777 : 0o1777, fsGroup), accesses: accessesOf(pod, volume) };
 }
 
 /** Returns permissions by path. The key '' is the default for files without their own mode. */
@@ -33,7 +33,7 @@ function accessesOf(pod: Pod, { configMap, secret, downwardAPI, projected }: Vol
     ...(projected?.sources ?? []).flatMap((each) => [each.configMap, each.secret, each.downwardAPI]),
   ];
   const items = sources.flatMap((source): readonly Pick<KeyToPath, 'path' | 'mode'>[] => source?.items ?? []);
-  const usual = (configMap ?? secret ?? downwardAPI ?? projected)?.defaultMode ?? USUAL_MODE;
+  const usual = (configMap ?? secret ?? downwardAPI ?? projected)?.defaultMode ?? DEFAULT_MODE;
   const tokens = (projected?.sources ?? []).flatMap(({ serviceAccountToken }) => serviceAccountToken?.path ?? []);
   const uid = commonUser(pod);
   return {

@@ -19,14 +19,14 @@ import { filesOfArtifact } from '../images/files.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { FileVariable } from '../../wire/cri.ts';
 import type { WriteFiles } from '../../wire/volumes.ts';
-import { mayBeFile } from '../images/mount-clashes.ts';
+import { mayBeFile } from '../images/mount-conflicts.ts';
 import { HOST, absolute, fileFromStart } from '../shell/files.ts';
 import type { Mount } from '../../wire/files.ts';
 import { fieldOf, resourceOf } from './downward-api.ts';
-import { dataOf, withVariables } from './environment.ts';
-import type { ValueOfName } from './environment.ts';
+import { dataOf, expandVariables } from './environment.ts';
+import type { VariableLookup } from './environment.ts';
 import { sameJson } from './equal.ts';
-import { knownObject, watchObject } from './objects.ts';
+import { cachedObject, watchObject } from './objects.ts';
 import { TOKEN_VOLUME, tokenOf } from './pod-token.ts';
 import type { KubeletState, PodWorker, VolumeFiles } from './state.ts';
 import { memoryVolumeBytes } from './storage-limits.ts';
@@ -43,7 +43,7 @@ export function mountsOf(
   state: KubeletState,
   worker: PodWorker,
   { volumeMounts = [] }: Container,
-  valueOfName: ValueOfName,
+  valueOfName: VariableLookup,
 ): readonly Mount[] {
   const lists = volumeMounts.map((mount) =>
     mount.name.startsWith(TOKEN_VOLUME) ? tokenMountsAt(mount.mountPath, worker) : [mountOf(state, worker, mount, valueOfName)],
@@ -81,10 +81,10 @@ function mountOf(
   state: KubeletState,
   worker: PodWorker,
   { name, mountPath, subPath = '', subPathExpr, readOnly = false }: VolumeMount,
-  valueOfName: ValueOfName,
+  valueOfName: VariableLookup,
 ): Mount {
   const containerPath = absolute(mountPath, '/');
-  const part = subPathExpr === undefined ? subPath : withVariables(subPathExpr, valueOfName);
+  const part = subPathExpr === undefined ? subPath : expandVariables(subPathExpr, valueOfName);
   const volume = worker.pod.spec?.volumes?.find((each) => each.name === name);
   const written = volume && filesOf(state, worker, volume);
   // The kubelet replaces these files atomically, so a subPath mount keeps the old content.
@@ -128,9 +128,9 @@ function sourceOf(
   if (view && view.driver !== '') return { volume: `${view.driver}^${view.handle}`, path: '', readOnly: view.readOnly };
   const claimName = persistentVolumeClaim?.claimName ?? (ephemeral && `${pod.metadata.name}-${name}`);
   if (claimName === undefined) return { volume: `${uid}/${name}`, path: '', readOnly: false };
-  const claim = knownObject(state, 'persistentvolumeclaims', pod.metadata.namespace ?? '', claimName) as PersistentVolumeClaim | undefined;
+  const claim = cachedObject(state, 'persistentvolumeclaims', pod.metadata.namespace ?? '', claimName) as PersistentVolumeClaim | undefined;
   const pvName = claim?.spec?.volumeName ?? '';
-  const spec = (knownObject(state, 'persistentvolumes', '', pvName) as PersistentVolume | undefined)?.spec;
+  const spec = (cachedObject(state, 'persistentvolumes', '', pvName) as PersistentVolume | undefined)?.spec;
   const path = spec?.hostPath?.path ?? spec?.local?.path;
   return { volume: path === undefined ? pvName : HOST, path: path ?? '', readOnly: persistentVolumeClaim?.readOnly === true };
 }
@@ -187,10 +187,10 @@ export function referencesOf({ name, configMap, secret, projected }: Volume): re
 function filesOf(state: KubeletState, worker: PodWorker, volume: Volume): VolumeFiles | undefined {
   const { name, configMap, secret, downwardAPI, projected } = volume;
   if (name.startsWith(TOKEN_VOLUME) || !(configMap ?? secret ?? downwardAPI ?? projected)) return undefined;
-  const parts = referencesOf(volume).map((reference) => ofObject(state, worker.pod, reference));
+  const parts = referencesOf(volume).map((reference) => objectFiles(state, worker.pod, reference));
   if (parts.includes(undefined)) return undefined;
   const fields = [downwardAPI, ...(projected?.sources ?? []).map((source) => source.downwardAPI)].map((source) =>
-    ofPod(state, worker, source?.items),
+    downwardApiFiles(state, worker, source?.items),
   );
   const tokens = (projected?.sources ?? []).flatMap(({ serviceAccountToken }) =>
     serviceAccountToken ? [{ [serviceAccountToken.path]: tokenOf(worker, serviceAccountToken) }] : [],
@@ -198,14 +198,14 @@ function filesOf(state: KubeletState, worker: PodWorker, volume: Volume): Volume
   return Object.assign({}, ...parts, ...fields, ...tokens) as VolumeFiles;
 }
 
-function ofObject(state: KubeletState, { metadata }: Pod, { gvr, name, items, optional }: Reference): VolumeFiles | undefined {
-  const object = knownObject(state, gvr.resource, metadata.namespace ?? '', name);
+function objectFiles(state: KubeletState, { metadata }: Pod, { gvr, name, items, optional }: Reference): VolumeFiles | undefined {
+  const object = cachedObject(state, gvr.resource, metadata.namespace ?? '', name);
   if (!object) return optional ? {} : undefined;
   const data = dataOf(object as ConfigMap);
   return items ? Object.fromEntries(items.filter(({ key }) => data[key] !== undefined).map(({ key, path }) => [path, data[key]])) : data;
 }
 
-function ofPod(state: KubeletState, worker: PodWorker, items: readonly DownwardAPIVolumeFile[] = []): VolumeFiles {
+function downwardApiFiles(state: KubeletState, worker: PodWorker, items: readonly DownwardAPIVolumeFile[] = []): VolumeFiles {
   const containerOf = (name: string | undefined): Container | undefined =>
     worker.pod.spec?.containers.find((container) => container.name === name);
   return Object.fromEntries(

@@ -61,7 +61,7 @@ export function areMounted(worker: Readonly<PodWorker>): boolean {
 }
 
 /** Schedules a reconciler pass for the pod's volumes. */
-export function mountSoon(worker: PodWorker, ctx: Context): void {
+export function scheduleMount(worker: PodWorker, ctx: Context): void {
   if (worker.mountTimer !== 0) return;
   const timer: PodTimer = { type: 'pod-timer', uid: worker.uid, what: 'mount', view: 0 };
   worker.mountTimer = ctx.after(MOUNT_US + ctx.random.below(MOUNT_JITTER_US), timer);
@@ -108,7 +108,7 @@ export function mountPending(state: KubeletState, worker: PodWorker, ctx: Contex
         break;
       case 'failed':
         failed = true;
-        mountFailed(state, worker, volume.name, preparation.message, ctx);
+        onMountFailed(state, worker, volume.name, preparation.message, ctx);
     }
   }
   if (failed) retryMount(worker, ctx);
@@ -116,11 +116,17 @@ export function mountPending(state: KubeletState, worker: PodWorker, ctx: Contex
 }
 
 /** Handles the result of looking up a volume's path on the node. */
-export function pathFound(state: KubeletState, worker: PodWorker, { detail: name }: Call, { found }: FindPathResponse, ctx: Context): void {
+export function onHostPathResult(
+  state: KubeletState,
+  worker: PodWorker,
+  { detail: name }: Call,
+  { found }: FindPathResponse,
+  ctx: Context,
+): void {
   const hostPath = worker.pod.spec?.volumes?.find((volume) => volume.name === name)?.hostPath;
   const local = worker.volumes.find((volume) => volume.name === name);
   const problem = hostPath && hostPathProblem(hostPath, found);
-  if (problem !== undefined) mountFailed(state, worker, name, problem, ctx);
+  if (problem !== undefined) onMountFailed(state, worker, name, problem, ctx);
   else if (!hostPath && found === '') {
     const message = `MountVolume.NewMounter initialization failed for volume "${local?.pvName}" : path "${local?.handle}" does not exist`;
     podEvent(state, ctx, worker.pod, 'Warning', 'FailedMount', message);
@@ -128,7 +134,7 @@ export function pathFound(state: KubeletState, worker: PodWorker, { detail: name
   retryMount(worker, ctx);
 }
 
-function mountFailed(state: KubeletState, worker: PodWorker, name: string, problem: string, ctx: Context): void {
+function onMountFailed(state: KubeletState, worker: PodWorker, name: string, problem: string, ctx: Context): void {
   podEvent(state, ctx, worker.pod, 'Warning', 'FailedMount', `MountVolume.SetUp failed for volume "${name}" : ${problem}`);
 }
 
@@ -156,17 +162,19 @@ function prepare(state: KubeletState, worker: PodWorker, volume: Volume, ctx: Co
       kind: 'unprocessed',
       message: `failed to get Plugin from volumeSpec for volume "${volume.name}" err=no volume plugin matched`,
     };
-  if (configMap) return fromObject(state, worker, 'ConfigMap', configMap.name ?? '', configMap.optional === true, configMap.items, ctx);
-  if (secret) return fromObject(state, worker, 'Secret', secret.secretName ?? '', secret.optional === true, secret.items, ctx);
-  if (projected) return fromProjections(state, worker, projected.sources ?? [], ctx);
-  if (persistentVolumeClaim) return fromClaim(state, worker, persistentVolumeClaim.claimName, persistentVolumeClaim.readOnly === true, ctx);
-  if (ephemeral) return fromClaim(state, worker, `${worker.pod.metadata.name}-${volume.name}`, false, ctx);
+  if (configMap)
+    return prepareObjectVolume(state, worker, 'ConfigMap', configMap.name ?? '', configMap.optional === true, configMap.items, ctx);
+  if (secret) return prepareObjectVolume(state, worker, 'Secret', secret.secretName ?? '', secret.optional === true, secret.items, ctx);
+  if (projected) return prepareProjectedVolume(state, worker, projected.sources ?? [], ctx);
+  if (persistentVolumeClaim)
+    return prepareClaimVolume(state, worker, persistentVolumeClaim.claimName, persistentVolumeClaim.readOnly === true, ctx);
+  if (ephemeral) return prepareClaimVolume(state, worker, `${worker.pod.metadata.name}-${volume.name}`, false, ctx);
   return READY;
 }
 
 type Items = readonly { readonly key: string }[] | undefined;
 
-function fromObject(
+function prepareObjectVolume(
   state: KubeletState,
   worker: PodWorker,
   kind: 'ConfigMap' | 'Secret',
@@ -193,12 +201,12 @@ function fromObject(
 /** The ConfigMap with the API server's root CA, which every cluster has. */
 const ROOT_CA = 'kube-root-ca.crt';
 
-function fromProjections(state: KubeletState, worker: PodWorker, sources: readonly VolumeProjection[], ctx: Context): Preparation {
+function prepareProjectedVolume(state: KubeletState, worker: PodWorker, sources: readonly VolumeProjection[], ctx: Context): Preparation {
   const problems: string[] = [];
   for (const { configMap, secret } of sources) {
     const reference = configMap ?? secret;
     if (!reference || reference.name === ROOT_CA) continue;
-    const outcome = fromObject(
+    const outcome = prepareObjectVolume(
       state,
       worker,
       configMap ? 'ConfigMap' : 'Secret',
@@ -214,7 +222,7 @@ function fromProjections(state: KubeletState, worker: PodWorker, sources: readon
   return { kind: 'failed', message: problems.length === 1 ? (problems[0] ?? '') : `[${problems.join(', ')}]` };
 }
 
-function fromClaim(state: KubeletState, worker: PodWorker, claimName: string, readOnly: boolean, ctx: Context): Preparation {
+function prepareClaimVolume(state: KubeletState, worker: PodWorker, claimName: string, readOnly: boolean, ctx: Context): Preparation {
   const namespace = worker.pod.metadata.namespace ?? '';
   const unprocessed = (message: string): Preparation => ({
     kind: 'unprocessed',
@@ -226,23 +234,29 @@ function fromClaim(state: KubeletState, worker: PodWorker, claimName: string, re
   const { spec, status, metadata } = claim.object as PersistentVolumeClaim;
   if (metadata.deletionTimestamp !== undefined && !metadata.finalizers?.includes('kubernetes.io/pvc-protection'))
     return unprocessed('PVC is being deleted');
-  if (status?.phase !== 'Bound') return forget(state, claimName, namespace, unprocessed('PVC is not bound'));
+  if (status?.phase !== 'Bound') return evictCachedClaim(state, claimName, namespace, unprocessed('PVC is not bound'));
   const pvName = spec?.volumeName ?? '';
   if (pvName === '') return unprocessed('PVC has empty pvc.Spec.VolumeName');
   const volume = fetchObject(state, ctx, PERSISTENT_VOLUMES, '', pvName, worker.uid);
   if (volume === 'waiting') return WAITING;
   if (!volume.object) return unprocessed(`failed to fetch PV ${pvName} from API server: ${volume.problem}`);
-  return fromVolume(state, worker, volume.object as PersistentVolume, readOnly, ctx);
+  return preparePersistentVolume(state, worker, volume.object as PersistentVolume, readOnly, ctx);
 }
 
 /** Drops an unbound claim from the cache, because it may be bound at any moment. */
-function forget(state: KubeletState, claimName: string, namespace: string, outcome: Preparation): Preparation {
+function evictCachedClaim(state: KubeletState, claimName: string, namespace: string, outcome: Preparation): Preparation {
   forgetObject(state, 'persistentvolumeclaims', namespace, claimName);
   return outcome;
 }
 
 /** Only volumes of CSI drivers need more than a mount on this node. */
-function fromVolume(state: KubeletState, worker: PodWorker, volume: PersistentVolume, readOnly: boolean, ctx: Context): Preparation {
+function preparePersistentVolume(
+  state: KubeletState,
+  worker: PodWorker,
+  volume: PersistentVolume,
+  readOnly: boolean,
+  ctx: Context,
+): Preparation {
   const { csi, local } = volume.spec ?? {};
   if (local) return { kind: 'local', pvName: volume.metadata.name ?? '', path: local.path };
   if (!csi) return READY;

@@ -10,18 +10,18 @@ import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
 import type { Dialled, Order } from '../../wire/network.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
-import { give } from './services.ts';
+import { sendServiceRequest } from './services.ts';
 
 const ID_LENGTH = 13;
-const LOOK = { minWidth: 20, padding: 3 };
-const VALUED = ['output', 'name', 'namespace', 'pod', 'state', 'last', 'tail', 'since', 'timeout', 'id', 'label', 'runtime-endpoint'];
-const DOWN = `validate service connection: validate CRI v1 runtime API for endpoint "unix://${CRI_SOCKET}": ${CRI_DOWN}`;
+const TABLE_STYLE = { minWidth: 20, padding: 3 };
+const VALUE_FLAGS = ['output', 'name', 'namespace', 'pod', 'state', 'last', 'tail', 'since', 'timeout', 'id', 'label', 'runtime-endpoint'];
+const RUNTIME_DOWN = `validate service connection: validate CRI v1 runtime API for endpoint "unix://${CRI_SOCKET}": ${CRI_DOWN}`;
 
 type Command = (args: Args, node: ServicesView, process: ProgramProcess) => number;
 
 export function crictl(given: readonly string[], process: ProgramProcess): number {
   // -t is --timestamps for `logs`, and --timeout with a value for other commands.
-  const args = readArgs(given, given.includes('logs') ? 'o' : 'opsnt', VALUED);
+  const args = readArgs(given, given.includes('logs') ? 'o' : 'opsnt', VALUE_FLAGS);
   const { node } = process.machine;
   const [name = ''] = args.words;
   const command = COMMANDS[name];
@@ -30,7 +30,7 @@ export function crictl(given: readonly string[], process: ProgramProcess): numbe
     process.emit(`crictl: Wheelhouse does not simulate ${isOther ? '--output' : name === '' ? 'its help' : name}\n`, 'err');
     return 1;
   }
-  return node.services.containerd.isActive ? command(args, node, process) : fatal(process, DOWN);
+  return node.services.containerd.isActive ? command(args, node, process) : fatal(process, RUNTIME_DOWN);
 }
 
 function fatal(process: ProgramProcess, message: string): number {
@@ -40,7 +40,7 @@ function fatal(process: ProgramProcess, message: string): number {
 
 // ---- lists ----
 
-const shortened = (id: string, args: Args): string => (args.has('', 'no-trunc') ? id : id.slice(0, ID_LENGTH));
+const truncateId = (id: string, args: Args): string => (args.has('', 'no-trunc') ? id : id.slice(0, ID_LENGTH));
 const digestOf = (ref: string): string => ref.slice(ref.indexOf('sha256:') + 'sha256:'.length);
 const matches = (pattern: string | undefined, text: string): boolean => pattern === undefined || new RegExp(pattern).test(text);
 /** Display names of the CRI states. */
@@ -59,7 +59,7 @@ function newest<T extends RuntimeContainer | RuntimeSandbox>(all: readonly T[], 
 }
 
 function table(process: ProgramProcess, args: Args, ids: readonly string[], rows: readonly (readonly string[])[]): number {
-  const lines = args.has('q', 'quiet') ? ids : alignCells(rows, LOOK);
+  const lines = args.has('q', 'quiet') ? ids : alignCells(rows, TABLE_STYLE);
   process.emit(lines.map((line) => `${line}\n`).join(''));
   return 0;
 }
@@ -79,11 +79,11 @@ const ps: Command = (args, { containers, sandboxes }, process) => {
   const rows = shown.map((each) => {
     const { id, imageRef, createdUnixUs, state, name, attempt, sandboxId } = each;
     const { name: pod = 'unknown', namespace = 'unknown' } = podOf(each) ?? {};
-    const [container, image, sandbox] = [id, digestOf(imageRef), sandboxId].map((text) => shortened(text, args));
+    const [container, image, sandbox] = [id, digestOf(imageRef), sandboxId].map((text) => truncateId(text, args));
     return [
       container ?? '',
       image ?? '',
-      agoOf(process, createdUnixUs),
+      formatAge(process, createdUnixUs),
       STATES[state],
       name,
       String(attempt),
@@ -114,8 +114,8 @@ const pods: Command = (args, { sandboxes }, process) => {
   );
   const shown = newest(found, args);
   const rows = shown.map(({ id, createdUnixUs, state, name, namespace, attempt }) => [
-    shortened(id, args),
-    agoOf(process, createdUnixUs),
+    truncateId(id, args),
+    formatAge(process, createdUnixUs),
     STATES[state],
     name,
     namespace,
@@ -138,7 +138,7 @@ const images: Command = (args, { images: all }, process) => {
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const rows = shown.map(({ id, name, sizeBytes }) => {
     const colon = name.lastIndexOf(':');
-    return [name.slice(0, colon), name.slice(colon + 1), shortened(id, args), sizeOf(sizeBytes)];
+    return [name.slice(0, colon), name.slice(colon + 1), truncateId(id, args), formatSize(sizeBytes)];
   });
   return table(
     process,
@@ -148,14 +148,14 @@ const images: Command = (args, { images: all }, process) => {
   );
 };
 
-function sizeOf(bytes: number): string {
+function formatSize(bytes: number): string {
   let [size, unit] = [bytes, 0];
   while (size >= 1000 && unit < 3) [size, unit] = [size / 1000, unit + 1];
   return `${Number(size.toPrecision(3))}${['B', 'kB', 'MB', 'GB'][unit] ?? ''}`;
 }
 
 /** Formats an age as Docker does: a single unit, spelled out when the count is one. */
-function agoOf({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string {
+function formatAge({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string {
   const seconds = Math.floor((startedUnixUs + nowUs - unixUs) / 1_000_000);
   const [minutes, hours] = [Math.floor(seconds / 60), Math.floor(seconds / 3600 + 0.5)];
   if (seconds < 1) return 'Less than a second ago';
@@ -168,7 +168,7 @@ function agoOf({ startedUnixUs, nowUs }: ProgramProcess, unixUs: number): string
 // ---- one container ----
 
 /** Finds a container by ID prefix. Prints an error if the ID is empty or unknown. */
-function containerIn(args: Args, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
+function findContainer(args: Args, { containers }: ServicesView, process: ProgramProcess, at = 1): RuntimeContainer | undefined {
   const word = args.words[at] ?? '';
   const found = word === '' ? undefined : containers.find(({ id }) => id.startsWith(word));
   if (word === '') fatal(process, 'ID cannot be empty');
@@ -177,7 +177,7 @@ function containerIn(args: Args, { containers }: ServicesView, process: ProgramP
 }
 
 const logs: Command = (args, node, process) => {
-  const container = containerIn(args, node, process);
+  const container = findContainer(args, node, process);
   if (!container) return 1;
   if (args.has('f', 'follow')) {
     process.emit('crictl: Wheelhouse does not simulate logs --follow; use kubectl logs -f\n', 'err');
@@ -191,12 +191,12 @@ const logs: Command = (args, node, process) => {
     tailLines: tail === undefined || Number(tail) < 0 ? undefined : Number(tail),
     sinceSeconds: since === undefined ? 0 : (parseDurationUs(since) ?? 0) / 1_000_000,
   };
-  process.emit(give(process, { to: 'logs', containerId: container.id, options })?.text ?? '');
+  process.emit(sendServiceRequest(process, { to: 'logs', containerId: container.id, options })?.text ?? '');
   return 0;
 };
 
 const inspect: Command = (args, node, process) => {
-  const container = containerIn(args, node, process);
+  const container = findContainer(args, node, process);
   if (!container) return 1;
   const { id, sandboxId, podUid, name, attempt, image, imageRef, state, pid, exitCode, reason, message } = container;
   const pod = node.sandboxes.find((each) => each.id === sandboxId);
@@ -228,17 +228,17 @@ const inspect: Command = (args, node, process) => {
 // ---- mutating commands ----
 
 type Request = Extract<Order, { readonly to: 'containerd' }>['request'];
-const call = (process: ProgramProcess, request: Request): Dialled | undefined => give(process, { to: 'containerd', request });
+const call = (process: ProgramProcess, request: Request): Dialled | undefined => sendServiceRequest(process, { to: 'containerd', request });
 
 /** Runs an action on each argument and prints the argument as it was typed. */
-function withEach(
+function forEachArgument(
   args: Args,
   node: ServicesView,
   process: ProgramProcess,
   act: (container: RuntimeContainer, word: string) => Dialled | number | undefined,
 ): number {
   for (let at = 1; at < Math.max(2, args.words.length); at++) {
-    const container = containerIn(args, node, process, at);
+    const container = findContainer(args, node, process, at);
     if (!container) return 1;
     const word = args.words[at] ?? '';
     const done = act(container, word);
@@ -249,7 +249,7 @@ function withEach(
   return 0;
 }
 
-const stopped = ({ id }: RuntimeContainer, seconds: number): Request => ({
+const stopRequest = ({ id }: RuntimeContainer, seconds: number): Request => ({
   type: 'cri-stop-container',
   requestId: 0,
   containerId: id,
@@ -257,13 +257,13 @@ const stopped = ({ id }: RuntimeContainer, seconds: number): Request => ({
 });
 
 const stop: Command = (args, node, process) =>
-  withEach(args, node, process, (container) => call(process, stopped(container, Number(args.value('t', 'timeout') ?? 0))));
+  forEachArgument(args, node, process, (container) => call(process, stopRequest(container, Number(args.value('t', 'timeout') ?? 0))));
 
 const rm: Command = (args, node, process) =>
-  withEach(args, node, process, (container, word) => {
+  forEachArgument(args, node, process, (container, word) => {
     if (container.state === 'CONTAINER_RUNNING') {
       if (!args.has('f', 'force')) return fatal(process, `container "${word}" is running, please stop it first`);
-      if (!call(process, stopped(container, 0))) return undefined;
+      if (!call(process, stopRequest(container, 0))) return undefined;
       process.emit(`${word}\n`);
     }
     return call(process, { type: 'cri-remove-container', requestId: 0, containerId: container.id });

@@ -93,12 +93,12 @@ rotateCertificates: true
 staticPodPath: /${STATIC_PODS}
 `;
 
-const known = new WeakMap<NodeArgs, readonly FileEvent[]>();
+const filesCache = new WeakMap<NodeArgs, readonly FileEvent[]>();
 
 /** Returns the initial contents of the HOST volume. */
 export function machineFiles(args: NodeArgs): readonly FileEvent[] {
-  let files = known.get(args);
-  if (!files) known.set(args, (files = filesOf(args)));
+  let files = filesCache.get(args);
+  if (!files) filesCache.set(args, (files = filesOf(args)));
   return files;
 }
 

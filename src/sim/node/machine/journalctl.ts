@@ -3,9 +3,9 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import type { Args } from '../../../shell/programs/args.ts';
 import { formatDate, parseTime } from '../../../base/time.ts';
 import type { JournalLine, ProgramProcess } from '../shell/process.ts';
-import { give } from './services.ts';
+import { sendServiceRequest } from './services.ts';
 
-interface Wanted {
+interface JournalFilter {
   /** Empty selects all units. */
   readonly units: readonly string[];
   /** Number of most recent lines to show. Absent shows all. */
@@ -28,7 +28,7 @@ const UNIT_SECONDS: readonly (readonly [RegExp, number])[] = [
 const LAST_LINES = 10;
 
 /** Parses `10 min ago`, `-1h`, `today`, `now` or `2026-01-05 09:00[:00]`. Returns undefined for anything else. */
-function timeOf(text: string, nowUnixUs: number): number | undefined {
+function parseJournalTime(text: string, nowUnixUs: number): number | undefined {
   const midnight = nowUnixUs - (nowUnixUs % 86_400_000_000);
   if (text === 'now') return nowUnixUs;
   if (text === 'today') return midnight;
@@ -40,7 +40,7 @@ function timeOf(text: string, nowUnixUs: number): number | undefined {
   return parseTime(`${day}T${clock}${second}Z`);
 }
 
-export function linesOf(journal: readonly JournalLine[], process: ProgramProcess, wanted: Wanted): string {
+export function linesOf(journal: readonly JournalLine[], process: ProgramProcess, wanted: JournalFilter): string {
   const { units, last, sinceUnixUs = 0, untilUnixUs = process.startedUnixUs + process.nowUs, pattern, isReversed, isBare } = wanted;
   const all = journal.filter(
     ({ unit, unixUs, text }) =>
@@ -70,15 +70,16 @@ export function journalctl(given: readonly string[], process: ProgramProcess): n
   const nowUnixUs = process.startedUnixUs + process.nowUs;
   const [since, until, grep] = [args.value('S', 'since'), args.value('U', 'until'), args.value('g', 'grep')];
   for (const text of [since, until])
-    if (text !== undefined && timeOf(text, nowUnixUs) === undefined) {
+    if (text !== undefined && parseJournalTime(text, nowUnixUs) === undefined) {
       process.emit(`Failed to parse timestamp: ${text}\n`, 'err');
       return 1;
     }
-  const wanted: Wanted = {
+  const wanted: JournalFilter = {
     units: args.all('u', 'unit').map((unit) => unit.replace(/\.service$/, '')),
     last: countOf(args),
-    sinceUnixUs: since === undefined ? (args.has('b', 'boot') ? process.machine.bootUnixUs : undefined) : timeOf(since, nowUnixUs),
-    untilUnixUs: until === undefined ? undefined : timeOf(until, nowUnixUs),
+    sinceUnixUs:
+      since === undefined ? (args.has('b', 'boot') ? process.machine.bootUnixUs : undefined) : parseJournalTime(since, nowUnixUs),
+    untilUnixUs: until === undefined ? undefined : parseJournalTime(until, nowUnixUs),
     // A pattern with no capital letter is case-insensitive.
     pattern: grep === undefined ? undefined : new RegExp(grep, /[A-Z]/.test(grep) ? '' : 'i'),
     isReversed: args.has('r', 'reverse'),
@@ -93,11 +94,11 @@ export function journalctl(given: readonly string[], process: ProgramProcess): n
 }
 
 /** New lines are shown as they come, until Control-C. */
-function follow(first: string, wanted: Wanted, process: ProgramProcess): number {
+function follow(first: string, wanted: JournalFilter, process: ProgramProcess): number {
   process.emit(first);
   for (;;) {
     const seenUnixUs = process.startedUnixUs + process.nowUs;
-    if (!give(process, { to: 'journald', afterUnixUs: seenUnixUs })) return 0;
+    if (!sendServiceRequest(process, { to: 'journald', afterUnixUs: seenUnixUs })) return 0;
     process.emit(linesOf(process.machine.node?.journal ?? [], process, { ...wanted, last: undefined, sinceUnixUs: seenUnixUs + 1 }));
   }
 }

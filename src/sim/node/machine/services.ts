@@ -33,6 +33,6 @@ export const SERVICES: Readonly<Record<ServiceName, Service>> = {
 };
 
 /** Sends a request to a service. Returns undefined while it is pending or if it was interrupted. */
-export function give(process: ProgramProcess, order: Order): Dialled | undefined {
+export function sendServiceRequest(process: ProgramProcess, order: Order): Dialled | undefined {
   return process.dial({ host: order.to, protocol: 'TCP', port: 0, asked: undefined, order, timeoutUs: Infinity });
 }

@@ -3,7 +3,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { linesOf } from './journalctl.ts';
-import { SERVICES, give } from './services.ts';
+import { SERVICES, sendServiceRequest } from './services.ts';
 import type { Order } from '../../wire/network.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 
@@ -16,7 +16,7 @@ const STATUS_LINES = 10;
 const SECOND_US = 1_000_000;
 
 type Verb = Extract<Order, { readonly to: 'systemd' }>['verb'];
-const ORDERS: Readonly<Record<string, readonly Verb[]>> = {
+const ACTIONS_BY_VERB: Readonly<Record<string, readonly Verb[]>> = {
   start: ['start'],
   stop: ['stop'],
   restart: ['stop', 'start'],
@@ -26,12 +26,12 @@ const ORDERS: Readonly<Record<string, readonly Verb[]>> = {
 };
 
 /** `unit` includes its suffix. `service` is undefined for an unknown unit. */
-interface Named {
+interface UnitName {
   readonly unit: string;
   readonly service: ServiceName | undefined;
 }
 
-function named(word: string): Named {
+function parseUnitName(word: string): UnitName {
   const name = word.replace(/\.service$/, '');
   return { unit: word.includes('.') ? word : `${word}.service`, service: name === 'kubelet' || name === 'containerd' ? name : undefined };
 }
@@ -40,17 +40,17 @@ export function systemctl(given: readonly string[], process: ProgramProcess): nu
   const args = readArgs(given, 'tnpPosH', ['type', 'lines', 'property', 'output', 'state', 'signal', 'host']);
   const [verb = 'list-units', ...words] = args.words;
   if (verb === 'daemon-reload' || verb === 'reset-failed') return 0;
-  const look = LOOKS[verb];
-  const orders = ORDERS[verb];
-  if (!look && !orders) return said(process, `systemctl: Wheelhouse does not simulate ${verb}`, 1);
+  const look = QUERY_VERBS[verb];
+  const orders = ACTIONS_BY_VERB[verb];
+  if (!look && !orders) return printAndExit(process, `systemctl: Wheelhouse does not simulate ${verb}`, 1);
   if (words.length === 0)
-    return said(
+    return printAndExit(
       process,
       look && verb === 'status' ? 'systemctl: Wheelhouse does not simulate status without a unit' : 'Too few arguments.',
       1,
     );
   let code = 0;
-  for (const each of words.map(named)) {
+  for (const each of words.map(parseUnitName)) {
     if (process.over) return code;
     const next = look
       ? look(each, process, args.has('q', 'quiet'))
@@ -62,37 +62,37 @@ export function systemctl(given: readonly string[], process: ProgramProcess): nu
   return code;
 }
 
-function said(process: ProgramProcess, text: string, code: number): number {
+function printAndExit(process: ProgramProcess, text: string, code: number): number {
   process.emit(`${text}\n`, 'err');
   return code;
 }
 
 // ---- mutating commands ----
 
-function command({ unit, service }: Named, verb: string, orders: readonly Verb[], isNow: boolean, process: ProgramProcess): number {
+function command({ unit, service }: UnitName, verb: string, orders: readonly Verb[], isNow: boolean, process: ProgramProcess): number {
   const isFile = verb === 'enable' || verb === 'disable';
   if (!service) {
-    if (isFile) return said(process, `Failed to ${verb} unit: Unit ${unit} does not exist`, 1);
-    return said(process, `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === 'stop' ? 'loaded' : 'found'}.`, NOT_INSTALLED);
+    if (isFile) return printAndExit(process, `Failed to ${verb} unit: Unit ${unit} does not exist`, 1);
+    return printAndExit(process, `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === 'stop' ? 'loaded' : 'found'}.`, NOT_INSTALLED);
   }
   const wasEnabled = process.machine.node?.services[service].isEnabled === true;
   const now: readonly Verb[] = isFile && isNow ? [verb === 'enable' ? 'start' : 'stop'] : [];
   for (const [i, each] of [...orders, ...now].entries()) {
-    if (!give(process, { to: 'systemd', verb: each, service })) return 0;
-    if (i === 0 && isFile && wasEnabled !== (verb === 'enable')) tellLink(unit, verb, process);
+    if (!sendServiceRequest(process, { to: 'systemd', verb: each, service })) return 0;
+    if (i === 0 && isFile && wasEnabled !== (verb === 'enable')) printSymlinkChange(unit, verb, process);
   }
   return 0;
 }
 
 /** Reports the symlink in multi-user.target.wants that enable creates and disable removes. */
-function tellLink(unit: string, verb: string, process: ProgramProcess): void {
+function printSymlinkChange(unit: string, verb: string, process: ProgramProcess): void {
   const link = `'/etc/systemd/system/multi-user.target.wants/${unit}'`;
-  said(process, verb === 'enable' ? `Created symlink ${link} → '${UNITS}/${unit}'.` : `Removed ${link}.`, 0);
+  printAndExit(process, verb === 'enable' ? `Created symlink ${link} → '${UNITS}/${unit}'.` : `Removed ${link}.`, 0);
 }
 
 // ---- read-only commands ----
 
-const LOOKS: Readonly<Record<string, (unit: Named, process: ProgramProcess, isQuiet: boolean) => number>> = {
+const QUERY_VERBS: Readonly<Record<string, (unit: UnitName, process: ProgramProcess, isQuiet: boolean) => number>> = {
   status,
   'is-active': ({ service }, process, isQuiet) => {
     const isActive = service !== undefined && process.machine.node?.services[service].isActive === true;
@@ -105,7 +105,7 @@ const LOOKS: Readonly<Record<string, (unit: Named, process: ProgramProcess, isQu
     return isEnabled ? 0 : service ? 1 : NO_SUCH_UNIT;
   },
   cat: ({ unit, service }, process) => {
-    if (!service) return said(process, `No files found for ${unit}.`, 1);
+    if (!service) return printAndExit(process, `No files found for ${unit}.`, 1);
     const { dropIn } = SERVICES[service];
     const files = [`${UNITS}/${unit}`, ...(dropIn === undefined ? [] : [`${UNITS}/${unit}.d/${dropIn}`])];
     process.emit(files.map((file) => `# ${file}\n${process.files.contentOf(file, process.nowUs) ?? ''}`).join('\n'));
@@ -113,9 +113,9 @@ const LOOKS: Readonly<Record<string, (unit: Named, process: ProgramProcess, isQu
   },
 };
 
-function status({ unit, service }: Named, process: ProgramProcess): number {
+function status({ unit, service }: UnitName, process: ProgramProcess): number {
   const { node } = process.machine;
-  if (!service || !node) return said(process, `Unit ${unit} could not be found.`, NO_SUCH_UNIT);
+  if (!service || !node) return printAndExit(process, `Unit ${unit} could not be found.`, NO_SUCH_UNIT);
   const { isActive } = node.services[service];
   const lines = linesOf(node.journal, process, { units: [service], last: STATUS_LINES });
   process.emit(`${describe(unit, service, node, process)}${lines === '' ? '' : `\n${lines}`}`);
@@ -129,7 +129,7 @@ function describe(unit: string, service: ServiceName, { services }: ServicesView
   const rows: readonly (readonly [string, string])[] = [
     ['Loaded', `loaded (${UNITS}/${unit}; ${isEnabled ? 'enabled' : 'disabled'}; preset: enabled)`],
     ...(dropIn === undefined ? [] : [['Drop-In', `${UNITS}/${unit}.d\n             └─${dropIn}`] as const]),
-    ['Active', `${isActive ? 'active (running)' : 'inactive (dead)'} ${since}; ${agoOf(startedUnixUs + nowUs - sinceUnixUs)}`],
+    ['Active', `${isActive ? 'active (running)' : 'inactive (dead)'} ${since}; ${formatAge(startedUnixUs + nowUs - sinceUnixUs)}`],
     ['Docs', documentation],
     ['Main PID', `${pid} (${isActive ? service : 'code=exited, status=0/SUCCESS'})`],
     ...(isActive ? [['CGroup', `/system.slice/${unit}\n             └─${pid} ${line}`] as const] : []),
@@ -138,7 +138,7 @@ function describe(unit: string, service: ServiceName, { services }: ServicesView
 }
 
 /** Formats an age such as `2min 5s ago`, with a second unit when the first has a small value. */
-function agoOf(us: number): string {
+function formatAge(us: number): string {
   const seconds = Math.floor(us / SECOND_US);
   const [minutes, hours, days] = [Math.floor(seconds / 60), Math.floor(seconds / 3600), Math.floor(seconds / 86_400)];
   if (seconds < 1) return `${Math.floor(us / 1000)}ms ago`;

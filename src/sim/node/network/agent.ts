@@ -14,22 +14,22 @@ import type { InformerSpec } from '../../client/informer.ts';
 import { SLICES_BY_SERVICE, slicesFrom } from '../../client/service-slices.ts';
 import type { ActorId, Context, Explanation, MessageId, TimerId } from '../../kernel/actor.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
-import { answered, identityOf, notTls, refused, specOf, translated } from './api-calls.ts';
+import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from './api-calls.ts';
 import type { Dial, Dialled, NameAnswer, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { readyNodes } from '../../net/endpoints.ts';
 import { healthText } from './health.ts';
-import { ATTEMPT_US, afterAnswer, afterSilence, answeredOutside, beginLookup, namelessRoute } from './lookups.ts';
+import { ATTEMPT_US, afterAnswer, afterTimeout, externalDnsAnswer, beginLookup, unresolvedRoute } from './lookups.ts';
 import type { Lookup } from './lookups.ts';
 import { LOOPBACK } from './reach.ts';
 import { DNS_PORT } from '../../net/resolver.ts';
 import { routeOf } from './routes.ts';
-import type { Aim, KnownName, NetworkSource, Origin, Route, Step, Way } from './routes.ts';
+import type { Destination, DnsResult, NetworkSource, Origin, Route, Step, RouteOutcome } from './routes.ts';
 import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 
 const RESOLVE_US = 300;
 /** Round trip to the internet. */
-const FAR_US = 30_000;
+const INTERNET_RTT_US = 30_000;
 const RESOLV_TIMEOUT_US = 10_000_000;
 /** The plugin's own user agent. Requests relayed for containers use the containers' names. */
 export const NETWORK_PLUGIN = 'network-plugin';
@@ -80,19 +80,19 @@ export interface RouteExplanation extends Explanation {
 }
 
 /** A connection in progress. `cause` is the requesting message, kept because the connection may wait for the informers to sync. */
-interface Open {
+interface OpenConnection {
   readonly request: NetDial;
   readonly cause: MessageId;
   readonly timer: TimerId;
   readonly route: Route | undefined;
   /** The DNS lookup in progress, and its result. */
   readonly lookup?: Lookup | undefined;
-  readonly known?: KnownName;
+  readonly known?: DnsResult;
   readonly presentation?: Presentation;
 }
 
 /** Details of a finished connection other than its outcome. */
-interface Ending extends Partial<Pick<Dialled, 'secure' | 'rcode'>> {
+interface ConnectionDetails extends Partial<Pick<Dialled, 'secure' | 'rcode'>> {
   readonly afterUs?: number;
 }
 
@@ -112,18 +112,18 @@ const originOf = ({ client, pod, namespace, outside }: NetDial): Origin => ({
 });
 
 /** Returns the outcome that a process sees when no DNS server responds. */
-const unanswered = ({ protocol }: Dial): Dialled['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
+const dnsTimeoutOutcome = ({ protocol }: Dial): Dialled['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
 
 export class NetworkAgent {
   private readonly node: string;
   private readonly dns: string;
   readonly client: ApiClient<number>;
-  private readonly open: LazyMap<number, Open>;
+  private readonly open: LazyMap<number, OpenConnection>;
   /** Pending load balancer health checks, which ask which nodes have endpoints. */
   private checks: (HealthCheck & { readonly from: ActorId })[] = [];
   private nextId = 1;
 
-  constructor(node: string, dns: string, client = new ApiClient<number>(IDENTITY), open = new LazyMap<number, Open>()) {
+  constructor(node: string, dns: string, client = new ApiClient<number>(IDENTITY), open = new LazyMap<number, OpenConnection>()) {
     this.node = node;
     this.dns = dns;
     this.client = client;
@@ -150,16 +150,16 @@ export class NetworkAgent {
         return;
       case 'health-check':
         this.checks.push({ ...message, from: ctx.from });
-        this.follow(ctx);
+        this.startInformers(ctx);
         return;
       default:
         for (const event of this.client.receive(ctx, message)) if (event.kind === 'response') this.onApi(event.tag, event.response, ctx);
-        this.goOn(ctx);
+        this.resumePending(ctx);
     }
   }
 
   /** Resumes the connections and health checks that were waiting for the informers to sync. */
-  private goOn(ctx: Context): void {
+  private resumePending(ctx: Context): void {
     if (!this.client.allSynced) return;
     for (const [id, { route, lookup }] of this.open) if (!route && !lookup) this.route(id, ctx);
     for (const { from, requestId, service } of this.checks.splice(0)) {
@@ -169,8 +169,8 @@ export class NetworkAgent {
     }
   }
 
-  private follow(ctx: Context): void {
-    if (this.client.informers.size > 0) return this.goOn(ctx);
+  private startInformers(ctx: Context): void {
+    if (this.client.informers.size > 0) return this.resumePending(ctx);
     ctx.send(API_SERVER, { type: 'api-connect' });
     for (const spec of INFORMERS) this.client.watch(ctx, spec);
   }
@@ -179,7 +179,7 @@ export class NetworkAgent {
     const id = this.nextId++;
     const timeout: DialTimeout = { type: 'net-timeout', id };
     this.open.set(id, { request, cause: ctx.messageId, timer: ctx.after(request.dial.timeoutUs, timeout), route: undefined });
-    this.follow(ctx);
+    this.startInformers(ctx);
   }
 
   private route(id: number, ctx: Context): void {
@@ -189,7 +189,7 @@ export class NetworkAgent {
     const { dial } = open.request;
     const source = this.source();
     const lookup = open.known ? undefined : beginLookup(open.request, source);
-    if (lookup) return this.ask(id, lookup, ctx);
+    if (lookup) return this.queryDns(id, lookup, ctx);
     const route = routeOf(dial, originOf(open.request), source, (count) => ctx.random.below(count), open.known);
     const { way, steps } = route;
     this.open.set(id, { ...open, route });
@@ -206,7 +206,7 @@ export class NetworkAgent {
         return;
       case 'unresolved': {
         const isDenied = steps.some(({ code }) => code === 'nameDenied');
-        if (isDenied) this.end(id, unanswered(dial), '', ctx, { afterUs: RESOLV_TIMEOUT_US });
+        if (isDenied) this.end(id, dnsTimeoutOutcome(dial), '', ctx, { afterUs: RESOLV_TIMEOUT_US });
         else this.end(id, 'unresolved', source.dns, ctx, { afterUs: RESOLVE_US, rcode: 'NXDOMAIN' });
         return;
       }
@@ -214,11 +214,11 @@ export class NetworkAgent {
         this.end(id, 'refused', '', ctx);
         return;
       case 'apiserver':
-        this.askApi(id, dial, ctx);
+        this.callApiServer(id, dial, ctx);
         return;
       case 'site': {
         const site = siteAt(route.addresses[0] ?? '');
-        this.end(id, 'answered', site ? pageOf(site, dial.asked, ctx.unixUs) : '', ctx, { afterUs: FAR_US });
+        this.end(id, 'answered', site ? pageOf(site, dial.asked, ctx.unixUs) : '', ctx, { afterUs: INTERNET_RTT_US });
         return;
       }
       case 'lost':
@@ -227,7 +227,7 @@ export class NetworkAgent {
 
   private connect(
     id: number,
-    { node, address, port, client }: Extract<Way, { readonly to: 'process' }>,
+    { node, address, port, client }: Extract<RouteOutcome, { readonly to: 'process' }>,
     what: Pick<NetConnect, 'protocol' | 'asked' | 'secure' | 'question'>,
     ctx: Context,
   ): void {
@@ -261,59 +261,59 @@ export class NetworkAgent {
     const lookup = this.open.get(id)?.lookup;
     if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure });
     // A refused DNS query still waits for its timeout, because another server may come up behind the address.
-    else if (answer && lookup?.names[0] === answer.question) this.onAnswer(id, lookup, answer, ctx);
+    else if (answer && lookup?.names[0] === answer.question) this.onDnsResponse(id, lookup, answer, ctx);
   }
 
   private onTimeout(id: number, ctx: Context): void {
     const { lookup, cause = 0 } = this.open.get(id) ?? {};
     if (!lookup) return this.end(id, 'timeout', '', ctx);
     ctx.cause = cause;
-    this.ask(id, afterSilence(lookup), ctx);
+    this.queryDns(id, afterTimeout(lookup), ctx);
   }
 
   // ---- DNS lookups ----
 
   /** Queries the next candidate name. The query is routed like any other connection. */
-  private ask(id: number, lookup: Lookup, ctx: Context): void {
+  private queryDns(id: number, lookup: Lookup, ctx: Context): void {
     const open = this.open.get(id);
     if (!open) return;
     const { request, timer } = open;
     const [server] = lookup.servers;
     const [name] = lookup.names;
     if (server === undefined || name === undefined) {
-      this.open.set(id, { ...open, lookup: undefined, route: namelessRoute(request.dial.host, lookup) });
-      if (server === undefined) return this.end(id, unanswered(request.dial), '', ctx);
+      this.open.set(id, { ...open, lookup: undefined, route: unresolvedRoute(request.dial.host, lookup) });
+      if (server === undefined) return this.end(id, dnsTimeoutOutcome(request.dial), '', ctx);
       return this.end(id, 'unresolved', server, ctx, { rcode: lookup.rcode });
     }
-    const aim: Aim = { host: server, port: DNS_PORT, protocol: 'UDP' };
+    const aim: Destination = { host: server, port: DNS_PORT, protocol: 'UDP' };
     const route = routeOf(aim, originOf(request), this.source(), (count) => ctx.random.below(count));
     const asking: Lookup = { ...lookup, way: [{ code: 'nameAsked', params: { server, name } }, ...route.steps] };
     ctx.cancel(timer);
     const timeout: DialTimeout = { type: 'net-timeout', id };
     this.open.set(id, { ...open, lookup: asking, timer: ctx.after(ATTEMPT_US, timeout) });
-    const outside = answeredOutside(server, name, route);
-    if (outside) return this.onAnswer(id, asking, outside, ctx);
+    const outside = externalDnsAnswer(server, name, route);
+    if (outside) return this.onDnsResponse(id, asking, outside, ctx);
     explain(request.dial, [...asking.steps, ...asking.way], ctx);
     if (route.way.to === 'process') this.connect(id, route.way, { protocol: 'UDP', asked: undefined, question: name }, ctx);
   }
 
-  private onAnswer(id: number, lookup: Lookup, answer: NameAnswer, ctx: Context): void {
+  private onDnsResponse(id: number, lookup: Lookup, answer: NameAnswer, ctx: Context): void {
     const open = this.open.get(id);
     if (!open) return;
     ctx.cause = open.cause;
     const next = afterAnswer(lookup, answer);
-    if ('names' in next) return this.ask(id, next, ctx);
+    if ('names' in next) return this.queryDns(id, next, ctx);
     ctx.cancel(open.timer);
     const timeout: DialTimeout = { type: 'net-timeout', id };
     this.open.set(id, { ...open, lookup: undefined, known: next, timer: ctx.after(open.request.dial.timeoutUs, timeout) });
     this.route(id, ctx);
   }
 
-  private askApi(id: number, { asked, secure }: Dial, ctx: Context): void {
+  private callApiServer(id: number, { asked, secure }: Dial, ctx: Context): void {
     const open = this.open.get(id);
-    if (!open || !asked || !secure) return this.end(id, 'answered', asked ? notTls(asked, ctx.unixUs) : '', ctx);
-    const api = translated(asked);
-    if (!api.ok) return this.end(id, 'answered', refused(api, asked, ctx.unixUs), ctx);
+    if (!open || !asked || !secure) return this.end(id, 'answered', asked ? plainHttpError(asked, ctx.unixUs) : '', ctx);
+    const api = translateRequest(asked);
+    if (!api.ok) return this.end(id, 'answered', formatApiError(api, asked, ctx.unixUs), ctx);
     if (api.request.verb === 'watch' || api.request.options.streams) {
       this.open.set(id, { ...open, route: open.route && { ...open.route, missing: NO_STREAMS } });
       return this.end(id, 'refused', '', ctx);
@@ -325,7 +325,7 @@ export class NetworkAgent {
   private onApi(id: number, response: ApiResponse, ctx: Context): void {
     const { request, presentation } = this.open.get(id) ?? {};
     if (request?.dial.asked && presentation)
-      this.end(id, 'answered', answered(response, presentation, request.dial.asked, ctx.unixUs), ctx);
+      this.end(id, 'answered', formatApiResponse(response, presentation, request.dial.asked, ctx.unixUs), ctx);
   }
 
   private end(
@@ -333,7 +333,7 @@ export class NetworkAgent {
     outcome: Dialled['outcome'],
     text: string,
     ctx: Context,
-    { afterUs = 0, secure = false, rcode }: Ending = {},
+    { afterUs = 0, secure = false, rcode }: ConnectionDetails = {},
   ): void {
     const open = this.open.get(id);
     if (!open) return;

@@ -23,7 +23,7 @@ function credentialsOf(asked: HttpAsked): Credentials {
   return { user: '', groups: [], token: headerOf(asked, 'authorization').replace(/^Bearer +/i, '') };
 }
 
-export function translated(asked: HttpAsked): Translated {
+export function translateRequest(asked: HttpAsked): Translated {
   const headers = Object.fromEntries(asked.headers.map(([name, value]) => [name.toLowerCase(), value]));
   return translate({ method: asked.method, url: asked.path, headers, body: asked.body ?? '', credentials: credentialsOf(asked) }, readJson);
 }
@@ -38,25 +38,29 @@ export function specOf({
   return { verb, gvr: { group, version, resource }, subresource, namespace, name, options, patchType, body };
 }
 
-export function answered(response: ApiResponse, presentation: Presentation, asked: HttpAsked, unixUs: number): string {
+export function formatApiResponse(response: ApiResponse, presentation: Presentation, asked: HttpAsked, unixUs: number): string {
   const { isResource, group, version, resource } = presentation.info;
-  return overTheLine(
+  return formatResponse(
     present(response, presentation, isResource ? byResource(group, version, resource) : undefined, unixUs / 1000, writeJson),
     asked,
     unixUs,
   );
 }
 
-export function refused({ status, presentation }: Extract<Translated, { readonly ok: false }>, asked: HttpAsked, unixUs: number): string {
-  return overTheLine(presentStatus(status, presentation, writeJson), asked, unixUs);
+export function formatApiError(
+  { status, presentation }: Extract<Translated, { readonly ok: false }>,
+  asked: HttpAsked,
+  unixUs: number,
+): string {
+  return formatResponse(presentStatus(status, presentation, writeJson), asked, unixUs);
 }
 
-function overTheLine({ status, headers, body }: HttpResponse, asked: HttpAsked, unixUs: number): string {
+function formatResponse({ status, headers, body }: HttpResponse, asked: HttpAsked, unixUs: number): string {
   return writeHttp({ status, type: String(headers['content-type'] ?? 'text/plain'), body }, asked, '', unixUs);
 }
 
 /** Returns a TLS server's response to a plain HTTP request. */
-export function notTls(asked: HttpAsked, unixUs: number): string {
+export function plainHttpError(asked: HttpAsked, unixUs: number): string {
   return writeHttp(
     { status: 400, type: 'text/plain; charset=utf-8', body: 'Client sent an HTTP request to an HTTPS server.\n' },
     asked,

@@ -7,7 +7,7 @@ import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases
 import { nslookup } from './nslookup.ts';
 import type { Dialled } from '../../wire/network.ts';
 import { ping } from './ping.ts';
-import { LOOPBACK, SYN_TIMEOUT_US, because, reach } from './reach.ts';
+import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 
 type Client = (args: readonly string[], process: ClientProcess) => number | undefined;
@@ -28,7 +28,7 @@ interface Url {
   readonly port: number;
   readonly path: string;
 }
-interface Answer {
+interface HttpResponse {
   readonly head: string;
   readonly body: string;
   readonly status: number;
@@ -42,7 +42,7 @@ function readUrl(text: string): Url | undefined {
     : { secure, host, port: Number(port ?? (secure ? 443 : 80)), path: path.startsWith('/') ? path : `/${path}` };
 }
 
-function readAnswer(text: string): Answer {
+function parseResponse(text: string): HttpResponse {
   const end = text.indexOf('\r\n\r\n');
   return {
     head: text.slice(0, end + 4),
@@ -52,7 +52,13 @@ function readAnswer(text: string): Answer {
 }
 
 /** `given` are headers as `Name: value`. */
-function askedFor(method: string, { secure, host, port, path }: Url, agent: string, given: readonly string[], body?: string): HttpAsked {
+function buildRequest(
+  method: string,
+  { secure, host, port, path }: Url,
+  agent: string,
+  given: readonly string[],
+  body?: string,
+): HttpAsked {
   const own = given.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()] as const);
   const usual = [
     ['Host', port === (secure ? 443 : 80) ? host : `${host}:${port}`],
@@ -88,7 +94,7 @@ const CURL_VALUES = [
 ];
 
 /** `--resolve HOST:PORT:ADDRESS` overrides DNS. */
-function resolvedTo({ host, port }: Url, given: readonly string[]): string | undefined {
+function resolveOverride({ host, port }: Url, given: readonly string[]): string | undefined {
   return given.map((each) => each.split(':')).find(([name, at]) => name === host && Number(at) === port)?.[2];
 }
 
@@ -101,7 +107,7 @@ interface Transfer {
   readonly tookUs: number;
 }
 
-function writtenOut(format: string, { exitCode, problem, status, bytes, tookUs }: Transfer): string {
+function formatWriteOut(format: string, { exitCode, problem, status, bytes, tookUs }: Transfer): string {
   const code = String(status).padStart(3, '0');
   const known = new Map<string, string | number>([
     ['http_code', code],
@@ -118,10 +124,10 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const args = readArgs(words, 'oHXdmuwAbFE', CURL_VALUES);
   const quiet = args.has('s', 'silent') && !args.has('S', 'show-error');
   const beganUs = process.nowUs;
-  const end = (exitCode: number, problem: string, { status = 0, body = '' }: Partial<Answer> = {}): number => {
+  const end = (exitCode: number, problem: string, { status = 0, body = '' }: Partial<HttpResponse> = {}): number => {
     if (exitCode !== 0 && !quiet) process.emit(`curl: (${exitCode}) ${problem}\n`, 'err');
     const told = { exitCode, problem, status, bytes: byteLength(body), tookUs: process.nowUs - beganUs };
-    process.emit(writtenOut(args.value('w', 'write-out') ?? '', told));
+    process.emit(formatWriteOut(args.value('w', 'write-out') ?? '', told));
     return exitCode;
   };
   const url = readUrl(args.words[0] ?? args.value('', 'url') ?? '');
@@ -130,17 +136,17 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const method = args.value('X', 'request') ?? (args.has('I', 'head') ? 'HEAD' : body === undefined ? 'GET' : 'POST');
   const seconds = Number(args.value('m', 'max-time', 'connect-timeout') ?? 0);
   const dialled = reach(process, {
-    host: resolvedTo(url, args.all('resolve')) ?? url.host,
+    host: resolveOverride(url, args.all('resolve')) ?? url.host,
     protocol: 'TCP',
     port: url.port,
     secure: url.secure,
-    asked: askedFor(method, url, args.value('A', 'user-agent') ?? 'curl/8.14.1', args.all('H', 'header'), body),
+    asked: buildRequest(method, url, args.value('A', 'user-agent') ?? 'curl/8.14.1', args.all('H', 'header'), body),
     timeoutUs: seconds * 1_000_000 || SYN_TIMEOUT_US,
   });
   const tookMs = Math.round((process.nowUs - beganUs) / 1000);
   if (!dialled) return 0;
   const { outcome } = dialled;
-  const why = because(dialled);
+  const why = limitationNote(dialled);
   if (outcome === 'unresolved') return end(6, `Could not resolve host: ${url.host}${why}`);
   if (outcome === 'timeout' && seconds > 0) return end(28, `Connection timed out after ${tookMs} milliseconds`);
   if (outcome !== 'answered')
@@ -152,9 +158,9 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   if (url.secure && !dialled.secure && dialled.text !== '')
     return end(35, 'TLS connect error: error:0A0000C6:SSL routines::packet length too long');
   if (dialled.text === '') return end(52, 'Empty reply from server');
-  const answer = readAnswer(dialled.text);
+  const answer = parseResponse(dialled.text);
   if (args.has('f', 'fail') && answer.status >= 400) return end(22, `The requested URL returned error: ${answer.status}`, answer);
-  deliver(
+  writeOutput(
     process,
     args.value('o', 'output') ?? '-',
     `${args.has('I', 'head') || args.has('i', 'include') ? answer.head : ''}${answer.body}`,
@@ -163,7 +169,7 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
 }
 
 /** The path `-` means stdout. */
-function deliver(process: ClientProcess, path: string, text: string): void {
+function writeOutput(process: ClientProcess, path: string, text: string): void {
   if (path === '-') process.emit(text);
   else if (!path.startsWith('/dev/')) process.files.write(absolute(path, process.folder), text, process.nowUs);
 }
@@ -186,26 +192,26 @@ function wget(words: readonly string[], process: ClientProcess): number | undefi
     protocol: 'TCP',
     port: url.port,
     secure: url.secure,
-    asked: askedFor('GET', url, 'Wget', args.all('header')),
+    asked: buildRequest('GET', url, 'Wget', args.all('header')),
     timeoutUs: seconds * 1_000_000 || SYN_TIMEOUT_US,
   });
   if (!dialled) return 0;
-  if (dialled.outcome === 'unresolved') return complain(`bad address '${url.host}'${because(dialled)}`);
+  if (dialled.outcome === 'unresolved') return complain(`bad address '${url.host}'${limitationNote(dialled)}`);
   const [address = ''] = dialled.addresses;
   say(`Connecting to ${(args.words[0] ?? '').replace(/^\w+:\/\//, '').replace(/[/?].*$/s, '')} (${address}:${url.port})`);
   if (dialled.outcome === 'timeout' && seconds > 0) return complain('download timed out');
   if (dialled.outcome !== 'answered')
     return complain(
-      `can't connect to remote host (${address}): ${dialled.outcome === 'refused' ? 'Connection refused' : 'Operation timed out'}${because(dialled)}`,
+      `can't connect to remote host (${address}): ${dialled.outcome === 'refused' ? 'Connection refused' : 'Operation timed out'}${limitationNote(dialled)}`,
     );
   if (url.secure && !dialled.secure) return complain('error getting response: Connection reset by peer');
   if (url.secure) say('wget: note: TLS certificate validation not implemented');
-  const { head, body, status } = readAnswer(dialled.text);
+  const { head, body, status } = parseResponse(dialled.text);
   if (status >= 400) return complain(`server returned error: ${head.split('\r\n')[0] ?? ''}`);
   if (args.has('', 'spider')) return 0;
   const path = args.value('O', 'output-document') ?? (url.path.split('?')[0]?.split('/').at(-1) || 'index.html');
   say(path === '-' ? 'writing to stdout' : `saving to '${path}'`);
-  deliver(process, path, body);
+  writeOutput(process, path, body);
   say(path === '-' ? 'written to stdout' : `'${path}' saved`);
   return 0;
 }
@@ -233,20 +239,20 @@ function nc(words: readonly string[], process: ClientProcess): number | undefine
   if (!dialled) return 0;
   const { outcome, addresses } = dialled;
   const place = `${host} (${addresses[0]}:${port})`;
-  if (outcome === 'unresolved') process.emit(`nc: bad address '${host}'${because(dialled)}\n`, 'err');
-  else if (args.has('v')) process.emit(NC_SAYS[outcome](place), 'err');
+  if (outcome === 'unresolved') process.emit(`nc: bad address '${host}'${limitationNote(dialled)}\n`, 'err');
+  else if (args.has('v')) process.emit(NC_MESSAGES[outcome](place), 'err');
   return outcome === 'answered' ? 0 : 1;
 }
 
 /** With a single -v, nc prints nothing for a refused connection. */
-const NC_SAYS = {
+const NC_MESSAGES = {
   answered: (place: string): string => `${place} open\n`,
   refused: (): string => '',
   timeout: (place: string): string => `nc: ${place}: Operation timed out\n`,
 };
 
 /** Builds a client that checks whether its server is reachable. `say` formats the result. */
-function pings(port: number, failure: number, say: (ok: boolean, host: string) => string): Client {
+function reachabilityClient(port: number, failure: number, say: (ok: boolean, host: string) => string): Client {
   return (words, process) => {
     const args = readArgs(words, 'hpUudPt', ['host', 'port', 'user', 'username', 'dbname', 'password']);
     const host = args.value('h', 'host');
@@ -275,15 +281,15 @@ const CLIENTS: Readonly<Record<string, Client>> = {
   nodetool,
   xbstream,
   'start-zookeeper': startZookeeper,
-  pg_isready: pings(
+  pg_isready: reachabilityClient(
     5432,
     2,
     (ok, host) => `${host === '127.0.0.1' ? '/var/run/postgresql' : host}:5432 - ${ok ? 'accepting connections' : 'no response'}\n`,
   ),
-  mysqladmin: pings(3306, 1, isAlive),
-  'mariadb-admin': pings(3306, 1, isAlive),
-  'healthcheck.sh': pings(3306, 1, () => ''),
-  mongosh: pings(27_017, 1, () => ''),
+  mysqladmin: reachabilityClient(3306, 1, isAlive),
+  'mariadb-admin': reachabilityClient(3306, 1, isAlive),
+  'healthcheck.sh': reachabilityClient(3306, 1, () => ''),
+  mongosh: reachabilityClient(27_017, 1, () => ''),
 };
 
 export function clientOf(name: string): Client | undefined {

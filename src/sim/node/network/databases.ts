@@ -3,22 +3,22 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { sha256Hex } from '../../../base/sha256.ts';
 import { absolute } from '../shell/files.ts';
 import { globOf } from '../../../shell/globs.ts';
-import { LOOPBACK, SYN_TIMEOUT_US, because, reach } from './reach.ts';
+import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 
 /** Whether the session is interactive, so that output is formatted for humans. */
 const isTerminal = ({ environment }: ClientProcess): boolean => environment.has('TERM');
 
 /** Returns '' if the server responds, an error message if not, or undefined while pending. */
-function isThere(process: ClientProcess, host: string, port: number): string | undefined {
+function isServerReachable(process: ClientProcess, host: string, port: number): string | undefined {
   if (LOOPBACK.test(host) && process.answers) return '';
   const dialled = reach(process, { host, protocol: 'TCP', port, asked: undefined, timeoutUs: SYN_TIMEOUT_US });
   if (!dialled || dialled.outcome === 'answered') return dialled && '';
-  return (dialled.outcome === 'unresolved' ? 'Name or service not known' : 'Connection refused') + because(dialled);
+  return (dialled.outcome === 'unresolved' ? 'Name or service not known' : 'Connection refused') + limitationNote(dialled);
 }
 
 /** Reads commands at a prompt until input ends or a command quits. */
-function talk(process: ClientProcess, prompt: string, answer: (line: string) => boolean): void {
+function runRepl(process: ClientProcess, prompt: string, answer: (line: string) => boolean): void {
   for (;;) {
     if (isTerminal(process)) process.emit(prompt);
     const text = process.chunk();
@@ -45,7 +45,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, kb: 1024, m: 1_000_000, mb: 1_048_576, g: 1e9, gb: 1_073_741_824 };
 
 /** Returns the configuration that the server read at startup. Later file changes have no effect. */
-function configured(process: ClientProcess): Readonly<Record<string, string>> {
+function startupConfiguration(process: ClientProcess): Readonly<Record<string, string>> {
   const [, path] = /redis-server\s+(\/\S+)/.exec(process.machine.processes.map(({ command }) => command).join('\n')) ?? [];
   const lines = (path === undefined ? undefined : process.files.contentOf(path, 0))?.split('\n') ?? [];
   const told = Object.fromEntries(
@@ -67,7 +67,7 @@ function configured(process: ClientProcess): Readonly<Record<string, string>> {
 export function redisCli(words: readonly string[], process: ClientProcess): number {
   const args = readArgs(words, 'hpan', []);
   const [host, port] = [args.value('h') ?? '127.0.0.1', Number(args.value('p') ?? 6379)];
-  const problem = isThere(process, host, port);
+  const problem = isServerReachable(process, host, port);
   if (problem === undefined) return 0;
   if (problem !== '') {
     process.emit(`Could not connect to Redis at ${host}:${port}: ${problem}\n`, 'err');
@@ -75,15 +75,15 @@ export function redisCli(words: readonly string[], process: ClientProcess): numb
   }
   const say = (line: string): boolean => {
     if (/^(?:quit|exit)$/i.test(line)) return false;
-    process.emit(`${written(answerOf(process, line, LOOPBACK.test(host)), isTerminal(process))}\n`);
+    process.emit(`${formatReply(runRedisCommand(process, line, LOOPBACK.test(host)), isTerminal(process))}\n`);
     return true;
   };
   if (args.words.length > 0) say(args.words.map((word) => (/[\s"]/.test(word) ? JSON.stringify(word) : word)).join(' '));
-  else talk(process, `${host}:${port}> `, say);
+  else runRepl(process, `${host}:${port}> `, say);
   return 0;
 }
 
-function written(reply: Reply, forPeople: boolean): string {
+function formatReply(reply: Reply, forPeople: boolean): string {
   if (reply === undefined) return forPeople ? '(nil)' : '';
   if (typeof reply === 'string') return forPeople ? JSON.stringify(reply) : reply;
   if (typeof reply === 'number') return forPeople ? `(integer) ${reply}` : String(reply);
@@ -93,7 +93,7 @@ function written(reply: Reply, forPeople: boolean): string {
   return reply.map((item, i) => (forPeople ? `${i + 1}) ${JSON.stringify(item)}` : item)).join('\n');
 }
 
-function answerOf(process: ClientProcess, line: string, isHere: boolean): Reply {
+function runRedisCommand(process: ClientProcess, line: string, isHere: boolean): Reply {
   const [name = '', ...given] = (line.match(/"(?:\\.|[^"\\])*"|'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^(["'])(.*)\1$/s, '$2'));
   const [key = '', ...values] = given;
   const command = name.toLowerCase();
@@ -103,13 +103,13 @@ function answerOf(process: ClientProcess, line: string, isHere: boolean): Reply 
   if (command === 'config') {
     const wanted = globOf((values[0] ?? '').toLowerCase());
     return key.toLowerCase() === 'get'
-      ? Object.entries(configured(process))
+      ? Object.entries(startupConfiguration(process))
           .filter(([each]) => wanted.test(each))
           .flat()
       : { status: 'OK' };
   }
   const store = new Map(Object.entries(JSON.parse(process.files.contentOf(STORE, process.nowUs) ?? '{}') as Record<string, Value>));
-  const reply = onStore(store, command, key, values);
+  const reply = runDataCommand(store, command, key, values);
   if (reply === null)
     return { error: `ERR unknown command '${name}', with args beginning with: ${given.map((word) => `'${word}' `).join('')}` };
   process.files.write(STORE, JSON.stringify(Object.fromEntries(store)), process.nowUs);
@@ -117,7 +117,7 @@ function answerOf(process: ClientProcess, line: string, isHere: boolean): Reply 
 }
 
 /** Runs a Redis data command. Returns null for an unknown command. */
-function onStore(store: Map<string, Value>, command: string, key: string, values: readonly string[]): Reply | null {
+function runDataCommand(store: Map<string, Value>, command: string, key: string, values: readonly string[]): Reply | null {
   const value = store.get(key);
   const list = typeof value === 'string' ? [] : (value ?? []);
   const keep = (items: readonly string[]): number => {
@@ -169,7 +169,7 @@ const MYSQL_DATABASES = ['information_schema', 'mysql', 'performance_schema', 's
 export function mysql(words: readonly string[], process: ClientProcess): number {
   const args = readArgs(words, 'hPuepD', ['host', 'port', 'user', 'execute', 'password', 'database']);
   const host = args.value('h', 'host') ?? '127.0.0.1';
-  const problem = isThere(process, host, Number(args.value('P', 'port') ?? 3306));
+  const problem = isServerReachable(process, host, Number(args.value('P', 'port') ?? 3306));
   if (problem === undefined) return 0;
   if (problem !== '') {
     const code = problem.startsWith('Name')
@@ -181,24 +181,24 @@ export function mysql(words: readonly string[], process: ClientProcess): number 
   let failures = 0;
   const say = (line: string): boolean => {
     if (/^(?:quit|exit|\\q);?$/i.test(line)) return false;
-    for (const statement of line.split(';')) if (statement.trim() !== '' && !tell(statement.trim(), process)) failures++;
+    for (const statement of line.split(';')) if (statement.trim() !== '' && !runStatement(statement.trim(), process)) failures++;
     return true;
   };
   const statements = args.value('e', 'execute');
   if (statements !== undefined) say(statements);
   else {
     if (isTerminal(process)) process.emit('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n');
-    talk(process, 'mysql> ', say);
+    runRepl(process, 'mysql> ', say);
     if (isTerminal(process) && !process.over) process.emit('Bye\n');
   }
   return failures > 0 && !isTerminal(process) ? 1 : 0;
 }
 
 /** Administrative statements, which succeed without output. */
-const ORDERS = /^(?:alter user|change|create user|flush|grant|reset|set|start|stop)\b/i;
+const ADMIN_STATEMENTS = /^(?:alter user|change|create user|flush|grant|reset|set|start|stop)\b/i;
 
-function tell(statement: string, process: ClientProcess): boolean {
-  if (ORDERS.test(statement)) return true;
+function runStatement(statement: string, process: ClientProcess): boolean {
+  if (ADMIN_STATEMENTS.test(statement)) return true;
   const [, column] = /^select\s+(\d+|'[^']*')$/i.exec(statement) ?? [];
   const rows = /^show databases$/i.test(statement)
     ? ['Database', ...MYSQL_DATABASES]

@@ -2,7 +2,7 @@
 // (models pkg/proxy/healthcheck).
 import type { HttpAsked } from '../../wire/http.ts';
 import { writeHttp } from '../../net/http-text.ts';
-import { readyOn } from '../../net/endpoints.ts';
+import { countReadyOnNode } from '../../net/endpoints.ts';
 import type { NetworkSource } from './routes.ts';
 
 /** Returns this node's response, or undefined if the port is not a health check node port. */
@@ -10,7 +10,7 @@ export function healthText(port: number, asked: HttpAsked | undefined, source: N
   const service = asked && source.nodePorts().find(({ spec }) => spec?.healthCheckNodePort === port);
   if (!service) return undefined;
   const { namespace = '', name = '' } = service.metadata;
-  const localEndpoints = readyOn(source.slices(namespace, name), source.node);
+  const localEndpoints = countReadyOnNode(source.slices(namespace, name), source.node);
   const body = `${JSON.stringify({ service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }, undefined, '\t')}\n`;
   return writeHttp({ status: localEndpoints > 0 ? 200 : 503, type: 'application/json', body }, asked, '', unixUs);
 }

@@ -2,9 +2,9 @@
 import { MACHINE_DNS } from '../etc-files.ts';
 import type { NameAnswer, NetDial } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
-import { wholeNames } from '../../net/resolver.ts';
-import type { KnownName, NetworkSource, Route, Step } from './routes.ts';
-import { elsewhere, siteNamed } from '../../net/sites.ts';
+import { candidateNames } from '../../net/resolver.ts';
+import type { DnsResult, NetworkSource, Route, Step } from './routes.ts';
+import { externalHostHint, siteNamed } from '../../net/sites.ts';
 
 /** The libc resolver's timeout per attempt. It tries each server twice. */
 export const ATTEMPT_US = 5_000_000;
@@ -28,7 +28,7 @@ export function beginLookup({ dial, resolver }: NetDial, source: NetworkSource):
   if (servers[0] === source.dns && source.servicesAt(source.dns).length === 0) return undefined;
   return {
     servers: Array.from({ length: ATTEMPTS }, () => servers).flat(),
-    names: wholeNames(dial.host, resolver),
+    names: candidateNames(dial.host, resolver),
     steps: [],
     way: [],
     rcode: 'NXDOMAIN',
@@ -37,15 +37,15 @@ export function beginLookup({ dial, resolver }: NetDial, source: NetworkSource):
 }
 
 /** Answers a query to an external server, which knows no cluster names. Returns undefined for an in-cluster or nonexistent server. */
-export function answeredOutside(server: string, name: string, { way, missing }: Route): NameAnswer | undefined {
+export function externalDnsAnswer(server: string, name: string, { way, missing }: Route): NameAnswer | undefined {
   const isOutside = server === MACHINE_DNS || (way.to === 'refused' && missing !== '');
   const site = isOutside ? siteNamed(name) : undefined;
   if (site) return { rcode: 'NOERROR', name: site.name, addresses: [site.address], missing: '' };
-  return isOutside ? { rcode: 'NXDOMAIN', name, addresses: [], missing: elsewhere(name) } : undefined;
+  return isOutside ? { rcode: 'NXDOMAIN', name, addresses: [], missing: externalHostHint(name) } : undefined;
 }
 
 /** Returns the resolved name, or the lookup advanced to its next candidate name. */
-export function afterAnswer(lookup: Lookup, { rcode, name, addresses, missing }: NameAnswer): Lookup | KnownName {
+export function afterAnswer(lookup: Lookup, { rcode, name, addresses, missing }: NameAnswer): Lookup | DnsResult {
   const { servers, names, steps, way } = lookup;
   const [server = ''] = servers;
   if (rcode === 'NOERROR') return { name, addresses, server, steps: [...steps, ...way] };
@@ -57,13 +57,13 @@ export function afterAnswer(lookup: Lookup, { rcode, name, addresses, missing }:
 }
 
 /** Advances to the next server after a timeout. */
-export function afterSilence(lookup: Lookup): Lookup {
+export function afterTimeout(lookup: Lookup): Lookup {
   const [server = '', ...left] = lookup.servers;
   const silent: Step = { code: 'nameUnanswered', params: { server } };
   return { ...lookup, servers: left, steps: [...lookup.steps, ...lookup.way, silent], way: [] };
 }
 
 /** Returns the route of a lookup that ran out of servers or names. */
-export function namelessRoute(host: string, { missing, steps, way }: Lookup): Route {
+export function unresolvedRoute(host: string, { missing, steps, way }: Lookup): Route {
   return { way: { to: 'unresolved' }, name: host, addresses: [], missing, steps: [...steps, ...way] };
 }

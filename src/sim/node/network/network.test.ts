@@ -7,8 +7,8 @@ import { resolveImage } from '../../../catalog/images/registry.ts';
 import { runtimeId } from '../../wire/actors.ts';
 import { printedParts } from '../process/process.ts';
 import type { RuntimeState } from '../runtime/state.ts';
-import { metBy } from '../runtime/served.ts';
-import { orderIn } from '../process/server-programs.ts';
+import { receivedInputs } from '../runtime/serving.ts';
+import { parseDirective } from '../process/server-programs.ts';
 import { NodeWorld } from '../testing.ts';
 
 const inDefault = (name: string, labels: Readonly<Record<string, string>> = {}): ApiObject['metadata'] => ({
@@ -87,7 +87,7 @@ class Cluster {
     const found = resolveImage('busybox:1.36');
     if (!record || 'code' in found) throw new Error('the pod does not run');
     const sinceUs = this.world.kernel.config.epochUs + this.world.kernel.nowUs - record.container.startedUnixUs;
-    return printedParts(found.image, record.config, record.container.startedUnixUs, sinceUs, metBy(runtime, record, sinceUs))
+    return printedParts(found.image, record.config, record.container.startedUnixUs, sinceUs, receivedInputs(runtime, record, sinceUs))
       .parts.map(({ text }) => text)
       .join('');
   }
@@ -113,7 +113,7 @@ describe('a server', () => {
     world.run(5);
     expect(world.pod('told')?.status?.containerStatuses?.[0]?.lastState?.terminated).toMatchObject({ exitCode: 3, reason: 'Error' });
     for (const tag of ['', ':6', '@sha256:0'])
-      expect(orderIn(`ghcr.io/stefanprodan/podinfo${tag}`, '/status/503')).toEqual({ status: 503 });
+      expect(parseDirective(`ghcr.io/stefanprodan/podinfo${tag}`, '/status/503')).toEqual({ status: 503 });
   });
 });
 

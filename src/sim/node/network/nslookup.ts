@@ -1,37 +1,37 @@
 // busybox nslookup. Since 1.29 it queries the server directly. Earlier versions use the libc resolver and print less.
 import type { Dialled, Resolver } from '../../wire/network.ts';
 import { isAddress, reverseName } from '../../net/names.ts';
-import { because } from './reach.ts';
+import { limitationNote } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 import { readResolver } from '../../net/resolver.ts';
 
 const TIMEOUT_US = 10_000_000;
 const FAILED = 1;
 /** Hint for a common pitfall. */
-const WHOLE_NAME = ' (busybox treats a name with a dot as fully qualified, and Wheelhouse resolves no names outside the cluster)';
+const FQDN_HINT = ' (busybox treats a name with a dot as fully qualified, and Wheelhouse resolves no names outside the cluster)';
 /** Images with busybox nslookup. The others have BIND's, whose output is nearly the same. */
 const BUSYBOX = /busybox|alpine|\/curl\b/;
 
 /** Versions before 1.29. The Kubernetes project's busybox image has not been updated in years, even under `latest`. */
 const OLD_BUSYBOX = /\bbusybox:1\.(?:\d|1\d|2[0-8])(?:\.|-|$)|(?:k8s\.io|k8s\.gcr\.io|google[-_]containers)\/busybox(?::latest)?$/;
 
-function ask(process: ClientProcess, host: string, server: string | undefined): Dialled | undefined {
+function queryName(process: ClientProcess, host: string, server: string | undefined): Dialled | undefined {
   return process.dial({ host, protocol: 'DNS', port: 0, asked: undefined, timeoutUs: TIMEOUT_US, ...(server !== undefined && { server }) });
 }
 
 /** Does a reverse lookup. Returns undefined while pending. */
-const askBack = (process: ClientProcess, address: string, server: string | undefined): Dialled | undefined =>
-  ask(process, `${reverseName(address)}.`, server);
+const queryAddress = (process: ClientProcess, address: string, server: string | undefined): Dialled | undefined =>
+  queryName(process, `${reverseName(address)}.`, server);
 
 export function nslookup(words: readonly string[], process: ClientProcess): number | undefined {
   const [host = '', given] = words.filter((word) => !word.startsWith('-'));
-  const server = given === undefined || isAddress(given) ? given : ask(process, given, undefined)?.addresses[0];
-  if (OLD_BUSYBOX.test(process.image)) return before129(host, server, process);
+  const server = given === undefined || isAddress(given) ? given : queryName(process, given, undefined)?.addresses[0];
+  if (OLD_BUSYBOX.test(process.image)) return legacyNslookup(host, server, process);
   const isBusybox = BUSYBOX.test(process.image);
   const names = isAddress(host) ? [`${reverseName(host)}.`] : isBusybox ? questionsFor(host, process) : [host];
   const answers: Dialled[] = [];
   for (const name of names) {
-    const dialled = ask(process, name, server);
+    const dialled = queryName(process, name, server);
     if (!dialled) return 0;
     if (dialled.outcome === 'timeout') {
       process.emit(';; connection timed out; no servers could be reached\n\n');
@@ -41,8 +41,8 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   }
   const answering = answers[0]?.text;
   process.emit(`Server:\t\t${answering}\nAddress:\t${answering}${isBusybox ? ':' : '#'}53\n\n`);
-  const why = isBusybox && answers[0]?.missing ? WHOLE_NAME : because(answers[0] as Dialled);
-  const texts = answers.map((answer, i) => textOf(answer, (names[i] ?? '').replace(/\.$/, ''), isAddress(host), why));
+  const why = isBusybox && answers[0]?.missing ? FQDN_HINT : limitationNote(answers[0] as Dialled);
+  const texts = answers.map((answer, i) => formatLookup(answer, (names[i] ?? '').replace(/\.$/, ''), isAddress(host), why));
   process.emit(texts.join(''));
   // It also queries AAAA records, and prints a blank line for an empty answer.
   if (isBusybox && !isAddress(host)) process.emit(answers.map(({ outcome }, i) => (outcome === 'answered' ? '\n' : texts[i])).join(''));
@@ -58,7 +58,7 @@ function questionsFor(host: string, process: ClientProcess): readonly string[] {
   return host.includes('.') || searches.length === 0 ? [`${host.replace(/\.$/, '')}.`] : searches.map((domain) => `${host}.${domain}.`);
 }
 
-function textOf({ outcome, name, addresses, rcode = 'NXDOMAIN' }: Dialled, asked: string, isReverse: boolean, why: string): string {
+function formatLookup({ outcome, name, addresses, rcode = 'NXDOMAIN' }: Dialled, asked: string, isReverse: boolean, why: string): string {
   if (outcome !== 'answered') return `** server can't find ${asked}: ${rcode}${why}\n\n`;
   if (isReverse) return `${asked}\tname = ${name}\n\n`;
   return `${addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('')}\n`;
@@ -67,12 +67,12 @@ function textOf({ outcome, name, addresses, rcode = 'NXDOMAIN' }: Dialled, asked
 const resolverOf = (process: ClientProcess): Resolver => readResolver(process.files.contentOf('/etc/resolv.conf', process.nowUs) ?? '');
 
 /** Old nslookup prints the reverse name of each address, starting with the server's. */
-function before129(host: string, given: string | undefined, process: ClientProcess): number | undefined {
+function legacyNslookup(host: string, given: string | undefined, process: ClientProcess): number | undefined {
   const [server = ''] = given === undefined ? resolverOf(process).servers : [given];
   const print = (title: string, name: string, addresses: readonly string[]): boolean => {
     const lines: string[] = [];
     for (const [i, address] of addresses.entries()) {
-      const back = askBack(process, address, given);
+      const back = queryAddress(process, address, given);
       if (!back) return false;
       lines.push(`Address ${i + 1}: ${address}${back.outcome === 'answered' ? ` ${back.name}` : ''}\n`);
     }
@@ -81,7 +81,7 @@ function before129(host: string, given: string | undefined, process: ClientProce
   };
   if (!print('Server:', server, [server])) return 0;
   process.emit('\n');
-  const dialled = isAddress(host) ? { outcome: 'answered', addresses: [host], missing: '' } : ask(process, host, given);
+  const dialled = isAddress(host) ? { outcome: 'answered', addresses: [host], missing: '' } : queryName(process, host, given);
   if (!dialled) return 0;
   if (dialled.outcome === 'answered') {
     print('Name:', host, dialled.addresses);

@@ -1,6 +1,6 @@
 // busybox ping: one echo request per second, until interrupted or the count is reached.
 import { readArgs } from '../../../shell/programs/args.ts';
-import { because, reach } from './reach.ts';
+import { limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
 
 const ECHO_US = 1_000_000;
@@ -25,7 +25,7 @@ export function ping(words: readonly string[], process: ClientProcess): number |
     });
     if (!dialled) break;
     if (dialled.outcome === 'unresolved') {
-      process.emit(`ping: bad address '${host}'${because(dialled)}\n`, 'err');
+      process.emit(`ping: bad address '${host}'${limitationNote(dialled)}\n`, 'err');
       return 1;
     }
     [address = host] = dialled.addresses;
@@ -36,7 +36,7 @@ export function ping(words: readonly string[], process: ClientProcess): number |
       tookMs.push(ms);
     }
     sent++;
-    if (sent < count) process.pass(Math.max(0, ECHO_US - ms * 1000));
+    if (sent < count) process.advanceTime(Math.max(0, ECHO_US - ms * 1000));
     if (process.over) break;
   }
   if (process.waiting) return 0;

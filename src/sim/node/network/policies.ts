@@ -11,7 +11,7 @@ import type { Labels } from '../../api/selectors.ts';
 import { containsAddress } from '../../net/addresses.ts';
 
 /** One end of a connection. It has a namespace only if it is a pod. */
-export interface End {
+export interface ConnectionEnd {
   readonly namespace: string;
   readonly name: string;
   readonly labels: Labels;
@@ -20,25 +20,32 @@ export interface End {
   /** Named container ports. */
   readonly ports: ReadonlyMap<string, number>;
 }
-export interface Contact {
+export interface ConnectionTarget {
   readonly port: number;
   readonly protocol: 'TCP' | 'UDP' | 'ICMP';
 }
 
 /** Returns the policies that select either end and do not allow the connection. Empty means allowed. */
-export function deniedBy(policies: readonly NetworkPolicy[], from: End, to: End, target: Contact): readonly string[] {
-  const egress = refusals(policies, from, 'Egress', ({ spec }) =>
+export function deniedBy(
+  policies: readonly NetworkPolicy[],
+  from: ConnectionEnd,
+  to: ConnectionEnd,
+  target: ConnectionTarget,
+): readonly string[] {
+  const egress = denyingPolicies(policies, from, 'Egress', ({ spec }) =>
     (spec?.egress ?? []).some((rule) => allows(rule, 'to', from, to, to, target)),
   );
   return egress.length > 0
     ? egress
-    : refusals(policies, to, 'Ingress', ({ spec }) => (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)));
+    : denyingPolicies(policies, to, 'Ingress', ({ spec }) =>
+        (spec?.ingress ?? []).some((rule) => allows(rule, 'from', to, from, to, target)),
+      );
 }
 
 /** A pod that no policy selects is not isolated. One allowing policy is enough. */
-function refusals(
+function denyingPolicies(
   policies: readonly NetworkPolicy[],
-  end: End,
+  end: ConnectionEnd,
   type: 'Ingress' | 'Egress',
   allowed: (policy: NetworkPolicy) => boolean,
 ): readonly string[] {
@@ -54,10 +61,10 @@ function refusals(
 function allows(
   rule: NetworkPolicyIngressRule & NetworkPolicyEgressRule,
   side: 'from' | 'to',
-  own: End,
-  peer: End,
-  server: End,
-  target: Contact,
+  own: ConnectionEnd,
+  peer: ConnectionEnd,
+  server: ConnectionEnd,
+  target: ConnectionTarget,
 ): boolean {
   const peers = rule[side] ?? [];
   const ports = rule.ports ?? [];
@@ -67,7 +74,7 @@ function allows(
   );
 }
 
-function isPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer, own: End, peer: End): boolean {
+function isPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer, own: ConnectionEnd, peer: ConnectionEnd): boolean {
   if (ipBlock)
     return containsAddress(ipBlock.cidr, peer.address) && !(ipBlock.except ?? []).some((cidr) => containsAddress(cidr, peer.address));
   if (peer.namespace === '') return false;
@@ -75,7 +82,7 @@ function isPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer, 
   return inNamespace && (podSelector === undefined || matchesLabelSelector(podSelector, peer.labels));
 }
 
-function isPort({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort, { ports }: End, target: Contact): boolean {
+function isPort({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort, { ports }: ConnectionEnd, target: ConnectionTarget): boolean {
   if (protocol !== target.protocol) return false;
   if (port === undefined) return true;
   const first = typeof port === 'number' ? port : ports.get(port);

@@ -31,6 +31,6 @@ function inHostsFile({ files, nowUs }: ClientProcess, host: string): string | un
 }
 
 /** Formats a note on why something that works in a real cluster fails in the simulator. */
-export function because({ missing }: Dialled): string {
+export function limitationNote({ missing }: Dialled): string {
   return missing === '' ? '' : ` (${missing})`;
 }

@@ -2,14 +2,14 @@
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
 import { containsAddress, parseAddress } from '../../net/addresses.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
-import type { From, Target } from '../../net/endpoints.ts';
+import type { TrafficOrigin, Target } from '../../net/endpoints.ts';
 import type { Dial } from '../../wire/network.ts';
 import { lookUp } from '../../net/names.ts';
-import type { Found, NameSource } from '../../net/names.ts';
+import type { ResolvedName, NameSource } from '../../net/names.ts';
 import { deniedBy } from './policies.ts';
-import type { Contact, End } from './policies.ts';
+import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
 import { LOOPBACK } from './reach.ts';
-import { NO_INTERNET, elsewhere, siteAt, siteNamed } from '../../net/sites.ts';
+import { NO_INTERNET, externalHostHint, siteAt, siteNamed } from '../../net/sites.ts';
 
 /** The network plugin's view of the cluster. */
 export interface NetworkSource extends NameSource {
@@ -21,7 +21,7 @@ export interface NetworkSource extends NameSource {
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
   /** `pod` is `namespace/name` if known. It is needed because a pod's IP reaches the API only after its processes have started. */
-  end(address: string, pod?: string): End;
+  end(address: string, pod?: string): ConnectionEnd;
 }
 
 /** The source of a connection: a process in a pod, or a client outside the cluster. */
@@ -40,11 +40,11 @@ export interface Step {
   readonly params: Readonly<Record<string, string | number>>;
 }
 /** `lost`: packets are dropped and the client times out. `named`: only name resolution was requested. */
-export type Way =
+export type RouteOutcome =
   | { readonly to: 'process'; readonly node: string; readonly address: string; readonly port: number; readonly client: string }
   | { readonly to: 'apiserver' | 'site' | 'named' | 'refused' | 'lost' | 'unresolved' };
 export interface Route {
-  readonly way: Way;
+  readonly way: RouteOutcome;
   readonly name: string;
   readonly addresses: readonly string[];
   readonly missing: string;
@@ -53,43 +53,43 @@ export interface Route {
 const PRIVATE = /^(?:10|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
 /** Stands in for the DNS pods when none are installed, so that policies match the usual labels. */
-const DNS_POD: Pick<End, 'namespace' | 'labels' | 'namespaceLabels'> = {
+const DNS_POD: Pick<ConnectionEnd, 'namespace' | 'labels' | 'namespaceLabels'> = {
   namespace: 'kube-system',
   labels: { 'k8s-app': 'kube-dns' },
   namespaceLabels: { 'kubernetes.io/metadata.name': 'kube-system' },
 };
 
 /** A connection's destination. UDP is used for DNS queries. */
-export interface Aim extends Pick<Dial, 'host' | 'port'> {
+export interface Destination extends Pick<Dial, 'host' | 'port'> {
   readonly protocol: Dial['protocol'] | 'UDP';
 }
 /** A DNS server's answer, and the steps that led to it. */
-export interface KnownName extends Pick<Route, 'name' | 'addresses' | 'steps'> {
+export interface DnsResult extends Pick<Route, 'name' | 'addresses' | 'steps'> {
   readonly server: string;
 }
 
 /** `pick` chooses an index below `count`. Without `known`, the network plugin resolves cluster names itself. */
-export function routeOf(aim: Aim, from: Origin, source: NetworkSource, pick: (count: number) => number, known?: KnownName): Route {
-  return new Finder(source, pick, from, known).find(aim);
+export function routeOf(aim: Destination, from: Origin, source: NetworkSource, pick: (count: number) => number, known?: DnsResult): Route {
+  return new RouteFinder(source, pick, from, known).find(aim);
 }
 
 const HTTP = 80;
 
-function siteFound(host: string): Pick<Found, 'name' | 'addresses'> | undefined {
+function resolveSite(host: string): Pick<ResolvedName, 'name' | 'addresses'> | undefined {
   const site = siteNamed(host);
   return site && { name: site.name, addresses: [site.address] };
 }
 
-class Finder {
+class RouteFinder {
   private readonly steps: Step[];
   private readonly source: NetworkSource;
   private readonly pick: (count: number) => number;
   private readonly origin: Origin;
-  private readonly known: KnownName | undefined;
+  private readonly known: DnsResult | undefined;
   /** The client as the server and the policies see it. */
-  private from: End;
+  private from: ConnectionEnd;
 
-  constructor(source: NetworkSource, pick: (count: number) => number, origin: Origin, known: KnownName | undefined) {
+  constructor(source: NetworkSource, pick: (count: number) => number, origin: Origin, known: DnsResult | undefined) {
     this.steps = [...(known?.steps ?? [])];
     this.known = known;
     this.source = source;
@@ -98,80 +98,83 @@ class Finder {
     this.from = source.end(origin.address, `${origin.namespace}/${origin.pod}`);
   }
 
-  find({ host, port, protocol }: Aim): Route {
-    const found = this.known ?? lookUp(host, this.origin.namespace, this.source) ?? siteFound(host);
+  find({ host, port, protocol }: Destination): Route {
+    const found = this.known ?? lookUp(host, this.origin.namespace, this.source) ?? resolveSite(host);
     if (!this.known && found?.name !== host && this.isDenied({ ...this.source.end(this.source.dns), ...DNS_POD }, 53, 'UDP'))
-      return this.ended({ to: 'unresolved' }, host, []);
+      return this.finishRoute({ to: 'unresolved' }, host, []);
     if (!found) {
-      this.say('nameUnknown', { host });
-      return this.ended({ to: 'unresolved' }, host, [], elsewhere(host));
+      this.addStep('nameUnknown', { host });
+      return this.finishRoute({ to: 'unresolved' }, host, [], externalHostHint(host));
     }
     const { name, addresses } = found;
-    if (name !== host) this.say('nameFound', { host, name, address: addresses.join(', ') });
-    if (protocol === 'DNS') return this.ended({ to: 'named' }, name, addresses);
-    const address = this.oneOf(addresses) ?? '';
-    const end = protocol === 'ICMP' ? this.echoAt(address) : this.behind(address, port, protocol);
-    if (typeof end === 'string') return this.ended({ to: end }, name, [address]);
+    if (name !== host) this.addStep('nameFound', { host, name, address: addresses.join(', ') });
+    if (protocol === 'DNS') return this.finishRoute({ to: 'named' }, name, addresses);
+    const address = this.pickOne(addresses) ?? '';
+    const end = protocol === 'ICMP' ? this.routePing(address) : this.routeToAddress(address, port, protocol);
+    if (typeof end === 'string') return this.finishRoute({ to: end }, name, [address]);
     const node = end.node || this.nodeWith(end.address);
     const isSite = node === '' && siteAt(end.address) !== undefined;
-    if (node === '' && !isSite) return this.outside(end.address, name, address);
-    if (this.isDenied(this.source.end(end.address), end.port, protocol)) return this.ended({ to: 'lost' }, name, [address]);
+    if (node === '' && !isSite) return this.routeExternal(end.address, name, address);
+    if (this.isDenied(this.source.end(end.address), end.port, protocol)) return this.finishRoute({ to: 'lost' }, name, [address]);
     if (isSite)
       return end.port === HTTP || protocol === 'ICMP'
-        ? this.ended({ to: 'site' }, name, [address])
-        : this.ended({ to: 'refused' }, name, [address], NO_INTERNET);
-    this.say('routeFound', { address: protocol === 'ICMP' ? end.address : `${end.address}:${end.port}`, node });
-    return this.ended({ to: 'process', node, address: end.address, port: end.port, client: this.from.address }, name, [address]);
+        ? this.finishRoute({ to: 'site' }, name, [address])
+        : this.finishRoute({ to: 'refused' }, name, [address], NO_INTERNET);
+    this.addStep('routeFound', { address: protocol === 'ICMP' ? end.address : `${end.address}:${end.port}`, node });
+    return this.finishRoute({ to: 'process', node, address: end.address, port: end.port, client: this.from.address }, name, [address]);
   }
 
   /** Connections to unassigned private addresses time out instead of being refused. */
-  private outside(to: string, name: string, address: string): Route {
+  private routeExternal(to: string, name: string, address: string): Route {
     if (this.source.slices('default', 'kubernetes').some(({ endpoints }) => endpoints?.some(({ addresses }) => addresses.includes(to)))) {
-      this.say('apiServerFound', { address: to });
-      return this.ended({ to: 'apiserver' }, name, [address]);
+      this.addStep('apiServerFound', { address: to });
+      return this.finishRoute({ to: 'apiserver' }, name, [address]);
     }
-    this.say('routeUnknown', { address: to });
-    return PRIVATE.test(to) ? this.ended({ to: 'lost' }, name, [address]) : this.ended({ to: 'refused' }, name, [address], NO_INTERNET);
+    this.addStep('routeUnknown', { address: to });
+    return PRIVATE.test(to)
+      ? this.finishRoute({ to: 'lost' }, name, [address])
+      : this.finishRoute({ to: 'refused' }, name, [address], NO_INTERNET);
   }
 
-  private say(code: string, params: Step['params']): void {
+  private addStep(code: string, params: Step['params']): void {
     this.steps.push({ code, params });
   }
 
-  private ended(way: Way, name: string, addresses: readonly string[], missing = ''): Route {
+  private finishRoute(way: RouteOutcome, name: string, addresses: readonly string[], missing = ''): Route {
     return { way, name, addresses, missing, steps: this.steps };
   }
 
-  private oneOf<T>(all: readonly T[]): T | undefined {
+  private pickOne<T>(all: readonly T[]): T | undefined {
     return all[all.length > 1 ? this.pick(all.length) : 0];
   }
 
-  private isDenied(to: End, port: number, protocol: Contact['protocol']): boolean {
+  private isDenied(to: ConnectionEnd, port: number, protocol: ConnectionTarget['protocol']): boolean {
     const policies = deniedBy(this.source.policies(), this.from, to, { port, protocol });
     if (policies.length > 0)
-      this.say(protocol === 'UDP' ? 'nameDenied' : 'routeDenied', { policy: policies.join(', '), address: `${to.address}:${port}` });
+      this.addStep(protocol === 'UDP' ? 'nameDenied' : 'routeDenied', { policy: policies.join(', '), address: `${to.address}:${port}` });
     return policies.length > 0;
   }
 
   /** Resolves an address to a Service endpoint or to the address's owner. A `node` of '' is determined later. */
-  private behind(address: string, port: number, protocol: string): Target | 'refused' | 'lost' {
+  private routeToAddress(address: string, port: number, protocol: string): Target | 'refused' | 'lost' {
     const node = this.nodeAt(address);
     const services = node ? this.source.nodePorts() : this.source.servicesAt(address);
     for (const service of services) {
       const found = service.spec?.ports?.find(
         (each) => (node ? each.nodePort : each.port) === port && (each.protocol ?? 'TCP') === protocol,
       );
-      if (found) return this.isLetIn(service, address) ? this.endpointOf(service, found, service.spec?.clusterIP === address) : 'lost';
+      if (found)
+        return this.isSourceAllowed(service, address) ? this.endpointOf(service, found, service.spec?.clusterIP === address) : 'lost';
     }
     if (node || !services[0]) return { address, port, node: '' };
-    this.say('servicePortUnknown', { service: services[0].metadata.name ?? '', port });
+    this.addStep('servicePortUnknown', { service: services[0].metadata.name ?? '', port });
     return 'lost';
   }
 
   /** A Service IP exists only in the rules for its ports, so it does not answer ping. */
-  private echoAt(address: string): Target | 'lost' {
+  private routePing(address: string): Target | 'lost' {
     const [service] = this.source.servicesAt(address);
-    if (service) this.say('serviceMute', { service: service.metadata.name ?? '' });
+    if (service) this.addStep('serviceMute', { service: service.metadata.name ?? '' });
     return service ? 'lost' : { address, port: 0, node: '' };
   }
 
@@ -192,10 +195,10 @@ class Finder {
   }
 
   /** loadBalancerSourceRanges applies only to the load balancer's address. */
-  private isLetIn({ metadata, spec, status }: Service, address: string): boolean {
+  private isSourceAllowed({ metadata, spec, status }: Service, address: string): boolean {
     const ranges = status?.loadBalancer?.ingress?.some(({ ip }) => ip === address) ? (spec?.loadBalancerSourceRanges ?? []) : [];
     const isLetIn = ranges.length === 0 || ranges.some((range) => containsAddress(range, this.from.address));
-    if (!isLetIn) this.say('sourceDenied', { service: metadata.name ?? '', address: this.from.address });
+    if (!isLetIn) this.addStep('sourceDenied', { service: metadata.name ?? '', address: this.from.address });
     return isLetIn;
   }
 
@@ -213,14 +216,15 @@ class Finder {
       metadata: { namespace = '', name: serviceName = '' },
       spec,
     } = service;
-    const { cluster, local, exists } = usableEndpoints(this.source.slices(namespace, serviceName), port, placeOf(this.source));
+    const { cluster, local, exists } = usableEndpoints(this.source.slices(namespace, serviceName), port, topologyOf(this.source));
     const targets = this.origin.isOutside
       ? this.fromOutside(service, cluster, local)
       : spec?.internalTrafficPolicy === 'Local' && isClusterIp
         ? local
         : cluster;
-    const chosen = spec?.sessionAffinity === 'ClientIP' ? targets[parseAddress(this.origin.address) % targets.length] : this.oneOf(targets);
-    this.say(chosen ? 'endpointChosen' : exists ? 'endpointElsewhere' : 'endpointMissing', {
+    const chosen =
+      spec?.sessionAffinity === 'ClientIP' ? targets[parseAddress(this.origin.address) % targets.length] : this.pickOne(targets);
+    this.addStep(chosen ? 'endpointChosen' : exists ? 'endpointElsewhere' : 'endpointMissing', {
       service: serviceName,
       port: port.port,
       count: targets.length,
@@ -230,6 +234,6 @@ class Finder {
 }
 
 /** Returns the name and zone of the node whose rules are applied. */
-function placeOf({ node, nodes }: Pick<NetworkSource, 'node' | 'nodes'>): From {
+function topologyOf({ node, nodes }: Pick<NetworkSource, 'node' | 'nodes'>): TrafficOrigin {
   return { node, zone: nodes().find(({ metadata }) => metadata.name === node)?.metadata.labels?.['topology.kubernetes.io/zone'] ?? '' };
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { BEHAVIOR_WORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
+import { BEHAVIOR_KEYWORDS, behaviorOf, DEFAULT_BEHAVIOR, parseBehavior } from './behavior.ts';
 import { CATALOGUE } from '../../../catalog/images/catalogue.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { memoryAt } from './memory.ts';
-import { answerOf, cpuTimeNs, execIn, planProcess } from './process.ts';
+import { portResponse, cpuTimeNs, execIn, planProcess } from './process.ts';
 import type { ProcessPlan } from './process.ts';
 import { fileFromStart } from '../shell/files.ts';
 import type { FileEvent, Mount } from '../../wire/files.ts';
@@ -37,7 +37,7 @@ describe('the annotation', () => {
   });
 
   it('knows every word that it documents, by its example', () => {
-    for (const { example } of BEHAVIOR_WORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
+    for (const { example } of BEHAVIOR_KEYWORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
   });
 
   it('is for all containers but init containers, unless it names one', () => {
@@ -102,10 +102,10 @@ describe('what a container does', () => {
 
   it('answers on its ports when it listens, with 404 for what it does not serve', () => {
     const nginx = plan('nginx', { containerPorts: [8080] });
-    expect(answerOf(nginx, 10_000, 'httpGet', 80, '/')).toEqual({ outcome: 'refused' });
-    expect(answerOf(nginx, 1_000_000, 'httpGet', 80, '/')).toEqual({ outcome: 'answered', statusCode: 200 });
-    expect(answerOf(nginx, 1_000_000, 'httpGet', 80, '/healthz')).toEqual({ outcome: 'answered', statusCode: 404 });
-    expect(answerOf(plan('nginx', { mounts: [mount('/usr/share/nginx/html')] }), 1_000_000, 'httpGet', 80, '/any')).toEqual({
+    expect(portResponse(nginx, 10_000, 'httpGet', 80, '/')).toEqual({ outcome: 'refused' });
+    expect(portResponse(nginx, 1_000_000, 'httpGet', 80, '/')).toEqual({ outcome: 'answered', statusCode: 200 });
+    expect(portResponse(nginx, 1_000_000, 'httpGet', 80, '/healthz')).toEqual({ outcome: 'answered', statusCode: 404 });
+    expect(portResponse(plan('nginx', { mounts: [mount('/usr/share/nginx/html')] }), 1_000_000, 'httpGet', 80, '/any')).toEqual({
       outcome: 'answered',
       statusCode: 200,
     });
@@ -113,10 +113,10 @@ describe('what a container does', () => {
     expect(
       plan('node', { command: ['node', '/app/server.js'], mounts: [mount('/app', fileFromStart('server.js', ''))] }).exit,
     ).toBeUndefined();
-    expect(answerOf(plan('redis', { command: ['sh', '-c', 'redis-server /conf'] }), 1_000_000, 'tcpSocket', 6379, '')).toMatchObject({
+    expect(portResponse(plan('redis', { command: ['sh', '-c', 'redis-server /conf'] }), 1_000_000, 'tcpSocket', 6379, '')).toMatchObject({
       outcome: 'answered',
     });
-    expect(answerOf(plan('python', { command: ['python', '-m', 'http.server', '9000'] }), 1_000_000, 'httpGet', 9000, '/')).toEqual({
+    expect(portResponse(plan('python', { command: ['python', '-m', 'http.server', '9000'] }), 1_000_000, 'httpGet', 9000, '/')).toEqual({
       outcome: 'answered',
       statusCode: 200,
     });
@@ -124,7 +124,7 @@ describe('what a container does', () => {
 
   it('listens where its program does, whatever the pod says of its ports', () => {
     const answers = (image: string, port: number, config: Partial<ContainerConfig> = {}): boolean =>
-      answerOf(plan(image, { containerPorts: [8080], ...config }), 1_000_000, 'tcpSocket', port, '').outcome === 'answered';
+      portResponse(plan(image, { containerPorts: [8080], ...config }), 1_000_000, 'tcpSocket', port, '').outcome === 'answered';
     expect([answers('nginx', 80), answers('nginx', 8080)]).toEqual([true, false]);
     expect(answers('nginx', 8080, { mounts: [mount('/etc/nginx/conf.d')] })).toBe(true);
     const args = ['-text=hi', '-listen=:8080'];

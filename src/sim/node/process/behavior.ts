@@ -25,7 +25,7 @@ export interface Behavior {
   readonly startError: boolean;
 }
 
-export interface BehaviorWord {
+export interface BehaviorKeyword {
   readonly code: string;
   readonly form: string;
   readonly example: string;
@@ -33,7 +33,7 @@ export interface BehaviorWord {
 }
 
 /** The behaviour words, for the UI's help. `text` is an i18n key. */
-export const BEHAVIOR_WORDS: readonly BehaviorWord[] = [
+export const BEHAVIOR_KEYWORDS: readonly BehaviorKeyword[] = [
   { code: 'exit', form: 'exit=CODE[@TIME]', example: 'exit=1@5s', text: 'behavior.exit' },
   { code: 'crash', form: 'crash[@TIME]', example: 'crash@2s', text: 'behavior.crash' },
   { code: 'never-ready', form: 'never-ready', example: 'never-ready', text: 'behavior.neverReady' },
@@ -80,13 +80,13 @@ export function parseBehavior(text: string): Behavior {
   let behavior = parsed.get(text);
   if (!behavior) {
     if (parsed.size > 1_000) parsed.clear();
-    behavior = text.split(/[\s,;|]+/).reduce(withWord, DEFAULT_BEHAVIOR);
+    behavior = text.split(/[\s,;|]+/).reduce(withKeyword, DEFAULT_BEHAVIOR);
     parsed.set(text, behavior);
   }
   return behavior;
 }
 
-function withWord(behavior: Behavior, word: string): Behavior {
+function withKeyword(behavior: Behavior, word: string): Behavior {
   const [key = '', argument = ''] = word.split('=', 2);
   const [name = '', at = ''] = key.split('@', 2);
   switch (name) {

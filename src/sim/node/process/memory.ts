@@ -14,7 +14,7 @@ interface WithMemory {
 }
 
 /** Delay before the OOM kill of a process whose single allocation exceeds the limit. */
-const TOO_MUCH_AT_ONCE_US = 50_000;
+const INSTANT_OOM_US = 50_000;
 
 /** Bytes in use `sinceUs` after the start. */
 export function memoryAt({ memory }: WithMemory, sinceUs: number): number {
@@ -41,7 +41,7 @@ export function nextStepUs({ memory }: WithMemory, sinceUs: number): number {
 export function outOfMemoryUs(plan: WithMemory, limitBytes: number): number {
   for (const { fromUs } of plan.memory) {
     const spareBytes = limitBytes - memoryAt(plan, fromUs);
-    if (spareBytes < 0) return fromUs + TOO_MUCH_AT_ONCE_US;
+    if (spareBytes < 0) return fromUs + INSTANT_OOM_US;
     const perSecond = growthAt(plan, fromUs);
     const atUs = perSecond > 0 ? fromUs + Math.ceil((spareBytes / perSecond) * 1_000_000) : Infinity;
     if (atUs < nextStepUs(plan, fromUs)) return atUs;

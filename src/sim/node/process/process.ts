@@ -7,8 +7,8 @@ import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { filesOfImage, knownImage } from '../images/files.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { runCommand, signalShell } from '../shell/shell.ts';
-import type { Farewell } from '../shell/shell.ts';
-import { mountProblem } from '../images/mount-clashes.ts';
+import type { TermTrapResult } from '../shell/shell.ts';
+import { mountProblem } from '../images/mount-conflicts.ts';
 import { portsOf } from './server-ports.ts';
 import { SERVER_PROGRAMS } from '../shell/programs.ts';
 import { HostedProcess } from '../shell/host.ts';
@@ -17,8 +17,8 @@ import { execProblem } from '../images/userland.ts';
 import { NO_VOLUMES } from '../shell/files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { NO_PAST } from '../shell/past.ts';
-import type { Wanted } from '../shell/past.ts';
+import { EMPTY_HISTORY } from '../shell/history.ts';
+import type { PendingDial } from '../shell/history.ts';
 import type { BusySpan } from '../shell/load.ts';
 import { outOfMemoryUs } from './memory.ts';
 import type { MemoryStep } from './memory.ts';
@@ -58,7 +58,7 @@ export interface ProcessPlan {
   /** runc's error if it cannot be executed, otherwise ''. */
   readonly startError: string;
   /** The connection that it waits for. */
-  readonly wanted: Wanted | undefined;
+  readonly wanted: PendingDial | undefined;
 }
 
 interface CpuStep {
@@ -73,27 +73,30 @@ const IDLE_SERVER_MILLI = 1;
 const START_CPU_NS = 20_000_000;
 const NEVER_US = Infinity;
 /** Time until an image's program exits when a required setting is missing. */
-const GIVES_UP_US = 400_000;
+const MISSING_SETTING_EXIT_US = 400_000;
 /** A foreground program exits promptly when its shell forwards the stop signal. */
 const DEFAULT_STOP = { exitCode: 143, afterUs: 30_000 };
 
 /** The inputs that a main process has received since it started, and its output before the checkpoint from which it resumes. */
-export interface Met extends Pick<ShellHost, 'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine'> {
+export interface ReceivedInputs extends Pick<
+  ShellHost,
+  'input' | 'heard' | 'from' | 'nowUs' | 'volumes' | 'by' | 'startedUnixUs' | 'machine'
+> {
   readonly printed: readonly PrintedPart[];
 }
 
 /** Returns the inputs of a process that has just started. */
-function metNothing(config: ContainerConfig): Met {
-  return { input: inputOf(config), heard: NO_PAST.heard, printed: [] };
+function initialInputs(config: ContainerConfig): ReceivedInputs {
+  return { input: inputOf(config), heard: EMPTY_HISTORY.heard, printed: [] };
 }
 
 /** Plans a container's main process as far as its inputs so far allow. Pure. */
-export function planProcess(image: CatalogueImage, config: ContainerConfig, met = metNothing(config)): ProcessPlan {
+export function planProcess(image: CatalogueImage, config: ContainerConfig, met = initialInputs(config)): ProcessPlan {
   const clash = met.from ? undefined : mountProblem(config);
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
   const behavior = parseBehavior(config.behavior);
   const argv = argvOf(image, config);
-  const base = argv === undefined ? ownProgram(image, config) : planCommand(image, config, argv, met);
+  const base = argv === undefined ? planDefaultProgram(image, config) : planCommand(image, config, argv, met);
   const program = config.command[0] ?? config.args[0] ?? '/entrypoint';
   return withCpu(withMemory(withBehavior(base, behavior, program), behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
 }
@@ -104,7 +107,7 @@ export function inputOf({ stdin }: ContainerConfig): ProcessInput {
 }
 
 /** Returns the shell if it is the image's default command. Language REPLs are not simulated. */
-function ownShell(image: CatalogueImage): readonly string[] | undefined {
+function defaultShell(image: CatalogueImage): readonly string[] | undefined {
   return image.kind === 'shell' && !/\/(?:python|node|perl|ruby|stress)$/.test(image.repository) ? ['sh'] : undefined;
 }
 
@@ -125,7 +128,7 @@ function argvOf(image: CatalogueImage, config: ContainerConfig): readonly string
   }
   if (image.program !== undefined) return [image.program, ...config.args];
   const argument = config.args[0];
-  if (argument === undefined && config.stdin) return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : ownShell(image);
+  if (argument === undefined && config.stdin) return image.isStandIn && config.containerPorts.length === 0 ? ['sh'] : defaultShell(image);
   if (argument === undefined || image.entrypoint || argument.startsWith('-')) return undefined;
   return image.kind === 'server' && SERVER_PROGRAMS.has(argument) ? undefined : config.args;
 }
@@ -152,10 +155,10 @@ export const NOT_STARTED: ProcessPlan = {
 };
 
 function planOf(image: CatalogueImage, config: ContainerConfig, more: Partial<ProcessPlan>): ProcessPlan {
-  return { ...NOT_STARTED, ports: config.containerPorts, memory: [ownMemory(image)], ...more };
+  return { ...NOT_STARTED, ports: config.containerPorts, memory: [baseMemory(image)], ...more };
 }
 
-function ownMemory({ memoryMi }: CatalogueImage): MemoryStep {
+function baseMemory({ memoryMi }: CatalogueImage): MemoryStep {
   return { fromUs: 0, bytes: memoryMi * MIB, perSecond: 0 };
 }
 
@@ -166,7 +169,7 @@ export function lacksVariable(image: CatalogueImage, config: ContainerConfig): b
   return !requiresEnv.some((name) => config.env.some((variable) => variable.name === name));
 }
 
-function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
+function planDefaultProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
   // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
   const isErrand = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
   if (image.kind === 'once' || isErrand)
@@ -181,7 +184,7 @@ function ownProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan
       : planOf(image, config, { exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' } });
   }
   if (lacksVariable(image, config)) {
-    return planOf(image, config, { exit: { atUs: GIVES_UP_US, exitCode: 1, reason: 'Error' } });
+    return planOf(image, config, { exit: { atUs: MISSING_SETTING_EXIT_US, exitCode: 1, reason: 'Error' } });
   }
   return planOf(image, config, {
     listensFromUs: image.startMs * 1000,
@@ -206,7 +209,7 @@ function servedPaths(image: CatalogueImage, config: ContainerConfig): readonly s
 const TERMINAL = { name: 'TERM', value: 'xterm' };
 
 /** The environment shared by all of a container's processes. Its writable layer is a volume keyed by the container ID. */
-export function surroundingsOf(
+export function containerEnvironment(
   config: ContainerConfig,
   id: string,
   tty = false,
@@ -233,29 +236,29 @@ export function surroundingsOf(
 }
 
 /** Builds the shell host for a container's main process. */
-function hostOf(image: CatalogueImage, config: ContainerConfig, met: Met): ShellHost {
+function hostOf(image: CatalogueImage, config: ContainerConfig, met: ReceivedInputs): ShellHost {
   return {
     startUs: 0,
     listening: () => false,
     ...met,
-    ...surroundingsOf(config, met.by ?? '', config.tty),
+    ...containerEnvironment(config, met.by ?? '', config.tty),
     hasTar: image.bare !== true,
     userland: { image, name: config.image },
     ...(config.tty && { prompt: promptOf(image) }),
   };
 }
 
-function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], met: Met): ProcessPlan {
+function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], met: ReceivedInputs): ProcessPlan {
   const host = hostOf(image, config, met);
   const problem = met.from ? undefined : execProblem({ image, name: config.image }, argv[0] ?? '', new HostedProcess(host));
   if (problem !== undefined) return { ...NOT_STARTED, startError: problem };
-  const run = servingBy(runCommand(argv, host), image, config);
+  const run = serverPlanOf(runCommand(argv, host), image, config);
   const shared = {
     files: run.files,
     reads: run.reads,
     filesUntilUs: run.knownUntilUs,
     hasTurns: run.hasTurns,
-    memory: [ownMemory(image), ...run.memory],
+    memory: [baseMemory(image), ...run.memory],
     cpu: stepsOf(run.busy),
     stop: stopOf(run),
     traps: run.trap !== undefined && !run.serving,
@@ -276,7 +279,7 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
 }
 
 /** Treats a container as a server if its last command is a custom program from its image and it is not a task. */
-function servingBy(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
+function serverPlanOf(run: ShellRun, image: CatalogueImage, config: ContainerConfig): ShellRun {
   const { end, guessedArgs: args } = run;
   if (!end || !args || !image.bringsPrograms || config.isTask) return run;
   return { ...run, end: undefined, serving: { atUs: end.atUs, ports: portsOf(image, { ...config, command: [], args }) } };
@@ -292,13 +295,13 @@ function stopOf(run: ShellRun): ProcessPlan['stop'] {
 }
 
 /** Runs a shell's SIGTERM trap at `atUs` after the start. Returns undefined if the shell keeps running. */
-export function farewellOf(
+export function runTermTrap(
   image: CatalogueImage,
   config: ContainerConfig,
   startedUnixUs: number,
   atUs: number,
-  met: Met,
-): Farewell | undefined {
+  met: ReceivedInputs,
+): TermTrapResult | undefined {
   const argv = argvOf(image, config);
   return argv && signalShell(argv, { ...hostOf(image, config, met), startedUnixUs }, atUs);
 }
@@ -357,16 +360,16 @@ export function cpuTimeNs({ cpu }: ProcessPlan, sinceUs: number): number {
   );
 }
 
-export type Answer = { readonly outcome: 'answered'; readonly statusCode: number } | { readonly outcome: 'refused' };
+export type PortResponse = { readonly outcome: 'answered'; readonly statusCode: number } | { readonly outcome: 'refused' };
 
 /** Returns the result of connecting to a container port at `sinceUs` after the start. */
-export function answerOf(
+export function portResponse(
   plan: ProcessPlan,
   sinceUs: number,
   handler: 'httpGet' | 'tcpSocket' | 'grpc',
   port: number,
   path: string,
-): Answer {
+): PortResponse {
   if (sinceUs < plan.listensFromUs || !plan.ports.includes(port)) return { outcome: 'refused' };
   const failing = plan.neverReady || sinceUs >= plan.unhealthyFromUs;
   if (handler === 'tcpSocket') return failing ? { outcome: 'refused' } : { outcome: 'answered', statusCode: 200 };
@@ -389,7 +392,7 @@ export function printedParts(
   config: ContainerConfig,
   startedUnixUs: number,
   untilUs: number,
-  met = metNothing(config),
+  met = initialInputs(config),
 ): Pick<ShellRun, 'parts' | 'point'> {
   const argv = argvOf(image, config);
   if (argv === undefined) return { parts: [], point: undefined };
@@ -398,12 +401,12 @@ export function printedParts(
 }
 
 /** Returns the commands that the main process is running at a given time, the foreground one last. */
-export function doingOf(
+export function runningCommandsAt(
   image: CatalogueImage,
   config: ContainerConfig,
   startedUnixUs: number,
   atUs: number,
-  met: Met,
+  met: ReceivedInputs,
 ): readonly (readonly string[])[] {
   const argv = argvOf(image, config);
   return argv === undefined ? [] : runCommand(argv, { ...hostOf(image, config, met), startedUnixUs, record: { untilUs: atUs } }).doing;

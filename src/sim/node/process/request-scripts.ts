@@ -9,14 +9,14 @@ import type { ContainerConfig } from '../../wire/cri.ts';
 
 const API = 'https://kubernetes.default.svc';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
-const ASK = `curl -sk -H "Authorization: Bearer $(cat ${ACCOUNT}/token)" -H 'Content-Type: application/json'`;
+const CURL_API = `curl -sk -H "Authorization: Bearer $(cat ${ACCOUNT}/token)" -H 'Content-Type: application/json'`;
 /** A placeholder that is never parsed. The simulator has no keys. */
 const CERTIFICATE = encodeBytes(bytesOfText('-----BEGIN CERTIFICATE-----\nsimulated\n-----END CERTIFICATE-----\n'));
 
-type Words = readonly string[];
+type Argv = readonly string[];
 
 /** Scripts by image name suffix. Each makes the program's API calls and may then start a long-running program. */
-const SCRIPTS: readonly (readonly [string, (words: Words, config: ContainerConfig) => string | undefined])[] = [
+const SCRIPTS: readonly (readonly [string, (words: Argv, config: ContainerConfig) => string | undefined])[] = [
   ['/kube-webhook-certgen', certgen],
   ['/argocd', argocd],
   ['/metallb/controller', metallb],
@@ -24,48 +24,48 @@ const SCRIPTS: readonly (readonly [string, (words: Words, config: ContainerConfi
 ];
 
 /** Returns the script that replaces a container's program, or undefined if the program makes no known API calls. */
-export function requestScript({ repository }: CatalogueImage, config: ContainerConfig): Words | undefined {
+export function requestScript({ repository }: CatalogueImage, config: ContainerConfig): Argv | undefined {
   const script = SCRIPTS.find(([end]) => repository.endsWith(end))?.[1]([...config.command, ...config.args], config);
   return script === undefined ? undefined : ['sh', '-c', script];
 }
 
-function certgen(words: Words): string {
+function certgen(words: Argv): string {
   const args = readArgs(words, '', []);
   const [namespace = 'default', secret = '', webhook = ''] = ['namespace', 'secret-name', 'webhook-name'].map((name) => args.value(name));
   return args.words[0] === 'patch'
-    ? patching(webhook)
-    : creating(secret, { ca: CERTIFICATE, cert: CERTIFICATE, key: CERTIFICATE }, namespace);
+    ? patchCommand(webhook)
+    : createSecretCommand(secret, { ca: CERTIFICATE, cert: CERTIFICATE, key: CERTIFICATE }, namespace);
 }
 
-function argocd([program = '', , task]: Words, config: ContainerConfig): string | undefined {
-  if (task === 'redis-initial-password') return creating('argocd-redis', { auth: password(config) });
+function argocd([program = '', , task]: Argv, config: ContainerConfig): string | undefined {
+  if (task === 'redis-initial-password') return createSecretCommand('argocd-redis', { auth: password(config) });
   const isServer = program.endsWith('/argocd-server');
-  return isServer ? `${creating('argocd-initial-admin-secret', { password: password(config) })}\nexec ${program}` : undefined;
+  return isServer ? `${createSecretCommand('argocd-initial-admin-secret', { password: password(config) })}\nexec ${program}` : undefined;
 }
 
 /** Creates the shared key for the speakers' memberlist. */
-function metallb(_: Words, config: ContainerConfig): string | undefined {
+function metallb(_: Argv, config: ContainerConfig): string | undefined {
   const secret = config.env.find(({ name }) => name === 'METALLB_ML_SECRET_NAME')?.value;
-  return secret === undefined ? undefined : `${creating(secret, { secretkey: password(config) })}\nexec /controller`;
+  return secret === undefined ? undefined : `${createSecretCommand(secret, { secretkey: password(config) })}\nexec /controller`;
 }
 
 /** The Job that creates the mutual TLS certificates for the controller and its nginx. */
-function nginxGateway(words: Words): string | undefined {
+function nginxGateway(words: Argv): string | undefined {
   if (words[0] !== 'generate-certs') return undefined;
   const args = readArgs(words, '', []);
   const data = { 'ca.crt': CERTIFICATE, 'tls.crt': CERTIFICATE, 'tls.key': CERTIFICATE };
-  return ['server-tls-secret', 'agent-tls-secret'].map((flag) => creating(args.value(flag) ?? '', data)).join('\n');
+  return ['server-tls-secret', 'agent-tls-secret'].map((flag) => createSecretCommand(args.value(flag) ?? '', data)).join('\n');
 }
 
 const password = ({ hostname }: ContainerConfig): string => encodeBytes(bytesOfText(digestOf(hostname).slice(-16)));
 
 /** Returns a command that creates a Secret. An existing one is left unchanged. */
-function creating(name: string, data: Readonly<Record<string, string>>, namespace = `$(cat ${ACCOUNT}/namespace)`): string {
+function createSecretCommand(name: string, data: Readonly<Record<string, string>>, namespace = `$(cat ${ACCOUNT}/namespace)`): string {
   const body = JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, type: 'Opaque', data });
-  return `${ASK} -o /dev/null -d '${body}' ${API}/api/v1/namespaces/${namespace}/secrets`;
+  return `${CURL_API} -o /dev/null -d '${body}' ${API}/api/v1/namespaces/${namespace}/secrets`;
 }
 
-function patching(name: string): string {
+function patchCommand(name: string): string {
   const url = `${API}/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/${name}`;
-  return `found=$(${ASK} ${url} | sed 's/"clientConfig": *{/"clientConfig":{"caBundle":"${CERTIFICATE}",/g')\n${ASK} -o /dev/null -X PUT -d "$found" ${url}`;
+  return `found=$(${CURL_API} ${url} | sed 's/"clientConfig": *{/"clientConfig":{"caBundle":"${CERTIFICATE}",/g')\n${CURL_API} -o /dev/null -X PUT -d "$found" ${url}`;
 }

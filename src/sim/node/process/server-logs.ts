@@ -9,7 +9,7 @@ import { portsOf } from './server-ports.ts';
 import { programOf, serverName } from './server-programs.ts';
 
 /** A log entry: a request, or a preformatted line. */
-export type Logged = Access | { readonly unixUs: number; readonly line: string };
+export type LogEntry = Access | { readonly unixUs: number; readonly line: string };
 
 /** Images named nginx that have a custom entrypoint do not count. */
 const isNginx = (image: CatalogueImage): boolean => !image.entrypoint && /^nginx(?:-unprivileged)?$/.test(programOf(image));
@@ -63,7 +63,7 @@ export function standInLines({ image }: ContainerConfig, { ports, isStandInTask 
 }
 
 /** Returns the lines that a server logs on its stop signal. */
-export function farewellLines(image: CatalogueImage, unixUs: number): readonly string[] {
+export function shutdownLines(image: CatalogueImage, unixUs: number): readonly string[] {
   if (!isNginx(image)) return [];
   return [
     nginxNotice(unixUs, 'signal 3 (SIGQUIT) received, shutting down'),
@@ -74,7 +74,7 @@ export function farewellLines(image: CatalogueImage, unixUs: number): readonly s
 }
 
 /** Returns the lines that a database logs when its initial password is not set. */
-export function missingLines(image: CatalogueImage, unixUs: number): readonly string[] {
+export function missingPasswordLines(image: CatalogueImage, unixUs: number): readonly string[] {
   const names = (image.requiresEnv ?? []).filter((name) => !name.endsWith('_FILE'));
   if (names[0] === 'POSTGRES_PASSWORD')
     return [

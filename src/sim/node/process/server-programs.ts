@@ -12,7 +12,7 @@ import { absolute } from '../shell/files.ts';
 import type { Files } from '../shell/files.ts';
 
 /** Where a server runs, and what it serves. */
-export interface ServedFrom {
+export interface ServerContext {
   readonly image: CatalogueImage;
   readonly config: ContainerConfig;
   /** The document root of a small file server. */
@@ -49,25 +49,25 @@ export function programOf({ repository, isStandIn }: CatalogueImage): string {
 }
 
 /** An instruction in a request, which test servers such as agnhost obey. */
-export interface Order {
+export interface RequestDirective {
   readonly status?: number;
   /** If set, the process exits with this code. */
   readonly exitCode?: number;
 }
-const NO_ORDER: Order = {};
+const NO_DIRECTIVE: RequestDirective = {};
 
-export function orderIn(image: string, path: string): Order {
+export function parseDirective(image: string, path: string): RequestDirective {
   const [, program] = /(?:^|\/)(agnhost|podinfo|go-httpbin)(?:[:@]|$)/.exec(image) ?? [];
-  if (program === undefined) return NO_ORDER;
+  if (program === undefined) return NO_DIRECTIVE;
   const [place = ''] = path.split('?');
   if (program !== 'agnhost') {
     const status = /^\/status\/([1-9]\d\d)$/.exec(place)?.[1];
     if (status !== undefined) return { status: Number(status) };
-    return program === 'podinfo' && place === '/panic' ? { exitCode: 255 } : NO_ORDER;
+    return program === 'podinfo' && place === '/panic' ? { exitCode: 255 } : NO_DIRECTIVE;
   }
   const code = Number(parameterOf(path, 'code') || 0);
   if (place === '/exit') return { exitCode: code };
-  return place === '/echo' && code > 0 ? { status: code } : NO_ORDER;
+  return place === '/echo' && code > 0 ? { status: code } : NO_DIRECTIVE;
 }
 
 /** Returns a query parameter, or '' if it is absent. */
@@ -91,7 +91,7 @@ export function serverName(image: CatalogueImage, { image: name }: ContainerConf
 }
 
 /** Builds the response for a request that the process handles with `status`, which is 404 for paths that it does not serve. */
-export function answerHttp(status: number, asked: HttpAsked, from: ServedFrom): HttpAnswer {
+export function buildHttpResponse(status: number, asked: HttpAsked, from: ServerContext): HttpAnswer {
   const path = asked.path.split('?')[0] ?? '/';
   const root = from.root ?? (from.image.accessLog && ROOTS[from.image.accessLog]);
   const folder = root === '/' ? '' : root;
@@ -102,7 +102,7 @@ export function answerHttp(status: number, asked: HttpAsked, from: ServedFrom): 
 }
 
 /** Redirects a directory path that lacks its trailing slash. */
-function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }: ServedFrom): HttpAnswer | undefined {
+function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }: ServerContext): HttpAnswer | undefined {
   const [path = '/'] = asked.path.split('?');
   if (path.endsWith('/') || !files.isFolder(`${root}${path}`, atUs)) return undefined;
   if (image.accessLog === undefined)
@@ -113,7 +113,7 @@ function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }
 }
 
 /** Returns undefined to fall back to the image's default content. */
-function fromFolder(path: string, root: string, from: ServedFrom): HttpAnswer | undefined {
+function fromFolder(path: string, root: string, from: ServerContext): HttpAnswer | undefined {
   const {
     files,
     atUs,
@@ -122,7 +122,7 @@ function fromFolder(path: string, root: string, from: ServedFrom): HttpAnswer | 
   } = from;
   const isFolder = path.endsWith('/');
   const file = `${root}${path}${isFolder ? 'index.html' : ''}`;
-  if (files.isBrought(file, atUs))
+  if (files.isUserProvided(file, atUs))
     return {
       status: 200,
       type: HTML,
@@ -153,7 +153,7 @@ function fromFolder(path: string, root: string, from: ServedFrom): HttpAnswer | 
   };
 }
 
-function failureOf(status: number, { image, config }: ServedFrom): string {
+function failureOf(status: number, { image, config }: ServerContext): string {
   const text =
     status === 403
       ? '403 Forbidden'
@@ -165,7 +165,7 @@ function failureOf(status: number, { image, config }: ServedFrom): string {
   return image.accessLog === 'nginx' ? nginxPage(text, serverName(image, config)) : page(text);
 }
 
-function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> {
+function bodyOf(asked: HttpAsked, from: ServerContext): Omit<HttpAnswer, 'status'> {
   const { image, config } = from;
   if (image.isStandIn)
     return { type: TEXT, body: `Hello from ${config.hostname}, version ${versionOf(config.image)} (a stand-in for ${config.image})\n` };
@@ -180,7 +180,7 @@ function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> 
     case 'whoami':
       return { type: TEXT, body: whoAmI(asked, from) };
     case 'http-echo':
-      return { type: TEXT, body: `${echoed(config)}\n` };
+      return { type: TEXT, body: `${echoText(config)}\n` };
     case 'hello':
     case 'nginx-hello':
       return { type: TEXT, body: nginxHello(asked, from) };
@@ -213,7 +213,7 @@ function bodyOf(asked: HttpAsked, from: ServedFrom): Omit<HttpAnswer, 'status'> 
 }
 
 /** `netexec` serves its test endpoints, and the current time on all other paths. The other agnhost commands return the hostname. */
-function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, client, unixUs }: ServedFrom): string {
+function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, client, unixUs }: ServerContext): string {
   if (![...command, ...args].includes('netexec')) return hostname;
   switch (asked.path.split('?')[0]) {
     case '/echo':
@@ -234,7 +234,7 @@ function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, cl
 }
 
 /** Echoes the client and the request, in the format of version 1.4 or of later versions. */
-function echoedRequest(asked: HttpAsked, { image, config, client }: ServedFrom): string {
+function echoedRequest(asked: HttpAsked, { image, config, client }: ServerContext): string {
   const [path = '/', query = ''] = asked.path.split('?');
   const host = headerOf(asked, 'host').replace(/:\d+$/, '');
   const headers = asked.headers.map(([name, value]) => `${name.toLowerCase()}=${value}\n`).sort();
@@ -246,13 +246,13 @@ function echoedRequest(asked: HttpAsked, { image, config, client }: ServedFrom):
 }
 
 /** Simulates these images' page in the format of their `plain-text` tag. */
-function nginxHello({ path }: HttpAsked, { image, config: { hostname }, ip, unixUs }: ServedFrom): string {
+function nginxHello({ path }: HttpAsked, { image, config: { hostname }, ip, unixUs }: ServerContext): string {
   const { day, month, year, time } = dateParts(unixUs);
   const id = digestOf(`${hostname} ${unixUs}`).slice(-32);
   return `Server address: ${ip}:${image.ports[0]}\nServer name: ${hostname}\nDate: ${day}/${month}/${year}:${time} +0000\nURI: ${path}\nRequest ID: ${id}\n`;
 }
 
-function whoAmI(asked: HttpAsked, { config: { hostname }, ip, client }: ServedFrom): string {
+function whoAmI(asked: HttpAsked, { config: { hostname }, ip, client }: ServerContext): string {
   const headers = asked.headers
     .filter(([name]) => name.toLowerCase() !== 'host')
     .map(([name, value]) => `${name}: ${value}\n`)
@@ -260,6 +260,6 @@ function whoAmI(asked: HttpAsked, { config: { hostname }, ip, client }: ServedFr
   return `Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ${ip}\nRemoteAddr: ${client}:40000\n${asked.method} ${asked.path} HTTP/1.1\nHost: ${headerOf(asked, 'host')}\n${headers}\n`;
 }
 
-function echoed(config: ContainerConfig): string {
+function echoText(config: ContainerConfig): string {
   return flagValue(config, /^--?text$/) ?? config.env.find(({ name }) => name === 'ECHO_TEXT')?.value ?? 'hello-world';
 }

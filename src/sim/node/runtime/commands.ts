@@ -7,28 +7,28 @@ import { execIn, planProcess } from '../process/process.ts';
 import type { ShellRun } from '../shell/host.ts';
 import { NO_INPUT, OPEN_INPUT } from '../shell/input.ts';
 import type { InputPart, ProcessInput } from '../shell/input.ts';
-import { NO_PAST, withHeard, withPoint } from '../shell/past.ts';
-import type { Heard } from '../shell/past.ts';
+import { EMPTY_HISTORY, withDialRecord, withCheckpoint } from '../shell/history.ts';
+import type { DialRecord } from '../shell/history.ts';
 import { typeKeys } from '../shell/terminal-line.ts';
-import type { Typed } from '../shell/terminal-line.ts';
+import type { PendingLine } from '../shell/terminal-line.ts';
 import { dialFor } from './dials.ts';
-import { execHeard } from './exec-sync.ts';
-import { recordAt, surroundingsAt } from './host.ts';
+import { onExecDialResult } from './exec-sync.ts';
+import { recordAt, environmentAt } from './host.ts';
 import { followLog } from './logs.ts';
-import { machineFrom, whyNotExecuted } from './processes.ts';
-import { printedBy } from './printed.ts';
-import { askFrom, metBy } from './served.ts';
+import { machineFrom, execError } from './processes.ts';
+import { outputOfProcess } from './process-output.ts';
+import { localCaller, receivedInputs } from './serving.ts';
 import { terminateFromInside } from './stop.ts';
 import type { AttachStream, CommandStream, ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
-import { keep, runSinceUs, sendPart, sendPrinted } from './stream-parts.ts';
-import { commandName, keepFiles, keepProcessFiles } from './volumes.ts';
+import { storeStream, runSinceUs, sendPart, sendOutput } from './stream-parts.ts';
+import { commandName, storeFileEvents, storeProcessFileEvents } from './volumes.ts';
 
 const EXEC_US = 25_000;
 /** How far ahead to simulate when looking for the next output. */
 const LOOK_AHEAD_US = 60_000_000;
 
 /** Returns the running container to exec in or attach to, or sends the client an error. */
-function runningOf(
+function findRunningContainer(
   state: RuntimeState,
   { requestId, containerId, ifEnded }: ExecRequest | AttachRequest,
   ctx: Context,
@@ -41,9 +41,9 @@ function runningOf(
 
 export function exec(state: RuntimeState, request: ExecRequest, ctx: Context): void {
   const { requestId, command, stdin, tty } = request;
-  const record = runningOf(state, request, ctx);
+  const record = findRunningContainer(state, request, ctx);
   if (!record) return;
-  const problem = whyNotExecuted(state, record, command, ctx);
+  const problem = execError(state, record, command, ctx);
   if (problem !== undefined)
     return sendPart(
       state,
@@ -71,14 +71,14 @@ export function beginCommand(
     tty,
     beganUs: runSinceUs(record, ctx) + afterUs,
     input: stdin ? OPEN_INPUT : NO_INPUT,
-    past: NO_PAST,
+    past: EMPTY_HISTORY,
     seen: new Map(),
     typed: '',
     sentParts: 0,
     reads: [],
     timer: 0,
   };
-  keep(state, requestId, stream, afterUs, ctx);
+  storeStream(state, requestId, stream, afterUs, ctx);
 }
 
 function runOf(
@@ -92,7 +92,7 @@ function runOf(
   const look = machineFrom(state, record, requestId);
   const sees = new Map([...seen].filter(([atUs]) => atUs >= (past.point?.atUs ?? 0)));
   const run = execIn(record.plan, beganUs, command, false, {
-    ...askFrom(state, record),
+    ...localCaller(state, record),
     input,
     by: commandName(container.id, requestId),
     isWatched: true,
@@ -102,7 +102,7 @@ function runOf(
     from: past.point,
     nowUs,
     startedUnixUs: container.startedUnixUs,
-    ...surroundingsAt(state, record, tty),
+    ...environmentAt(state, record, tty),
     machine(atUs) {
       const view = sees.get(atUs) ?? look(atUs);
       if (atUs <= nowUs) sees.set(atUs, view);
@@ -118,7 +118,7 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
   if (!record) return;
   const nowUs = runSinceUs(record, ctx);
   const { run, seen } = runOf(state, record, requestId, stream, nowUs);
-  keepFiles(
+  storeFileEvents(
     state,
     record,
     commandName(stream.containerId, requestId),
@@ -127,9 +127,9 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
     ctx,
   );
   const due = run.parts.filter(({ atUs }) => atUs <= nowUs);
-  sendPrinted(state, requestId, due.slice(stream.sentParts), stream.tty, ctx);
+  sendOutput(state, requestId, due.slice(stream.sentParts), stream.tty, ctx);
   if (run.end && run.end.atUs <= nowUs && due.length === run.parts.length) {
-    keep(state, requestId, stream, Infinity, ctx);
+    storeStream(state, requestId, stream, Infinity, ctx);
     state.streams.delete(requestId);
     sendPart(state, requestId, { done: true, exitCode: run.end.exitCode }, ctx, 0);
     if (run.stopsMainUs !== undefined) terminateFromInside(state, stream.containerId, ctx);
@@ -139,7 +139,7 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
   const { past, dueUs } = dialFor(
     state,
     { containerId: stream.containerId, by: 'stream', id: requestId },
-    withPoint(stream.past, run.point),
+    withCheckpoint(stream.past, run.point),
     run.wanted,
     ctx,
   );
@@ -150,11 +150,11 @@ export function continueCommand(state: RuntimeState, requestId: number, stream: 
     run.stopsMainUs !== undefined && run.stopsMainUs > nowUs ? run.stopsMainUs : Infinity,
     dueUs,
   );
-  keep(state, requestId, { ...stream, past, seen, sentParts, reads: run.reads }, Math.max(0, nextUs - nowUs), ctx);
+  storeStream(state, requestId, { ...stream, past, seen, sentParts, reads: run.reads }, Math.max(0, nextUs - nowUs), ctx);
 }
 
 /** Appends input, after terminal line editing. */
-function fed(
+function appendInput(
   state: RuntimeState,
   requestId: number,
   stream: CommandStream | AttachStream,
@@ -163,16 +163,16 @@ function fed(
   atUs: number,
   ctx: Context,
 ): { readonly input: ProcessInput; readonly typed: string } {
-  if (!stream.tty) return { input: more(before, atUs, { text, interrupts: false, ends: false }, end), typed: '' };
+  if (!stream.tty) return { input: extendInput(before, atUs, { text, interrupts: false, ends: false }, end), typed: '' };
   const typed = typeKeys(stream.typed, text);
   if (typed.echo !== '') sendPart(state, requestId, { text: typed.echo }, ctx, 0);
-  return { input: more(before, atUs, typed, end), typed: typed.pending };
+  return { input: extendInput(before, atUs, typed, end), typed: typed.pending };
 }
 
-function more(
+function extendInput(
   { parts, endUs }: ProcessInput,
   atUs: number,
-  { text, interrupts, ends }: Pick<Typed, 'text' | 'interrupts' | 'ends'>,
+  { text, interrupts, ends }: Pick<PendingLine, 'text' | 'interrupts' | 'ends'>,
   isLast: boolean,
 ): ProcessInput {
   const key = (name: 'interrupt' | 'end'): InputPart => ({ atUs, text: '', key: name });
@@ -180,21 +180,21 @@ function more(
   return { parts: added.length === 0 ? parts : [...parts, ...added], endUs: isLast ? atUs : endUs };
 }
 
-export function typeIntoCommand(state: RuntimeState, requestId: number, stream: CommandStream, message: StreamInput, ctx: Context): void {
+export function writeCommandStdin(state: RuntimeState, requestId: number, stream: CommandStream, message: StreamInput, ctx: Context): void {
   const record = recordAt(state, stream.containerId);
   if (!record || !stream.stdin || stream.input.endUs !== undefined) return;
   const atUs = Math.max(stream.beganUs, runSinceUs(record, ctx));
-  continueCommand(state, requestId, { ...stream, ...fed(state, requestId, stream, stream.input, message, atUs, ctx) }, ctx);
+  continueCommand(state, requestId, { ...stream, ...appendInput(state, requestId, stream, stream.input, message, atUs, ctx) }, ctx);
 }
 
 // ---- the container's main process ----
 
 export function attach(state: RuntimeState, request: AttachRequest, ctx: Context): void {
   const { requestId, containerId, stdin, tty } = request;
-  const record = runningOf(state, request, ctx);
+  const record = findRunningContainer(state, request, ctx);
   if (!record) return;
   sendPart(state, requestId, {}, ctx, EXEC_US);
-  keep(
+  storeStream(
     state,
     requestId,
     {
@@ -217,8 +217,8 @@ export function continueAttach(state: RuntimeState, requestId: number, stream: A
   if (!record) return;
   const image = pulledImage(record.config.image);
   const nowUs = runSinceUs(record, ctx);
-  const all = printedBy(state, record, image, nowUs);
-  sendPrinted(
+  const all = outputOfProcess(state, record, image, nowUs);
+  sendOutput(
     state,
     requestId,
     all.filter(({ atUs }) => atUs > stream.sentUs && atUs <= nowUs),
@@ -226,35 +226,35 @@ export function continueAttach(state: RuntimeState, requestId: number, stream: A
     ctx,
   );
   const nextUs = all.at(-1)?.atUs ?? 0;
-  keep(state, requestId, { ...stream, sentUs: nowUs }, nextUs > nowUs ? nextUs - nowUs : Infinity, ctx);
+  storeStream(state, requestId, { ...stream, sentUs: nowUs }, nextUs > nowUs ? nextUs - nowUs : Infinity, ctx);
 }
 
-export function typeIntoProcess(state: RuntimeState, requestId: number, stream: AttachStream, message: StreamInput, ctx: Context): void {
+export function writeProcessStdin(state: RuntimeState, requestId: number, stream: AttachStream, message: StreamInput, ctx: Context): void {
   const record = state.containers.get(stream.containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING' || !stream.stdin || record.input.endUs !== undefined) return;
-  const { input, typed } = fed(state, requestId, stream, record.input, message, runSinceUs(record, ctx), ctx);
+  const { input, typed } = appendInput(state, requestId, stream, record.input, message, runSinceUs(record, ctx), ctx);
   state.streams.set(requestId, { ...stream, typed });
-  goOnWith(state, { ...record, input: message.end && !record.config.stdinOnce ? { ...input, endUs: undefined } : input }, ctx);
+  replanProcess(state, { ...record, input: message.end && !record.config.stdinOnce ? { ...input, endUs: undefined } : input }, ctx);
 }
 
 /** Handles a client detaching. With stdinOnce, this closes the process's stdin. */
-export function leaveProcess(state: RuntimeState, { containerId, stdin }: AttachStream, ctx: Context): void {
+export function detachFromProcess(state: RuntimeState, { containerId, stdin }: AttachStream, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (!stdin || record?.container.state !== 'CONTAINER_RUNNING' || !record.config.stdinOnce || record.input.endUs !== undefined) return;
-  goOnWith(state, { ...record, input: { ...record.input, endUs: runSinceUs(record, ctx) } }, ctx);
+  replanProcess(state, { ...record, input: { ...record.input, endUs: runSinceUs(record, ctx) } }, ctx);
 }
 
 /** Replans the main process after new input, a network response or a change of limits. */
-export function goOnWith(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
+export function replanProcess(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const image = pulledImage(record.config.image);
   const { container, config } = record;
   const nowUs = runSinceUs(record, ctx);
   state.containers.set(container.id, record);
-  if (record.plan.hasTurns) printedBy(state, record, image, nowUs, 0);
+  if (record.plan.hasTurns) outputOfProcess(state, record, image, nowUs, 0);
   const kept = state.containers.get(container.id) ?? record;
-  const next: ContainerRecord = { ...kept, plan: planProcess(image, config, metBy(state, kept, nowUs)) };
+  const next: ContainerRecord = { ...kept, plan: planProcess(image, config, receivedInputs(state, kept, nowUs)) };
   state.containers.set(container.id, record.stopWaiters.length > 0 ? next : withExit(next, ctx));
-  keepProcessFiles(state, next, ctx);
+  storeProcessFileEvents(state, next, ctx);
   dialAsProcess(state, container.id, ctx);
   for (const [requestId, stream] of state.streams) {
     if (stream.kind === 'forward' || stream.containerId !== container.id) continue;
@@ -264,9 +264,9 @@ export function goOnWith(state: RuntimeState, record: ContainerRecord, ctx: Cont
 }
 
 /** Replans the main process when it has more file writes due, or when files that it reads have changed. */
-export function processDue(state: RuntimeState, containerId: string, ctx: Context): void {
+export function onProcessDue(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
-  if (record?.container.state === 'CONTAINER_RUNNING') goOnWith(state, record, ctx);
+  if (record?.container.state === 'CONTAINER_RUNNING') replanProcess(state, record, ctx);
 }
 
 /** Opens the main process's next connection when it is due. */
@@ -289,11 +289,12 @@ export function onDialled(
   const record = caller && recordAt(state, caller.containerId);
   state.dials.delete(requestId);
   if (!caller || record?.container.state !== 'CONTAINER_RUNNING') return;
-  const heard: Heard = { outcome, name, addresses, missing, secure, text, ...(rcode && { rcode }), atUs: runSinceUs(record, ctx) };
-  if (caller.by === 'process') return goOnWith(state, { ...record, past: withHeard(record.past, caller.index, heard) }, ctx);
-  if (caller.by === 'exec') return execHeard(state, caller.id, caller.index, heard, ctx);
+  const heard: DialRecord = { outcome, name, addresses, missing, secure, text, ...(rcode && { rcode }), atUs: runSinceUs(record, ctx) };
+  if (caller.by === 'process') return replanProcess(state, { ...record, past: withDialRecord(record.past, caller.index, heard) }, ctx);
+  if (caller.by === 'exec') return onExecDialResult(state, caller.id, caller.index, heard, ctx);
   const stream = state.streams.get(caller.id);
-  if (stream?.kind === 'command') continueCommand(state, caller.id, { ...stream, past: withHeard(stream.past, caller.index, heard) }, ctx);
+  if (stream?.kind === 'command')
+    continueCommand(state, caller.id, { ...stream, past: withDialRecord(stream.past, caller.index, heard) }, ctx);
 }
 
 function withExit(record: ContainerRecord, ctx: Context): ContainerRecord {

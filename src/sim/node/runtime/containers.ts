@@ -16,22 +16,22 @@ import type {
 } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { inputOf, NOT_STARTED, planProcess } from '../process/process.ts';
-import { NO_PAST } from '../shell/past.ts';
+import { EMPTY_HISTORY } from '../shell/history.ts';
 import { withFileVariables } from './env-files.ts';
-import { execDone } from './exec-sync.ts';
+import { onExecDone } from './exec-sync.ts';
 import { isTreatedAsMissing, storedImage } from './image-store.ts';
-import { driverStopped, variablesOf } from './device-drivers.ts';
-import { NOTHING_SERVED, answer } from './state.ts';
-import { lastWordsOf } from './last-words.ts';
-import { noteAccess } from './logs.ts';
-import { watchMemory, watchStart } from './memory.ts';
+import { onDriverStopped, variablesOf } from './device-drivers.ts';
+import { NO_REQUEST_LOAD, sendToKubelet } from './state.ts';
+import { readTerminationMessage } from './termination-message.ts';
+import { recordAccess } from './logs.ts';
+import { watchMemory, checkMemoryAfterStart } from './memory.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import { startProgram, stopProgram } from './programs.ts';
-import { LOCALHOST, answerTo, atPort, listenerOf, metBy, servesFiles } from './served.ts';
+import { LOCALHOST, respondToRequest, connectToPort, listenerOf, receivedInputs, servesFiles } from './serving.ts';
 import { cpuUsedNs } from './stats.ts';
 import { endStreamsOf } from './streams.ts';
 import type { ContainerRecord, ProcessDial, ProcessExit, RuntimeState } from './state.ts';
-import { endFiles, filesOfMachine, keepProcessFiles } from './volumes.ts';
+import { endFiles, filesOfMachine, storeProcessFileEvents } from './volumes.ts';
 
 const CREATE_US = 50_000;
 const CREATE_JITTER_US = 40_000;
@@ -45,7 +45,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
   const config = given.fileVariables ? withFileVariables(state, given, ctx) : given;
   if (typeof config === 'string') {
     const error: RpcError = { code: 'FailedPrecondition', message: config };
-    answer(state, ctx, { type: 'cri-create-container-response', requestId, containerId: '', error });
+    sendToKubelet(state, ctx, { type: 'cri-create-container-response', requestId, containerId: '', error });
     return;
   }
   const image = storedImage(state, config.image);
@@ -61,7 +61,7 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
       containerId: '',
       error: { code: 'Unknown', message },
     };
-    answer(state, ctx, failure);
+    sendToKubelet(state, ctx, failure);
     return;
   }
   const id = newId(`container/${sandbox.podUid}/${config.name}`, ctx);
@@ -87,16 +87,16 @@ export function createContainer(state: RuntimeState, { requestId, sandboxId, con
     config: config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config,
     plan: NOT_STARTED,
     input: inputOf(config),
-    past: NO_PAST,
+    past: EMPTY_HISTORY,
     printed: [],
-    served: NOTHING_SERVED,
+    served: NO_REQUEST_LOAD,
     farewell: [],
     exitTimer: 0,
     exitAtUs: 0,
     stopWaiters: [],
   });
   const response: CreateContainerResponse = { type: 'cri-create-container-response', requestId, containerId: id };
-  answer(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
+  sendToKubelet(state, ctx, response, CREATE_US + ctx.random.below(CREATE_JITTER_US));
 }
 
 /** Returns containerd's error for a security profile that the node lacks. AppArmor profiles cannot be loaded in the simulator. */
@@ -118,7 +118,7 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
     pid: state.nextPid,
     startedUnixUs: ctx.unixUs + processingUs,
   };
-  const plan = planProcess(image, record.config, metBy(state, { ...record, container }, 0));
+  const plan = planProcess(image, record.config, receivedInputs(state, { ...record, container }, 0));
   if (plan.startError !== '') return startFailed(state, record, requestId, ctx, processingUs, plan.startError);
   state.nextPid++;
   const { exit } = plan;
@@ -133,12 +133,12 @@ export function startContainer(state: RuntimeState, { requestId, containerId }: 
     const timer: ProcessDial = { type: 'process-dial', containerId };
     ctx.after(processingUs + plan.wanted.atUs, timer);
   }
-  if (plan.files.length > 0) keepProcessFiles(state, started, ctx);
+  if (plan.files.length > 0) storeProcessFileEvents(state, started, ctx);
   startProgram(state, started, image, processingUs, ctx);
-  watchStart(state, ctx);
+  checkMemoryAfterStart(state, ctx);
   // Send the event first, so that the kubelet has the container's status when the start response arrives.
   sendEvent(state, 'CONTAINER_STARTED_EVENT', container, ctx, processingUs);
-  answer(state, ctx, { type: 'cri-start-container-response', requestId }, processingUs);
+  sendToKubelet(state, ctx, { type: 'cri-start-container-response', requestId }, processingUs);
 }
 
 function startFailed(
@@ -168,12 +168,12 @@ function startFailed(
   }
   const error: RpcError = { code: record ? 'Unknown' : 'NotFound', message };
   const response: StartContainerResponse = { type: 'cri-start-container-response', requestId, error };
-  answer(state, ctx, response, processingUs);
+  sendToKubelet(state, ctx, response, processingUs);
 }
 
 function sendEvent(state: RuntimeState, event: ContainerEvent['event'], container: RuntimeContainer, ctx: Context, processingUs = 0): void {
   const message: ContainerEvent = { type: 'cri-container-event', event, container };
-  answer(state, ctx, message, processingUs);
+  sendToKubelet(state, ctx, message, processingUs);
 }
 
 /** The exit that containerd reports for a process that it cannot find after a restart. */
@@ -188,24 +188,24 @@ export function endProcess(state: RuntimeState, containerId: string, exitCode: n
   endFiles(state, record, ctx);
   if (record.program !== undefined) {
     stopProgram(state, record, ctx);
-    driverStopped(state, record.program, ctx);
+    onDriverStopped(state, record.program, ctx);
   }
   const container: RuntimeContainer = {
     ...record.container,
     state: 'CONTAINER_EXITED',
     finishedUnixUs: ctx.unixUs,
     ...(state.services.containerd.isActive
-      ? { exitCode, reason, message: lastWordsOf(state, record, exitCode, ctx) }
+      ? { exitCode, reason, message: readTerminationMessage(state, record, exitCode, ctx) }
       : { ...UNKNOWN_EXIT, message: '' }),
   };
   state.containers.set(containerId, { ...record, container, program: undefined, exitTimer: 0, exitAtUs: 0, stopWaiters: [] });
   watchMemory(state, ctx);
   for (const [requestId, call] of state.execs)
     if (call.containerId === containerId)
-      execDone(state, { type: 'exec-done', requestId, exitCode: EXIT_CODE_SIGKILL, output: '', timedOut: false }, ctx);
+      onExecDone(state, { type: 'exec-done', requestId, exitCode: EXIT_CODE_SIGKILL, output: '', timedOut: false }, ctx);
   if (state.streams.size > 0) endStreamsOf(state, containerId, ctx);
   sendEvent(state, 'CONTAINER_STOPPED_EVENT', container, ctx);
-  for (const requestId of record.stopWaiters) answer(state, ctx, { type: 'cri-stop-container-response', requestId });
+  for (const requestId of record.stopWaiters) sendToKubelet(state, ctx, { type: 'cri-stop-container-response', requestId });
 }
 
 /** `kill -9` from outside: a fault, or a user on the machine. */
@@ -235,7 +235,7 @@ function serverFor(
   unixUs: number,
 ): ContainerRecord | undefined {
   const own = state.containers.get(containerId);
-  if (!own || atPort(own, unixUs, handler, port, path).outcome === 'answered') return own;
+  if (!own || connectToPort(own, unixUs, handler, port, path).outcome === 'answered') return own;
   const other = listenerOf(state, own.container.sandboxId, port, unixUs);
   const image = pulledImage(own.config.image);
   // For an unknown program, assume that it listens on the port that the pod names.
@@ -258,7 +258,7 @@ function statusAt(
   unixUs: number,
 ): number | undefined {
   const asked: HttpAsked = { method: 'GET', path, version: 'HTTP/1.1', headers: [] };
-  const answer = answerTo(state, record, port, asked, client, unixUs)?.answer;
+  const answer = respondToRequest(state, record, port, asked, client, unixUs)?.answer;
   const elsewhere = answer?.location?.replace(/^http:\/\/[^/]*/, '');
   return elsewhere === undefined ? answer?.status : statusAt(state, record, port, elsewhere, client, unixUs);
 }
@@ -268,15 +268,20 @@ export function connect(state: RuntimeState, request: ConnectRequest, ctx: Conte
   const { requestId, port, path } = request;
   const handler = request.handler === 'httpsGet' ? 'httpGet' : request.handler;
   const record = serverFor(state, request, handler, ctx.unixUs);
-  const found = atPort(record, ctx.unixUs, handler, port, path);
+  const found = connectToPort(record, ctx.unixUs, handler, port, path);
   if (record && request.handler === 'httpsGet' && found.outcome === 'answered' && isPlain(record, port))
-    return answer(state, ctx, { type: 'connect-response', requestId, outcome: 'notTls', statusCode: 0 }, CONNECT_US);
+    return sendToKubelet(state, ctx, { type: 'connect-response', requestId, outcome: 'notTls', statusCode: 0 }, CONNECT_US);
   let statusCode = found.outcome === 'answered' ? found.statusCode : 0;
   if (record && handler === 'httpGet' && found.outcome === 'answered') {
     const client = state.networks.get(record.container.sandboxId)?.gateway ?? LOCALHOST;
     if (servesFiles(state, record)) statusCode = statusAt(state, record, port, path, client, ctx.unixUs) ?? statusCode;
-    noteAccess(state, record, { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent: PROBE_AGENT }, ctx);
+    recordAccess(
+      state,
+      record,
+      { unixUs: ctx.unixUs, client, request: `GET ${path} HTTP/1.1`, status: statusCode, agent: PROBE_AGENT },
+      ctx,
+    );
   }
   const response: ConnectResponse = { type: 'connect-response', requestId, outcome: found.outcome, statusCode };
-  answer(state, ctx, response, CONNECT_US);
+  sendToKubelet(state, ctx, response, CONNECT_US);
 }

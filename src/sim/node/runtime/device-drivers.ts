@@ -5,8 +5,8 @@ import { EXAMPLE_DRIVER } from '../../wire/dra.ts';
 import type { DeviceClaimReference, DraRequest, DriverConnection } from '../../wire/dra.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { Variable } from '../../wire/cri.ts';
-import { programPrints } from './programs.ts';
-import { answer } from './state.ts';
+import { onProgramOutput } from './programs.ts';
+import { sendToKubelet } from './state.ts';
 import type { RuntimeState } from './state.ts';
 
 /** Time to write or remove the CDI files through which the runtime finds devices. */
@@ -14,14 +14,14 @@ const PREPARE_US = 15_000;
 const PREPARE_JITTER_US = 20_000;
 const CDI_KIND = 'k8s.gpu.example.com/gpu';
 
-export function answerAsDriver(state: RuntimeState, request: DraRequest, ctx: Context): void {
+export function handleDriverRequest(state: RuntimeState, request: DraRequest, ctx: Context): void {
   const { type, requestId, driver } = request;
-  if (driver === EXAMPLE_DRIVER) tell(state, request, ctx);
-  answer(state, ctx, { type: `${type}-response`, requestId }, PREPARE_US + ctx.random.below(PREPARE_JITTER_US));
+  if (driver === EXAMPLE_DRIVER) logDriverRequest(state, request, ctx);
+  sendToKubelet(state, ctx, { type: `${type}-response`, requestId }, PREPARE_US + ctx.random.below(PREPARE_JITTER_US));
 }
 
 /** Logs the request in the example driver's container, if it runs on this node. */
-function tell(state: RuntimeState, { type, claims }: DraRequest, ctx: Context): void {
+function logDriverRequest(state: RuntimeState, { type, claims }: DraRequest, ctx: Context): void {
   const record = [...state.containers.values()].find(({ program }) => program?.startsWith('dra-example-driver/'));
   if (!record) return;
   const isPreparing = type === 'dra-node-prepare-resources';
@@ -34,11 +34,11 @@ function tell(state: RuntimeState, { type, claims }: DraRequest, ctx: Context): 
     return line('driver.go:133', `Returning newly prepared devices for claim '${uid}': [${each.join(' ')}]`);
   });
   const lines = [line(isPreparing ? 'driver.go:106' : 'driver.go:138', called), ...(isPreparing ? prepared : [])];
-  programPrints(state, { type: 'program-prints', containerId: record.container.id, lines }, ctx);
+  onProgramOutput(state, { type: 'program-prints', containerId: record.container.id, lines }, ctx);
 }
 
 /** Tells the kubelet that a driver has disconnected, unless another pod of the same driver is still running. */
-export function driverStopped({ containers, nodeName }: RuntimeState, program: string, ctx: Context): void {
+export function onDriverStopped({ containers, nodeName }: RuntimeState, program: string, ctx: Context): void {
   const isDriver = (name = ''): boolean => name.startsWith('dra-example-driver/');
   if (!isDriver(program) || [...containers.values()].some((each) => each.program !== program && isDriver(each.program))) return;
   const message: DriverConnection = { type: 'dra-driver-connection', driver: EXAMPLE_DRIVER, isConnected: false };

@@ -6,12 +6,12 @@ import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse
 import { isAddress } from '../../net/names.ts';
 import { LOOPBACK } from '../network/reach.ts';
 import { readResolver } from '../../net/resolver.ts';
-import type { Past, Wanted } from '../shell/past.ts';
+import type { ProcessHistory, PendingDial } from '../shell/history.ts';
 import { recordAt } from './host.ts';
-import { handOn, isProxyAt, proxy, upstreamOf } from './proxies.ts';
+import { forwardToUpstream, isProxyAt, proxy, upstreamOf } from './proxies.ts';
 import { serveRequest } from './requests.ts';
-import { carryOut } from './services.ts';
-import { LOCALHOST, answerTo, filesOf, listenerOf } from './served.ts';
+import { executeServiceRequest } from './services.ts';
+import { LOCALHOST, respondToRequest, filesOf, listenerOf } from './serving.ts';
 import type { Caller, ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 
@@ -25,10 +25,10 @@ const RESOLV_CONF = '/etc/resolv.conf';
 export function dialFor(
   state: RuntimeState,
   caller: Omit<Caller, 'index'>,
-  past: Past,
-  wanted: Wanted | undefined,
+  past: ProcessHistory,
+  wanted: PendingDial | undefined,
   ctx: Context,
-): { readonly past: Past; readonly dueUs: number } {
+): { readonly past: ProcessHistory; readonly dueUs: number } {
   const record = recordAt(state, caller.containerId);
   if (!record || !wanted || wanted.index < past.asked) return { past, dueUs: Infinity };
   if (wanted.atUs > runSinceUs(record, ctx)) return { past, dueUs: wanted.atUs };
@@ -36,9 +36,9 @@ export function dialFor(
   const sandbox = state.sandboxes.get(sandboxId);
   const requestId = state.nextCallId++;
   state.dials.set(requestId, { ...caller, index: wanted.index });
-  const asked: Past = { ...past, asked: wanted.index + 1 };
+  const asked: ProcessHistory = { ...past, asked: wanted.index + 1 };
   if (wanted.dial.order) {
-    carryOut(state, requestId, wanted.dial.order, ctx);
+    executeServiceRequest(state, requestId, wanted.dial.order, ctx);
     return { past: asked, dueUs: Infinity };
   }
   const isLocal = LOOPBACK.test(wanted.dial.host);
@@ -55,7 +55,7 @@ export function dialFor(
     client: sandbox?.ip ?? '',
     isTyped: caller.by === 'stream' || (caller.by === 'process' && record.config.stdin),
   };
-  if (isInside) ctx.after(ACCEPT_US, insidePod(state, sandboxId, message, ctx));
+  if (isInside) ctx.after(ACCEPT_US, connectWithinPod(state, sandboxId, message, ctx));
   else ctx.send(cniId(state.nodeName), message);
   return { past: asked, dueUs: Infinity };
 }
@@ -69,14 +69,14 @@ function resolvConfOf(state: RuntimeState, record: ContainerRecord, ctx: Context
 }
 
 /** Handles a connection within the pod without the network plugin. */
-function insidePod(
+function connectWithinPod(
   state: RuntimeState,
   sandboxId: string,
   { requestId, dial: { host, port, asked } }: NetDial,
   ctx: Context,
 ): NetDialResponse {
   const server = listenerOf(state, sandboxId, port, ctx.unixUs);
-  const text = server && asked ? answerTo(state, server, port, asked, LOCALHOST, ctx.unixUs)?.text : '';
+  const text = server && asked ? respondToRequest(state, server, port, asked, LOCALHOST, ctx.unixUs)?.text : '';
   return {
     type: 'net-dial-response',
     requestId,
@@ -105,27 +105,27 @@ export function acceptConnection(state: RuntimeState, message: NetConnect, ctx: 
   if (protocol === 'ICMP') return reply('answered', '', 0);
   const server = serverAt(state, message, ctx);
   if (!server) return reply('refused', '', ACCEPT_US);
-  if (protocol === 'UDP') return askServer(server, message, ctx);
+  if (protocol === 'UDP') return sendDatagram(server, message, ctx);
   if (isProxyAt(state, server, port)) return proxy(state, server, message, ctx);
   const upstream = asked && upstreamOf(server);
-  if (upstream) return handOn(state, server, message, asked, upstream, ctx);
+  if (upstream) return forwardToUpstream(state, server, message, asked, upstream, ctx);
   const found = asked && serveRequest(state, server, port, asked, client, ctx);
   if (!found) return reply('answered', '', ACCEPT_US);
-  reply('answered', found.text, ACCEPT_US + work(state, server.container.id, found.requestMs, ctx.unixUs));
+  reply('answered', found.text, ACCEPT_US + requestDurationUs(state, server.container.id, found.requestMs, ctx.unixUs));
 }
 
 /** Servers on these ports are assumed to use TLS. */
 const TLS_PORTS = new Set([443, 8443]);
 
 /** Only a DNS server handles datagrams. Other servers never respond to them. */
-function askServer({ program = '' }: ContainerRecord, { requestId, question = '', client }: NetConnect, ctx: Context): void {
+function sendDatagram({ program = '' }: ContainerRecord, { requestId, question = '', client }: NetConnect, ctx: Context): void {
   if (kindOf(program) !== COREDNS || !ctx.exists(program)) return;
   const query: DnsQuery = { type: 'dns-query', requestId, question, plugin: ctx.from, client };
   ctx.send(program, query);
 }
 
 /** Returns a server's time to handle a request, in µs. A CPU limit below one core makes it slower and queues other requests. */
-function work(state: RuntimeState, containerId: string, requestMs: number, unixUs: number): number {
+function requestDurationUs(state: RuntimeState, containerId: string, requestMs: number, unixUs: number): number {
   const server = state.containers.get(containerId);
   if (!server) return 0;
   const { cpuLimitMilli } = server.config;

@@ -5,7 +5,7 @@ import { DISK_BYTES, EVICTION_IMAGEFS_BYTES } from '../args.ts';
 import type { DiskLow } from '../../wire/machine.ts';
 import type { ImageFsInfoRequest, RemoveImageRequest } from '../../wire/cri.ts';
 import { sizeOf } from '../../wire/files.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { DiskDue, RuntimeState } from './state.ts';
 import { bytesAt, storageOf, volumesInMemory } from './storage.ts';
 
@@ -54,13 +54,13 @@ export function watchDisk(state: RuntimeState, ctx: Context): void {
 export function onDiskDue(state: RuntimeState, ctx: Context): void {
   state.diskTimer = 0;
   const message: DiskLow = { type: 'disk-low' };
-  if (isLow(usedDisk(state, ctx.unixUs))) answer(state, ctx, message);
+  if (isLow(usedDisk(state, ctx.unixUs))) sendToKubelet(state, ctx, message);
   watchDisk(state, ctx);
 }
 
 export function imageFsInfo(state: RuntimeState, { requestId }: ImageFsInfoRequest, ctx: Context): void {
   const podUids = new Set([...state.sandboxes.values()].map(({ podUid }) => podUid));
-  answer(state, ctx, {
+  sendToKubelet(state, ctx, {
     type: 'cri-image-fs-info-response',
     requestId,
     availableBytes: Math.max(0, DISK_BYTES - usedDisk(state, ctx.unixUs)),
@@ -70,5 +70,5 @@ export function imageFsInfo(state: RuntimeState, { requestId }: ImageFsInfoReque
 
 export function removeImage(state: RuntimeState, { requestId, image }: RemoveImageRequest, ctx: Context): void {
   state.images.delete(image);
-  answer(state, ctx, { type: 'cri-remove-image-response', requestId });
+  sendToKubelet(state, ctx, { type: 'cri-remove-image-response', requestId });
 }

@@ -2,17 +2,17 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { ExecSyncRequest, ExecSyncResponse } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { execIn, surroundingsOf } from '../process/process.ts';
-import { NO_PAST, withHeard } from '../shell/past.ts';
-import type { Heard } from '../shell/past.ts';
+import { execIn, containerEnvironment } from '../process/process.ts';
+import { EMPTY_HISTORY, withDialRecord } from '../shell/history.ts';
+import type { DialRecord } from '../shell/history.ts';
 import { dialFor } from './dials.ts';
-import { machineFrom, whyNotExecuted } from './processes.ts';
-import { askFrom } from './served.ts';
-import { answer } from './state.ts';
+import { machineFrom, execError } from './processes.ts';
+import { localCaller } from './serving.ts';
+import { sendToKubelet } from './state.ts';
 import type { ExecCall, ExecDone, ExecDue, RuntimeState } from './state.ts';
 import { terminateFromInside } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
-import { commandName, keepFiles } from './volumes.ts';
+import { commandName, storeFileEvents } from './volumes.ts';
 
 const EXEC_US = 25_000;
 
@@ -24,25 +24,25 @@ export function execSync(state: RuntimeState, { requestId, containerId, command,
       message: `failed to exec in container: container is in ${record?.container.state ?? 'CONTAINER_UNKNOWN'} state`,
     };
     const response: ExecSyncResponse = { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error };
-    answer(state, ctx, response);
+    sendToKubelet(state, ctx, response);
     return;
   }
-  const problem = whyNotExecuted(state, record, command, ctx);
+  const problem = execError(state, record, command, ctx);
   if (problem !== undefined) {
     const error: RpcError = { code: 'Unknown', message: problem };
-    return answer(state, ctx, { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error }, EXEC_US);
+    return sendToKubelet(state, ctx, { type: 'cri-exec-sync-response', requestId, exitCode: 0, output: '', error }, EXEC_US);
   }
   const sinceUs = runSinceUs(record, ctx);
-  goOn(
+  resumeExec(
     state,
     requestId,
-    { containerId, command, sinceUs, limitUs: timeoutSeconds > 0 ? timeoutSeconds * 1_000_000 : Infinity, past: NO_PAST },
+    { containerId, command, sinceUs, limitUs: timeoutSeconds > 0 ? timeoutSeconds * 1_000_000 : Infinity, past: EMPTY_HISTORY },
     ctx,
   );
 }
 
 /** Runs a command until it exits or blocks on a connection. */
-function goOn(state: RuntimeState, requestId: number, call: ExecCall, ctx: Context): void {
+function resumeExec(state: RuntimeState, requestId: number, call: ExecCall, ctx: Context): void {
   const record = state.containers.get(call.containerId);
   if (!record) return;
   const { containerId, command, sinceUs, limitUs, past } = call;
@@ -50,13 +50,13 @@ function goOn(state: RuntimeState, requestId: number, call: ExecCall, ctx: Conte
   // Negate the kubelet's request ID so that it cannot collide with a stream ID from the API server.
   const by = commandName(containerId, -requestId);
   const run = execIn(record.plan, sinceUs, command, limitUs < Infinity, {
-    ...askFrom(state, record),
+    ...localCaller(state, record),
     heard: past.heard,
     by,
     volumes: state.volumes,
     startedUnixUs,
     machine: machineFrom(state, record, requestId),
-    ...surroundingsOf(record.config, containerId),
+    ...containerEnvironment(record.config, containerId),
   });
   const dialled = dialFor(state, { containerId, by: 'exec', id: requestId }, past, run.wanted, ctx);
   const isNew = !state.execs.has(requestId);
@@ -69,7 +69,7 @@ function goOn(state: RuntimeState, requestId: number, call: ExecCall, ctx: Conte
     if (isNew && limitUs < Infinity) ctx.after(EXEC_US + limitUs, tooLate);
     return;
   }
-  if (run.files.length > 0) keepFiles(state, record, by, startedUnixUs + sinceUs, run.files, ctx);
+  if (run.files.length > 0) storeFileEvents(state, record, by, startedUnixUs + sinceUs, run.files, ctx);
   if (run.stopsMainUs !== undefined) terminateFromInside(state, containerId, ctx);
   const takesUs = run.end ? run.end.atUs - sinceUs : Infinity;
   const isLate = takesUs > limitUs;
@@ -80,15 +80,15 @@ function goOn(state: RuntimeState, requestId: number, call: ExecCall, ctx: Conte
 
 export function onExecDue(state: RuntimeState, requestId: number, ctx: Context): void {
   const call = state.execs.get(requestId);
-  if (call) goOn(state, requestId, call, ctx);
+  if (call) resumeExec(state, requestId, call, ctx);
 }
 
-export function execHeard(state: RuntimeState, requestId: number, index: number, heard: Heard, ctx: Context): void {
+export function onExecDialResult(state: RuntimeState, requestId: number, index: number, heard: DialRecord, ctx: Context): void {
   const call = state.execs.get(requestId);
-  if (call) goOn(state, requestId, { ...call, past: withHeard(call.past, index, heard) }, ctx);
+  if (call) resumeExec(state, requestId, { ...call, past: withDialRecord(call.past, index, heard) }, ctx);
 }
 
-export function execDone(state: RuntimeState, { requestId, exitCode, output, errors, timedOut }: ExecDone, ctx: Context): void {
+export function onExecDone(state: RuntimeState, { requestId, exitCode, output, errors, timedOut }: ExecDone, ctx: Context): void {
   if (!state.execs.delete(requestId)) return;
   const response: ExecSyncResponse = timedOut
     ? {
@@ -99,5 +99,5 @@ export function execDone(state: RuntimeState, { requestId, exitCode, output, err
         error: { code: 'DeadlineExceeded', message: 'failed to exec in container: timeout exceeded' },
       }
     : { type: 'cri-exec-sync-response', requestId, exitCode, output, ...(errors && { errors }) };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }

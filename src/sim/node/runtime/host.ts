@@ -4,13 +4,13 @@ import { MACHINE_DNS } from '../etc-files.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import { machineFiles } from '../machine/files.ts';
 import type { ContainerConfig, RuntimeContainer } from '../../wire/cri.ts';
-import { NOT_STARTED, promptOf, surroundingsOf } from '../process/process.ts';
+import { NOT_STARTED, promptOf, containerEnvironment } from '../process/process.ts';
 import { HOST } from '../shell/files.ts';
 import type { ShellHost } from '../shell/host.ts';
 import { NO_INPUT } from '../shell/input.ts';
-import { NO_PAST } from '../shell/past.ts';
+import { EMPTY_HISTORY } from '../shell/history.ts';
 import { ROOT_USER } from '../shell/access.ts';
-import { NOTHING_SERVED } from './state.ts';
+import { NO_REQUEST_LOAD } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 const CONFIG: ContainerConfig = {
@@ -65,9 +65,9 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
     config: { ...CONFIG, hostname: nodeName },
     plan: NOT_STARTED,
     input: NO_INPUT,
-    past: NO_PAST,
+    past: EMPTY_HISTORY,
     printed: [],
-    served: NOTHING_SERVED,
+    served: NO_REQUEST_LOAD,
     farewell: [],
     exitTimer: 0,
     exitAtUs: 0,
@@ -76,9 +76,9 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
 }
 
 /** Returns the shell environment for a command run in a container or on the node. */
-export function surroundingsAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
+export function environmentAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
   const image = pulledImage(config.image);
-  const around = surroundingsOf(config, id, tty);
+  const around = containerEnvironment(config, id, tty);
   const userland = { image, name: config.image };
   if (id !== HOST) return { ...around, userland, ...(tty && { prompt: promptOf(image) }) };
   return {

@@ -5,7 +5,7 @@ import { imageRefOf, notFound, resolveImage } from '../../../catalog/images/regi
 import type { FoundImage, MissingImage } from '../../../catalog/images/registry.ts';
 import type { ImageStatusRequest, ImageStatusResponse, PullImageRequest, PullImageResponse, RuntimeImage } from '../../wire/cri.ts';
 import { watchDisk } from './disk.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { PullDone, RuntimeState } from './state.ts';
 
 /** 50 MB/s: a machine's share of a fast link. */
@@ -25,7 +25,7 @@ export function storedImage(state: RuntimeState, name: string): RuntimeImage | u
   return isTreatedAsMissing(state, name) ? undefined : state.images.get(fullName(name));
 }
 
-function askRegistry(state: RuntimeState, name: string): FoundImage | MissingImage {
+function lookUpInRegistry(state: RuntimeState, name: string): FoundImage | MissingImage {
   const found = resolveImage(name, state.args.options);
   return 'image' in found && isTreatedAsMissing(state, name) ? notFound(found.reference) : found;
 }
@@ -36,11 +36,11 @@ export function imageStatus(state: RuntimeState, request: ImageStatusRequest, ct
     requestId: request.requestId,
     image: storedImage(state, request.image),
   };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }
 
 export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: Context): void {
-  const found = askRegistry(state, request.image);
+  const found = lookUpInRegistry(state, request.image);
   const bytes = 'code' in found || storedImage(state, request.image) ? 0 : found.image.sizeBytes;
   const timer: PullDone = { type: 'pull-done', requestId: request.requestId, image: request.image };
   ctx.after(
@@ -49,14 +49,14 @@ export function pullImage(state: RuntimeState, request: PullImageRequest, ctx: C
   );
 }
 
-export function pullDone(state: RuntimeState, { requestId, image }: PullDone, ctx: Context): void {
-  const found = askRegistry(state, image);
+export function onPullDone(state: RuntimeState, { requestId, image }: PullDone, ctx: Context): void {
+  const found = lookUpInRegistry(state, image);
   const known = state.images.size;
   const response: PullImageResponse =
     'code' in found
       ? { type: 'cri-pull-image-response', requestId, image: undefined, error: { code: found.code, message: found.message } }
       : { type: 'cri-pull-image-response', requestId, image: addImage(state, found) };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
   if (state.images.size > known) watchDisk(state, ctx);
 }
 

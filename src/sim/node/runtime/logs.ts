@@ -7,17 +7,17 @@ import type { LogOptions, ReadLogRequest } from '../../wire/streams.ts';
 import { bytesOfText } from '../../../base/byte-text.ts';
 import { lacksVariable, linesOf } from '../process/process.ts';
 import type { PrintedLine } from '../process/process.ts';
-import { farewellLines, missingLines, readyLines, standInLines } from '../process/server-logs.ts';
+import { shutdownLines, missingPasswordLines, readyLines, standInLines } from '../process/server-logs.ts';
 import { accessLine } from '../../net/access-log.ts';
-import type { Logged } from '../process/server-logs.ts';
+import type { LogEntry } from '../process/server-logs.ts';
 import type { Access } from '../../net/access-log.ts';
-import { answerHttp } from '../process/server-programs.ts';
+import { buildHttpResponse } from '../process/server-programs.ts';
 import type { PrintedPart } from '../shell/host.ts';
-import { printedBy } from './printed.ts';
-import { servedFrom } from './served.ts';
+import { outputOfProcess } from './process-output.ts';
+import { serverContext } from './serving.ts';
 import { cloneRuntime } from './state.ts';
 import type { ContainerRecord, LogStream, RuntimeState } from './state.ts';
-import { keep, runSinceUs, sendPart } from './stream-parts.ts';
+import { storeStream, runSinceUs, sendPart } from './stream-parts.ts';
 
 /** Maximum access log entries kept per server. */
 const ACCESSES_MAX = 64;
@@ -34,22 +34,22 @@ function logOf(
   if (container.startedUnixUs === 0) return { lines: [], nextUs: Infinity };
   const runs = container.state === 'CONTAINER_RUNNING';
   const sinceUs = runSinceUs(record, ctx);
-  const all = [...linesOf(newer(printedBy(state, record, image, sinceUs), afterUs)), ...served(state, record, image)];
+  const all = [...linesOf(partsAfter(outputOfProcess(state, record, image, sinceUs), afterUs)), ...serverLogLines(state, record, image)];
   const next = all.find(({ atUs }) => atUs > sinceUs);
   return { lines: all.filter(({ atUs }) => atUs > afterUs && atUs <= sinceUs), nextUs: runs && next ? next.atUs - sinceUs : Infinity };
 }
 
 /** Skips complete lines up to `afterUs`, because a followed log can have thousands. */
-function newer(parts: readonly PrintedPart[], afterUs: number): readonly PrintedPart[] {
+function partsAfter(parts: readonly PrintedPart[], afterUs: number): readonly PrintedPart[] {
   return parts.slice(parts.findLastIndex(({ atUs, text }) => atUs <= afterUs && text.endsWith('\n')) + 1);
 }
 
 /** Returns the log lines of the image's default server, if it is running. One that lacks a required variable logs an error and exits. */
-function served(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
+function serverLogLines(state: RuntimeState, record: ContainerRecord, image: CatalogueImage): readonly PrintedLine[] {
   const { container, config, plan } = record;
   const { startedUnixUs, finishedUnixUs, exitCode } = container;
   const at = (atUs: number, lines: readonly string[]): readonly PrintedLine[] => lines.map((text) => ({ atUs, text }));
-  if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingLines(image, startedUnixUs));
+  if (lacksVariable(image, config)) return at(plan.exit?.atUs ?? 0, missingPasswordLines(image, startedUnixUs));
   if (plan.listensFromUs === Infinity) return plan.isStandInTask ? at(0, standInLines(config, plan)) : [];
   const hasStopped = container.state === 'CONTAINER_EXITED' && exitCode === 0;
   return [
@@ -58,26 +58,26 @@ function served(state: RuntimeState, record: ContainerRecord, image: CatalogueIm
       atUs: access.unixUs - startedUnixUs,
       text: lineOf(state, record, image, access),
     })),
-    ...(hasStopped ? at(finishedUnixUs - startedUnixUs, farewellLines(image, finishedUnixUs)) : []),
+    ...(hasStopped ? at(finishedUnixUs - startedUnixUs, shutdownLines(image, finishedUnixUs)) : []),
   ];
 }
 
-function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueImage, access: Logged): string {
+function lineOf(state: RuntimeState, record: ContainerRecord, image: CatalogueImage, access: LogEntry): string {
   if ('line' in access) return access.line;
   const [method = '', path = '', version = ''] = access.request.split(' ');
-  const from = servedFrom(state, record, image, access.client, access.unixUs);
-  const { body } = answerHttp(access.status, { method, path, version, headers: [] }, from);
+  const from = serverContext(state, record, image, access.client, access.unixUs);
+  const { body } = buildHttpResponse(access.status, { method, path, version, headers: [] }, from);
   return accessLine(image.accessLog ?? 'apache', access, bytesOfText(body).length);
 }
 
 /** Records a request in the access log, if the image keeps one. */
-export function noteAccess(state: RuntimeState, record: ContainerRecord, access: Access, ctx: Context): void {
+export function recordAccess(state: RuntimeState, record: ContainerRecord, access: Access, ctx: Context): void {
   const { accessLog, isStandIn } = pulledImage(record.config.image);
-  if (accessLog || isStandIn) keepAccess(state, record.container.id, access, ctx);
+  if (accessLog || isStandIn) appendAccessLog(state, record.container.id, access, ctx);
 }
 
 /** Appends to a server's bounded access log and updates the clients that follow it. */
-export function keepAccess(state: RuntimeState, id: string, access: Logged, ctx: Context): void {
+export function appendAccessLog(state: RuntimeState, id: string, access: LogEntry, ctx: Context): void {
   state.accesses.set(id, [...(state.accesses.get(id) ?? []).slice(1 - ACCESSES_MAX), access]);
   if (state.streams.size > 0)
     for (const [requestId, stream] of state.streams)
@@ -104,14 +104,14 @@ export function readLog(state: RuntimeState, { requestId, containerId, options }
   // The kubelet has already started the response, so the error goes in the body.
   if (!record)
     return sendPart(state, requestId, { text: `unable to retrieve container logs for containerd://${containerId}`, done: true }, ctx);
-  const { text, nextUs } = wholeLog(state, record, options, ctx);
+  const { text, nextUs } = filteredLog(state, record, options, ctx);
   const follows = options.follow && record.container.state === 'CONTAINER_RUNNING';
   sendPart(state, requestId, { text, done: !follows }, ctx);
-  if (follows) keep(state, requestId, { kind: 'log', containerId, options, sentUs: runSinceUs(record, ctx), timer: 0 }, nextUs, ctx);
+  if (follows) storeStream(state, requestId, { kind: 'log', containerId, options, sentUs: runSinceUs(record, ctx), timer: 0 }, nextUs, ctx);
 }
 
 /** Returns the log so far, filtered by the options, and when more is due. */
-export function wholeLog(
+export function filteredLog(
   state: RuntimeState,
   record: ContainerRecord,
   options: LogOptions,
@@ -121,16 +121,18 @@ export function wholeLog(
   const fromUnixUs = Math.max(options.sinceUnixUs, options.sinceSeconds > 0 ? ctx.unixUs - options.sinceSeconds * 1_000_000 : 0);
   const recent = lines.filter(({ atUs }) => record.container.startedUnixUs + atUs >= fromUnixUs);
   const shown = options.tailLines === undefined ? recent : recent.slice(Math.max(0, recent.length - options.tailLines));
-  return { text: textOf(shown, record, options), nextUs };
+  return { text: formatLogLines(shown, record, options), nextUs };
 }
 
-function textOf(lines: readonly PrintedLine[], { container }: ContainerRecord, { timestamps, limitBytes }: LogOptions): string {
-  const text = lines.map((line) => `${timestamps ? `${timeOf(container.startedUnixUs + line.atUs)} ` : ''}${line.text}\n`).join('');
+function formatLogLines(lines: readonly PrintedLine[], { container }: ContainerRecord, { timestamps, limitBytes }: LogOptions): string {
+  const text = lines
+    .map((line) => `${timestamps ? `${formatTimestamp(container.startedUnixUs + line.atUs)} ` : ''}${line.text}\n`)
+    .join('');
   return limitBytes === undefined ? text : text.slice(0, limitBytes);
 }
 
 /** Formats a timestamp with nanoseconds, as the runtime does. */
-function timeOf(unixUs: number): string {
+function formatTimestamp(unixUs: number): string {
   return formatMicroTime(unixUs).replace('Z', '000Z');
 }
 
@@ -139,8 +141,8 @@ export function followLog(state: RuntimeState, requestId: number, stream: LogStr
   const record = state.containers.get(stream.containerId);
   if (!record) return;
   const { lines, nextUs } = logOf(state, record, stream.sentUs, ctx);
-  const text = textOf(lines, record, stream.options);
+  const text = formatLogLines(lines, record, stream.options);
   const ended = record.container.state !== 'CONTAINER_RUNNING';
   if (text !== '' || ended) sendPart(state, requestId, { text, done: ended }, ctx);
-  if (!ended) keep(state, requestId, { ...stream, sentUs: runSinceUs(record, ctx) }, nextUs, ctx);
+  if (!ended) storeStream(state, requestId, { ...stream, sentUs: runSinceUs(record, ctx) }, nextUs, ctx);
 }

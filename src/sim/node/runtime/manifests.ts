@@ -5,7 +5,7 @@ import { STATIC_PODS } from '../machine/files.ts';
 import { HOST } from '../shell/files.ts';
 import { NO_FILES, folded } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { ManifestsDue, RuntimeState } from './state.ts';
 
 /** Dotfiles and subdirectories are ignored. */
@@ -19,7 +19,7 @@ export function watchManifests(events: readonly FileEvent[], fromUnixUs: number,
 }
 
 /** Sends the manifests to the kubelet when it starts and whenever they change. */
-export function tellManifests(state: RuntimeState, ctx: Context, isStart: boolean): void {
+export function sendManifests(state: RuntimeState, ctx: Context, isStart: boolean): void {
   const events = (state.volumes.get(HOST) ?? NO_FILES).filter(({ path, unixUs }) => unixUs <= ctx.unixUs && MANIFEST.test(path));
   if (events.length === 0) return;
   const files = folded(events).flatMap(({ path, is, content }): [string, string][] =>
@@ -29,5 +29,5 @@ export function tellManifests(state: RuntimeState, ctx: Context, isStart: boolea
   if (told === state.manifestsTold && !isStart) return;
   state.manifestsTold = told;
   const message: ManifestsFound = { type: 'manifests-found', files: Object.fromEntries(files) };
-  answer(state, ctx, message);
+  sendToKubelet(state, ctx, message);
 }

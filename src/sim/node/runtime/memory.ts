@@ -4,7 +4,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { EVICTION_MEMORY_BYTES } from '../args.ts';
 import type { MemoryLow } from '../../wire/machine.ts';
 import { growthAt, memoryAt, nextStepUs } from '../process/memory.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, MemoryDue, RuntimeState } from './state.ts';
 
 /** Memory used by the kubelet, the runtime and the rest of the system. */
@@ -21,17 +21,17 @@ export const memoryUsedBy = ({ container, plan }: ContainerRecord, unixUs: numbe
 
 /** Returns the memory used by all processes on the node. */
 export function usedMemory(state: RuntimeState, unixUs: number): number {
-  return state.memoryBytes - balance(state, unixUs).availableBytes;
+  return state.memoryBytes - memoryUsage(state, unixUs).availableBytes;
 }
 
-interface Balance {
+interface MemoryUsage {
   readonly availableBytes: number;
   /** Bytes by which available memory shrinks per second, and how long that rate lasts. */
   readonly growth: number;
   readonly forUs: number;
 }
 
-function balance(state: RuntimeState, unixUs: number): Balance {
+function memoryUsage(state: RuntimeState, unixUs: number): MemoryUsage {
   let availableBytes = state.memoryBytes - SYSTEM_MEMORY_BYTES;
   let [growth, forUs] = [0, Infinity];
   for (const record of state.containers.values()) {
@@ -44,28 +44,28 @@ function balance(state: RuntimeState, unixUs: number): Balance {
   return { availableBytes, growth, forUs };
 }
 
-function lookIn(state: RuntimeState, delayUs: number, ctx: Context): void {
+function scheduleMemoryCheck(state: RuntimeState, delayUs: number, ctx: Context): void {
   if (state.memoryTimer !== 0) ctx.cancel(state.memoryTimer);
   const timer: MemoryDue = { type: 'memory-due' };
   state.memoryTimer = delayUs === Infinity ? 0 : ctx.after(delayUs, timer);
 }
 
 /** Schedules a memory check after a process starts. It allocates before that check, so the current balance is not needed. */
-export function watchStart(state: RuntimeState, ctx: Context): void {
-  lookIn(state, CLEANUP_POLL_US, ctx);
+export function checkMemoryAfterStart(state: RuntimeState, ctx: Context): void {
+  scheduleMemoryCheck(state, CLEANUP_POLL_US, ctx);
 }
 
 /** Predicts when memory will run low at current growth rates. Called when the set of processes changes. */
 export function watchMemory(state: RuntimeState, ctx: Context, atLeastUs = CLEANUP_POLL_US): void {
-  const { availableBytes, growth, forUs } = balance(state, ctx.unixUs);
+  const { availableBytes, growth, forUs } = memoryUsage(state, ctx.unixUs);
   const spare = availableBytes - EVICTION_MEMORY_BYTES;
   const inUs = spare <= 0 ? 0 : growth > 0 ? Math.ceil((spare / growth) * 1_000_000) + BELOW_US : Infinity;
-  lookIn(state, Math.max(atLeastUs, Math.min(inUs, forUs)), ctx);
+  scheduleMemoryCheck(state, Math.max(atLeastUs, Math.min(inUs, forUs)), ctx);
 }
 
 export function onMemoryDue(state: RuntimeState, ctx: Context): void {
   state.memoryTimer = 0;
-  const { availableBytes } = balance(state, ctx.unixUs);
+  const { availableBytes } = memoryUsage(state, ctx.unixUs);
   const isLow = availableBytes < EVICTION_MEMORY_BYTES;
   if (isLow) {
     const running = [...state.containers.values()].filter(({ container }) => container.state === 'CONTAINER_RUNNING');
@@ -75,7 +75,7 @@ export function onMemoryDue(state: RuntimeState, ctx: Context): void {
       memoryBytes: memoryUsedBy(record, ctx.unixUs),
     }));
     const message: MemoryLow = { type: 'memory-low', availableBytes: Math.max(0, availableBytes), containers };
-    answer(state, ctx, message);
+    sendToKubelet(state, ctx, message);
   }
   watchMemory(state, ctx, isLow ? MONITORING_US : 0);
 }

@@ -25,12 +25,18 @@ const TITLES: Readonly<Record<string, string>> = {
 
 /** Returns the commands running in a container at a given time, main process first. */
 export type CommandsOf = (state: RuntimeState, record: ContainerRecord, image: CatalogueImage, atUs: number) => readonly string[];
-type Found = Pick<ProcessEntry, 'uid' | 'command' | 'cpuUs' | 'memoryBytes'> & { readonly isChild: boolean };
+type ProcessInfo = Pick<ProcessEntry, 'uid' | 'command' | 'cpuUs' | 'memoryBytes'> & { readonly isChild: boolean };
 
-const small = (command: string, isChild: boolean, uid = 0): Found => ({ uid, command, cpuUs: 0, memoryBytes: CHILD_BYTES, isChild });
+const smallProcess = (command: string, isChild: boolean, uid = 0): ProcessInfo => ({
+  uid,
+  command,
+  cpuUs: 0,
+  memoryBytes: CHILD_BYTES,
+  isChild,
+});
 
 /** Returns the commands that are known without evaluating the container's script. */
-export const ownCommands: CommandsOf = ({ cores }, { config, plan }, image) => {
+export const staticCommands: CommandsOf = ({ cores }, { config, plan }, image) => {
   const words = [...config.command, ...config.args];
   const own = image.repository.slice(image.repository.lastIndexOf('/') + 1);
   if (/nginx/.test(own) && plan.listensFromUs < Infinity && config.command.length === 0) {
@@ -66,7 +72,7 @@ export function processesOf(
             (sees === 'pod' || each.container.name === sees),
         );
   const all = [
-    ...(sees === 'pod' ? [small('/pause', false, NOBODY)] : []),
+    ...(sees === 'pod' ? [smallProcess('/pause', false, NOBODY)] : []),
     ...[...beside, record]
       .toSorted(byStart)
       .flatMap((each) => processesIn(state, each, requestId, unixUs - each.container.startedUnixUs, commandsOf)),
@@ -84,7 +90,7 @@ const byStart = (a: ContainerRecord, b: ContainerRecord): number => a.container.
 /** Lists all processes on the node. Container processes have different PIDs here than inside their containers. */
 function processesOfMachine(state: RuntimeState, requestId: number, unixUs: number, commandsOf: CommandsOf): readonly ProcessEntry[] {
   let free = state.nextPid;
-  const numbered = (found: readonly Found[], pid: number): readonly ProcessEntry[] =>
+  const numbered = (found: readonly ProcessInfo[], pid: number): readonly ProcessEntry[] =>
     found.map(({ uid, command, cpuUs, memoryBytes }, i) => {
       const isFirst = i === 0;
       return { uid, command, cpuUs, memoryBytes, pid: isFirst ? pid : free++, parent: isFirst ? 1 : pid };
@@ -94,7 +100,7 @@ function processesOfMachine(state: RuntimeState, requestId: number, unixUs: numb
   );
   const own = [{ pid: 1, command: '/sbin/init' }, { pid: 655, command: 'sshd: /usr/sbin/sshd -D' }, ...services];
   return [
-    ...own.flatMap(({ pid, command }) => numbered([small(command, false)], pid)),
+    ...own.flatMap(({ pid, command }) => numbered([smallProcess(command, false)], pid)),
     ...[...state.containers.values()]
       .filter(({ container }) => container.state === 'CONTAINER_RUNNING')
       .flatMap((each) =>
@@ -111,28 +117,29 @@ function processesIn(
   requestId: number,
   atUs: number,
   commandsOf: CommandsOf,
-): readonly Found[] {
+): readonly ProcessInfo[] {
   const [first = '', ...others] = commandsOf(state, record, pulledImage(record.config.image), atUs);
   const { uid } = record.config.user;
-  const own: Found = {
+  const own: ProcessInfo = {
     uid,
     command: first,
     cpuUs: cpuTimeNs(record.plan, atUs) / 1000,
     memoryBytes: memoryUsedBy(record, record.container.startedUnixUs + atUs),
     isChild: false,
   };
-  const children = others.map((command) => small(command, true, uid === 0 && command.startsWith('nginx: worker') ? NGINX : uid));
+  const children = others.map((command) => smallProcess(command, true, uid === 0 && command.startsWith('nginx: worker') ? NGINX : uid));
   return [own, ...children, ...sessionsIn(state, record.container.id, requestId, uid)];
 }
 
 /** Lists the container's exec sessions. */
-function sessionsIn({ streams }: RuntimeState, containerId: string, requestId: number, uid = 0): readonly Found[] {
+function sessionsIn({ streams }: RuntimeState, containerId: string, requestId: number, uid = 0): readonly ProcessInfo[] {
   return [...streams].flatMap(([id, stream]) =>
-    stream.kind === 'command' && stream.containerId === containerId && (id !== requestId || isPrompt(stream.command))
-      ? [small(stream.command.join(' '), false, uid)]
+    stream.kind === 'command' && stream.containerId === containerId && (id !== requestId || isInteractiveShell(stream.command))
+      ? [smallProcess(stream.command.join(' '), false, uid)]
       : [],
   );
 }
 
 /** Whether the command is an interactive shell, which keeps running while it runs other commands. */
-const isPrompt = (command: readonly string[]): boolean => /(?:^-?|\/)(?:ba|a|da)?sh$/.test(command[0] ?? '') && !command.includes('-c');
+const isInteractiveShell = (command: readonly string[]): boolean =>
+  /(?:^-?|\/)(?:ba|a|da)?sh$/.test(command[0] ?? '') && !command.includes('-c');

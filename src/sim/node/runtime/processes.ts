@@ -3,14 +3,14 @@ import { randomId } from '../../../base/hex.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
-import { doingOf, surroundingsOf } from '../process/process.ts';
+import { runningCommandsAt, containerEnvironment } from '../process/process.ts';
 import { HostedProcess } from '../shell/host.ts';
 import type { MachineView, ServicesView } from '../shell/process.ts';
 import { execProblem } from '../images/userland.ts';
 import { machineAt } from './machine.ts';
-import { ownCommands, processesOf } from './process-list.ts';
+import { staticCommands, processesOf } from './process-list.ts';
 import type { CommandsOf } from './process-list.ts';
-import { metBy } from './served.ts';
+import { receivedInputs } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 
@@ -36,10 +36,12 @@ function servicesOf({ services, journal, sandboxes, containers, images }: Runtim
 /** Returns the main process and its children. */
 const commandsOf: CommandsOf = (state, record, image, atUs) => {
   const { config, container } = record;
-  const own = ownCommands(state, record, image, atUs);
+  const own = staticCommands(state, record, image, atUs);
   const words = [...config.command, ...config.args];
   if (words.length === 0 || own.length > 1) return own;
-  const doing = doingOf(image, config, container.startedUnixUs, atUs, metBy(state, record, atUs)).map((each) => each.join(' '));
+  const doing = runningCommandsAt(image, config, container.startedUnixUs, atUs, receivedInputs(state, record, atUs)).map((each) =>
+    each.join(' '),
+  );
   const [last = ''] = doing.slice(-1);
   // A shell execs its last command, which replaces it in the process list.
   const script = words.length === 3 && words[1] === '-c' ? (words[2] ?? '').trimEnd() : '';
@@ -48,7 +50,7 @@ const commandsOf: CommandsOf = (state, record, image, atUs) => {
 };
 
 /** Returns containerd's error if runc cannot execute a command in a container, otherwise undefined. */
-export function whyNotExecuted(
+export function execError(
   state: RuntimeState,
   record: ContainerRecord,
   [program = '']: readonly string[],
@@ -57,7 +59,7 @@ export function whyNotExecuted(
   const { container, config } = record;
   const startUs = runSinceUs(record, ctx);
   const { startedUnixUs } = container;
-  const host = { startUs, startedUnixUs, volumes: state.volumes, listening: () => false, ...surroundingsOf(config, container.id) };
+  const host = { startUs, startedUnixUs, volumes: state.volumes, listening: () => false, ...containerEnvironment(config, container.id) };
   const problem = execProblem({ image: pulledImage(config.image), name: config.image }, program, new HostedProcess(host));
   return (
     problem &&

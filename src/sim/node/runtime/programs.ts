@@ -3,10 +3,10 @@ import type { Context } from '../../kernel/actor.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { programId } from '../../wire/programs.ts';
 import type { FileRead, ProgramArgs, ProgramExits, ProgramPrints, ProgramServes, ReadFile } from '../../wire/programs.ts';
-import { keepAccess } from './logs.ts';
-import { filesOf } from './served.ts';
+import { appendAccessLog } from './logs.ts';
+import { filesOf } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
-import { exitIn } from './stop.ts';
+import { scheduleExit } from './stop.ts';
 import { runSinceUs } from './stream-parts.ts';
 
 const TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token';
@@ -55,15 +55,15 @@ export function readFile(state: RuntimeState, { containerId, path }: ReadFile, c
   ctx.send(ctx.from, response);
 }
 
-export function programPrints(state: RuntimeState, { containerId, lines }: ProgramPrints, ctx: Context): void {
-  if (recordOf(state, containerId)) for (const line of lines) keepAccess(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
+export function onProgramOutput(state: RuntimeState, { containerId, lines }: ProgramPrints, ctx: Context): void {
+  if (recordOf(state, containerId)) for (const line of lines) appendAccessLog(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
 }
 
-export function programServes(state: RuntimeState, { containerId, answers }: ProgramServes): void {
+export function onProgramListening(state: RuntimeState, { containerId, answers }: ProgramServes): void {
   const record = recordOf(state, containerId);
   if (record) state.containers.set(containerId, { ...record, answers });
 }
 
-export function programExits(state: RuntimeState, { containerId, exitCode }: ProgramExits, ctx: Context): void {
-  exitIn(state, containerId, exitCode, 0, ctx);
+export function onProgramExit(state: RuntimeState, { containerId, exitCode }: ProgramExits, ctx: Context): void {
+  scheduleExit(state, containerId, exitCode, 0, ctx);
 }

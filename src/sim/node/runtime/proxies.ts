@@ -8,11 +8,11 @@ import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
-import { withHeaders, writeOwn } from '../../net/proxying.ts';
-import type { OwnAnswer, Passed, ProxyProgram } from '../../net/proxying.ts';
+import { withHeaders, writeLocalResponse } from '../../net/proxy-program.ts';
+import type { LocalResponse, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
 import { readResolver } from '../../net/resolver.ts';
-import { keepAccess } from './logs.ts';
-import type { ContainerRecord, Proxied, RuntimeState } from './state.ts';
+import { appendAccessLog } from './logs.ts';
+import type { ContainerRecord, ProxiedRequest, RuntimeState } from './state.ts';
 
 const HTTP = 80;
 const HTTPS = 443;
@@ -21,7 +21,7 @@ const CONNECT_TIMEOUT_US = 5_000_000;
 const TRIES = 3;
 const WORK_US = 200;
 /** Hide the upstream's Server header from the client. */
-const HIDDEN: HeaderChanges = { remove: ['Server'] };
+const HIDDEN_HEADERS: HeaderChanges = { remove: ['Server'] };
 
 /** Applies an nginx configuration. A Gateway's nginx then listens on the configured ports. */
 export function configureNginx(state: RuntimeState, { containerId, configuration }: ConfigureNginx): void {
@@ -30,11 +30,11 @@ export function configureNginx(state: RuntimeState, { containerId, configuration
   state.nginx.set(containerId, configuration);
   if (configuration.kind === 'ingress') return;
   const answers = Object.fromEntries(configuration.ports.map(({ port }) => [`${port}/`, 200]));
-  state.containers.set(containerId, { ...record, answers: { ...answers, [READY_AT]: 200 } });
+  state.containers.set(containerId, { ...record, answers: { ...answers, [READINESS_ENDPOINT]: 200 } });
 }
 
 /** The port and path at which a Gateway's nginx reports that it is configured. */
-const READY_AT = '8081/readyz';
+const READINESS_ENDPOINT = '8081/readyz';
 
 /** Whether the container's nginx proxy serves this port. The container may have other ports. */
 export function isProxyAt({ nginx }: RuntimeState, { program = '', container }: ContainerRecord, port: number): boolean {
@@ -69,21 +69,27 @@ export function proxy(state: RuntimeState, record: ContainerRecord, connect: Net
   if (!asked) return reply(from, 'answered', '', ctx);
   const decision = programFor(state, configuration).decide(configuration, { asked, client, port, secure, id: from.id, random: ctx.random });
   if ('status' in decision)
-    return finish(state, { ...from, upstream: decision.upstream }, own(state, decision, from, ctx), { address: '', tookUs: 0 }, ctx);
+    return finish(
+      state,
+      { ...from, upstream: decision.upstream },
+      localResponse(state, decision, from, ctx),
+      { address: '', tookUs: 0 },
+      ctx,
+    );
   const { addresses } = decision;
   const first = ctx.random.below(addresses.length);
   const turned = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
-  return pass(state, { ...from, ...decision, addresses: turned, sentUs: ctx.nowUs }, ctx);
+  return tryUpstream(state, { ...from, ...decision, addresses: turned, sentUs: ctx.nowUs }, ctx);
 }
 
-type Answering = Omit<Proxied, 'upstream' | 'asked' | 'addresses' | 'answerHeaders' | 'sentUs'>;
+type ResponseContext = Omit<ProxiedRequest, 'upstream' | 'asked' | 'addresses' | 'answerHeaders' | 'sentUs'>;
 
 /** Returns the name and port of the upstream to which the image's server forwards all requests. */
 export function upstreamOf({ config }: ContainerRecord): string | undefined {
   return pulledImage(config.image).passesTo;
 }
 
-export function handOn(
+export function forwardToUpstream(
   state: RuntimeState,
   { container }: ContainerRecord,
   connect: NetConnect,
@@ -92,17 +98,17 @@ export function handOn(
   ctx: Context,
 ): void {
   const from = { connect, cause: ctx.messageId, plugin: ctx.from, containerId: container.id, id: '', isSecure: false, upstream: '' };
-  pass(state, { ...from, asked, addresses: [upstream], answerHeaders: HIDDEN, sentUs: ctx.nowUs }, ctx);
+  tryUpstream(state, { ...from, asked, addresses: [upstream], answerHeaders: HIDDEN_HEADERS, sentUs: ctx.nowUs }, ctx);
 }
 
 /** Builds a response from nginx itself. Only an ingress controller's nginx omits its server name. */
-function own(
+function localResponse(
   { nginx }: RuntimeState,
-  answer: Omit<OwnAnswer, 'upstream'>,
-  { connect: { asked }, containerId }: Answering,
+  answer: Omit<LocalResponse, 'upstream'>,
+  { connect: { asked }, containerId }: ResponseContext,
   ctx: Context,
 ): string {
-  return asked ? writeOwn(answer, asked, nginx.get(containerId)?.kind === 'gateway' ? 'nginx' : '', ctx.unixUs) : '';
+  return asked ? writeLocalResponse(answer, asked, nginx.get(containerId)?.kind === 'gateway' ? 'nginx' : '', ctx.unixUs) : '';
 }
 
 function requestIdOf({ random }: Context): string {
@@ -110,7 +116,7 @@ function requestIdOf({ random }: Context): string {
 }
 
 /** Sends the request to the first remaining upstream address. */
-function pass(state: RuntimeState, proxied: Proxied, ctx: Context): void {
+function tryUpstream(state: RuntimeState, proxied: ProxiedRequest, ctx: Context): void {
   const [host = '', port] = proxied.addresses[0]?.split(':') ?? [];
   const record = state.containers.get(proxied.containerId);
   const sandbox = state.sandboxes.get(record?.container.sandboxId ?? '');
@@ -130,24 +136,24 @@ function pass(state: RuntimeState, proxied: Proxied, ctx: Context): void {
 }
 
 /** Handles an upstream's response, or tries the next upstream on failure. */
-export function onPassed(state: RuntimeState, { requestId, outcome, text }: NetDialResponse, ctx: Context): void {
+export function onUpstreamResponse(state: RuntimeState, { requestId, outcome, text }: NetDialResponse, ctx: Context): void {
   const proxied = state.proxied.get(requestId);
   state.proxied.delete(requestId);
   if (!proxied || !state.containers.has(proxied.containerId)) return;
   const [address = '', ...others] = proxied.addresses;
-  if (outcome !== 'answered' && others.length > 0) return pass(state, { ...proxied, addresses: others }, ctx);
+  if (outcome !== 'answered' && others.length > 0) return tryUpstream(state, { ...proxied, addresses: others }, ctx);
   const answer =
     outcome === 'answered'
       ? withHeaders(text, proxied.answerHeaders)
-      : own(state, { status: outcome === 'timeout' ? 504 : 502 }, proxied, ctx);
+      : localResponse(state, { status: outcome === 'timeout' ? 504 : 502 }, proxied, ctx);
   finish(state, proxied, answer, { address, tookUs: ctx.nowUs - proxied.sentUs }, ctx);
 }
 
 function finish(
   state: RuntimeState,
-  proxied: Answering & Pick<Proxied, 'upstream'>,
+  proxied: ResponseContext & Pick<ProxiedRequest, 'upstream'>,
   text: string,
-  passed: Omit<Passed, 'upstream'>,
+  passed: Omit<UpstreamResult, 'upstream'>,
   ctx: Context,
 ): void {
   const { connect, containerId, id, upstream } = proxied;
@@ -155,13 +161,13 @@ function finish(
   const configuration = state.nginx.get(containerId);
   if (asked && configuration) {
     const line = programFor(state, configuration).logLine(ctx.unixUs, client, asked, text, { ...passed, upstream }, id);
-    keepAccess(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
+    appendAccessLog(state, containerId, { unixUs: ctx.unixUs, line }, ctx);
   }
   reply(proxied, 'answered', text, ctx);
 }
 
 function reply(
-  { connect: { requestId }, cause, plugin, isSecure }: Answering,
+  { connect: { requestId }, cause, plugin, isSecure }: ResponseContext,
   outcome: NetConnectResponse['outcome'],
   text: string,
   ctx: Context,

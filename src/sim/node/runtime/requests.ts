@@ -2,12 +2,12 @@
 import type { Context } from '../../kernel/actor.ts';
 import { headerOf } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
-import { orderIn } from '../process/server-programs.ts';
-import { noteAccess } from './logs.ts';
-import { answerTo } from './served.ts';
-import type { Answered } from './served.ts';
+import { parseDirective } from '../process/server-programs.ts';
+import { recordAccess } from './logs.ts';
+import { respondToRequest } from './serving.ts';
+import type { ServerResponse } from './serving.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
-import { exitIn } from './stop.ts';
+import { scheduleExit } from './stop.ts';
 
 /** Returns the response, or undefined if there is none. Logs the request, and exits the server if the request asks for that. */
 export function serveRequest(
@@ -17,13 +17,13 @@ export function serveRequest(
   asked: HttpAsked,
   client: string,
   ctx: Context,
-): Answered | undefined {
-  const found = answerTo(state, server, port, asked, client, ctx.unixUs);
+): ServerResponse | undefined {
+  const found = respondToRequest(state, server, port, asked, client, ctx.unixUs);
   if (!found) return undefined;
   const request = `${asked.method} ${asked.path} ${asked.version}`;
   const agent = headerOf(asked, 'user-agent') || '-';
-  noteAccess(state, server, { unixUs: ctx.unixUs, client, request, status: found.answer.status, agent }, ctx);
-  const { exitCode } = orderIn(server.config.image, asked.path);
-  if (exitCode !== undefined) exitIn(state, server.container.id, exitCode, found.requestMs * 1000, ctx);
+  recordAccess(state, server, { unixUs: ctx.unixUs, client, request, status: found.answer.status, agent }, ctx);
+  const { exitCode } = parseDirective(server.config.image, asked.path);
+  if (exitCode !== undefined) scheduleExit(state, server.container.id, exitCode, found.requestMs * 1000, ctx);
   return found;
 }

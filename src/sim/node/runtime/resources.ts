@@ -7,9 +7,9 @@ import type {
   UpdateContainerResourcesResponse,
 } from '../../wire/cri.ts';
 import type { RpcError } from '../../wire/rpc.ts';
-import { goOnWith } from './commands.ts';
+import { replanProcess } from './commands.ts';
 import { memoryUsedBy } from './memory.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 import { cpuUsedNs } from './stats.ts';
 
@@ -26,15 +26,15 @@ export function updateContainerResources(
   const response: UpdateContainerResourcesResponse = { type: 'cri-update-container-resources-response', requestId };
   if (!record) {
     const error: RpcError = { code: 'NotFound', message: `an error occurred when try to find container "${containerId}": not found` };
-    answer(state, ctx, { ...response, error });
+    sendToKubelet(state, ctx, { ...response, error });
     return;
   }
   const changed = { ...record, config: { ...record.config, memoryLimitBytes, cpuLimitMilli } };
   if (record.container.state === 'CONTAINER_RUNNING') {
-    goOnWith(state, changed, ctx);
+    replanProcess(state, changed, ctx);
     keepCpuTime(state, record, ctx.unixUs);
   } else state.containers.set(containerId, changed);
-  answer(state, ctx, response, UPDATE_US + ctx.random.below(UPDATE_JITTER_US));
+  sendToKubelet(state, ctx, response, UPDATE_US + ctx.random.below(UPDATE_JITTER_US));
 }
 
 /** Preserves the CPU time used so far, so that the new limit applies only from now on. */
@@ -54,5 +54,5 @@ export function readMemory(state: RuntimeState, { requestId, sandboxId }: ReadMe
     requestId,
     containers: running.map((record) => ({ name: record.container.name, memoryBytes: memoryUsedBy(record, ctx.unixUs) })),
   };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }

@@ -16,23 +16,23 @@ import type { CniResponse } from '../../wire/cni.ts';
 import type { LoginMessage, StreamRequest } from '../../wire/streams.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { FromProgram } from '../../wire/programs.ts';
-import type { ProxyProgram } from '../../net/proxying.ts';
+import type { ProxyProgram } from '../../net/proxy-program.ts';
 import { UNKNOWN_EXIT, connect, createContainer, endProcess, killContainer, setMissingImages, startContainer } from './containers.ts';
-import { imageStatus, pullDone, pullImage } from './image-store.ts';
-import { forget, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';
-import { answer, cloneRuntime } from './state.ts';
+import { imageStatus, onPullDone, pullImage } from './image-store.ts';
+import { discardContainer, onCniResponse, removePodSandbox, runPodSandbox, stopPodSandbox, updateRuntimeConfig } from './sandboxes.ts';
+import { sendToKubelet, cloneRuntime } from './state.ts';
 import type { ContainerRecord, RuntimeState, RuntimeTimer } from './state.ts';
-import { attach, dialAsProcess, exec, onDialled, processDue } from './commands.ts';
-import { programExits, programPrints, programServes, readFile, stopProgram } from './programs.ts';
-import { configureNginx, onPassed } from './proxies.ts';
-import { answerAsDriver } from './device-drivers.ts';
+import { attach, dialAsProcess, exec, onDialled, onProcessDue } from './commands.ts';
+import { onProgramExit, onProgramOutput, onProgramListening, readFile, stopProgram } from './programs.ts';
+import { configureNginx, onUpstreamResponse } from './proxies.ts';
+import { handleDriverRequest } from './device-drivers.ts';
 import { acceptConnection } from './dials.ts';
-import { execDone, execSync, onExecDue } from './exec-sync.ts';
-import { portForward } from './forwards.ts';
+import { onExecDone, execSync, onExecDue } from './exec-sync.ts';
+import { portForward } from './port-forward.ts';
 import { writeJournal } from './journal.ts';
 import { endLogin, logIn, onLoginInput } from './logins.ts';
 import { readLog } from './logs.ts';
-import { tellManifests } from './manifests.ts';
+import { sendManifests } from './manifests.ts';
 import { imageFsInfo, onDiskDue, removeImage, watchDisk } from './disk.ts';
 import { onMemoryDue, watchMemory } from './memory.ts';
 import { readMemory, updateContainerResources } from './resources.ts';
@@ -42,7 +42,7 @@ import { stopContainer } from './stop.ts';
 import { onStorageDue } from './storage.ts';
 import { sendPart } from './stream-parts.ts';
 import { endStream, onInput, onStreamDue } from './streams.ts';
-import { findPath, losePower, mountVolume, unmountVolume, writeBack, writeFiles } from './volumes.ts';
+import { findPath, onPowerLoss, mountVolume, unmountVolume, writeBack, writeFiles } from './volumes.ts';
 
 export const RUNTIME_VERSION = '2.3.0';
 const FIRST_PID = 1_200;
@@ -132,8 +132,8 @@ const HANDLERS: Handlers = {
   'cri-start-container': startContainer,
   'cri-stop-container': stopContainer,
   'cri-remove-container': (state, message, ctx) => {
-    forget(state, message.containerId);
-    answer(state, ctx, { type: 'cri-remove-container-response', requestId: message.requestId });
+    discardContainer(state, message.containerId);
+    sendToKubelet(state, ctx, { type: 'cri-remove-container-response', requestId: message.requestId });
   },
   'cri-remove-image': removeImage,
   'cri-image-fs-info': imageFsInfo,
@@ -142,11 +142,11 @@ const HANDLERS: Handlers = {
   'mount-volume': mountVolume,
   'unmount-volume': unmountVolume,
   'write-back-due': (state, message, ctx) => writeBack(state, message.volume, ctx),
-  'process-due': (state, message, ctx) => processDue(state, message.containerId, ctx),
+  'process-due': (state, message, ctx) => onProcessDue(state, message.containerId, ctx),
   'read-memory': readMemory,
   'find-path': findPath,
-  'dra-node-prepare-resources': answerAsDriver,
-  'dra-node-unprepare-resources': answerAsDriver,
+  'dra-node-prepare-resources': handleDriverRequest,
+  'dra-node-unprepare-resources': handleDriverRequest,
   'cri-exec-sync': execSync,
   connect: connect,
   'read-log': readLog,
@@ -164,18 +164,18 @@ const HANDLERS: Handlers = {
   'cni-config-response': onCniResponse,
   'net-connect': acceptConnection,
   'net-dial-response': (state, message, ctx) =>
-    state.proxied.has(message.requestId) ? onPassed(state, message, ctx) : onDialled(state, message, ctx),
+    state.proxied.has(message.requestId) ? onUpstreamResponse(state, message, ctx) : onDialled(state, message, ctx),
   'configure-nginx': configureNginx,
   'read-file': readFile,
-  'program-prints': programPrints,
-  'program-serves': programServes,
-  'program-exits': programExits,
+  'program-prints': onProgramOutput,
+  'program-serves': onProgramListening,
+  'program-exits': onProgramExit,
   'process-dial': (state, message, ctx) => dialAsProcess(state, message.containerId, ctx),
   'process-exit': (state, message, ctx) => endProcess(state, message.containerId, message.exitCode, message.reason, ctx),
-  'pull-done': pullDone,
+  'pull-done': onPullDone,
   'exec-due': (state, message, ctx) => onExecDue(state, message.requestId, ctx),
-  'exec-done': execDone,
-  'manifests-due': (state, _message, ctx) => tellManifests(state, ctx, false),
+  'exec-done': onExecDone,
+  'manifests-due': (state, _message, ctx) => sendManifests(state, ctx, false),
   'memory-due': (state, _message, ctx) => onMemoryDue(state, ctx),
   'disk-due': (state, _message, ctx) => onDiskDue(state, ctx),
   'storage-due': (state, _message, ctx) => onStorageDue(state, ctx),
@@ -211,7 +211,7 @@ function status(state: RuntimeState, { requestId }: StatusRequest, ctx: Context)
     networkReady: state.networkReady ? READY : NETWORK_NOT_READY,
     version: RUNTIME_VERSION,
   };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }
 
 function list(state: RuntimeState, { requestId }: ListRequest, ctx: Context): void {
@@ -222,8 +222,8 @@ function list(state: RuntimeState, { requestId }: ListRequest, ctx: Context): vo
     containers: [...state.containers.values()].map((record) => record.container),
     images: [...state.images.values()],
   };
-  answer(state, ctx, response);
-  tellManifests(state, ctx, true);
+  sendToKubelet(state, ctx, response);
+  sendManifests(state, ctx, true);
 }
 
 /** Discards all in-memory state: processes, namespaces and interfaces. On-disk state survives until the next boot. */
@@ -231,7 +231,7 @@ function powerOff(state: RuntimeState, ctx: Context): void {
   for (const record of state.containers.values()) if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);
   for (const record of state.containers.values()) if (record.program !== undefined) stopProgram(state, record, ctx);
   state.proxied.clear();
-  losePower(state, ctx);
+  onPowerLoss(state, ctx);
   state.on = false;
   state.networkReady = false;
   state.networks.clear();

@@ -15,7 +15,7 @@ import type {
 import type { CniAddRequest, CniConfigRequest, CniDelRequest, CniResponse, CniResult } from '../../wire/cni.ts';
 import type { RpcError } from '../../wire/rpc.ts';
 import { endProcess } from './containers.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { CniCall, RuntimeState } from './state.ts';
 import { removePodVolumes } from './volumes.ts';
 
@@ -30,7 +30,7 @@ const TEARDOWN_US = 20_000;
 /** Runtime handlers in containerd's default configuration. */
 const HANDLERS: readonly string[] = ['runc'];
 
-function refusalOf({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig, id: string): string | undefined {
+function sandboxError({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig, id: string): string | undefined {
   if (!HANDLERS.includes(runtimeHandler))
     return `unable to get OCI runtime for sandbox "${id}": no runtime for ${JSON.stringify(runtimeHandler)} is configured`;
   if (groupAlone === undefined) return undefined;
@@ -39,9 +39,9 @@ function refusalOf({ runtimeHandler = 'runc', groupAlone }: PodSandboxConfig, id
 
 export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPodSandboxRequest, ctx: Context): void {
   const id = newId(`sandbox/${config.podUid}`, ctx);
-  const problem = refusalOf(config, id);
+  const problem = sandboxError(config, id);
   if (problem !== undefined) {
-    answer(state, ctx, {
+    sendToKubelet(state, ctx, {
       type: 'cri-run-pod-sandbox-response',
       requestId,
       sandbox: undefined,
@@ -87,7 +87,7 @@ function startPause(state: RuntimeState, sandbox: RuntimeSandbox, ip: string, re
   const ready: RuntimeSandbox = { ...sandbox, state: 'SANDBOX_READY', ip, pausePid: state.nextPid++ };
   state.sandboxes.set(sandbox.id, ready);
   const response: RunPodSandboxResponse = { type: 'cri-run-pod-sandbox-response', requestId, sandbox: ready };
-  answer(state, ctx, response, alreadyUs + PAUSE_US + ctx.random.below(PAUSE_JITTER_US));
+  sendToKubelet(state, ctx, response, alreadyUs + PAUSE_US + ctx.random.below(PAUSE_JITTER_US));
 }
 
 function newCniCall(state: RuntimeState, call: CniCall): number {
@@ -102,19 +102,26 @@ export function onCniResponse(state: RuntimeState, message: CniResponse, ctx: Co
   state.cniCalls.delete(message.requestId);
   switch (message.type) {
     case 'cni-add-response':
-      networkAdded(state, call, message.result, message.error, ctx);
+      onNetworkAdded(state, call, message.result, message.error, ctx);
       return;
     case 'cni-del-response':
       state.networks.delete(call.sandboxId);
-      if (call.requestId !== 0) answer(state, ctx, { type: 'cri-stop-pod-sandbox-response', requestId: call.requestId }, TEARDOWN_US);
+      if (call.requestId !== 0)
+        sendToKubelet(state, ctx, { type: 'cri-stop-pod-sandbox-response', requestId: call.requestId }, TEARDOWN_US);
       return;
     case 'cni-config-response':
       state.networkReady = true;
-      if (call.requestId !== 0) answer(state, ctx, { type: 'cri-update-runtime-config-response', requestId: call.requestId });
+      if (call.requestId !== 0) sendToKubelet(state, ctx, { type: 'cri-update-runtime-config-response', requestId: call.requestId });
   }
 }
 
-function networkAdded(state: RuntimeState, call: CniCall, result: CniResult | undefined, error: RpcError | undefined, ctx: Context): void {
+function onNetworkAdded(
+  state: RuntimeState,
+  call: CniCall,
+  result: CniResult | undefined,
+  error: RpcError | undefined,
+  ctx: Context,
+): void {
   const sandbox = state.sandboxes.get(call.sandboxId);
   if (!sandbox) return deleteNetwork(state, call.sandboxId, 0, ctx);
   if (result) {
@@ -130,7 +137,7 @@ function networkAdded(state: RuntimeState, call: CniCall, result: CniResult | un
     sandbox: undefined,
     error: { code: 'Unknown', message },
   };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }
 
 /** Kills any running containers, then tears down the network. Idempotent. */
@@ -142,7 +149,7 @@ export function stopPodSandbox(state: RuntimeState, { requestId, sandboxId }: St
   }
   if (sandbox?.state === 'SANDBOX_READY') state.sandboxes.set(sandboxId, { ...sandbox, state: 'SANDBOX_NOTREADY' });
   if (!sandbox || sandbox.namespaces.network === HOST_NETWORK_NAMESPACE || !state.networks.has(sandboxId)) {
-    answer(state, ctx, { type: 'cri-stop-pod-sandbox-response', requestId }, TEARDOWN_US);
+    sendToKubelet(state, ctx, { type: 'cri-stop-pod-sandbox-response', requestId }, TEARDOWN_US);
     return;
   }
   deleteNetwork(state, sandboxId, requestId, ctx);
@@ -161,7 +168,7 @@ function deleteNetwork(state: RuntimeState, sandboxId: string, requestId: number
 }
 
 /** Removes a container and its writable layer. */
-export function forget(state: RuntimeState, containerId: string): void {
+export function discardContainer(state: RuntimeState, containerId: string): void {
   state.containers.delete(containerId);
   state.accesses.delete(containerId);
   state.volumes.delete(containerId);
@@ -175,10 +182,10 @@ export function removePodSandbox(state: RuntimeState, { requestId, sandboxId }: 
   for (const [id, record] of state.containers) {
     if (record.container.sandboxId !== sandboxId) continue;
     endProcess(state, id, 137, 'Error', ctx);
-    forget(state, id);
+    discardContainer(state, id);
   }
   if (podUid !== undefined) removePodVolumes(state, podUid);
-  answer(state, ctx, { type: 'cri-remove-pod-sandbox-response', requestId });
+  sendToKubelet(state, ctx, { type: 'cri-remove-pod-sandbox-response', requestId });
 }
 
 /** Writes the CNI configuration from its template when the kubelet supplies the node's pod CIDR. */

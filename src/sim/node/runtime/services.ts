@@ -9,8 +9,8 @@ import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine
 import { kubeletId } from '../../wire/actors.ts';
 import type { CriRequest } from '../../wire/cri.ts';
 import { writeJournal } from './journal.ts';
-import { wholeLog } from './logs.ts';
-import { answer, reply } from './state.ts';
+import { filteredLog } from './logs.ts';
+import { sendToKubelet, reply } from './state.ts';
 import type { RuntimeState } from './state.ts';
 
 /** Time for a process to start or stop and for systemd to notice. */
@@ -26,13 +26,13 @@ export const NEW_SERVICES: ServiceStates = { containerd: INSTALLED, kubelet: INS
 export function startServices(state: RuntimeState, ctx: Context): void {
   const started = (name: ServiceName): ServiceState => {
     const { isEnabled } = state.services[name];
-    if (isEnabled) noteStart(state, name, ctx);
+    if (isEnabled) logServiceStart(state, name, ctx);
     return { isActive: isEnabled, isEnabled, sinceUnixUs: ctx.unixUs, pid: SERVICES[name].pid };
   };
   state.services = { containerd: started('containerd'), kubelet: started('kubelet') };
 }
 
-function noteStart(state: RuntimeState, name: ServiceName, ctx: Context): void {
+function logServiceStart(state: RuntimeState, name: ServiceName, ctx: Context): void {
   writeJournal(state, name, SYSTEMD, `Started ${name}.service - ${SERVICES[name].description}.`, ctx);
 }
 
@@ -40,18 +40,18 @@ function start(state: RuntimeState, name: ServiceName, ctx: Context): void {
   if (state.services[name].isActive) return;
   const pid = state.nextPid++;
   state.services = { ...state.services, [name]: { ...state.services[name], isActive: true, sinceUnixUs: ctx.unixUs, pid } };
-  noteStart(state, name, ctx);
-  if (name === 'containerd') return listenAgain(state, ctx);
+  logServiceStart(state, name, ctx);
+  if (name === 'containerd') return reconnectShims(state, ctx);
   const args: NodeArgs = { ...state.args, restarted: { pid, bootUs: ctx.nowUs - (ctx.unixUs - state.bootUnixUs) } };
   ctx.spawn(kubeletId(state.nodeName), args);
 }
 
 /** containerd reconnects to its shims and processes the requests and events queued while it was stopped. */
-function listenAgain(state: RuntimeState, ctx: Context): void {
+function reconnectShims(state: RuntimeState, ctx: Context): void {
   const { unheard, untold } = state;
   state.unheard = [];
   state.untold = [];
-  for (const event of untold) answer(state, ctx, event);
+  for (const event of untold) sendToKubelet(state, ctx, event);
   for (const request of unheard) ctx.after(0, request);
 }
 
@@ -81,7 +81,7 @@ function call(request: CriRequest, requestId: number, ctx: Context): void {
 }
 
 /** Executes a program's request to a service. `requestId` identifies its connection. */
-export function carryOut(state: RuntimeState, requestId: number, order: Order, ctx: Context): void {
+export function executeServiceRequest(state: RuntimeState, requestId: number, order: Order, ctx: Context): void {
   switch (order.to) {
     case 'systemd': {
       const { verb, service } = order;
@@ -97,7 +97,7 @@ export function carryOut(state: RuntimeState, requestId: number, order: Order, c
     }
     case 'logs': {
       const record = state.containers.get(order.containerId);
-      return reply(requestId, record ? wholeLog(state, record, order.options, ctx).text : '', ctx);
+      return reply(requestId, record ? filteredLog(state, record, order.options, ctx).text : '', ctx);
     }
     case 'containerd':
       return call(order.request, requestId, ctx);

@@ -21,20 +21,20 @@ import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
 import type { ProcessPlan } from '../process/process.ts';
 import type { Answers } from '../../wire/programs.ts';
-import type { Logged } from '../process/server-logs.ts';
+import type { LogEntry } from '../process/server-logs.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import type { ProcessInput } from '../shell/input.ts';
-import type { Past } from '../shell/past.ts';
+import type { ProcessHistory } from '../shell/history.ts';
 import type { JournalLine, MachineView, ServiceStates } from '../shell/process.ts';
-import type { ProxyProgram } from '../../net/proxying.ts';
+import type { ProxyProgram } from '../../net/proxy-program.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
-export interface Served {
+export interface RequestLoad {
   readonly cpuNs: number;
   readonly busyUnixUs: number;
 }
-export const NOTHING_SERVED: Served = { cpuNs: 0, busyUnixUs: 0 };
+export const NO_REQUEST_LOAD: RequestLoad = { cpuNs: 0, busyUnixUs: 0 };
 
 /** A container with what the runtime knows of its process. Immutable: a change makes a new record. */
 export interface ContainerRecord {
@@ -44,10 +44,10 @@ export interface ContainerRecord {
   /** The main process's stdin so far. */
   readonly input: ProcessInput;
   /** The network responses that it has received. */
-  readonly past: Past;
+  readonly past: ProcessHistory;
   /** Its output up to the checkpoint from which it is re-evaluated. */
   readonly printed: readonly PrintedPart[];
-  readonly served: Served;
+  readonly served: RequestLoad;
   /** Its output in response to the stop signal. */
   readonly farewell: readonly PrintedPart[];
   /** Timer for the planned exit or for the SIGKILL that ends a stop. 0 if none is scheduled. */
@@ -71,7 +71,7 @@ export interface Caller {
 }
 
 /** A request that an nginx proxy has forwarded to a pod. */
-export interface Proxied {
+export interface ProxiedRequest {
   /** The client's request, and the ID of the message that carried it. */
   readonly connect: NetConnect;
   readonly cause: MessageId;
@@ -97,7 +97,7 @@ export interface ExecCall {
   readonly command: readonly string[];
   readonly sinceUs: number;
   readonly limitUs: number;
-  readonly past: Past;
+  readonly past: ProcessHistory;
 }
 
 export interface CniCall {
@@ -158,11 +158,11 @@ export interface RuntimeState {
   readonly dials: LazyMap<number, Caller>;
   /** nginx configurations from ingress controllers, by container (undefined: none yet), and the upstream requests in flight. */
   readonly nginx: LazyMap<string, ProxyConfiguration | undefined>;
-  readonly proxied: LazyMap<number, Proxied>;
+  readonly proxied: LazyMap<number, ProxiedRequest>;
   /** By the number of the ExecSync request. */
   readonly execs: LazyMap<number, ExecCall>;
   /** Recent access log entries, by container. */
-  readonly accesses: LazyMap<string, readonly Logged[]>;
+  readonly accesses: LazyMap<string, readonly LogEntry[]>;
   /** Timer for measuring pods with local storage limits. 0 while no files change. */
   storageTimer: TimerId;
   /** Open client streams, by API server request ID. Node logins use negative IDs. */
@@ -179,18 +179,18 @@ export interface RuntimeState {
   manifestsTold: string;
 }
 
-interface OfContainer {
+interface ContainerStream {
   readonly containerId: string;
   readonly timer: TimerId;
 }
 /** A log that is followed. What was printed until `sentUs` after the start has been sent. */
-export interface LogStream extends OfContainer {
+export interface LogStream extends ContainerStream {
   readonly kind: 'log';
   readonly options: LogOptions;
   readonly sentUs: number;
 }
 /** An exec session. */
-export interface CommandStream extends OfContainer {
+export interface CommandStream extends ContainerStream {
   readonly kind: 'command';
   readonly command: readonly string[];
   readonly stdin: boolean;
@@ -198,7 +198,7 @@ export interface CommandStream extends OfContainer {
   /** Start time, relative to the start of the container's process. */
   readonly beganUs: number;
   readonly input: ProcessInput;
-  readonly past: Past;
+  readonly past: ProcessHistory;
   /** The machine views that it has read, by time. Kept so that re-evaluation gives the same result. */
   readonly seen: ReadonlyMap<number, MachineView>;
   /** The line that is being typed. */
@@ -209,7 +209,7 @@ export interface CommandStream extends OfContainer {
   readonly reads: readonly string[];
 }
 /** A client attached to a container's main process. */
-export interface AttachStream extends OfContainer {
+export interface AttachStream extends ContainerStream {
   readonly kind: 'attach';
   readonly stdin: boolean;
   readonly tty: boolean;
@@ -320,7 +320,7 @@ export function cloneRuntime(state: RuntimeState): RuntimeState {
 }
 
 /** Sends an answer or an event to the node's kubelet, after `processingUs` of work. */
-export function answer(
+export function sendToKubelet(
   state: RuntimeState,
   ctx: Context,
   response:

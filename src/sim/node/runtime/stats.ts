@@ -4,7 +4,7 @@ import type { ContainerStats, ListContainerStatsRequest, ListContainerStatsRespo
 import { memoryAt } from '../process/memory.ts';
 import { cpuTimeNs } from '../process/process.ts';
 import { SYSTEM_MEMORY_BYTES } from './memory.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
 /** CPU used by the kubelet, the runtime and the rest of the system. */
@@ -33,7 +33,7 @@ export function listContainerStats(state: RuntimeState, { requestId, path }: Lis
     machine: machineStats(state, containers, unixUs),
     containers,
   };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }
 
 /** Returns the stats of the root cgroup, which includes all others, even those of exited containers. */

@@ -2,10 +2,10 @@
 import type { Context } from '../../kernel/actor.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { StopContainerRequest } from '../../wire/cri.ts';
-import { farewellOf } from '../process/process.ts';
-import type { Farewell } from '../shell/shell.ts';
-import { metBy } from './served.ts';
-import { answer } from './state.ts';
+import { runTermTrap } from '../process/process.ts';
+import type { TermTrapResult } from '../shell/shell.ts';
+import { receivedInputs } from './serving.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, ProcessExit, RuntimeState } from './state.ts';
 import { runSinceUs } from './stream-parts.ts';
 
@@ -15,23 +15,29 @@ const EXIT_CODE_SIGKILL = 137;
 /** Handles SIGTERM sent to the main process from inside the container. PID 1 ignores it unless it has a handler. */
 export function terminateFromInside(state: RuntimeState, containerId: string, ctx: Context): void {
   const record = state.containers.get(containerId);
-  if (record?.stopWaiters.length === 0 && (record.plan.traps ? farewellFrom(state, record, ctx) : record.plan.stop))
+  if (record?.stopWaiters.length === 0 && (record.plan.traps ? termTrapResult(state, record, ctx) : record.plan.stop))
     stopContainer(state, { type: 'cri-stop-container', requestId: 0, containerId, timeoutSeconds: 3600 }, ctx);
 }
 
-function farewellFrom(state: RuntimeState, record: ContainerRecord, ctx: Context): Farewell | undefined {
+function termTrapResult(state: RuntimeState, record: ContainerRecord, ctx: Context): TermTrapResult | undefined {
   const atUs = runSinceUs(record, ctx);
-  return farewellOf(pulledImage(record.config.image), record.config, record.container.startedUnixUs, atUs, metBy(state, record, atUs));
+  return runTermTrap(
+    pulledImage(record.config.image),
+    record.config,
+    record.container.startedUnixUs,
+    atUs,
+    receivedInputs(state, record, atUs),
+  );
 }
 
 export function stopContainer(state: RuntimeState, { requestId, containerId, timeoutSeconds }: StopContainerRequest, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') {
-    answer(state, ctx, { type: 'cri-stop-container-response', requestId });
+    sendToKubelet(state, ctx, { type: 'cri-stop-container-response', requestId });
     return;
   }
   const timeoutUs = timeoutSeconds * 1_000_000;
-  const farewell = record.plan.traps && record.farewell.length === 0 ? farewellFrom(state, record, ctx) : undefined;
+  const farewell = record.plan.traps && record.farewell.length === 0 ? termTrapResult(state, record, ctx) : undefined;
   const stop = record.plan.traps ? farewell : record.plan.stop;
   const inTime = stop !== undefined && stop.afterUs <= timeoutUs;
   const endUs = ctx.nowUs + (inTime ? stop.afterUs : timeoutUs + SIGKILL_US);
@@ -41,11 +47,11 @@ export function stopContainer(state: RuntimeState, { requestId, containerId, tim
     return;
   }
   state.containers.set(containerId, { ...record, stopWaiters, farewell: farewell?.parts ?? record.farewell });
-  exitIn(state, containerId, inTime ? stop.exitCode : EXIT_CODE_SIGKILL, endUs - ctx.nowUs, ctx);
+  scheduleExit(state, containerId, inTime ? stop.exitCode : EXIT_CODE_SIGKILL, endUs - ctx.nowUs, ctx);
 }
 
 /** Schedules the main process's exit, overriding its plan. */
-export function exitIn(state: RuntimeState, containerId: string, exitCode: number, inUs: number, ctx: Context): void {
+export function scheduleExit(state: RuntimeState, containerId: string, exitCode: number, inUs: number, ctx: Context): void {
   const record = state.containers.get(containerId);
   if (record?.container.state !== 'CONTAINER_RUNNING') return;
   if (record.exitTimer !== 0) ctx.cancel(record.exitTimer);

@@ -5,7 +5,7 @@ import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
 import { folded, sizeOf } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { RuntimeState, StorageDue } from './state.ts';
 
 /** evictionMonitoringPeriod. */
@@ -17,10 +17,10 @@ export function watchStorage(state: RuntimeState, volume: string, inUs: number, 
   const podUid = volume.includes('/') ? volume.slice(0, volume.indexOf('/')) : state.containers.get(volume)?.container.podUid;
   if (podUid === undefined || podUid === '') return;
   for (const sandbox of state.sandboxes.values())
-    if (sandbox.countsStorage && sandbox.podUid === podUid) return measureIn(state, inUs + MONITORING_US, ctx);
+    if (sandbox.countsStorage && sandbox.podUid === podUid) return scheduleMeasurement(state, inUs + MONITORING_US, ctx);
 }
 
-function measureIn(state: RuntimeState, delayUs: number, ctx: Context): void {
+function scheduleMeasurement(state: RuntimeState, delayUs: number, ctx: Context): void {
   const due: StorageDue = { type: 'storage-due' };
   state.storageTimer = ctx.after(delayUs, due);
 }
@@ -32,9 +32,9 @@ export function onStorageDue(state: RuntimeState, ctx: Context): void {
     if (!sandbox.countsStorage || sandbox.state !== 'SANDBOX_READY') continue;
     const { message, changesUnixUs } = measure(state, sandbox, ctx.unixUs);
     nextUnixUs = Math.min(nextUnixUs, changesUnixUs);
-    answer(state, ctx, message);
+    sendToKubelet(state, ctx, message);
   }
-  if (nextUnixUs < Infinity) measureIn(state, Math.max(MONITORING_US, nextUnixUs - ctx.unixUs), ctx);
+  if (nextUnixUs < Infinity) scheduleMeasurement(state, Math.max(MONITORING_US, nextUnixUs - ctx.unixUs), ctx);
 }
 
 /** Returns a pod's current usage and the time of its next change. */
@@ -43,12 +43,12 @@ function measure(
   { podUid }: RuntimeSandbox,
   unixUs: number,
 ): { readonly message: StorageUsed; readonly changesUnixUs: number } {
-  const places = placesOf(state, podUid).flatMap(({ key }) => state.volumes.get(key) ?? []);
+  const places = storageLocations(state, podUid).flatMap(({ key }) => state.volumes.get(key) ?? []);
   const changesUnixUs = Math.min(Infinity, ...places.map((event) => event.unixUs).filter((atUnixUs) => atUnixUs > unixUs));
   return { message: { type: 'storage-used', ...storageOf(state, podUid, unixUs) }, changesUnixUs };
 }
 
-interface Place {
+interface StorageLocation {
   readonly is: 'volumes' | 'containers';
   readonly name: string;
   /** Key in RuntimeState.volumes. */
@@ -56,13 +56,13 @@ interface Place {
 }
 
 /** Where the files of a pod are: its volumes, and the layers of its running containers. */
-function placesOf(state: RuntimeState, podUid: string): readonly Place[] {
+function storageLocations(state: RuntimeState, podUid: string): readonly StorageLocation[] {
   const volumes = [...state.volumes.keys()].filter((key) => key.startsWith(`${podUid}/`));
   const containers = [...state.containers.values()].map((record) => record.container);
   const running = containers.filter((container) => container.podUid === podUid && container.state === 'CONTAINER_RUNNING');
   return [
-    ...volumes.map((key): Place => ({ is: 'volumes', name: key.slice(podUid.length + 1), key })),
-    ...running.map(({ id, name }): Place => ({ is: 'containers', name, key: id })),
+    ...volumes.map((key): StorageLocation => ({ is: 'volumes', name: key.slice(podUid.length + 1), key })),
+    ...running.map(({ id, name }): StorageLocation => ({ is: 'containers', name, key: id })),
   ];
 }
 
@@ -77,7 +77,7 @@ export function bytesAt(events: readonly FileEvent[], unixUs: number): number {
 }
 
 export function storageOf(state: RuntimeState, podUid: string, unixUs: number): PodStorage {
-  const used: Record<Place['is'], Record<string, number>> = { volumes: {}, containers: {} };
-  for (const { is, name, key } of placesOf(state, podUid)) used[is][name] = bytesAt(state.volumes.get(key) ?? [], unixUs);
+  const used: Record<StorageLocation['is'], Record<string, number>> = { volumes: {}, containers: {} };
+  for (const { is, name, key } of storageLocations(state, podUid)) used[is][name] = bytesAt(state.volumes.get(key) ?? [], unixUs);
   return { podUid, ...used };
 }

@@ -2,8 +2,8 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { Part, StreamChunk, StreamPart } from '../../wire/streams.ts';
 import type { PrintedPart } from '../shell/host.ts';
-import { onScreen } from '../shell/terminal-line.ts';
-import { answer } from './state.ts';
+import { toCrlf } from '../shell/terminal-line.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, RuntimeState, RuntimeStream, StreamDue } from './state.ts';
 
 const READ_US = 400;
@@ -22,7 +22,7 @@ export function sendPart(state: RuntimeState, requestId: number, part: Partial<P
     ...part,
   };
   const client = state.logins.get(requestId);
-  if (client === undefined) return answer(state, ctx, message, processingUs);
+  if (client === undefined) return sendToKubelet(state, ctx, message, processingUs);
   // A node login gets its output directly, not through the kubelet.
   const { status: _, ...rest } = message;
   const chunk: StreamChunk = { ...rest, type: 'stream-chunk' };
@@ -31,12 +31,12 @@ export function sendPart(state: RuntimeState, requestId: number, part: Partial<P
 }
 
 /** Sends output, grouping consecutive parts of the same stream. A TTY merges stdout and stderr. */
-export function sendPrinted(state: RuntimeState, requestId: number, parts: readonly PrintedPart[], tty: boolean, ctx: Context): void {
+export function sendOutput(state: RuntimeState, requestId: number, parts: readonly PrintedPart[], tty: boolean, ctx: Context): void {
   for (let i = 0; i < parts.length;) {
     const to = tty ? 'out' : (parts[i]?.to ?? 'out');
     let text = '';
     for (; i < parts.length && (tty || parts[i]?.to === to); i++) text += parts[i]?.text ?? '';
-    sendPart(state, requestId, { text: tty ? onScreen(text) : text, to }, ctx, 0);
+    sendPart(state, requestId, { text: tty ? toCrlf(text) : text, to }, ctx, 0);
   }
 }
 
@@ -47,7 +47,7 @@ export function runSinceUs({ container }: ContainerRecord, ctx: Pick<Context, 'u
 }
 
 /** Stores a stream and schedules its next update in `dueUs` (Infinity: only on an event). */
-export function keep(
+export function storeStream(
   state: RuntimeState,
   requestId: number,
   stream: Exclude<RuntimeStream, { readonly kind: 'forward' }>,

@@ -2,8 +2,8 @@
 import { unreachable } from '../../../base/assert.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { StreamInput } from '../../wire/streams.ts';
-import { continueAttach, continueCommand, leaveProcess, typeIntoCommand, typeIntoProcess } from './commands.ts';
-import { onForwarded } from './forwards.ts';
+import { continueAttach, continueCommand, detachFromProcess, writeCommandStdin, writeProcessStdin } from './commands.ts';
+import { onForwarded } from './port-forward.ts';
 import { followLog } from './logs.ts';
 import type { RuntimeState } from './state.ts';
 import { sendPart } from './stream-parts.ts';
@@ -32,9 +32,9 @@ export function onInput(state: RuntimeState, message: StreamInput, ctx: Context)
   const stream = state.streams.get(requestId);
   switch (stream?.kind) {
     case 'command':
-      return typeIntoCommand(state, requestId, stream, message, ctx);
+      return writeCommandStdin(state, requestId, stream, message, ctx);
     case 'attach':
-      return typeIntoProcess(state, requestId, stream, message, ctx);
+      return writeProcessStdin(state, requestId, stream, message, ctx);
     case 'forward':
       return onForwarded(state, requestId, stream, message, ctx);
     case 'log':
@@ -51,7 +51,7 @@ export function endStream(state: RuntimeState, requestId: number, ctx: Context):
   if (!stream) return;
   if (stream.kind !== 'forward' && stream.timer !== 0) ctx.cancel(stream.timer);
   state.streams.delete(requestId);
-  if (stream.kind === 'attach') leaveProcess(state, stream, ctx);
+  if (stream.kind === 'attach') detachFromProcess(state, stream, ctx);
 }
 
 /** Ends a container's exec sessions and log streams when its main process exits. */

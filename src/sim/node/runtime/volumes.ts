@@ -2,7 +2,7 @@
 // When those change, every process that read them is re-evaluated. CSI volumes are mounted with their storage's contents, and writes are
 // flushed back to it.
 import type { Context } from '../../kernel/actor.ts';
-import { partsAt } from '../file-history.ts';
+import { divergenceTime } from '../file-history.ts';
 import { machineFiles } from '../machine/files.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
@@ -13,7 +13,7 @@ import type { FileEvent } from '../../wire/files.ts';
 import { watchManifests } from './manifests.ts';
 import { watchDisk } from './disk.ts';
 import { volumesInMemory, watchStorage } from './storage.ts';
-import { answer } from './state.ts';
+import { sendToKubelet } from './state.ts';
 import type { ContainerRecord, ProcessDue, RuntimeState, StreamDue, WriteBackDue } from './state.ts';
 
 /** Age at which Linux writes back dirty pages (vm.dirty_expire_centisecs). */
@@ -29,7 +29,7 @@ export function commandName(containerId: string, requestId: number): string {
 }
 
 /** Replaces a process's predicted file events from a given Unix time (µs) onward. */
-export function keepFiles(
+export function storeFileEvents(
   state: RuntimeState,
   record: ContainerRecord,
   by: string,
@@ -41,13 +41,13 @@ export function keepFiles(
 }
 
 /** Like keepFiles, for the main process's plan. Schedules more planning for when the plan runs out. */
-export function keepProcessFiles(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
+export function storeProcessFileEvents(state: RuntimeState, record: ContainerRecord, ctx: Context): void {
   const {
     container: { id, startedUnixUs },
     plan,
     past,
   } = record;
-  keepFiles(state, record, id, startedUnixUs + (past.point?.atUs ?? 0), plan.files, ctx);
+  storeFileEvents(state, record, id, startedUnixUs + (past.point?.atUs ?? 0), plan.files, ctx);
   const due: ProcessDue = { type: 'process-due', containerId: id };
   const leftUs = startedUnixUs + (plan.filesUntilUs ?? 0) - ctx.unixUs;
   if (plan.filesUntilUs !== undefined && leftUs > 0) ctx.after(leftUs, due);
@@ -72,17 +72,17 @@ function replace(
     const events = state.volumes.get(volume) ?? NO_FILES;
     const wrong = events.filter(isWrong);
     const right = made.filter((event) => event.volume === volume);
-    const fromUnixUs = partsAt(wrong, right);
+    const fromUnixUs = divergenceTime(wrong, right);
     if (fromUnixUs !== undefined) put(state, volume, [...events.filter((event) => !isWrong(event)), ...right], by, fromUnixUs, ctx);
   }
 }
 
 function put(state: RuntimeState, volume: string, events: readonly FileEvent[], by: string, fromUnixUs: number, ctx: Context): void {
-  state.volumes.set(volume, events.length > EVENTS_MAX ? shortened(state, volume, events) : events);
+  state.volumes.set(volume, events.length > EVENTS_MAX ? compactEvents(state, volume, events) : events);
   const inUs = Math.max(0, fromUnixUs - ctx.unixUs);
   if (volume === HOST) watchManifests(events, fromUnixUs, ctx);
   if (by !== '') {
-    writeBackIn(state, volume, inUs, ctx);
+    scheduleWriteBack(state, volume, inUs, ctx);
     watchStorage(state, volume, inUs, ctx);
     watchDisk(state, ctx);
   }
@@ -98,7 +98,7 @@ function put(state: RuntimeState, volume: string, events: readonly FileEvent[], 
 }
 
 /** Compacts old events, except those that their process would repeat when re-evaluated. */
-function shortened(state: RuntimeState, volume: string, events: readonly FileEvent[]): readonly FileEvent[] {
+function compactEvents(state: RuntimeState, volume: string, events: readonly FileEvent[]): readonly FileEvent[] {
   const byTime = events.toSorted(inOrder);
   const untilUnixUs = Math.min(byTime[byTime.length - EVENTS_MAX / 2]?.unixUs ?? 0, state.devices.get(volume)?.sentUnixUs ?? Infinity);
   const isSettled = ({ by, unixUs }: FileEvent): boolean => {
@@ -148,7 +148,7 @@ export function findPath(state: RuntimeState, { requestId, path, makes }: FindPa
   }
   const found = files.isFolder(place, 0) ? 'folder' : files.isKnown(place, 0) ? 'file' : files.exists(place, 0) ? 'anything' : '';
   const response: FindPathResponse = { type: 'find-path-response', requestId, found };
-  answer(state, ctx, response);
+  sendToKubelet(state, ctx, response);
 }
 
 /** Removes a pod's pod-scoped volumes once its last sandbox is gone. */
@@ -159,7 +159,7 @@ export function removePodVolumes(state: RuntimeState, podUid: string): void {
 }
 
 /** On power failure, unflushed writes are lost and external volumes are unmounted. */
-export function losePower(state: RuntimeState, ctx: Context): void {
+export function onPowerLoss(state: RuntimeState, ctx: Context): void {
   const inMemory = volumesInMemory(state);
   for (const [volume, events] of state.volumes) {
     if (state.devices.has(volume) || inMemory.has(volume)) state.volumes.delete(volume);
@@ -201,7 +201,7 @@ function sendWritten(state: RuntimeState, volume: string, requestId: number, ctx
 }
 
 /** Schedules the flush of a write that happens in `inUs`. */
-function writeBackIn(state: RuntimeState, volume: string, inUs: number, ctx: Context): void {
+function scheduleWriteBack(state: RuntimeState, volume: string, inUs: number, ctx: Context): void {
   const device = state.devices.get(volume);
   const delayUs = inUs + (device?.isShared ? SHARED_DIRTY_US : DIRTY_US);
   if (!device || device.dueUnixUs <= ctx.unixUs + delayUs) return;
@@ -219,5 +219,5 @@ export function writeBack(state: RuntimeState, volume: string, ctx: Context): vo
     (next, { unixUs }) => (unixUs > ctx.unixUs ? Math.min(next, unixUs) : next),
     Infinity,
   );
-  if (nextUnixUs < Infinity) writeBackIn(state, volume, nextUnixUs - ctx.unixUs, ctx);
+  if (nextUnixUs < Infinity) scheduleWriteBack(state, volume, nextUnixUs - ctx.unixUs, ctx);
 }

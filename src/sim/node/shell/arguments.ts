@@ -5,7 +5,7 @@ import type { ToolProcess } from './process.ts';
 export const pathsOf = (args: readonly string[]): readonly string[] => args.filter((word) => !word.startsWith('-'));
 
 /** Prints the message to stderr and returns exit code 1. Returns undefined if there is no message. */
-export function complain(process: ToolProcess, message: string | undefined): number | undefined {
+export function printError(process: ToolProcess, message: string | undefined): number | undefined {
   if (message === undefined) return undefined;
   process.emit(`${message}\n`, 'err');
   return 1;
@@ -15,7 +15,7 @@ export function complain(process: ToolProcess, message: string | undefined): num
 const NO_READERS = new Set(['stat', 'chmod', 'chown', 'chgrp', 'mv', 'rm']);
 
 /** Returns a tool's error for the first path that is missing or unreadable. */
-export function missing({ files, nowUs, folder }: ToolProcess, name: string, paths: readonly string[]): string | undefined {
+export function unreadablePathError({ files, nowUs, folder }: ToolProcess, name: string, paths: readonly string[]): string | undefined {
   const isThere = (path: string): boolean => files.exists(absolute(path, folder), nowUs);
   const mayRead = (path: string): boolean => NO_READERS.has(name) || files.mayRead(absolute(path, folder), nowUs);
   const path = paths.find((each) => each !== '-' && !(isThere(each) && mayRead(each)));

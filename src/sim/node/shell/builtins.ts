@@ -11,11 +11,11 @@ export interface BuiltinShell extends ToolProcess {
   folder: string;
   /** Reads the next line of stdin. Returns undefined at EOF. */
   nextLine(): string | undefined;
-  pass(us: number): void;
+  advanceTime(us: number): void;
   /** Whether the shell is interactive, in which case errors have no line numbers. */
   readonly isTyped: boolean;
   stopMain(): void;
-  endItself(signal: number): void;
+  exitBySignal(signal: number): void;
   variable(name: string): string | undefined;
 }
 
@@ -29,7 +29,7 @@ export const BUILTINS = new Set(
 /** Runs a builtin and returns its exit code, or undefined if the name is not a builtin. */
 export function runBuiltin(name: string, args: readonly string[], shell: BuiltinShell): number | undefined {
   const { variables } = shell;
-  if (name === 'export' && args.every((word) => word === '-p')) shell.emit(exported(shell));
+  if (name === 'export' && args.every((word) => word === '-p')) shell.emit(printExports(shell));
   if (changeVariables(name, args, variables)) return 0;
   switch (name) {
     case 'true':
@@ -56,7 +56,7 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
         shell,
       );
     case 'cd':
-      return changeFolder(args[0] ?? variables.get('HOME') ?? '/', shell);
+      return changeDirectory(args[0] ?? variables.get('HOME') ?? '/', shell);
     case 'sleep':
       return sleep(args, shell);
     case 'kill':
@@ -71,7 +71,7 @@ export function runBuiltin(name: string, args: readonly string[], shell: Builtin
 }
 
 /** Signals that stop a program that handles them. SIGKILL cannot reach PID 1 from inside its container. */
-const ENDING = /^(?:SIG)?(?:TERM|INT|QUIT|2|3|15)$/i;
+const TERMINATING_SIGNALS = /^(?:SIG)?(?:TERM|INT|QUIT|2|3|15)$/i;
 
 const SIGNALS: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15 };
 
@@ -87,7 +87,7 @@ function kill(name: string, args: readonly string[], shell: BuiltinShell): numbe
   const signal = option === 's' ? (args[1] ?? '') : /^(?:SIG)?[A-Z]+$|^\d+$/.test(option) ? option : 'TERM';
   const targets = args.slice(args[0]?.startsWith('-') ? (option === 's' ? 2 : 1) : 0).filter((word) => !word.startsWith('-'));
   if (name === 'kill' && targets.includes(shell.variable('$') ?? '') && !targets.includes('1')) {
-    shell.endItself(SIGNALS[signal.replace('SIG', '')] ?? Number(signal));
+    shell.exitBySignal(SIGNALS[signal.replace('SIG', '')] ?? Number(signal));
     return 0;
   }
   // Killing a background job reports success, although the job keeps running.
@@ -98,11 +98,11 @@ function kill(name: string, args: readonly string[], shell: BuiltinShell): numbe
     shell.emit(`sh: can't kill pid ${missing}: No such process\n`, 'err');
     return 1;
   }
-  if (ENDING.test(signal) && targets.some((target) => target === '1' || /^[a-z]/.test(target))) shell.stopMain();
+  if (TERMINATING_SIGNALS.test(signal) && targets.some((target) => target === '1' || /^[a-z]/.test(target))) shell.stopMain();
   return 0;
 }
 
-function changeFolder(name: string, shell: BuiltinShell): number {
+function changeDirectory(name: string, shell: BuiltinShell): number {
   const before = shell.variables.get('OLDPWD') ?? '/';
   const path = name === '-' ? before : absolute(name, shell.folder);
   if (!shell.files.isFolder(path, shell.nowUs)) {
@@ -117,7 +117,7 @@ function changeFolder(name: string, shell: BuiltinShell): number {
 }
 
 /** Lists exported variables as commands that would set them, in bash's format if the image has bash. */
-function exported(shell: BuiltinShell): string {
+function printExports(shell: BuiltinShell): string {
   const isBash = shell.hasProgram('bash');
   const lineOf = ([name, value]: readonly [string, string]): string =>
     isBash ? `declare -x ${name}=${JSON.stringify(value)}\n` : `export ${name}='${value}'\n`;
@@ -140,8 +140,8 @@ function sleep(args: readonly string[], shell: BuiltinShell): number {
     return 1;
   }
   const totalUs = args.map(parseDurationUs).reduce<number>((sum, us) => sum + (us ?? 0), 0);
-  if (args[0] === 'infinity' || args[0] === 'inf') shell.goOn();
-  else shell.pass(totalUs);
+  if (args[0] === 'infinity' || args[0] === 'inf') shell.runForever();
+  else shell.advanceTime(totalUs);
   return 0;
 }
 

@@ -19,7 +19,7 @@ import type { Variable } from '../../wire/cri.ts';
 import { expandText, expandWord } from '../../../shell/words.ts';
 import type { ShellScope } from '../../../shell/words.ts';
 import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../../shell/programs/xargs.ts';
-import { hasOwn, isAbsent, isInstalled, isSimulated, lacks } from '../images/userland.ts';
+import { hasImageProgram, isAbsent, isInstalled, isSimulated, lacksProgram } from '../images/userland.ts';
 
 export const COMMAND_US = 3_000;
 const NOT_FOUND = 127;
@@ -29,18 +29,18 @@ const EXIT_CODE_SIGTERM = 143;
 /** Exit code of a command interrupted by Control-C. */
 export const EXIT_CODE_SIGINT = 130;
 /** Exit code for a shell syntax error. */
-const MISTAKE = 2;
+const EXIT_CODE_SYNTAX = 2;
 /** The EXIT trap is stored as a variable. The space keeps it from colliding with a real name. */
 const EXIT_TRAP = 'trap EXIT';
 /** Only a script that is trying to exhaust memory grows a variable beyond this. */
-const LONGEST_VALUE = 1024 * 1024;
+const MAX_VALUE_LENGTH = 1024 * 1024;
 /** Paths in these directories belong to the image. */
-const OF_IMAGE = /^\/(?:usr\/(?:local\/)?)?s?bin\//;
+const IMAGE_PATHS = /^\/(?:usr\/(?:local\/)?)?s?bin\//;
 
 /** Quotes a word for `set -x` output. */
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word}'`);
 
-export abstract class CommandingProcess extends StreamedProcess implements ProgramProcess, BuiltinShell, ShellScope {
+export abstract class CommandRunner extends StreamedProcess implements ProgramProcess, BuiltinShell, ShellScope {
   readonly dialect = 'container';
   exitCode: number | undefined;
   leaving: 'break' | 'continue' | 'return' | undefined;
@@ -70,26 +70,26 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   abstract run(node: ShellNode): number;
 
   /** Runs a simple command. Assignments before the command apply only to it. */
-  protected simple(words: readonly string[], noErrors: boolean): number {
+  protected runSimpleCommand(words: readonly string[], noErrors: boolean): number {
     const [, array, isMore] = /^(\w+)(\+?)=\($/.exec(words[0] ?? '') ?? [];
     if (array !== undefined) {
       const items = [...(isMore ? [`"\${${array}[@]}"`] : []), ...words.slice(1)].flatMap((word) => this.expand(word));
       return this.variables.setItems(array, items);
     }
     const first = words.findIndex((word) => !ASSIGNMENT.test(word));
-    const given = (first < 0 ? words : words.slice(0, first)).map((word) => this.assigned(word));
+    const given = (first < 0 ? words : words.slice(0, first)).map((word) => this.parseAssignment(word));
     const fixed = given.find(({ name }) => this.variables.get(`readonly ${name}`) !== undefined);
     if (fixed) this.fail(`${fixed.name}: is read only`);
-    if (this.hasFailed()) return MISTAKE;
+    if (this.hasFailed()) return EXIT_CODE_SYNTAX;
     if (first < 0) {
-      if (given.some(({ value }) => value.length > LONGEST_VALUE)) this.hoard();
+      if (given.some(({ value }) => value.length > MAX_VALUE_LENGTH)) this.exhaustMemory();
       else for (const { name, value } of given) this.variables.set(name, value);
       this.trace(given.map(({ name, value }) => `${name}=${quoted(value)}`));
       return 0;
     }
     // There is no word splitting between [[ and ]].
     const expanded = words.slice(first).flatMap((word) => (words[first] === '[[' ? [expandText(word, this)] : this.expand(word)));
-    if (this.hasFailed()) return MISTAKE;
+    if (this.hasFailed()) return EXIT_CODE_SYNTAX;
     this.trace(expanded.map(quoted));
     return expanded.length === 0 ? this.lastCode : this.variables.with(given, () => this.command(expanded, noErrors));
   }
@@ -103,8 +103,8 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   fail(message: string): number {
     this.emit(`sh: ${message}\n`, 'err');
     this.failed = true;
-    if (!this.interactive) this.exitCode = MISTAKE;
-    return MISTAKE;
+    if (!this.interactive) this.exitCode = EXIT_CODE_SYNTAX;
+    return EXIT_CODE_SYNTAX;
   }
 
   /** Returns and clears the flag for a failed word expansion. */
@@ -122,7 +122,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
       : words;
   }
 
-  private assigned(word: string): Variable {
+  private parseAssignment(word: string): Variable {
     const [, name = '', text = ''] = ASSIGNMENT.exec(word) ?? [];
     return { name, value: expandText(text, this) };
   }
@@ -173,7 +173,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     // An interactive user gets an error for a missing program. A program given by path may come from a volume.
     const code = body
       ? this.call(body, args)
-      : (this.refused(program) ?? this.scriptAt(program, args) ?? this.program(program, name, args));
+      : (this.execErrorCode(program) ?? this.scriptAt(program, args) ?? this.program(program, name, args));
     const untilUs = this.host.record?.untilUs ?? -1;
     if (this.doing.length === before && beganUs <= untilUs && (this.nowUs > untilUs || this.forever)) this.doing.push(words);
     this.muted = outer;
@@ -194,19 +194,25 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   private program(program: string, name: string, args: readonly string[]): number {
     const isWatched = this.interactive || (this.host.isWatched === true && !program.includes('/'));
     const { userland } = this.host;
-    if (userland && lacks(userland, name) && !this.isAdded(name)) return notFound(name, this);
+    if (userland && lacksProgram(userland, name) && !this.isAdded(name)) return notFound(name, this);
     return (
       this.builtin(name, args) ??
       runTool(name, args, this) ??
       (userland?.isMachine === true ? MACHINE_PROGRAMS.get(name)?.(args, this) : undefined) ??
       (userland && isAbsent(userland, program) ? notFound(name, this) : undefined) ??
-      runProgram(name, args, this, isWatched, userland !== undefined && (hasOwn(userland, name) || (isWatched && this.isAdded(name))))
+      runProgram(
+        name,
+        args,
+        this,
+        isWatched,
+        userland !== undefined && (hasImageProgram(userland, name) || (isWatched && this.isAdded(name))),
+      )
     );
   }
 
   /** Runs a user-written or volume-mounted file as a shell script, if its content is known. */
   private scriptAt(program: string, args: readonly string[]): number | undefined {
-    if (!program.includes('/') || OF_IMAGE.test(program)) return undefined;
+    if (!program.includes('/') || IMAGE_PATHS.test(program)) return undefined;
     const path = absolute(program, this.folder);
     const text = this.files.isKnown(path, this.nowUs) ? this.files.contentOf(path, this.nowUs) : undefined;
     if (text === undefined || !/^(?!#!)|^#!.*\b(?:sh|bash|ash|dash)\b/.test(text)) return undefined;
@@ -217,8 +223,8 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   }
 
   /** Returns the exit code if a path cannot be executed. */
-  private refused(program: string): number | undefined {
-    if (!program.includes('/') || OF_IMAGE.test(program)) return undefined;
+  private execErrorCode(program: string): number | undefined {
+    if (!program.includes('/') || IMAGE_PATHS.test(program)) return undefined;
     const path = absolute(program, this.folder);
     const isThere = this.files.exists(path, this.nowUs);
     const isFolder = this.files.isFolder(path, this.nowUs);
@@ -238,7 +244,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
     const line = this.line;
     this.line = this.ahead ? (this.host.from?.line ?? text) : text;
     const code = this.run(parseShell(this.line));
-    this.leave();
+    this.runExitTrap();
     this.line = line;
     this.inner = this.variables;
     this.variables = outer;
@@ -249,7 +255,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   }
 
   /** Runs the script's EXIT trap, however the script ended. */
-  private leave(): void {
+  private runExitTrap(): void {
     const { exitCode } = this;
     const last = this.variables.get(EXIT_TRAP);
     this.exitCode = undefined;
@@ -285,7 +291,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
       case 'env':
         return args.length === 0 ? undefined : this.withEnvironment(args);
       case 'command':
-        if (/^-[vV]$/.test(args[0] ?? '')) return this.whatIs(args.slice(1));
+        if (/^-[vV]$/.test(args[0] ?? '')) return this.describeCommands(args.slice(1));
         return this.command(args.filter((word) => word !== '--'));
       case 'exec':
         return this.exec(args.filter((word) => word !== '--'));
@@ -304,7 +310,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
       case 'source':
         return this.readScript(args[0] ?? '', (text) => this.run(parseShell(text)), '.: line 0: ') ?? this.exit('2');
       case 'type':
-        return this.whatIs(args, true);
+        return this.describeCommands(args, true);
       case 'eval':
         return this.run(parseShell(args.join(' ')));
       case 'return':
@@ -321,22 +327,22 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
         this.setTrap(args);
         return 0;
       case 'wait':
-        if (this.busyUntilUs === Infinity) this.goOn();
-        else this.pass(Math.max(0, this.busyUntilUs - this.nowUs));
+        if (this.busyUntilUs === Infinity) this.runForever();
+        else this.advanceTime(Math.max(0, this.busyUntilUs - this.nowUs));
         return 0;
       case 'stress':
       case 'stress-ng':
         return runStress(args, this);
       default:
         if (!isBusyWork(name, args, this.plumbing.output?.isLost === true)) return runBuiltin(name, args, this);
-        this.load.work(this.nowUs);
-        this.goOn();
+        this.load.occupyCore(this.nowUs);
+        this.runForever();
         return 0;
     }
   }
 
   /** Implements `command -v NAME`, and `type NAME` if `isSentence` is set. */
-  private whatIs(names: readonly string[], isSentence = false): number {
+  private describeCommands(names: readonly string[], isSentence = false): number {
     let code = 0;
     for (const name of names) {
       const isOwn = BUILTINS.has(name) || this.functions.has(name);
@@ -354,7 +360,7 @@ export abstract class CommandingProcess extends StreamedProcess implements Progr
   }
 
   /** Exits as if killed by a signal that the shell sent to itself. */
-  endItself(signal: number): void {
+  exitBySignal(signal: number): void {
     this.exitCode = 128 + signal;
   }
 

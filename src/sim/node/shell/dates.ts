@@ -7,7 +7,7 @@ const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 
 const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 /** Parses `@86400`, `2026-01-05` or `2026-01-05 09:30`. Returns undefined for an invalid time. */
-function timeOf(text: string): number | undefined {
+function parseDate(text: string): number | undefined {
   const [, seconds] = /^@(\d+)$/.exec(text) ?? [];
   if (seconds !== undefined) return Number(seconds) * S;
   const [, day, clock = '00:00', second = ':00'] = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/.exec(text) ?? [];
@@ -15,7 +15,7 @@ function timeOf(text: string): number | undefined {
 }
 
 /** Formats a time, as in `+%H:%M:%S`. Only common specifiers are supported, and others are left unchanged. */
-function formatted(unixUs: number, format: string): string {
+function strftime(unixUs: number, format: string): string {
   const [, Y = '', m = '', d = '', H = '', M = '', second = ''] = /^(\d+)-(\d+)-(\d+)T(\d+):(\d+):(\d+)/.exec(formatTime(unixUs)) ?? [];
   const long = formatDate(unixUs);
   const hours = Number(H) % 12 || 12;
@@ -54,13 +54,13 @@ function formatted(unixUs: number, format: string): string {
 export function date(args: readonly string[], process: ToolProcess): number {
   const at = args.findIndex((word) => /^-\w*d$/.test(word) || word === '--date');
   const given = at < 0 ? args.find((word) => word.startsWith('--date='))?.slice(7) : args[at + 1];
-  const unixUs = given === undefined || given === 'now' ? process.startedUnixUs + process.nowUs : timeOf(given);
+  const unixUs = given === undefined || given === 'now' ? process.startedUnixUs + process.nowUs : parseDate(given);
   if (unixUs === undefined) {
     process.emit(`date: invalid date '${given}'\n`, 'err');
     return 1;
   }
   const format = args.find((word) => word.startsWith('+'))?.slice(1);
   const isIso = args.some((word) => /^-I$|^--iso-8601$/.test(word));
-  process.emit(`${format === undefined ? (isIso ? formatTime(unixUs).slice(0, 10) : formatDate(unixUs)) : formatted(unixUs, format)}\n`);
+  process.emit(`${format === undefined ? (isIso ? formatTime(unixUs).slice(0, 10) : formatDate(unixUs)) : strftime(unixUs, format)}\n`);
   return 0;
 }

@@ -37,7 +37,7 @@ const EVENTS_MAX = 400;
 const FOLDERS =
   /^(?:(?:bin|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var)?|usr\/(?:bin|lib|local|sbin|share)|usr\/share\/nginx(?:\/html)?|usr\/local\/(?:bin|lib|apache2(?:\/htdocs)?)|var\/(?:cache|lib|log|run|spool|tmp|www(?:\/html)?)|etc\/nginx(?:\/conf\.d)?)$/;
 /** Kernel filesystems never change, so `tail -f /dev/null` has no writes to wait for. */
-const OF_KERNEL = /^(?:dev|proc|sys)(?:\/|$)/;
+const KERNEL_PATHS = /^(?:dev|proc|sys)(?:\/|$)/;
 const EMPTY_IN_IMAGE = /^(?:tmp|run|var\/run|root|home|mnt|media|srv|data)\//;
 const SYSTEM_FILES = {
   busybox: /^(?:bin|dev|lib\w*|proc|sys|usr\/s?bin)\//,
@@ -49,11 +49,11 @@ const FULL_ON_MACHINE = /^(?:bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|va
 /** A separate filesystem in each container. */
 const SHARED_MEMORY = '/dev/shm/';
 /** World-writable directories. */
-const OPEN_TO_ALL = /^(?:var\/)?tmp$/;
+const WORLD_WRITABLE = /^(?:var\/)?tmp$/;
 const ROOT = ['bin', 'dev', 'etc', 'home', 'proc', 'root', 'sys', 'tmp', 'usr', 'var'];
 
 /** The kubelet's timestamped data directory and the `..data` symlink to it. */
-const PUBLISHED = /^\.\.(?:data|\d{4}_[\d_.]+)(?:\/|$)/;
+const ATOMIC_WRITER_PATH = /^\.\.(?:data|\d{4}_[\d_.]+)(?:\/|$)/;
 
 /** Resolves a path against a directory and normalizes it: `/a/../b/` becomes `/b`. */
 export function absolute(path: string, from: string): string {
@@ -81,7 +81,7 @@ function lastUntil(events: readonly FileEvent[], untilUnixUs: number): number {
 }
 
 /** A path resolved to its mount. */
-interface Place {
+interface ResolvedPath {
   readonly mount: Mount;
   readonly inside: string;
 }
@@ -114,7 +114,7 @@ export class Files {
   }
 
   /** Resets the look-ahead budget, so that a concurrent process can be simulated equally far. */
-  renew(): void {
+  resetLookAhead(): void {
     this.ahead = 0;
   }
 
@@ -123,11 +123,13 @@ export class Files {
     return this.ahead >= EVENTS_MAX;
   }
 
-  private placeOf(path: string): Place {
+  private resolvePath(path: string): ResolvedPath {
     let mount = this.view.mounts[0] as Mount;
     for (const each of this.view.mounts)
       if (each.containerPath.length > mount.containerPath.length && isWithin(path, each.containerPath)) mount = each;
-    const rest = path.slice(isLayer(mount) ? 1 : mount.containerPath.length + 1).replace(mount.isPublished ? PUBLISHED : /^(?!)/, '');
+    const rest = path
+      .slice(isLayer(mount) ? 1 : mount.containerPath.length + 1)
+      .replace(mount.isPublished ? ATOMIC_WRITER_PATH : /^(?!)/, '');
     return { mount, inside: mount.subPath !== '' && rest !== '' ? `${mount.subPath}/${rest}` : mount.subPath + rest };
   }
 
@@ -147,27 +149,27 @@ export class Files {
     return paths;
   }
 
-  private historyOf({ mount, inside }: Place): readonly FileEvent[] {
-    if (!OF_KERNEL.test(inside)) this.looked.add(mount.volume);
+  private historyOf({ mount, inside }: ResolvedPath): readonly FileEvent[] {
+    if (!KERNEL_PATHS.test(inside)) this.looked.add(mount.volume);
     return this.historiesOf(mount).get(inside) ?? NO_FILES;
   }
 
-  private latest(place: Place, atUs: number): FileEvent | undefined {
+  private latest(place: ResolvedPath, atUs: number): FileEvent | undefined {
     const history = this.historyOf(place);
     return history[lastUntil(history, this.view.startedUnixUs + atUs)];
   }
 
   /** An untracked path exists if the image or the node may contain it. */
   exists(path: string, atUs: number): boolean {
-    const latest = this.latest(this.placeOf(path), atUs);
+    const latest = this.latest(this.resolvePath(path), atUs);
     return latest ? latest.is !== undefined : this.mayHold(path, atUs) || this.isFolder(path, atUs);
   }
 
   /** Whether an untracked file may exist at this path. The nearest tracked parent directory decides. */
   private mayHold(path: string, atUs: number): boolean {
-    const { mount, inside } = this.placeOf(path);
+    const { mount, inside } = this.resolvePath(path);
     for (let end = path.lastIndexOf('/'); end > 0 && end >= mount.containerPath.length; end = path.lastIndexOf('/', end - 1)) {
-      const folder = this.latest(this.placeOf(path.slice(0, end)), atUs);
+      const folder = this.latest(this.resolvePath(path.slice(0, end)), atUs);
       if (folder?.is === 'folder') return folder.content === undefined;
     }
     if (mount.volume === HOST) return FULL_ON_MACHINE.test(inside);
@@ -175,7 +177,7 @@ export class Files {
   }
 
   isFolder(path: string, atUs: number): boolean {
-    const place = this.placeOf(path);
+    const place = this.resolvePath(path);
     if (place.mount.isPublished && place.inside === place.mount.subPath) return true;
     const latest = this.latest(place, atUs);
     if (latest) return latest.is === 'folder';
@@ -189,23 +191,23 @@ export class Files {
   }
 
   /** Whether the path was, or may have been, created or mounted rather than shipped in the image. */
-  isBrought(path: string, atUs: number): boolean {
+  isUserProvided(path: string, atUs: number): boolean {
     return this.isKnown(path, atUs) || (this.isMounted(path) && this.mayHold(path, atUs));
   }
 
   /** Whether the path is tracked, so that its type is known. */
   isKnown(path: string, atUs: number): boolean {
-    return this.latest(this.placeOf(path), atUs)?.is !== undefined;
+    return this.latest(this.resolvePath(path), atUs)?.is !== undefined;
   }
 
   /** Whether the path is in a volume. */
   isMounted(path: string): boolean {
-    return !isLayer(this.placeOf(path).mount);
+    return !isLayer(this.resolvePath(path).mount);
   }
 
   /** Whether both paths are on the same mount, so that a rename is possible. */
-  isTogether(path: string, other: string): boolean {
-    return this.placeOf(path).mount === this.placeOf(other).mount;
+  isSameMount(path: string, other: string): boolean {
+    return this.resolvePath(path).mount === this.resolvePath(other).mount;
   }
 
   /** Checks the execute bits of a created or mounted file. */
@@ -226,7 +228,7 @@ export class Files {
 
   /** Returns a path's owner and mode. */
   accessOf(path: string, atUs: number): Access {
-    const place = this.placeOf(path);
+    const place = this.resolvePath(path);
     const { mount, inside } = place;
     const latest = this.latest(place, atUs);
     if (latest?.is !== undefined && latest.access) return latest.access;
@@ -236,7 +238,7 @@ export class Files {
     if (top && isFolder && path === mount.containerPath) return top;
     // An untracked file may be an executable.
     if (!isFolder) return accesses?.[inside] ?? accesses?.[''] ?? (latest ? ROOT_FILE : ROOT_PROGRAM);
-    return OPEN_TO_ALL.test(inside) && (isLayer(mount) || mount.volume === HOST) ? OPEN_FOLDER : ROOT_FOLDER;
+    return WORLD_WRITABLE.test(inside) && (isLayer(mount) || mount.volume === HOST) ? OPEN_FOLDER : ROOT_FOLDER;
   }
 
   private get user(): UserView {
@@ -244,7 +246,7 @@ export class Files {
   }
 
   /** Returns why a path cannot be written, created or (with `removes`) deleted, or undefined if it can. */
-  refusal(path: string, atUs: number, removes = false): string | undefined {
+  writeError(path: string, atUs: number, removes = false): string | undefined {
     if (this.isReadOnly(path)) return 'Read-only file system';
     if (this.user.uid === 0) return undefined;
     const folder = path.slice(0, path.lastIndexOf('/')) || '/';
@@ -273,19 +275,19 @@ export class Files {
 
   /** Whether the path is a volume's mount point. */
   isTop(path: string): boolean {
-    const { mount } = this.placeOf(path);
+    const { mount } = this.resolvePath(path);
     return !isLayer(mount) && mount.containerPath === path;
   }
 
   /** Returns the space available for a file at this path, or Infinity if there is no limit. */
-  roomAt(path: string, atUs: number): number {
-    const { containerPath, memory } = this.placeOf(path).mount;
+  freeBytesAt(path: string, atUs: number): number {
+    const { containerPath, memory } = this.resolvePath(path).mount;
     return memory ? Math.max(0, memory.limitBytes - this.usedAt(containerPath, atUs) + this.statOf(path, atUs).sizeBytes) : Infinity;
   }
 
   /** Returns the size and modification time. The time is undefined for an untracked path. */
   statOf(path: string, atUs: number): { readonly sizeBytes: number; readonly unixUs: number | undefined } {
-    const history = this.historyOf(this.placeOf(path));
+    const history = this.historyOf(this.resolvePath(path));
     const last = lastUntil(history, this.view.startedUnixUs + atUs);
     let sizeBytes = 0;
     for (let i = last; i >= 0; i--) {
@@ -298,29 +300,29 @@ export class Files {
 
   /** Returns the target of a symlink created by the kubelet, or undefined if the path is not one. */
   linkOf(path: string, atUs: number): string | undefined {
-    const { mount } = this.placeOf(path);
+    const { mount } = this.resolvePath(path);
     const name = path.slice(mount.containerPath.length + 1);
     if (!mount.isPublished || name === '' || name.includes('/')) return undefined;
-    if (name === '..data') return this.editionOf(mount, atUs);
+    if (name === '..data') return this.dataDirectoryOf(mount, atUs);
     return name.startsWith('..') ? undefined : `..data/${name}`;
   }
 
   /** Returns the hidden entries of a kubelet-written volume: the timestamped directory and `..data`. */
-  publishedIn(folder: string, atUs: number): readonly string[] {
-    const { mount } = this.placeOf(folder);
-    return mount.isPublished && mount.containerPath === folder ? [this.editionOf(mount, atUs), '..data'] : [];
+  hiddenEntriesIn(folder: string, atUs: number): readonly string[] {
+    const { mount } = this.resolvePath(folder);
+    return mount.isPublished && mount.containerPath === folder ? [this.dataDirectoryOf(mount, atUs), '..data'] : [];
   }
 
   /** Resolves all symlinks in a path. */
   realPath(path: string, atUs: number): string {
-    const { mount } = this.placeOf(path);
+    const { mount } = this.resolvePath(path);
     if (!mount.isPublished || path === mount.containerPath) return path;
-    const rest = path.slice(mount.containerPath.length + 1).replace(PUBLISHED, '');
-    return absolute(rest, `${mount.containerPath}/${this.editionOf(mount, atUs)}`);
+    const rest = path.slice(mount.containerPath.length + 1).replace(ATOMIC_WRITER_PATH, '');
+    return absolute(rest, `${mount.containerPath}/${this.dataDirectoryOf(mount, atUs)}`);
   }
 
   /** Returns the name of the kubelet's latest timestamped data directory. */
-  private editionOf(mount: Mount, atUs: number): string {
+  private dataDirectoryOf(mount: Mount, atUs: number): string {
     const { startedUnixUs } = this.view;
     const times = [...this.historiesOf(mount).values()].flat().map(({ unixUs }) => unixUs);
     const writtenUs = Math.max(0, ...times.filter((unixUs) => unixUs <= startedUnixUs + atUs)) || startedUnixUs;
@@ -328,11 +330,11 @@ export class Files {
   }
 
   isReadOnly(path: string): boolean {
-    return this.placeOf(path).mount.readOnly && !path.startsWith(SHARED_MEMORY);
+    return this.resolvePath(path).mount.readOnly && !path.startsWith(SHARED_MEMORY);
   }
 
   contentOf(path: string, atUs: number): string | undefined {
-    const history = this.historyOf(this.placeOf(path));
+    const history = this.historyOf(this.resolvePath(path));
     const last = lastUntil(history, this.view.startedUnixUs + atUs);
     if (!history[last]?.adds) return history[last]?.content;
     const known = this.read?.history === history && this.read.last <= last ? this.read : undefined;
@@ -352,7 +354,7 @@ export class Files {
   /** Returns the currently predicted changes to a path after a given time. */
   changesAfter(path: string, afterUs: number): readonly { readonly atUs: number; readonly change: FileEvent }[] {
     const { startedUnixUs } = this.view;
-    const history = this.historyOf(this.placeOf(path));
+    const history = this.historyOf(this.resolvePath(path));
     return history
       .slice(lastUntil(history, startedUnixUs + afterUs) + 1)
       .map((change) => ({ atUs: change.unixUs - startedUnixUs, change }));
@@ -367,8 +369,8 @@ export class Files {
   }
 
   /** Marks the path's volume as having unknown content, because an unsimulated program may have written anything to it. */
-  fill(path: string, atUs: number): void {
-    const { containerPath } = this.placeOf(path).mount;
+  markUnknownContent(path: string, atUs: number): void {
+    const { containerPath } = this.resolvePath(path).mount;
     if (this.isMounted(path) && !this.mayHold(`${containerPath}/file`, atUs))
       this.put(containerPath, atUs, { is: 'folder', content: undefined, adds: false });
   }
@@ -379,7 +381,7 @@ export class Files {
   }
 
   private put(path: string, atUs: number, change: Pick<FileEvent, 'is' | 'content' | 'adds' | 'sizeBytes' | 'access'>): void {
-    const place = this.placeOf(path);
+    const place = this.resolvePath(path);
     const { mount, inside } = place;
     if (this.isFull || this.isReadOnly(path) || atUs <= this.settledUs) return;
     const { by, startedUnixUs } = this.view;
@@ -396,7 +398,7 @@ export class Files {
   }
 
   /** An overwritten file keeps its owner, and a new one belongs to its creator. Returns undefined for the root default. */
-  private accessAfter(path: string, place: Place, is: 'file' | 'folder', atUs: number): Access | undefined {
+  private accessAfter(path: string, place: ResolvedPath, is: 'file' | 'folder', atUs: number): Access | undefined {
     const paths = this.historiesOf(place.mount).get(place.inside) ?? NO_FILES;
     const before = paths[lastUntil(paths, this.view.startedUnixUs + atUs)];
     if (before?.is !== undefined) return before.access;
@@ -412,7 +414,8 @@ export class Files {
       if (!isWithin(mount.containerPath, folder) && !isWithin(folder, mount.containerPath)) continue;
       for (const inside of this.historiesOf(mount).keys()) {
         const path = absolute(inside.slice(mount.subPath.length).replace(/^\//, ''), mount.containerPath);
-        const isHere = isWithin(inside, mount.subPath) && path !== folder && isWithin(path, folder) && this.placeOf(path).mount === mount;
+        const isHere =
+          isWithin(inside, mount.subPath) && path !== folder && isWithin(path, folder) && this.resolvePath(path).mount === mount;
         if (isHere && this.isKnown(path, atUs)) paths.push(path);
       }
     }
@@ -421,7 +424,7 @@ export class Files {
 
   /** Names in a folder, as far as they are known. */
   list(path: string, atUs: number): readonly string[] {
-    const { mount, inside } = this.placeOf(path);
+    const { mount, inside } = this.resolvePath(path);
     const folder = mount.isPublished ? absolute(inside, mount.containerPath) : path;
     const start = folder === '/' ? 1 : folder.length + 1;
     const made = this.madeFolders.filter((path) => path !== folder && isWithin(path, folder));

@@ -1,5 +1,5 @@
 // The inputs and results of running a command.
-import { USUAL_CAPABILITIES, hasCapability } from '../capabilities.ts';
+import { DEFAULT_CAPABILITIES, hasCapability } from '../capabilities.ts';
 import { Files } from './files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileView } from './files.ts';
@@ -7,11 +7,11 @@ import type { FileEvent, Mount, UserView } from '../../wire/files.ts';
 import type { ProcessInput } from './input.ts';
 import type { MemoryStep } from '../process/memory.ts';
 import type { BusySpan } from './load.ts';
-import type { Heard, Serving, ShellPoint, Wanted } from './past.ts';
+import type { DialRecord, RunningServer, ShellCheckpoint, PendingDial } from './history.ts';
 import { ROOT_USER } from './access.ts';
 import { INSTALLED_IN } from './packages.ts';
 import { NO_MACHINE } from './system.ts';
-import type { Ask, MachineView } from './process.ts';
+import type { LocalCall, MachineView } from './process.ts';
 import type { Variable } from '../../wire/cri.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 
@@ -25,11 +25,11 @@ export interface ShellHost {
   /** Whether the container's main program is listening at the given time. */
   readonly listening: (atUs: number) => boolean;
   /** Calls a server in the same pod. If absent, such servers are dialled like remote ones. */
-  readonly ask?: (atUs: number) => Ask;
+  readonly ask?: (atUs: number) => LocalCall;
   /** Connection results by index. If absent, the command cannot block and every connection succeeds. */
-  readonly heard?: ReadonlyMap<number, Heard>;
+  readonly heard?: ReadonlyMap<number, DialRecord>;
   /** The checkpoint to resume from. */
-  readonly from?: ShellPoint | undefined;
+  readonly from?: ShellCheckpoint | undefined;
   /** The current time. Checkpoints are recorded up to it, and only the first output part after it is reported. */
   readonly nowUs?: number;
   /** When the container's process started, in microseconds since 1970; what `date` prints follows from it. */
@@ -80,7 +80,7 @@ export interface ShellRun {
   readonly output: string;
   /** The stderr part of the output. */
   readonly errors: string;
-  readonly serving: Serving | undefined;
+  readonly serving: RunningServer | undefined;
   readonly memory: readonly MemoryStep[];
   readonly busy: readonly BusySpan[];
   /** When it told the container's process to end (`nginx -s quit`, `kill 1`). */
@@ -92,9 +92,9 @@ export interface ShellRun {
   /** Output parts since the checkpoint at which it began. Only with `record`. */
   readonly parts: readonly PrintedPart[];
   /** The connection that it waits for. */
-  readonly wanted: Wanted | undefined;
+  readonly wanted: PendingDial | undefined;
   /** The checkpoint from which it can be resumed. */
-  readonly point: ShellPoint | undefined;
+  readonly point: ShellCheckpoint | undefined;
   /** Whether it has, or will have, loop checkpoints. */
   readonly hasTurns: boolean;
 }
@@ -142,19 +142,19 @@ export class HostedProcess {
 
   /** Whether it runs as root with a given capability, such as `CHOWN`. */
   isCapable(of: string): boolean {
-    return this.user.uid === 0 && hasCapability(this.host.capabilities ?? USUAL_CAPABILITIES, of);
+    return this.user.uid === 0 && hasCapability(this.host.capabilities ?? DEFAULT_CAPABILITIES, of);
   }
 
   /** Whether a program has been installed in this container. */
   isAdded(name: string): boolean {
-    return this.files.isBrought(`${INSTALLED_IN}/${name}`, this.nowUs);
+    return this.files.isUserProvided(`${INSTALLED_IN}/${name}`, this.nowUs);
   }
 
   get machine(): MachineView {
     return this.host.machine?.(this.nowUs) ?? NO_MACHINE;
   }
 
-  get ask(): Ask | undefined {
+  get ask(): LocalCall | undefined {
     return this.host.ask?.(this.nowUs);
   }
 

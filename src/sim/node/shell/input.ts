@@ -19,16 +19,16 @@ export interface ProcessInput {
 export const NO_INPUT: ProcessInput = { parts: [], endUs: 0 };
 export const OPEN_INPUT: ProcessInput = { parts: [], endUs: undefined };
 
-export type Taken =
+export type ReadResult =
   | { readonly kind: 'text'; readonly atUs: number; readonly text: string }
   | { readonly kind: 'end' | 'interrupt'; readonly atUs: number }
   | { readonly kind: 'wait' };
 
-export interface InputPlace {
+export interface InputPosition {
   readonly part: number;
   readonly offset: number;
 }
-const BEGINNING: InputPlace = { part: 0, offset: 0 };
+const START_POSITION: InputPosition = { part: 0, offset: 0 };
 
 /** Returns a reader for text that is available all at once. */
 export function readerOf(text: string, atUs: number): InputReader {
@@ -41,18 +41,18 @@ export class InputReader {
   private offset: number;
   private readonly input: ProcessInput;
 
-  constructor(input: ProcessInput, { part, offset } = BEGINNING) {
+  constructor(input: ProcessInput, { part, offset } = START_POSITION) {
     this.input = input;
     this.part = part;
     this.offset = offset;
   }
 
-  get place(): InputPlace {
+  get place(): InputPosition {
     return { part: this.part, offset: this.offset };
   }
 
   /** Reads the next chunk as it arrived. */
-  chunk(): Taken {
+  chunk(): ReadResult {
     const part = this.input.parts[this.part];
     if (!part) return this.nothing();
     this.part++;
@@ -63,7 +63,7 @@ export class InputReader {
   }
 
   /** Reads a line including its line break, or the remaining text at EOF. */
-  line(): Taken {
+  line(): ReadResult {
     let text = '';
     for (let at = this.part, offset = this.offset; at < this.input.parts.length; at++, offset = 0) {
       const part = this.input.parts[at];
@@ -95,7 +95,7 @@ export class InputReader {
     return undefined;
   }
 
-  private nothing(): Taken {
+  private nothing(): ReadResult {
     const { endUs } = this.input;
     return endUs === undefined ? { kind: 'wait' } : { kind: 'end', atUs: endUs };
   }

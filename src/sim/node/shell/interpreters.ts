@@ -49,7 +49,7 @@ export function runCode(
   const file = interpreter?.fileOf(args);
   if (!interpreter || file === undefined) return undefined;
   const path = absolute(file, process.folder);
-  if (process.files.isBrought(path, process.nowUs)) {
+  if (process.files.isUserProvided(path, process.nowUs)) {
     process.serve([]);
     return 0;
   }
@@ -61,5 +61,5 @@ export function runCode(
 export function runsCodeOfImage(name: string, args: readonly string[], { files, folder, nowUs }: ToolProcess): boolean {
   if (name.startsWith('python') && args.includes('-m')) return !args.includes('http.server');
   const file = Object.hasOwn(INTERPRETERS, name) ? INTERPRETERS[name]?.fileOf(args) : undefined;
-  return file !== undefined && !files.isMounted(absolute(file, folder)) && !files.isBrought(absolute(file, folder), nowUs);
+  return file !== undefined && !files.isMounted(absolute(file, folder)) && !files.isUserProvided(absolute(file, folder), nowUs);
 }

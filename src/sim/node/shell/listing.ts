@@ -4,7 +4,7 @@ import { readArgs } from '../../../shell/programs/args.ts';
 import { formatDate, formatTime } from '../../../base/time.ts';
 import { modeText } from './access.ts';
 import type { Access } from '../../wire/files.ts';
-import { complain, missing, pathsOf } from './arguments.ts';
+import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { Files } from './files.ts';
 import { nameOf } from './system.ts';
@@ -23,7 +23,7 @@ interface Group {
 export const ls: Tool = (args, process) => {
   const { files, folder, nowUs } = process;
   const given = pathsOf(args);
-  const paths = given.filter((path) => complain(process, missing(process, 'ls', [path])) === undefined);
+  const paths = given.filter((path) => printError(process, unreadablePathError(process, 'ls', [path])) === undefined);
   if (paths.length === 0 && given.length > 0) return 1;
   const options = args.filter((word) => word.startsWith('-')).join('');
   const isFolder = (path: string): boolean => {
@@ -46,7 +46,9 @@ export const ls: Tool = (args, process) => {
         const title = hasTitles && group.title !== '' ? `${group.title}:\n` : '';
         return (
           title +
-          (options.includes('l') ? detailed(group, process, options.includes('L')) : group.names.map((name) => `${name}\n`).join(''))
+          (options.includes('l')
+            ? formatLongListing(group, process, options.includes('L'))
+            : group.names.map((name) => `${name}\n`).join(''))
         );
       })
       .join('\n'),
@@ -57,7 +59,7 @@ export const ls: Tool = (args, process) => {
 function namesIn(path: string, options: string, { files, folder, nowUs }: ToolProcess): readonly string[] {
   const place = absolute(path, folder);
   const names = files.list(place, nowUs);
-  return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.publishedIn(place, nowUs), ...names] : names;
+  return /[aA]/.test(options) ? [...(options.includes('a') ? ['.', '..'] : []), ...files.hiddenEntriesIn(place, nowUs), ...names] : names;
 }
 
 /** Lists directories recursively, without following symlinks. */
@@ -65,7 +67,7 @@ function foldersBelow(path: string, options: string, process: ToolProcess): read
   const { files, folder, nowUs } = process;
   const top = absolute(path, folder);
   const published = /[aA]/.test(options)
-    ? files.publishedIn(top, nowUs).filter((name) => files.linkOf(absolute(name, top), nowUs) === undefined)
+    ? files.hiddenEntriesIn(top, nowUs).filter((name) => files.linkOf(absolute(name, top), nowUs) === undefined)
     : [];
   const folders = files
     .list(top, nowUs)
@@ -77,7 +79,7 @@ function foldersBelow(path: string, options: string, process: ToolProcess): read
 }
 
 /** Formats entries as `ls -l` does. */
-function detailed({ folder, names }: Group, process: ToolProcess, isFollowed: boolean): string {
+function formatLongListing({ folder, names }: Group, process: ToolProcess, isFollowed: boolean): string {
   const { startedUnixUs } = process;
   const found = names.map((name) => detailsOf(absolute(name, folder === '' ? process.folder : folder), process, isFollowed));
   const lines = names.map((name, i) => {
@@ -111,7 +113,7 @@ function detailsOf(path: string, { files, nowUs }: ToolProcess, isFollowed: bool
 /** Returns a directory's link count. In a volume it includes subdirectories. On the image's overlayfs it is always 1. */
 function linksOf(path: string, files: Files, nowUs: number): number {
   if (!files.isMounted(path)) return 1;
-  if (files.publishedIn(path, nowUs).length > 0) return 3;
+  if (files.hiddenEntriesIn(path, nowUs).length > 0) return 3;
   return 2 + files.list(path, nowUs).filter((name) => files.isFolder(absolute(name, path), nowUs)).length;
 }
 
@@ -121,7 +123,7 @@ const KINDS = { d: 'directory', l: 'symbolic link', '-': 'regular file' };
 export const stat: Tool = (words, process) => {
   const args = readArgs(words, 'c', []);
   const format = args.value('c');
-  const failed = complain(process, missing(process, 'stat', args.words));
+  const failed = printError(process, unreadablePathError(process, 'stat', args.words));
   for (const name of args.words) {
     const path = absolute(name, process.folder);
     if (!process.files.exists(path, process.nowUs)) continue;

@@ -25,12 +25,12 @@ export class ProcessLoad {
   }
 
   /** Occupies one core from `fromUs` on. */
-  work(fromUs: number): void {
+  occupyCore(fromUs: number): void {
     this.add(fromUs, Infinity, CORE_MILLI);
   }
 
   /** Allocates `bytes`, plus `perSecond` each second afterwards. */
-  take(fromUs: number, bytes: number, perSecond = 0): void {
+  allocate(fromUs: number, bytes: number, perSecond = 0): void {
     if (bytes > 0 || perSecond > 0) this.memory = [...this.memory, { fromUs, bytes, perSecond }];
   }
 
@@ -80,8 +80,8 @@ interface StressProcess {
   readonly nowUs: number;
   readonly load: ProcessLoad;
   emit(text: string): void;
-  pass(us: number): void;
-  goOn(): void;
+  advanceTime(us: number): void;
+  runForever(): void;
 }
 
 const HOGS = { cpu: '-c', io: '-i', vm: '-m', hdd: '-d' };
@@ -91,10 +91,10 @@ function runSmallStress(args: readonly string[], process: StressProcess): number
   const option = (name: string): string => args[args.indexOf(name) + 1 || args.length] ?? '0';
   const [, bytes = 0, unit = ' '] = /^(\d+)([KMG]i)?$/.exec(option('-mem-total')) ?? [];
   const cpus = Number(option('-cpus'));
-  process.load.take(process.nowUs, Number(bytes) * 1024 ** ' KMG'.indexOf(unit.charAt(0)));
+  process.load.allocate(process.nowUs, Number(bytes) * 1024 ** ' KMG'.indexOf(unit.charAt(0)));
   process.load.add(process.nowUs, Infinity, cpus * CORE_MILLI);
   process.emit(`Allocating "${option('-mem-total')}" memory\n${'Spawning a thread to consume CPU\n'.repeat(cpus)}`);
-  process.goOn();
+  process.runForever();
   return 0;
 }
 
@@ -107,12 +107,12 @@ export function runStress(args: readonly string[], process: StressProcess): numb
   };
   const { load, nowUs: beganUs } = process;
   const [, bytes = 0, unit = ' '] = /^(\d+)([kKmMgG])?$/.exec(option('--vm-bytes') ?? '256M') ?? [];
-  load.take(beganUs, Number(option('--vm', '-m') ?? 0) * Number(bytes) * 1024 ** ' kmg'.indexOf(unit.toLowerCase()));
+  load.allocate(beganUs, Number(option('--vm', '-m') ?? 0) * Number(bytes) * 1024 ** ' kmg'.indexOf(unit.toLowerCase()));
   const workers = Object.entries(HOGS).map(([kind, letter]) => `${option(`--${kind}`, letter) ?? 0} ${kind}`);
   process.emit(`stress: info: [1] dispatching hogs: ${workers.join(', ')}\n`);
   const forUs = parseDurationUs(option('--timeout', '-t') ?? '');
-  if (forUs === undefined) process.goOn();
-  else process.pass(forUs);
+  if (forUs === undefined) process.runForever();
+  else process.advanceTime(forUs);
   const isForever = process.nowUs === beganUs;
   if (!isForever) load.free(process.nowUs);
   load.add(

@@ -1,14 +1,14 @@
 // busybox's chmod, chown and chgrp.
 import { changedMode } from './access.ts';
 import type { Access } from '../../wire/files.ts';
-import { complain, missing } from './arguments.ts';
+import { printError, unreadablePathError } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { Tool, ToolProcess } from './process.ts';
 
 const OPTIONS = /^-[Rvcfhn]+$/;
 
 /** Applies a change to each path where permitted, recursively with `-R`. */
-function change(
+function changeAccess(
   process: ToolProcess,
   name: string,
   args: readonly string[],
@@ -18,7 +18,7 @@ function change(
   const { files, folder, nowUs } = process;
   const paths = args.filter((word) => !OPTIONS.test(word)).slice(1);
   const isDeep = args.some((word) => OPTIONS.test(word) && word.includes('R'));
-  let code = complain(process, missing(process, name, paths)) ?? 0;
+  let code = printError(process, unreadablePathError(process, name, paths)) ?? 0;
   for (const path of paths) {
     const top = absolute(path, folder);
     if (!files.exists(top, nowUs)) continue;
@@ -26,7 +26,7 @@ function change(
       const access = files.accessOf(each, nowUs);
       const problem = files.isReadOnly(each) ? 'Read-only file system' : isAllowed(access) ? undefined : 'Operation not permitted';
       if (problem === undefined) files.change(each, changeOf(access), nowUs);
-      else code = complain(process, `${name}: ${path}${each.slice(top.length)}: ${problem}`) ?? 1;
+      else code = printError(process, `${name}: ${path}${each.slice(top.length)}: ${problem}`) ?? 1;
     }
   }
   return code;
@@ -34,9 +34,9 @@ function change(
 
 export const chmod: Tool = (args, process, name) => {
   const wanted = args.find((word) => !OPTIONS.test(word)) ?? '';
-  if (changedMode(0, wanted) === undefined) return complain(process, `chmod: invalid mode '${wanted}'`) ?? 1;
+  if (changedMode(0, wanted) === undefined) return printError(process, `chmod: invalid mode '${wanted}'`) ?? 1;
   const isAllowed = ({ uid }: Access): boolean => uid === process.user.uid || process.isCapable('FOWNER');
-  return change(process, name, args, isAllowed, ({ mode }) => ({ mode: changedMode(mode, wanted) ?? mode }));
+  return changeAccess(process, name, args, isAllowed, ({ mode }) => ({ mode: changedMode(mode, wanted) ?? mode }));
 };
 
 /** The only known user name is root. */
@@ -49,5 +49,5 @@ export const chown: Tool = (args, process, name) => {
   const isAllowed = (access: Access): boolean =>
     process.isCapable('CHOWN') ||
     ((uid ?? access.uid) === access.uid && (gid ?? access.gid) === access.gid && access.uid === process.user.uid);
-  return change(process, name, args, isAllowed, () => ({ ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) }));
+  return changeAccess(process, name, args, isAllowed, () => ({ ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) }));
 };

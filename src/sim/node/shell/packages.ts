@@ -41,7 +41,7 @@ export function managePackages(name: string, args: readonly string[], process: T
     process.emit(`${problem}\n`, 'err');
     return code;
   }
-  process.pass(isInstall ? INSTALL_US : UPDATE_US);
+  process.advanceTime(isInstall ? INSTALL_US : UPDATE_US);
   if (process.over) return 0;
   if (!isInstall) {
     process.files.write(LISTS, '', process.nowUs);
@@ -49,7 +49,7 @@ export function managePackages(name: string, args: readonly string[], process: T
     return 0;
   }
   // Container images ship without apt package lists.
-  if (isApt && !process.machine.node && !process.files.isBrought(LISTS, process.nowUs)) {
+  if (isApt && !process.machine.node && !process.files.isUserProvided(LISTS, process.nowUs)) {
     process.emit(`${READING}${packages.map((each) => `E: Unable to locate package ${each}\n`).join('')}`);
     return APT_FAILED;
   }

@@ -23,11 +23,11 @@ export interface ToolProcess {
   /** Reads the next chunk of stdin. Returns undefined at EOF or when `over`. */
   chunk(): string | undefined;
   /** Advances time, unless interrupted. */
-  pass(us: number): void;
+  advanceTime(us: number): void;
   /** Runs until it is stopped. */
-  goOn(): void;
+  runForever(): void;
   /** Allocates memory without bound until it is OOM-killed. */
-  hoard(): void;
+  exhaustMemory(): void;
   /** Environment variables. */
   readonly environment: ReadonlyMap<string, string>;
   readonly user: UserView;
@@ -48,7 +48,7 @@ export interface ProgramProcess extends ToolProcess, Connections {
   /** Asks the container's main process to exit. */
   stopMain(): void;
   /** The last unknown program that was run. */
-  guessed: Guessed | undefined;
+  guessed: AssumedProgram | undefined;
 }
 
 /** A process as seen from inside its container, where the main process is PID 1. */
@@ -74,18 +74,18 @@ export interface MachineView {
 }
 
 /** An unknown program, which is assumed to succeed and exit. */
-export interface Guessed {
+export interface AssumedProgram {
   readonly untilUs: number;
   readonly args: readonly string[];
 }
 
 /** Calls a port in the same pod. Returns the raw response, or undefined if nothing is listening. */
-export type Ask = (port: number, asked: HttpAsked | undefined) => string | undefined;
+export type LocalCall = (port: number, asked: HttpAsked | undefined) => string | undefined;
 
 /** A process's network interface: outgoing connections and listening. */
 export interface Connections {
   /** If undefined, servers in the same pod are dialled like remote ones. */
-  readonly ask: Ask | undefined;
+  readonly ask: LocalCall | undefined;
   /** Whether the container's main program is listening now. */
   readonly answers: boolean;
   /** Whether it is blocked on input or a network response. */
@@ -93,7 +93,7 @@ export interface Connections {
   /** Returns a connection's result, or undefined while it is pending or if it was interrupted. */
   dial(dial: Dial): Dialled | undefined;
   /** Advances time, unless interrupted. */
-  pass(us: number): void;
+  advanceTime(us: number): void;
   /** Starts listening, in the foreground or background, and serves files from `root` if given. */
   serve(ports: readonly number[], root?: string, inBackground?: boolean): void;
 }

@@ -37,7 +37,7 @@ export const SERVER_PROGRAMS = new Set([
 
 const RULES = '; select a node or a Service on the page to see the rules kube-proxy would write';
 /** Suggested alternatives to programs that are not simulated. */
-const INSTEAD: Readonly<Record<string, string>> = {
+const ALTERNATIVES: Readonly<Record<string, string>> = {
   chroot: '; log in to the machine instead: ssh NODE',
   'iptables-save': RULES,
   iptables: RULES,
@@ -61,7 +61,7 @@ export function runProgram(
   isInstalled = false,
 ): number {
   const isStandIn = process.image !== '' && pulledImage(process.image).isStandIn;
-  if (isStandIn && runsCodeOfImage(name, args, process)) return unknown(name, args, process, isWatched, true);
+  if (isStandIn && runsCodeOfImage(name, args, process)) return runUnknownProgram(name, args, process, isWatched, true);
   const packages = isInstalled || !isWatched ? managePackages(name, args, process) : undefined;
   const code = packages ?? clientOf(name)?.(args, process) ?? runCode(name, args, process);
   if (code !== undefined) return code;
@@ -69,7 +69,9 @@ export function runProgram(
     case 'nginx':
       return nginx(args, process);
     case 'ip':
-      return isInstalled && args[0]?.startsWith('a') === true ? addresses(process) : unknown(name, args, process, isWatched, isInstalled);
+      return isInstalled && args[0]?.startsWith('a') === true
+        ? addresses(process)
+        : runUnknownProgram(name, args, process, isWatched, isInstalled);
     case 'python':
     case 'python3':
       return python(args, process);
@@ -78,7 +80,7 @@ export function runProgram(
     case 'httpd':
       return httpd(args, process);
     default:
-      if (!SERVER_PROGRAMS.has(name)) return unknown(name, args, process, isWatched, isInstalled);
+      if (!SERVER_PROGRAMS.has(name)) return runUnknownProgram(name, args, process, isWatched, isInstalled);
       process.serve([]);
       return 0;
   }
@@ -93,23 +95,30 @@ export function notFound(name: string, process: ProgramProcess): number {
  * In a container's script, an unknown program is assumed to succeed: `git clone URL /app` leaves files in /app. A user who runs it directly
  * is told that it is missing or not simulated.
  */
-function unknown(name: string, args: readonly string[], process: ProgramProcess, isWatched: boolean, isInstalled: boolean): number {
+function runUnknownProgram(
+  name: string,
+  args: readonly string[],
+  process: ProgramProcess,
+  isWatched: boolean,
+  isInstalled: boolean,
+): number {
   if (isWatched && !isInstalled) return notFound(name, process);
   if (isWatched) {
-    process.emit(`${name}: Wheelhouse does not simulate this program${INSTEAD[name] ?? ''}\n`, 'err');
+    process.emit(`${name}: Wheelhouse does not simulate this program${ALTERNATIVES[name] ?? ''}\n`, 'err');
     return NOT_FOUND;
   }
-  process.pass(UNKNOWN_COMMAND_US);
+  process.advanceTime(UNKNOWN_COMMAND_US);
   process.guessed = { untilUs: process.nowUs, args };
-  for (const path of [process.folder, ...args.filter((word) => word.startsWith('/'))]) process.files.fill(path, process.nowUs);
+  for (const path of [process.folder, ...args.filter((word) => word.startsWith('/'))])
+    process.files.markUnknownContent(path, process.nowUs);
   return 0;
 }
 
 function nginx(args: readonly string[], process: ProgramProcess): number {
-  if (args.includes('-v') || args.includes('-V')) return say(process, `nginx version: ${versionOf('nginx/', process)}`);
+  if (args.includes('-v') || args.includes('-V')) return printLine(process, `nginx version: ${versionOf('nginx/', process)}`);
   if (args.includes('-t')) {
     const file = '/etc/nginx/nginx.conf';
-    return say(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);
+    return printLine(process, `nginx: the configuration file ${file} syntax is ok\nnginx: configuration file ${file} test is successful`);
   }
   const signal = args[args.indexOf('-s') + 1];
   if (!args.includes('-s')) process.serve([80]);
@@ -129,7 +138,7 @@ function addresses(process: ProgramProcess): number {
   return 0;
 }
 
-function say(process: ProgramProcess, text: string): number {
+function printLine(process: ProgramProcess, text: string): number {
   process.emit(`${text}\n`, 'err');
   return 0;
 }
@@ -151,7 +160,7 @@ const DIGITS_MAX = 10_000;
 
 /** Simulates only the script of the well-known example Job, which prints pi. */
 function perl(args: readonly string[], process: ProgramProcess): number {
-  process.pass(5_000_000);
+  process.advanceTime(5_000_000);
   const digits = /\bbpi\((\d+)\)/.exec(args.join(' '))?.[1];
   if (digits !== undefined && !process.over) process.emit(`${piTo(Math.max(1, Math.min(DIGITS_MAX, Number(digits))))}\n`);
   return 0;
@@ -167,6 +176,6 @@ function python(words: readonly string[], process: ProgramProcess): number {
     process.serve([Number(args.words[0] ?? 8000)], absolute(args.value('d', 'directory') ?? '.', process.folder));
     return 0;
   }
-  process.pass(UNKNOWN_COMMAND_US);
+  process.advanceTime(UNKNOWN_COMMAND_US);
   return runPython(args.value('c') ?? '', process) ?? 0;
 }

@@ -1,6 +1,6 @@
 // Hosts the shell in containers and on nodes. It runs scripts in virtual time and reports when and how they end, which files
 // they change, and what they print. A command that uses the network waits for the response.
-import { COMMAND_US, CommandingProcess, EXIT_CODE_SIGINT } from './commands.ts';
+import { COMMAND_US, CommandRunner, EXIT_CODE_SIGINT } from './commands.ts';
 import { absolute } from './files.ts';
 import { interpretSync } from '../../../shell/interpreter.ts';
 import type { InterpreterHost, ListControl, LoopControl } from '../../../shell/interpreter.ts';
@@ -9,8 +9,8 @@ import { isEndless } from './load.ts';
 import { parseShell } from '../../../shell/parser.ts';
 import type { NodeOf, Redirects, ShellNode } from '../../../shell/syntax.ts';
 import type { PrintedPart, ShellHost, ShellRun } from './host.ts';
-import type { ShellPoint } from './past.ts';
-import { close, sinkAt } from './sinks.ts';
+import type { ShellCheckpoint } from './history.ts';
+import { closeSink, sinkAt } from './sinks.ts';
 import { Variables } from '../../../shell/variables.ts';
 import { expandText } from '../../../shell/words.ts';
 
@@ -20,28 +20,28 @@ const LOOPS_MAX = 2_000;
 /** A higher limit applies when recording a log than when only detecting an endless loop. */
 const RECORDED_LOOPS_MAX = 200_000;
 /** Number of output parts between two checkpoints. */
-const POINT_PARTS = 64;
-const POINT_US = 60_000_000;
+const CHECKPOINT_PARTS = 64;
+const CHECKPOINT_US = 60_000_000;
 const EXIT_CODE_SIGTERM = 143;
 
 export function runCommand(argv: readonly string[], host: ShellHost): ShellRun {
-  const machine = new Machine(host);
+  const machine = new ShellInterpreter(host);
   const exitCode = machine.command(argv);
   return machine.result(exitCode);
 }
 
 /** The exit and output of a shell's SIGTERM trap. */
-export interface Farewell {
+export interface TermTrapResult {
   readonly exitCode: number;
   readonly afterUs: number;
   readonly parts: readonly PrintedPart[];
 }
 
 /** Sends SIGTERM `atUs` after the start to a shell that runs a command. */
-export function signalShell(argv: readonly string[], host: ShellHost, atUs: number): Farewell | undefined {
-  const machine = new Machine({ ...host, record: { untilUs: atUs } });
+export function signalShell(argv: readonly string[], host: ShellHost, atUs: number): TermTrapResult | undefined {
+  const machine = new ShellInterpreter({ ...host, record: { untilUs: atUs } });
   machine.command(argv);
-  return machine.farewell(atUs);
+  return machine.runTermTrap(atUs);
 }
 
 type Command = NodeOf<'command'>;
@@ -50,7 +50,7 @@ type Command = NodeOf<'command'>;
 interface Job {
   readonly node: Command;
   /** Its starting checkpoint and those recorded since. */
-  readonly points: readonly ShellPoint[];
+  readonly points: readonly ShellCheckpoint[];
   readonly untilUs: number;
   readonly hasCalled: boolean;
   /** Times of its output, in ascending order. */
@@ -71,8 +71,8 @@ function countUntil(momentsUs: readonly number[], untilUs: number): number {
 /** Beyond this depth, a recursive script is treated as consuming memory without bound. */
 const DEPTH_MAX = 400;
 
-class Machine extends CommandingProcess implements InterpreterHost {
-  private readonly points: ShellPoint[] = [];
+class ShellInterpreter extends CommandRunner implements InterpreterHost {
+  private readonly points: ShellCheckpoint[] = [];
   /** Current nesting depth of script nodes. */
   private depth = 0;
   conditionDepth = 0;
@@ -85,7 +85,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
   private way: readonly number[] | undefined = [];
   private readonly jobs: Job[] = [];
 
-  private get point(): ShellPoint | undefined {
+  private get point(): ShellCheckpoint | undefined {
     return this.points.at(-1) ?? this.host.from;
   }
 
@@ -122,12 +122,12 @@ class Machine extends CommandingProcess implements InterpreterHost {
    * Runs the SIGTERM trap after the foreground command ends, or immediately if that command is `wait`. Returns undefined if the shell does
    * not exit.
    */
-  farewell(atUs: number): Farewell | undefined {
+  runTermTrap(atUs: number): TermTrapResult | undefined {
     const waits = this.doing.at(-1)?.[0] === 'wait';
     const beginsUs = waits ? atUs : this.forever || this.waiting ? Infinity : this.nowUs;
     if (!this.trap || beginsUs === Infinity) return undefined;
     const { from: _, ...host } = this.host;
-    const shell = new Machine({ ...host, startUs: beginsUs, nowUs: Infinity, record: { untilUs: Infinity } }, this.files);
+    const shell = new ShellInterpreter({ ...host, startUs: beginsUs, nowUs: Infinity, record: { untilUs: Infinity } }, this.files);
     [shell.variables, shell.functions, shell.folder] = [this.inner ?? this.variables, this.functions, this.folder];
     shell.run(parseShell(this.trap));
     // An interrupted `wait` returns the signal's exit code, and is usually the last command.
@@ -148,7 +148,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
   }
 
   run(node: ShellNode): number {
-    if (this.depth === DEPTH_MAX) this.hoard();
+    if (this.depth === DEPTH_MAX) this.exhaustMemory();
     if (this.over) return 0;
     this.depth++;
     const way = this.way;
@@ -223,7 +223,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
       this.load.repeat(startUs, this.nowUs, this.load.idleUs - idleUs);
       if (isBusy()) this.nowUs = startUs;
       else if (this.files.made.length > changes) this.knownUntilUs = Math.min(this.knownUntilUs ?? Infinity, this.nowUs);
-      this.goOn();
+      this.runForever();
     };
     return {
       proceed: (iteration) => {
@@ -232,7 +232,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
           return false;
         }
         if (this.nowUs >= (this.host.nowUs ?? 0)) ahead++;
-        if (way) this.note(way);
+        if (way) this.recordCheckpoint(way);
         this.way = undefined;
         return true;
       },
@@ -243,21 +243,21 @@ class Machine extends CommandingProcess implements InterpreterHost {
    * Records a checkpoint at the start of an iteration of the outermost loop, after a network response or much output or many writes, so
    * that the script need not be replayed from its start.
    */
-  private note(way: readonly number[]): void {
+  private recordCheckpoint(way: readonly number[]): void {
     // A background job that uses the network must be replayed from the start, so it prevents checkpoints.
     const jobs = this.jobs.filter(({ untilUs }) => untilUs > this.nowUs);
     if (jobs.some(({ hasCalled }) => hasCalled)) return;
     this.hasTurns = true;
     const done = this.parts.length + this.files.made.length;
     // The history of files that others change is not kept forever, so checkpoint periodically.
-    const isOld = this.nowUs - (this.point?.atUs ?? 0) >= POINT_US && (this.files.reads.length > 0 || jobs.length > 0);
-    const isNew = isOld || this.calls > (this.point?.calls ?? 0) || done - this.noted >= POINT_PARTS;
+    const isOld = this.nowUs - (this.point?.atUs ?? 0) >= CHECKPOINT_US && (this.files.reads.length > 0 || jobs.length > 0);
+    const isNew = isOld || this.calls > (this.point?.calls ?? 0) || done - this.noted >= CHECKPOINT_PARTS;
     if (!isNew || this.nowUs > (this.host.nowUs ?? 0)) return;
     this.noted = done;
-    this.points.push(this.pointAt(way, jobs));
+    this.points.push(this.checkpointAt(way, jobs));
   }
 
-  private pointAt(way: readonly number[] | undefined, jobs: readonly Job[]): ShellPoint {
+  private checkpointAt(way: readonly number[] | undefined, jobs: readonly Job[]): ShellCheckpoint {
     return {
       way,
       line: this.line,
@@ -284,12 +284,12 @@ class Machine extends CommandingProcess implements InterpreterHost {
     this.ahead = undefined;
     const { from } = this.host;
     if (!from) return;
-    this.takeUp(from);
+    this.resumeFrom(from);
     this.plumbing = { ...this.plumbing, input: new InputReader(this.host.input ?? NO_INPUT, from.input) };
     for (const { node, at } of from.jobs) this.inBackground(node, at);
   }
 
-  private takeUp(from: ShellPoint): void {
+  private resumeFrom(from: ShellCheckpoint): void {
     this.nowUs = from.atUs;
     this.folder = from.folder;
     this.lastCode = from.lastCode;
@@ -305,11 +305,11 @@ class Machine extends CommandingProcess implements InterpreterHost {
    * Runs a background job in a separate shell. `at` resumes it from a checkpoint. Its effects up to this shell's own checkpoint are already
    * recorded.
    */
-  private inBackground(node: Command, at?: ShellPoint): void {
-    const start = at ?? this.pointAt(undefined, []);
+  private inBackground(node: Command, at?: ShellCheckpoint): void {
+    const start = at ?? this.checkpointAt(undefined, []);
     const { from: _, ...host } = this.host;
-    const job = new Machine(at?.way ? { ...host, from: at } : host, this.files);
-    job.takeUp(start);
+    const job = new ShellInterpreter(at?.way ? { ...host, from: at } : host, this.files);
+    job.resumeFrom(start);
     job.plumbing = this.plumbing;
     job.muted = this.muted;
     job.limitUs = this.limitUs;
@@ -319,15 +319,15 @@ class Machine extends CommandingProcess implements InterpreterHost {
     this.files.settledUs = settledUs;
     job.runCommand({ ...node, background: false });
     this.files.settledUs = -1;
-    this.files.renew();
-    const printsUs = this.adopt(job, settledUs);
+    this.files.resetLookAhead();
+    const printsUs = this.mergeJob(job, settledUs);
     const untilUs = job.forever || job.waiting ? Infinity : job.nowUs;
     this.busyUntilUs = Math.max(this.busyUntilUs, untilUs);
     this.jobs.push({ node, points: [start, ...job.points], untilUs, hasCalled: job.calls > start.calls, printsUs });
   }
 
   /** Merges a background job's effects into this shell and returns the times of its output. */
-  private adopt(job: Machine, settledUs: number): readonly number[] {
+  private mergeJob(job: ShellInterpreter, settledUs: number): readonly number[] {
     const parts = job.parts.filter(({ atUs }) => atUs > settledUs);
     for (const part of parts) this.parts.push(part);
     this.output += job.output;
@@ -355,7 +355,7 @@ class Machine extends CommandingProcess implements InterpreterHost {
     const input = this.inputOf(redirects);
     const targets = [redirects.output, redirects.errors].map((target) => target && { ...target, name: expandText(target.path, this) });
     const [output, errors] = targets.map((target) => target && sinkAt(target.name, this.folder, target.append));
-    const refused = targets.map((target) => target && this.refusal(target.name)).find((problem) => problem !== undefined);
+    const refused = targets.map((target) => target && this.writeError(target.name)).find((problem) => problem !== undefined);
     if (refused !== undefined) this.emit(`sh: can't create ${refused}\n`, 'err');
     if (!input || refused !== undefined) return this.command(['false']);
     const { errorsToOutput, outputToErrors } = redirects;
@@ -367,18 +367,18 @@ class Machine extends CommandingProcess implements InterpreterHost {
     };
     // When resuming from a checkpoint, the file has already been written to, so append.
     if (from && output) [output.adds, output.isUsed] = [true, true];
-    const code = body ? (isSubshell ? this.subshell(body) : this.run(body)) : this.simple(words, errors !== undefined);
+    const code = body ? (isSubshell ? this.subshell(body) : this.run(body)) : this.runSimpleCommand(words, errors !== undefined);
     this.plumbing = outer;
-    for (const sink of [output, errors]) close(sink, this.files, this.nowUs);
+    for (const sink of [output, errors]) closeSink(sink, this.files, this.nowUs);
     return code;
   }
 
   /** Returns why a path cannot be written. */
-  private refusal(name: string): string | undefined {
+  private writeError(name: string): string | undefined {
     const { path } = sinkAt(name, this.folder, true);
     if (path === undefined) return undefined;
     if (!this.files.exists(absolute('..', path), this.nowUs)) return `${name}: nonexistent directory`;
-    const problem = this.files.isFolder(path, this.nowUs) ? 'Is a directory' : this.files.refusal(path, this.nowUs);
+    const problem = this.files.isFolder(path, this.nowUs) ? 'Is a directory' : this.files.writeError(path, this.nowUs);
     return problem && `${name}: ${problem}`;
   }
 

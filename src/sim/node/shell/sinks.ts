@@ -15,7 +15,7 @@ export interface Sink {
 }
 
 /** Where a part of a pipeline reads and writes. */
-export interface Plumbing {
+export interface StageStreams {
   readonly input: InputReader;
   readonly output: Sink | undefined;
   readonly errorsToOutput: boolean;
@@ -33,13 +33,13 @@ export function sinkAt(name: string, folder: string, adds: boolean): Sink {
     : { text: '', path, adds, isUsed: false };
 }
 
-export function pour(text: string, sink: Sink, files: Files, atUs: number): void {
+export function writeToSink(text: string, sink: Sink, files: Files, atUs: number): void {
   if (sink.path === undefined) sink.text += text;
   else files.write(sink.path, text, atUs, sink.adds);
   [sink.adds, sink.isUsed] = [true, true];
 }
 
 /** A command that has printed nothing leaves an empty file. */
-export function close(sink: Sink | undefined, files: Files, atUs: number): void {
+export function closeSink(sink: Sink | undefined, files: Files, atUs: number): void {
   if (sink?.path !== undefined && !sink.isUsed) files.write(sink.path, '', atUs, sink.adds);
 }

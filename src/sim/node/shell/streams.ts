@@ -4,16 +4,16 @@ import type { Files } from './files.ts';
 import type { Dial, Dialled } from '../../wire/network.ts';
 import { HostedProcess } from './host.ts';
 import type { PrintedPart, ShellHost } from './host.ts';
-import type { Guessed } from './process.ts';
+import type { AssumedProgram } from './process.ts';
 import { InputReader, NO_INPUT } from './input.ts';
-import type { Taken } from './input.ts';
+import type { ReadResult } from './input.ts';
 import { ProcessLoad } from './load.ts';
-import type { Serving, Wanted } from './past.ts';
-import { pour } from './sinks.ts';
-import type { Plumbing } from './sinks.ts';
+import type { RunningServer, PendingDial } from './history.ts';
+import { writeToSink } from './sinks.ts';
+import type { StageStreams } from './sinks.ts';
 
 const OUTPUT_MAX = 10_240;
-const HOARDED_PER_SECOND = 512 * 1024 * 1024;
+const LEAKED_BYTES_PER_SECOND = 512 * 1024 * 1024;
 
 export abstract class StreamedProcess extends HostedProcess {
   protected output = '';
@@ -25,14 +25,14 @@ export abstract class StreamedProcess extends HostedProcess {
   protected interrupted = false;
   protected muted = false;
   protected interactive = false;
-  protected plumbing: Plumbing;
-  protected serving: Serving | undefined;
+  protected plumbing: StageStreams;
+  protected serving: RunningServer | undefined;
   load = new ProcessLoad();
   protected stopsMainUs: number | undefined;
-  guessed: Guessed | undefined;
+  guessed: AssumedProgram | undefined;
   /** Connections so far. */
   protected calls = 0;
-  protected wanted: Wanted | undefined;
+  protected wanted: PendingDial | undefined;
   /** The next future output is known, so simulation can stop. */
   protected told = false;
   /** When `timeout` ends what is running. */
@@ -51,7 +51,7 @@ export abstract class StreamedProcess extends HostedProcess {
     const goesOut = to === 'out' ? !outputToErrors : errorsToOutput;
     if (given === '' || (!goesOut && to === 'err' && this.muted)) return;
     const text = ownText(given);
-    if (goesOut && output) pour(text, output, this.files, this.nowUs);
+    if (goesOut && output) writeToSink(text, output, this.files, this.nowUs);
     else if (this.host.record) {
       this.parts.push({ atUs: this.nowUs, text, to: goesOut ? 'out' : 'err' });
       this.told = this.nowUs > (this.host.nowUs ?? Infinity);
@@ -62,14 +62,14 @@ export abstract class StreamedProcess extends HostedProcess {
   }
 
   chunk(): string | undefined {
-    return this.over ? undefined : this.took(this.plumbing.input.chunk());
+    return this.over ? undefined : this.consumeInput(this.plumbing.input.chunk());
   }
 
   nextLine(): string | undefined {
-    return this.took(this.plumbing.input.line());
+    return this.consumeInput(this.plumbing.input.line());
   }
 
-  private took(taken: Taken): string | undefined {
+  private consumeInput(taken: ReadResult): string | undefined {
     if (taken.kind === 'wait') {
       this.waiting = true;
       return undefined;
@@ -80,14 +80,14 @@ export abstract class StreamedProcess extends HostedProcess {
   }
 
   /** Advances time, unless Control-C interrupts. */
-  pass(us: number): void {
+  advanceTime(us: number): void {
     const atUs = this.plumbing.input.interrupt(this.nowUs, this.nowUs + us);
     if (atUs !== undefined) this.interrupted = true;
     this.load.idleUs += (atUs ?? this.nowUs + us) - this.nowUs;
     this.nowUs = atUs ?? this.nowUs + us;
   }
 
-  goOn(): void {
+  runForever(): void {
     const atUs = this.plumbing.input.interrupt(this.nowUs, Infinity);
     if (atUs === undefined) this.forever = true;
     else {
@@ -97,9 +97,9 @@ export abstract class StreamedProcess extends HostedProcess {
   }
 
   /** Allocates memory without bound until it is OOM-killed. */
-  hoard(): void {
-    this.load.take(this.nowUs, 0, HOARDED_PER_SECOND);
-    this.goOn();
+  exhaustMemory(): void {
+    this.load.allocate(this.nowUs, 0, LEAKED_BYTES_PER_SECOND);
+    this.runForever();
   }
 
   dial(dial: Dial): Dialled | undefined {

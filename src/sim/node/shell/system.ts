@@ -25,7 +25,7 @@ export const KERNEL = '6.12.48+deb13-amd64';
 const kib = (bytes: number): number => Math.round(bytes / KIB);
 export const nameOf = (id: number): string => (id === 0 ? 'root' : String(id));
 /** Formats a size in the largest unit that keeps it at least 1, such as `58.4G`. */
-function inUnits(bytes: number): string {
+function formatSize(bytes: number): string {
   if (bytes === 0) return '0';
   let [size, unit] = [bytes / KIB, 0];
   while (size >= KIB && unit < 3) [size, unit] = [size / KIB, unit + 1];
@@ -33,12 +33,12 @@ function inUnits(bytes: number): string {
 }
 
 /** Lists the existing processes plus the calling command. */
-function processesSeen(name: string, args: readonly string[], { machine: { processes }, user }: ToolProcess): readonly ProcessEntry[] {
+function visibleProcesses(name: string, args: readonly string[], { machine: { processes }, user }: ToolProcess): readonly ProcessEntry[] {
   const pid = processes.length === 0 ? 1 : Math.max(6, ...processes.map((each) => each.pid)) + 1;
   return [...processes, { pid, parent: 0, uid: user.uid, command: [name, ...args].join(' '), cpuUs: 0, memoryBytes: KIB * KIB }];
 }
 
-function clock(cpuUs: number): string {
+function formatCpuTime(cpuUs: number): string {
   const minutes = Math.floor(cpuUs / MINUTE_US);
   return `${minutes}:${String(Math.floor((cpuUs % MINUTE_US) / 1_000_000)).padStart(2, '0')}`;
 }
@@ -52,7 +52,7 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   pid: { title: 'PID', width: -5, of: ({ pid }) => String(pid) },
   ppid: { title: 'PPID', width: -5, of: ({ parent }) => String(parent) },
   user: { title: 'USER', width: 8, of: ({ uid }) => nameOf(uid) },
-  time: { title: 'TIME', width: -5, of: ({ cpuUs }) => clock(cpuUs) },
+  time: { title: 'TIME', width: -5, of: ({ cpuUs }) => formatCpuTime(cpuUs) },
   comm: { title: 'COMMAND', width: 16, of: ({ command }) => (command.split(' ')[0] ?? '').split('/').at(-1) ?? '' },
   args: { title: 'COMMAND', width: 0, of: ({ command }) => command },
   vsz: { title: 'VSZ', width: -4, of: ({ memoryBytes }) => String(kib(memoryBytes)) },
@@ -73,7 +73,7 @@ const ps: Tool = (args, process, name) => {
       columns.map(({ title }) => title),
       true,
     ) +
-      processesSeen(name, args, process)
+      visibleProcesses(name, args, process)
         .map((entry) =>
           line(
             columns.map((column) => column.of(entry, process)),
@@ -98,7 +98,7 @@ const top: Tool = (args, process, name) => {
       `Load average: ${load} ${load} ${load} 1/${100 + machine.processes.length} ${Math.max(1, ...machine.processes.map(({ pid }) => pid)) + 1}\n` +
       '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n',
   );
-  for (const { pid, parent, uid, command, memoryBytes } of processesSeen(name, args, process)) {
+  for (const { pid, parent, uid, command, memoryBytes } of visibleProcesses(name, args, process)) {
     const share = `${Math.round((memoryBytes / machine.memoryBytes) * 100)}%`;
     const state = command.startsWith(name) ? 'R' : 'S';
     process.emit(
@@ -106,7 +106,7 @@ const top: Tool = (args, process, name) => {
     );
   }
   // Without -n it runs until interrupted.
-  if (!args.some((word) => /^-\w*n/.test(word))) process.goOn();
+  if (!args.some((word) => /^-\w*n/.test(word))) process.runForever();
   return 0;
 };
 
@@ -116,7 +116,7 @@ const free: Tool = (args, process) => {
   const unit = KIB ** 'bkmg'.indexOf(letter);
   const cached = machine.usedBytes / 2;
   const row = (sizes: readonly number[]): string =>
-    sizes.map((bytes, i) => (letter === 'h' ? inUnits(bytes) : String(Math.floor(bytes / unit))).padStart(i === 0 ? 12 : 11)).join(' ');
+    sizes.map((bytes, i) => (letter === 'h' ? formatSize(bytes) : String(Math.floor(bytes / unit))).padStart(i === 0 ? 12 : 11)).join(' ');
   const { memoryBytes, usedBytes } = machine;
   process.emit(
     `       ${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((title) => title.padStart(12)).join('')}\n` +
@@ -180,7 +180,7 @@ const pgrep: Tool = (args, process, name) => {
 const df: Tool = (args, process) => {
   const { diskBytes, diskUsedBytes } = process.machine;
   const isShort = args.some((word) => /^-\w*h/.test(word));
-  const show = (bytes: number): string => (isShort ? inUnits(bytes) : String(kib(bytes))).padStart(9);
+  const show = (bytes: number): string => (isShort ? formatSize(bytes) : String(kib(bytes))).padStart(9);
   const row = (device: string, size: number, used: number, path: string): string =>
     `${device.padEnd(20)} ${show(size)} ${show(used)} ${show(size - used)} ${String(Math.ceil((used / size) * 100)).padStart(3)}% ${path}\n`;
   const ofMachine = [row('/dev/vda1', diskBytes, diskUsedBytes, '/'), row('tmpfs', process.machine.memoryBytes / 10, KIB ** 2, '/run')];
@@ -242,7 +242,7 @@ const du: Tool = (args, process) => {
     Math.max(1, args.filter((word) => !word.startsWith('-')).length),
   )) {
     const bytes = process.files.usedAt(absolute(path, process.folder), process.nowUs) + 4 * KIB;
-    process.emit(`${isShort ? inUnits(bytes) : kib(bytes)}\t${path}\n`);
+    process.emit(`${isShort ? formatSize(bytes) : kib(bytes)}\t${path}\n`);
   }
   return 0;
 };
@@ -260,8 +260,8 @@ const dd: Tool = (args, process) => {
   process.emit(`${records + (isWhole ? 0 : 1)}+0 records in\n${records}+0 records out\n`, 'err');
   if (!isWhole) return 1;
   const tookUs = process.nowUs - begunUs;
-  const [seconds, speed] = [tookUs / 1_000_000, inUnits((writtenBytes / tookUs) * 1_000_000)];
-  process.emit(`${writtenBytes} bytes (${inUnits(writtenBytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`, 'err');
+  const [seconds, speed] = [tookUs / 1_000_000, formatSize((writtenBytes / tookUs) * 1_000_000)];
+  process.emit(`${writtenBytes} bytes (${formatSize(writtenBytes)}B) copied, ${seconds.toFixed(6)} seconds, ${speed}B/s\n`, 'err');
   return 0;
 };
 
@@ -287,8 +287,8 @@ function makeFile(name: string | undefined, bytes: number, process: ToolProcess,
   if (name === undefined) return bytes;
   const path = absolute(name, process.folder);
   const { diskBytes, diskUsedBytes } = process.machine;
-  const fits = Math.min(bytes, process.files.roomAt(path, process.nowUs), Math.max(0, diskBytes - diskUsedBytes));
-  process.pass(Math.ceil(fits / bytesPerUs) + OPEN_US);
+  const fits = Math.min(bytes, process.files.freeBytesAt(path, process.nowUs), Math.max(0, diskBytes - diskUsedBytes));
+  process.advanceTime(Math.ceil(fits / bytesPerUs) + OPEN_US);
   if (!process.over && !path.startsWith('/dev/')) process.files.write(path, undefined, process.nowUs, false, fits);
   return fits;
 }
@@ -298,7 +298,7 @@ function removeAll(paths: readonly string[], process: ToolProcess): number {
   const { files, nowUs } = process;
   let code = 0;
   for (const path of paths.toReversed()) {
-    const refusal = files.refusal(path, nowUs, true);
+    const refusal = files.writeError(path, nowUs, true);
     if (refusal === undefined) files.remove(path, nowUs);
     else {
       process.emit(`find: cannot delete '${path}': ${refusal}\n`, 'err');
@@ -334,8 +334,8 @@ const find: Tool = (args, process) => {
   return 0;
 };
 
-const nothing: Tool = () => 0;
-const lastPart = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
+const noOp: Tool = () => 0;
+const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1) || '/';
 
 export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   ps,
@@ -363,7 +363,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
     return found.length === names.length ? 0 : 1;
   },
   basename: ([path = '', suffix = ''], process) => {
-    const name = lastPart(path);
+    const name = baseName(path);
     process.emit(`${suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`);
     return 0;
   },
@@ -375,5 +375,5 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
     process.emit(`${process.files.realPath(absolute(args.at(-1) ?? '', process.folder), process.nowUs)}\n`);
     return 0;
   },
-  sync: nothing,
+  sync: noOp,
 };

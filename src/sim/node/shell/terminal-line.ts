@@ -2,7 +2,7 @@
 // Models Linux's n_tty in canonical (cooked) mode.
 
 /** The line that is being typed. */
-export interface Typed {
+export interface PendingLine {
   readonly pending: string;
   /** Text to echo to the terminal. */
   readonly echo: string;
@@ -13,7 +13,7 @@ export interface Typed {
 }
 
 /** Processes keys typed after the `pending` text. Keys that follow Control-C in the same chunk start a new line. */
-export function typeKeys(pending: string, keys: string): Typed {
+export function typeKeys(pending: string, keys: string): PendingLine {
   let [line, echo, text, interrupts, ends] = [pending, '', '', false, false];
   for (const key of keys) {
     if (key === '\r' || key === '\n') {
@@ -34,6 +34,6 @@ export function typeKeys(pending: string, keys: string): Typed {
 }
 
 /** Converts line breaks to CRLF for a terminal. */
-export function onScreen(text: string): string {
+export function toCrlf(text: string): string {
   return text.replaceAll(/\r?\n/g, '\r\n');
 }

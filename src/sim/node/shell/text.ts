@@ -1,7 +1,7 @@
 // Text tools that read files or stdin and print all or part of them.
 import { filesOf, filters, isInPlace } from '../../../shell/programs/filters.ts';
 import type { Filtered } from '../../../shell/programs/filters.ts';
-import { complain, missing, pathsOf } from './arguments.ts';
+import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
 
@@ -13,14 +13,14 @@ export function readAll(process: ToolProcess): string {
 }
 
 /** Reads a file, or stdin for '-'. */
-function textOf(process: ToolProcess, path: string): string {
+function readFileOrStdin(process: ToolProcess, path: string): string {
   if (path === '-') return readAll(process);
   const place = absolute(path, process.folder);
-  return process.files.contentOf(place, process.nowUs) ?? textOfKernel(place, process) ?? '';
+  return process.files.contentOf(place, process.nowUs) ?? readProcFile(place, process) ?? '';
 }
 
 /** Returns commonly read /proc files: process command lines and machine information. */
-function textOfKernel(path: string, { machine }: ToolProcess): string | undefined {
+function readProcFile(path: string, { machine }: ToolProcess): string | undefined {
   const [, pid, file] = /^\/proc\/(\d+)\/(cmdline|comm)$/.exec(path) ?? [];
   const command = machine.processes.find((each) => String(each.pid) === pid)?.command.split(' ');
   if (command) return file === 'comm' ? `${command[0]?.split('/').at(-1)}\n` : command.map((word) => `${word}\0`).join('');
@@ -42,8 +42,10 @@ function readable(process: ToolProcess, name: string, paths: readonly string[]):
     const place = absolute(path, process.folder);
     const isFolder = path !== '-' && process.files.isFolder(place, process.nowUs);
     return (
-      complain(process, missing(process, name, [path]) ?? (isFolder && name === 'cat' ? 'cat: read error: Is a directory' : undefined)) ===
-      undefined
+      printError(
+        process,
+        unreadablePathError(process, name, [path]) ?? (isFolder && name === 'cat' ? 'cat: read error: Is a directory' : undefined),
+      ) === undefined
     );
   });
 }
@@ -51,19 +53,19 @@ function readable(process: ToolProcess, name: string, paths: readonly string[]):
 export function cat(args: readonly string[], process: ToolProcess): number {
   const paths = pathsOf(args);
   const found = readable(process, 'cat', paths);
-  for (const path of found) process.emit(textOf(process, path));
+  for (const path of found) process.emit(readFileOrStdin(process, path));
   if (paths.length > 0) return found.length < paths.length ? 1 : 0;
   for (let part = process.chunk(); part !== undefined; part = process.chunk()) process.emit(part);
   return 0;
 }
 
 /** These buffer their input until EOF, so `tail /dev/zero` exhausts memory. */
-const KEEPS_ALL = new Set(['tail', 'sort']);
+const BUFFERING_TOOLS = new Set(['tail', 'sort']);
 const ENDLESS_FILE = /^\/dev\/(?:zero|u?random|full)$/;
 /** These tools treat a missing file as a usage error. */
-const STRICT = new Set(['grep', 'egrep', 'sort']);
+const USAGE_ERROR_TOOLS = new Set(['grep', 'egrep', 'sort']);
 /** These tools process each file separately instead of concatenating them. */
-const APART = /^(?:e?grep|wc|head|tail|sha256sum)$/;
+const PER_FILE_TOOLS = /^(?:e?grep|wc|head|tail|sha256sum)$/;
 
 export function filter(
   process: ToolProcess,
@@ -73,50 +75,57 @@ export function filter(
 ): number {
   const isDeep = /^e?grep$/.test(name) && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
   const named = filesOf(name, args);
-  if (KEEPS_ALL.has(name) && named.some((path) => ENDLESS_FILE.test(path))) {
-    process.hoard();
+  if (BUFFERING_TOOLS.has(name) && named.some((path) => ENDLESS_FILE.test(path))) {
+    process.exhaustMemory();
     return 0;
   }
   const paths = isDeep ? (named.length > 0 ? named : ['.']).flatMap((path) => filesBelow(process, path)) : named;
   const found = readable(process, name, paths);
-  const failed = found.length < paths.length ? (STRICT.has(name) ? 2 : 1) : 0;
+  const failed = found.length < paths.length ? (USAGE_ERROR_TOOLS.has(name) ? 2 : 1) : 0;
   if (failed > 0 && found.length === 0) {
-    if (name === 'tail') complain(process, 'tail: no files');
+    if (name === 'tail') printError(process, 'tail: no files');
     return failed;
   }
   if (isInPlace(name, args))
-    return found.reduce((code, path) => change(path, filters[name]?.(args, textOf(process, path)).text ?? '') || code, failed);
+    return found.reduce((code, path) => change(path, filters[name]?.(args, readFileOrStdin(process, path)).text ?? '') || code, failed);
   const result =
-    APART.test(name) && paths.length > 0
-      ? eachApart(process, name, args, found, paths.length > 1 || (isDeep && paths[0] !== named[0]))
-      : atOnce(process, name, args, found);
+    PER_FILE_TOOLS.test(name) && paths.length > 0
+      ? filterEachFile(process, name, args, found, paths.length > 1 || (isDeep && paths[0] !== named[0]))
+      : filterConcatenated(process, name, args, found);
   if (!result) return 0;
   process.emit(result.text);
-  complain(process, result.error);
+  printError(process, result.error);
   return failed || result.exitCode;
 }
 
-function atOnce(process: ToolProcess, name: string, args: readonly string[], paths: readonly string[]): Filtered | undefined {
-  const text = paths.length > 0 ? paths.map((path) => textOf(process, path)).join('') : readAll(process);
+function filterConcatenated(process: ToolProcess, name: string, args: readonly string[], paths: readonly string[]): Filtered | undefined {
+  const text = paths.length > 0 ? paths.map((path) => readFileOrStdin(process, path)).join('') : readAll(process);
   return process.over ? undefined : filters[name]?.(args, text);
 }
 
-const NOTHING: Filtered = { text: '', exitCode: 0 };
+const EMPTY_RESULT: Filtered = { text: '', exitCode: 0 };
 const WC_WIDTH = 9;
 
 /** Runs the filter on each file and labels the output with the file's name. */
-function eachApart(process: ToolProcess, name: string, args: readonly string[], paths: readonly string[], hasNames: boolean): Filtered {
-  const texts = paths.map((path) => textOf(process, path));
-  const results = texts.map((text) => filters[name]?.(args, text) ?? NOTHING);
-  const parts = results.map((result, i) => titled(name, args, paths[i] ?? '', result, hasNames));
-  if (name === 'wc' && paths.length > 1) parts.push(titled(name, args, 'total', filters[name]?.(args, texts.join('')) ?? NOTHING, true));
+function filterEachFile(
+  process: ToolProcess,
+  name: string,
+  args: readonly string[],
+  paths: readonly string[],
+  hasNames: boolean,
+): Filtered {
+  const texts = paths.map((path) => readFileOrStdin(process, path));
+  const results = texts.map((text) => filters[name]?.(args, text) ?? EMPTY_RESULT);
+  const parts = results.map((result, i) => withFileHeader(name, args, paths[i] ?? '', result, hasNames));
+  if (name === 'wc' && paths.length > 1)
+    parts.push(withFileHeader(name, args, 'total', filters[name]?.(args, texts.join('')) ?? EMPTY_RESULT, true));
   const failed = results.find(({ error }) => error !== undefined);
   if (failed) return failed;
   const isHead = name === 'head' || name === 'tail';
   return { text: parts.join(isHead && hasNames ? '\n' : ''), exitCode: Math.min(...results.map(({ exitCode }) => exitCode)) };
 }
 
-function titled(name: string, args: readonly string[], path: string, { text, exitCode }: Filtered, hasNames: boolean): string {
+function withFileHeader(name: string, args: readonly string[], path: string, { text, exitCode }: Filtered, hasNames: boolean): string {
   const has = (letter: string): boolean => args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
   if (name === 'wc') return `${text.trimEnd().padStart(hasNames ? WC_WIDTH : 0)} ${path}\n`;
   if (name === 'sha256sum') return text.replace(/-\n$/, `${path}\n`);
@@ -137,20 +146,20 @@ function filesBelow({ files, folder, nowUs }: ToolProcess, path: string): readon
 /** Prints data as it is appended. With -F, also waits for the file to appear. */
 export function follow(process: ToolProcess, args: readonly string[]): number {
   const paths = filesOf('tail', args);
-  const absent = missing(process, 'tail', paths);
-  const failed = complain(process, absent);
-  if (failed !== undefined && !args.some((word) => /^-\w*F/.test(word))) return complain(process, 'tail: no files') ?? failed;
+  const absent = unreadablePathError(process, 'tail', paths);
+  const failed = printError(process, absent);
+  if (failed !== undefined && !args.some((word) => /^-\w*F/.test(word))) return printError(process, 'tail: no files') ?? failed;
   const { files } = process;
-  if (absent === undefined) process.emit(filters['tail']?.(args, paths.map((path) => textOf(process, path)).join('')).text ?? '');
+  if (absent === undefined) process.emit(filters['tail']?.(args, paths.map((path) => readFileOrStdin(process, path)).join('')).text ?? '');
   const changes = paths
     .flatMap((path) => files.changesAfter(absolute(path, process.folder), process.nowUs))
     .sort((a, b) => a.atUs - b.atUs);
   for (const [i, { atUs, change }] of changes.entries()) {
-    process.pass(atUs - process.nowUs);
+    process.advanceTime(atUs - process.nowUs);
     if (process.over) return 0;
     if (i === 0 && absent !== undefined) process.emit(`tail: ${paths.join(' ')} has appeared; following end of new file\n`, 'err');
     if (change.is === 'file') process.emit(change.content ?? '');
   }
-  process.goOn();
+  process.runForever();
   return 0;
 }

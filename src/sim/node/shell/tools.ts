@@ -2,9 +2,9 @@
 import { echoText } from '../../../shell/builtins.ts';
 import { formatted } from '../../../shell/programs/printf.ts';
 import { counted, filters } from '../../../shell/programs/filters.ts';
-import { complain, pathsOf } from './arguments.ts';
+import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
-import { change, CHANGING_TOOLS } from './changes.ts';
+import { changePaths, FILE_TOOLS } from './file-tools.ts';
 import { date } from './dates.ts';
 import { cat, filter, follow, readAll } from './text.ts';
 import { packTar, unpackTar } from './tar.ts';
@@ -12,7 +12,7 @@ import type { TarEntry } from './tar.ts';
 import { ls, readlink, stat } from './listing.ts';
 import { chmod, chown } from './owners.ts';
 import type { Tool, ToolProcess } from './process.ts';
-import { expr, test } from './tests.ts';
+import { expr, test } from './test-command.ts';
 import { SYSTEM_TOOLS } from './system.ts';
 
 const NOT_FOUND = 127;
@@ -32,7 +32,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   seq: (args, process) => print(process, counted(pathsOf(args).map(Number)), ''),
   tar,
   expr,
-  ...CHANGING_TOOLS,
+  ...FILE_TOOLS,
   cat,
   ls,
   readlink,
@@ -54,10 +54,12 @@ export function runTool(name: string, args: readonly string[], process: ToolProc
 }
 
 const filtered = (process: ToolProcess, name: string, args: readonly string[]): number =>
-  filter(process, name, args, (path, text) => change(process, name, [path], (place) => process.files.write(place, text, process.nowUs)));
+  filter(process, name, args, (path, text) =>
+    changePaths(process, name, [path], (place) => process.files.write(place, text, process.nowUs)),
+  );
 
 /** Returns the host's own address and full name from /etc/hosts. */
-function lineOfHost({ files, hostname, nowUs }: ToolProcess): readonly [string, string] {
+function ownHostsEntry({ files, hostname, nowUs }: ToolProcess): readonly [string, string] {
   const lines = files.contentOf('/etc/hosts', nowUs)?.split('\n') ?? [];
   const [address = '127.0.0.1', name = hostname] = lines.map((line) => line.split('\t')).find((names) => names.includes(hostname)) ?? [];
   return [address, name];
@@ -66,9 +68,9 @@ function lineOfHost({ files, hostname, nowUs }: ToolProcess): readonly [string, 
 function hostname(args: readonly string[], process: ToolProcess): number {
   const [wanted] = pathsOf(args);
   if (wanted !== undefined && !process.isCapable('SYS_ADMIN'))
-    return complain(process, 'hostname: sethostname: Operation not permitted') ?? 1;
+    return printError(process, 'hostname: sethostname: Operation not permitted') ?? 1;
   const option = args.join('');
-  const [address, name] = lineOfHost(process);
+  const [address, name] = ownHostsEntry(process);
   const short = process.hostname.split('.')[0] ?? '';
   return print(process, /f/.test(option) ? name : /i/i.test(option) ? address : /s/.test(option) ? short : process.hostname);
 }
@@ -106,17 +108,17 @@ function tar(args: readonly string[], process: ToolProcess): number {
   const folder = change < 0 ? process.folder : absolute(args[change + 1] ?? '', process.folder);
   if (option.includes('x')) return unpack(process, folder);
   const paths = args.slice(1).filter((word, i, all) => word !== '-' && word !== '-C' && all[i - 1] !== '-C');
-  return option.includes('c') ? pack(process, folder, paths) : (complain(process, `tar: unsupported option ${option}`) ?? 1);
+  return option.includes('c') ? pack(process, folder, paths) : (printError(process, `tar: unsupported option ${option}`) ?? 1);
 }
 
 function unpack(process: ToolProcess, folder: string): number {
   const text = readAll(process);
   if (process.over) return 0;
   const entries = unpackTar(text);
-  if (!entries) return complain(process, 'tar: invalid tar header checksum') ?? 1;
+  if (!entries) return printError(process, 'tar: invalid tar header checksum') ?? 1;
   const { files, nowUs } = process;
   const contents = new Map(entries.map(({ name, content }) => [absolute(name, folder), content]));
-  return change(process, 'tar', [...contents.keys()], (path) => {
+  return changePaths(process, 'tar', [...contents.keys()], (path) => {
     const content = contents.get(path);
     if (content === undefined) files.makeFolder(path, nowUs);
     else files.write(path, content, nowUs);
@@ -129,9 +131,9 @@ function pack(process: ToolProcess, folder: string, paths: readonly string[]): n
   for (const path of paths) {
     const top = absolute(path, folder);
     if (!files.exists(top, nowUs))
-      return complain(process, `tar: ${path}: No such file or directory\ntar: error exit delayed from previous errors`) ?? 1;
+      return printError(process, `tar: ${path}: No such file or directory\ntar: error exit delayed from previous errors`) ?? 1;
     const known = [top, ...files.below(top, nowUs)].filter((each) => files.isKnown(each, nowUs));
-    if (known.length === 0) return complain(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`) ?? 1;
+    if (known.length === 0) return printError(process, `tar: ${path}: Wheelhouse does not simulate the files in an image`) ?? 1;
     // Like tar, keep names as given but strip leading slashes.
     for (const each of known)
       entries.push({

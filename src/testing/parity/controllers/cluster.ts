@@ -146,22 +146,22 @@ export class Cluster {
     }, limitMs);
   }
 
-  pass(durationMs: number): void {
-    this.passUntil(this.kernel.nowUs + durationMs * MS);
+  advance(durationMs: number): void {
+    this.advanceUntil(this.kernel.nowUs + durationMs * MS);
   }
 
-  passUntil(untilUs: number): void {
+  advanceUntil(untilUs: number): void {
     this.kernel.runUntil(Math.ceil(untilUs), EVENT_BUDGET);
   }
 
   request(request: RecordedRequest): ApiResponse {
     const id = ++this.asked;
-    this.tell({ type: 'ask', id, spec: requestSpec(request) });
+    this.sendToRecorder({ type: 'ask', id, spec: requestSpec(request) });
     if (!this.until(() => this.recorder.answers.has(id), 60_000)) throw new Error(`no answer to ${request.method} ${request.path}`);
     return this.recorder.answers.get(id) as ApiResponse;
   }
 
-  tell(input: RecorderInput): void {
+  sendToRecorder(input: RecorderInput): void {
     this.kernel.input(RECORDER, input);
   }
 

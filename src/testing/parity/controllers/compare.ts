@@ -1,20 +1,20 @@
 // Compares the recording of a run with what real runs showed, section by section.
 import { firstOf } from '../../../base/first-of.ts';
 import { isObject } from '../../../base/is-object.ts';
-import { equal, textOf } from './json.ts';
+import { equal, canonicalJson } from './json.ts';
 import type { Expectation, ExpectedEvent, PodGroup, PodOperation, RecordedEvent, Recording, Scenario, Sequence } from './scenario.ts';
 
 /**
  * `exact`: equal to what all real runs showed. `variant`: equal to one of them. `within`: equal to none, but with everything
  * that they have in common and with no state that none of them showed.
  */
-type How = 'exact' | 'variant' | 'within';
-const HOW: readonly How[] = ['exact', 'variant', 'within'];
+type MatchKind = 'exact' | 'variant' | 'within';
+const MATCH_KINDS: readonly MatchKind[] = ['exact', 'variant', 'within'];
 
 export interface Section {
   readonly name: 'responses' | 'events' | 'trajectory' | 'podGroups' | 'order' | 'final' | 'placement' | 'invariants';
   readonly pass: boolean;
-  readonly how: How;
+  readonly how: MatchKind;
   readonly failures: readonly string[];
 }
 export interface Comparison {
@@ -23,31 +23,31 @@ export interface Comparison {
 }
 
 interface Verdict {
-  readonly how: How;
+  readonly how: MatchKind;
   readonly failures: readonly string[];
 }
 const EXACT: Verdict = { how: 'exact', failures: [] };
 const failed = (...failures: readonly string[]): Verdict => ({ how: 'exact', failures });
-const passed = (how: How): Verdict => ({ how, failures: [] });
+const passed = (how: MatchKind): Verdict => ({ how, failures: [] });
 
 /** Combines verdicts into the weakest kind of pass and all failures. */
-function together(verdicts: readonly Verdict[]): Verdict {
-  const rank = Math.max(0, ...verdicts.map(({ how, failures }) => (failures.length > 0 ? 0 : HOW.indexOf(how))));
-  return { how: HOW[rank] ?? 'exact', failures: verdicts.flatMap(({ failures }) => failures) };
+function combineVerdicts(verdicts: readonly Verdict[]): Verdict {
+  const rank = Math.max(0, ...verdicts.map(({ how, failures }) => (failures.length > 0 ? 0 : MATCH_KINDS.indexOf(how))));
+  return { how: MATCH_KINDS[rank] ?? 'exact', failures: verdicts.flatMap(({ failures }) => failures) };
 }
 
 const SHOWN = 300;
 
-function shown(value: unknown): string {
-  const text = value === undefined ? 'nothing' : typeof value === 'string' ? value : textOf(value);
+function abbreviate(value: unknown): string {
+  const text = value === undefined ? 'nothing' : typeof value === 'string' ? value : canonicalJson(value);
   return text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text;
 }
 
 /** Describes the fields in which two states differ. */
 function stateDifference(want: unknown, got: unknown): string {
-  if (!isObject(want) || !isObject(got)) return `${shown(want)}, got ${shown(got)}`;
+  if (!isObject(want) || !isObject(got)) return `${abbreviate(want)}, got ${abbreviate(got)}`;
   const keys = [...new Set([...Object.keys(want), ...Object.keys(got)])].filter((key) => !equal(want[key], got[key]));
-  return keys.map((key) => `${key}=${shown(want[key])} (got ${shown(got[key])})`).join(', ');
+  return keys.map((key) => `${key}=${abbreviate(want[key])} (got ${abbreviate(got[key])})`).join(', ');
 }
 
 /** Describes the first difference between two sequences. */
@@ -60,8 +60,8 @@ function sequenceDifference(want: Sequence, got: Sequence): string {
 
 function isSubsequence(part: Sequence, whole: Sequence): boolean {
   let found = 0;
-  const wanted = part.map(textOf);
-  for (const state of whole) if (textOf(state) === wanted[found]) found++;
+  const wanted = part.map(canonicalJson);
+  for (const state of whole) if (canonicalJson(state) === wanted[found]) found++;
   return found === wanted.length;
 }
 
@@ -83,7 +83,7 @@ export function firstDifference(
     const keys = [...new Set([...Object.keys(want), ...Object.keys(got)])].filter((key) => !ignored.has(key)).sort();
     return firstOf(keys, (key) => firstDifference(want[key], got[key], `${path}.${key}`, ignored));
   }
-  return equal(want, got) ? undefined : `${path}: want ${shown(want)}, got ${shown(got)}`;
+  return equal(want, got) ? undefined : `${path}: want ${abbreviate(want)}, got ${abbreviate(got)}`;
 }
 
 function compareResponses({ steps }: Scenario, recording: Recording): Verdict {
@@ -94,7 +94,7 @@ function compareResponses({ steps }: Scenario, recording: Recording): Verdict {
   return failed(...failures.filter((failure) => failure !== undefined));
 }
 
-const eventKey = ({ count: _count, ...line }: ExpectedEvent): string => textOf(line);
+const eventKey = ({ count: _count, ...line }: ExpectedEvent): string => canonicalJson(line);
 const eventText = ({ kind, name, reason }: ExpectedEvent): string => `${kind}/${name} ${reason}`;
 
 function compareEvents({ expect: { events, eventsSometimes = [] } }: Scenario, recording: Recording): Verdict {
@@ -116,14 +116,14 @@ function compareEvent(want: ExpectedEvent, got: RecordedEvent | undefined, unkno
   const { count } = want;
   // If the count varied between real runs, it need not match exactly.
   const right = typeof count === 'number' ? got.count === count : count[1] <= 1 || got.count >= 1;
-  return right ? undefined : `count of ${eventText(want)}: want ${shown(count)}, got ${got.count}: ${want.message}`;
+  return right ? undefined : `count of ${eventText(want)}: want ${abbreviate(count)}, got ${got.count}: ${want.message}`;
 }
 
 function compareTrajectories({ expect: { trajectory, trajectoryVariants } }: Scenario, recording: Recording): Verdict {
   const verdicts = Object.entries(trajectory).map(([key, want]) =>
     prefixed(key, compareTrajectory(want, trajectoryVariants?.[key], recording.trajectory[key])),
   );
-  return together([...verdicts, unexpectedKeys(recording.trajectory, 'object', trajectory)]);
+  return combineVerdicts([...verdicts, unexpectedKeys(recording.trajectory, 'object', trajectory)]);
 }
 
 function compareTrajectory(want: Sequence, variants: readonly (Sequence | null)[] | undefined, got: Sequence | undefined): Verdict {
@@ -131,9 +131,9 @@ function compareTrajectory(want: Sequence, variants: readonly (Sequence | null)[
   if (!variants) return equal(want, got) ? EXACT : failed(sequenceDifference(want, got));
   if (variants.some((variant) => equal(variant, got))) return passed('variant');
   const sequences = variants.filter((variant) => variant !== null);
-  const seen = new Set(sequences.flat().map(textOf));
-  const strange = got.find((state) => !seen.has(textOf(state)));
-  if (strange !== undefined) return failed(`state never seen: ${shown(strange)}`);
+  const seen = new Set(sequences.flat().map(canonicalJson));
+  const strange = got.find((state) => !seen.has(canonicalJson(state)));
+  if (strange !== undefined) return failed(`state never seen: ${abbreviate(strange)}`);
   if (isSubsequence(want, got)) return passed('within');
   return failed(`common part not contained; against the first variant ${sequenceDifference(sequences[0] ?? [], got)}`);
 }
@@ -150,7 +150,7 @@ function comparePodGroups({ expect: { podGroups, podGroupVariants = {} } }: Scen
   const loose = Object.entries(podGroupVariants).map(([key, variants]) =>
     prefixed(key, compareGroupVariants(variants, recording.podGroups[key] ?? [])),
   );
-  return together([...strict, ...loose, unexpectedKeys(recording.podGroups, 'group', podGroups, podGroupVariants)]);
+  return combineVerdicts([...strict, ...loose, unexpectedKeys(recording.podGroups, 'group', podGroups, podGroupVariants)]);
 }
 
 function compareGroup(want: readonly PodGroup[], got: readonly PodGroup[]): Verdict {
@@ -166,9 +166,9 @@ const podCount = (groups: readonly PodGroup[]): number => groups.reduce((sum, { 
 
 function compareGroupVariants(variants: readonly (readonly PodGroup[])[], got: readonly PodGroup[]): Verdict {
   if (variants.some((variant) => equal(variant, got))) return passed('variant');
-  const seen = new Set(variants.flat().flatMap(({ seq }) => seq.map(textOf)));
-  const strange = got.flatMap(({ seq }) => seq).find((state) => !seen.has(textOf(state)));
-  if (strange !== undefined) return failed(`state never seen: ${shown(strange)}`);
+  const seen = new Set(variants.flat().flatMap(({ seq }) => seq.map(canonicalJson)));
+  const strange = got.flatMap(({ seq }) => seq).find((state) => !seen.has(canonicalJson(state)));
+  if (strange !== undefined) return failed(`state never seen: ${abbreviate(strange)}`);
   if (variants.some((variant) => podCount(variant) === podCount(got))) return passed('within');
   return failed(`${podCount(got)} pods, real runs had ${[...new Set(variants.map(podCount))].join()}`);
 }
@@ -195,7 +195,7 @@ function compareOrder({ expect: { order, orderNodes, orderVariants } }: Scenario
     return equal(anonymous(order), anonymousGot) ? passed('variant') : failed(sequenceDifference(order, got));
   }
   if (!orderVariants || orderVariants.some((variant) => equal(variant, anonymousGot))) return passed(orderVariants ? 'variant' : 'exact');
-  const multiset = (operations: readonly PodOperation[]): string => operations.map(textOf).sort().join();
+  const multiset = (operations: readonly PodOperation[]): string => operations.map(canonicalJson).sort().join();
   if (orderVariants.some((variant) => multiset(variant) === multiset(anonymousGot))) return passed('within');
   return failed(`other creations or deletions: ${sequenceDifference(orderVariants[0] ?? [], anonymousGot)}`);
 }
@@ -208,7 +208,7 @@ function compareFinal({ expect: { final, finalSometimes }, nodesMatter }: Scenar
     const got = recording.final[key];
     return got === undefined ? `${key}: missing` : firstDifference(want, got, key, nodesMatter ? NOTHING_IGNORED : FREE_CHOICE);
   });
-  return together([
+  return combineVerdicts([
     failed(...differences.filter((difference) => difference !== undefined)),
     unexpectedKeys(recording.final, 'object', final, finalSometimes),
   ]);
@@ -218,7 +218,7 @@ const spreadOf = (counts: Readonly<Record<string, number>>): readonly number[] =
 
 function comparePlacement({ expect, nodesMatter }: Scenario, recording: Recording): Verdict {
   const wrong = Object.entries(expect.placement).filter(([key, want]) => !isPlacedLike(want, recording.placement[key] ?? {}, nodesMatter));
-  return failed(...wrong.map(([key, want]) => `${key}: want ${shown(want)}, got ${shown(recording.placement[key] ?? {})}`));
+  return failed(...wrong.map(([key, want]) => `${key}: want ${abbreviate(want)}, got ${abbreviate(recording.placement[key] ?? {})}`));
 }
 
 function isPlacedLike(want: Expectation['placement'][string], got: Readonly<Record<string, number>>, nodesMatter: boolean): boolean {

@@ -147,10 +147,10 @@ function onClientEvent(state: FakeKubeletState, event: ClientEvent<Tag>, ctx: Co
   if (event.kind === 'change') {
     if (event.change.type === 'deleted') forgetPod(state, event.change.object.metadata.uid ?? '');
     else onPod(state, event.change.object as Pod, ctx);
-  } else if (event.kind === 'response') onAnswer(state, event.tag, event.response.code, event.response.body, ctx);
+  } else if (event.kind === 'response') onResponse(state, event.tag, event.response.code, event.response.body, ctx);
 }
 
-function onAnswer(state: FakeKubeletState, tag: Tag, code: number, body: object, ctx: Context): void {
+function onResponse(state: FakeKubeletState, tag: Tag, code: number, body: object, ctx: Context): void {
   if (code >= 300 && code !== 404 && code !== 409) state.problems.push(`${tag.step}: ${code} ${JSON.stringify(body).slice(0, 300)}`);
   switch (tag.step) {
     case 'forget':
@@ -388,11 +388,11 @@ function onTransitionDone(state: FakeKubeletState, { uid, action }: Transition, 
   state.lastUs = ctx.nowUs;
   const local = state.pods.get(uid);
   const pod = state.seen.get(uid);
-  if (local && pod) follow(state, local, pod, action, ctx);
+  if (local && pod) scheduleFollowUp(state, local, pod, action, ctx);
   pump(state, ctx);
 }
 
-function follow(state: FakeKubeletState, local: PodState, pod: Pod, action: Action, ctx: Context): void {
+function scheduleFollowUp(state: FakeKubeletState, local: PodState, pod: Pod, action: Action, ctx: Context): void {
   switch (action) {
     case 'run':
     case 'restart':
@@ -442,7 +442,7 @@ function onPod(state: FakeKubeletState, pod: Pod, ctx: Context): void {
   const uid = pod.metadata.uid ?? '';
   state.seen.set(uid, pod);
   if (!state.nodes.get(pod.spec?.nodeName ?? '')?.up) return;
-  const local = state.pods.get(uid) ?? takeOver(state, pod, uid, ctx);
+  const local = state.pods.get(uid) ?? adoptPod(state, pod, uid, ctx);
   if (local.lost) {
     local.lost = false;
     if (local.state === 'creating' && !pod.metadata.deletionTimestamp) enqueue(state, 0, uid, 'run', ctx);
@@ -452,7 +452,7 @@ function onPod(state: FakeKubeletState, pod: Pod, ctx: Context): void {
 }
 
 /** Starts tracking a pod that was bound to one of our nodes, or that existed before the kubelet restarted. */
-function takeOver(state: FakeKubeletState, pod: Pod, uid: string, ctx: Context): PodState {
+function adoptPod(state: FakeKubeletState, pod: Pod, uid: string, ctx: Context): PodState {
   const { namespace = '', name = '', deletionTimestamp } = pod.metadata;
   const phase = pod.status?.phase;
   const local: PodState = {

@@ -38,19 +38,19 @@ type Conditioned = { readonly status?: { readonly conditions?: readonly Conditio
 
 const REVISION = 'deployment.kubernetes.io/revision';
 /** Conditions of pods that say nothing beyond phase and Ready. */
-const PLUMBING = ['Initialized', 'PodReadyToStart', 'ContainersReady'];
+const REDUNDANT_CONDITIONS = ['Initialized', 'PodReadyToStart', 'ContainersReady'];
 
 function conditions(object: Conditioned): readonly string[] {
   return (object.status?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status}${reason ? `/${reason}` : ''}`).sort();
 }
 
-function wordyConditions(object: Conditioned): readonly string[] {
+function conditionsWithMessages(object: Conditioned): readonly string[] {
   return (object.status?.conditions ?? []).map(({ type, status, reason, message }) => `${type}=${status}/${reason}: ${message}`).sort();
 }
 
 const deleting = (object: ApiObject): true | undefined => (object.metadata.deletionTimestamp ? true : undefined);
 const annotation = (object: ApiObject, key: string): string | undefined => object.metadata.annotations?.[key];
-const life = (object: ApiObject): Plain => ({ deleting: deleting(object), finalizers: object.metadata.finalizers });
+const lifecycleFields = (object: ApiObject): Plain => ({ deleting: deleting(object), finalizers: object.metadata.finalizers });
 
 function owner(object: ApiObject): string | undefined {
   const controller = controllerOf(object);
@@ -85,7 +85,7 @@ function pod(object: Pod): Plain {
   const containers = status?.containerStatuses;
   return {
     phase: status?.phase,
-    conditions: conditions(object).filter((line) => !PLUMBING.some((type) => line.startsWith(type))),
+    conditions: conditions(object).filter((line) => !REDUNDANT_CONDITIONS.some((type) => line.startsWith(type))),
     reason: status?.reason,
     bound: Boolean(spec?.nodeName),
     restarts: containers?.reduce((sum, container) => sum + container.restartCount, 0) || undefined,
@@ -93,7 +93,7 @@ function pod(object: Pod): Plain {
     nominated: status?.nominatedNodeName,
     owner: owner(object),
     gates: spec?.schedulingGates?.map((gate) => gate.name),
-    ...life(object),
+    ...lifecycleFields(object),
   };
 }
 
@@ -107,7 +107,7 @@ function namespace(object: Namespace): Plain {
     phase: object.status?.phase,
     finalizers: object.spec?.finalizers,
     metaFinalizers: object.metadata.finalizers,
-    conditions: wordyConditions(object),
+    conditions: conditionsWithMessages(object),
   };
 }
 
@@ -116,7 +116,7 @@ function deployment(object: Deployment): Plain {
   return {
     ...generations(object),
     ...replicaCounts(status),
-    ...life(object),
+    ...lifecycleFields(object),
     want: spec?.replicas,
     updated: status?.updatedReplicas ?? 0,
     unavailable: status?.unavailableReplicas ?? 0,
@@ -131,7 +131,7 @@ function deployment(object: Deployment): Plain {
 function replicaSet(object: ReplicaSet): Plain {
   return {
     ...replicaCounts(object.status),
-    ...life(object),
+    ...lifecycleFields(object),
     want: object.spec?.replicas,
     terminating: object.status?.terminatingReplicas,
     conditions: conditions(object),
@@ -144,7 +144,7 @@ function replicaSet(object: ReplicaSet): Plain {
 }
 
 function replicationController(object: ReplicationController): Plain {
-  return { ...replicaCounts(object.status), ...life(object), want: object.spec?.replicas, conditions: conditions(object) };
+  return { ...replicaCounts(object.status), ...lifecycleFields(object), want: object.spec?.replicas, conditions: conditions(object) };
 }
 
 function statefulSet(object: StatefulSet): Plain {
@@ -152,7 +152,7 @@ function statefulSet(object: StatefulSet): Plain {
   return {
     ...generations(object),
     ...replicaCounts(status),
-    ...life(object),
+    ...lifecycleFields(object),
     want: object.spec?.replicas,
     current: status?.currentReplicas ?? 0,
     updated: status?.updatedReplicas ?? 0,
@@ -165,7 +165,7 @@ function daemonSet(object: DaemonSet): Plain {
   const { status } = object;
   return {
     ...generations(object),
-    ...life(object),
+    ...lifecycleFields(object),
     desired: status?.desiredNumberScheduled,
     current: status?.currentNumberScheduled,
     ready: status?.numberReady,
@@ -191,7 +191,7 @@ function job(object: Job): Plain {
     conditions: conditions(object),
     started: Boolean(status?.startTime),
     completionTime: status?.completionTime ? true : undefined,
-    ...life(object),
+    ...lifecycleFields(object),
   };
 }
 
@@ -247,7 +247,7 @@ function persistentVolumeClaim(object: PersistentVolumeClaim): Plain {
     boundByController: annotation(object, 'pv.kubernetes.io/bound-by-controller'),
     owners: (object.metadata.ownerReferences ?? []).map(({ kind, name }) => `${kind}/${name}`),
     conditions: conditions(object),
-    ...life(object),
+    ...lifecycleFields(object),
   };
 }
 
@@ -262,7 +262,7 @@ function persistentVolume(object: PersistentVolume): Plain {
     reason: status?.reason,
     message: status?.message,
     boundByController: annotation(object, 'pv.kubernetes.io/bound-by-controller'),
-    ...life(object),
+    ...lifecycleFields(object),
   };
 }
 
@@ -299,12 +299,12 @@ function service(object: Service): Plain {
     clusterIP: spec?.clusterIP === 'None' ? 'None' : spec?.clusterIP ? 'set' : undefined,
     selector: spec?.selector,
     ports: (spec?.ports ?? []).map(({ name, port, targetPort, protocol }) => `${name ?? ''}:${port}->${targetPort}/${protocol}`),
-    ...life(object),
+    ...lifecycleFields(object),
   };
 }
 
 function custom(object: ApiObject & { readonly spec?: unknown; readonly status?: unknown }): Plain {
-  return { generation: object.metadata.generation, spec: object.spec, status: object.status, ...life(object) };
+  return { generation: object.metadata.generation, spec: object.spec, status: object.status, ...lifecycleFields(object) };
 }
 
 const present = (): Plain => ({ present: true });
@@ -334,7 +334,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   endpointslices: reader(endpointSlice),
   services: reader(service),
   serviceaccounts: (object) => ({ present: true, deleting: deleting(object) }),
-  configmaps: reader((object: ConfigMap) => ({ keys: Object.keys(object.data ?? {}).sort(), ...life(object) })),
+  configmaps: reader((object: ConfigMap) => ({ keys: Object.keys(object.data ?? {}).sort(), ...lifecycleFields(object) })),
   secrets: reader((object: Secret) => ({
     type: object.type,
     keys: Object.keys(object.data ?? {}).sort(),
@@ -345,7 +345,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   controllerrevisions: reader((object: ControllerRevision) => ({ revision: object.revision, owner: owner(object) })),
   storageclasses: present,
   priorityclasses: present,
-  customresourcedefinitions: reader((object: CustomResourceDefinition) => ({ conditions: conditions(object), ...life(object) })),
+  customresourcedefinitions: reader((object: CustomResourceDefinition) => ({ conditions: conditions(object), ...lifecycleFields(object) })),
   apiservices: reader((object: APIService) => ({ conditions: conditions(object) })),
 };
 

@@ -2,7 +2,7 @@
 import { isObject } from '../../../base/is-object.ts';
 import { by } from '../../../base/order.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { textOf } from './json.ts';
+import { canonicalJson } from './json.ts';
 import type { Plain } from './json.ts';
 import type { Names } from './names.ts';
 
@@ -46,12 +46,12 @@ function keep(object: Mutable, key: string, passes: (member: Mutable) => boolean
 }
 
 const text = (member: unknown): string => (typeof member === 'string' ? member : '');
-const notTheToken = (member: Mutable): boolean => !text(member['name']).startsWith('kube-api-access-');
+const isNotTokenVolume = (member: Mutable): boolean => !text(member['name']).startsWith('kube-api-access-');
 
 function tidyPod(object: Mutable): void {
   const spec = child(object, 'spec') ?? {};
-  keep(spec, 'volumes', notTheToken);
-  for (const container of list(spec, 'containers')) keep(container, 'volumeMounts', notTheToken);
+  keep(spec, 'volumes', isNotTokenVolume);
+  for (const container of list(spec, 'containers')) keep(container, 'volumeMounts', isNotTokenVolume);
   const status = child(object, 'status');
   delete status?.['podIPs'];
   delete status?.['hostIPs'];
@@ -66,8 +66,8 @@ function tidyService(object: Mutable): void {
 /** Subsets and addresses are ordered by a hash over generated addresses. */
 function tidyEndpoints(object: Mutable): void {
   for (const subset of list(object, 'subsets'))
-    for (const key of ['addresses', 'notReadyAddresses']) if (subset[key]) list(subset, key).sort(by(textOf));
-  if (object['subsets']) list(object, 'subsets').sort(by((subset) => textOf(subset['ports'])));
+    for (const key of ['addresses', 'notReadyAddresses']) if (subset[key]) list(subset, key).sort(by(canonicalJson));
+  if (object['subsets']) list(object, 'subsets').sort(by((subset) => canonicalJson(subset['ports'])));
 }
 
 function tidyRootCertificate(object: Mutable): void {
@@ -81,7 +81,7 @@ const TIDY: Readonly<Record<string, (object: Mutable) => void>> = {
   services: tidyService,
   endpoints: tidyEndpoints,
   endpointslices: (object) => {
-    object['endpoints'] = list(object, 'endpoints').sort(by(textOf));
+    object['endpoints'] = list(object, 'endpoints').sort(by(canonicalJson));
   },
   configmaps: tidyRootCertificate,
   customresourcedefinitions: (object) => {
@@ -111,6 +111,6 @@ export function finalObject(plural: string, object: ApiObject, names: Names): Pl
 
 /** Sorts equal-named objects by what they contain; the node decides last. */
 export function contentKey(object: Plain): string {
-  const whole = textOf(object);
+  const whole = canonicalJson(object);
   return whole.replace(/"(nodeName|hostIP)":"[^"]*",?/g, '') + whole;
 }

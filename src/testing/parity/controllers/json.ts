@@ -15,12 +15,12 @@ export function sorted(value: unknown): unknown {
 }
 
 /** Text that is the same for equal values, whatever the order of their keys; members that are undefined don't count. */
-export function textOf(value: unknown): string {
+export function canonicalJson(value: unknown): string {
   return JSON.stringify(sorted(value)) ?? 'undefined';
 }
 
 export function equal(a: unknown, b: unknown): boolean {
-  return textOf(a) === textOf(b);
+  return canonicalJson(a) === canonicalJson(b);
 }
 
 /** Rewrites the whole value through its JSON text. */

@@ -8,7 +8,7 @@ const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
 const TIME = /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z| \+0000 UTC(?: m=\S+)?)/g;
 const TOKEN_VOLUME = /kube-api-access-[a-z0-9]{5}/g;
 /** The generated name of a rejected pod appears only in a message, so it cannot be learned from an object. */
-const REFUSED_POD = /(pods ")([a-z0-9.<>-]+)-[bcdfghjklmnpqrstvwxz2456789]{5}(" is forbidden|" not found|" already exists|" is invalid)/g;
+const REJECTED_POD = /(pods ")([a-z0-9.<>-]+)-[bcdfghjklmnpqrstvwxz2456789]{5}(" is forbidden|" not found|" already exists|" is invalid)/g;
 
 const trimDash = (generateName: string): string => generateName.replace(/-$/, '');
 const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\/]/g, String.raw`\$&`);
@@ -46,7 +46,7 @@ export class Names {
   text(value: string): string {
     const plain = value.replace(TIME, '<time>').replace(UID, '<uid>').replace(TOKEN_VOLUME, 'kube-api-access-<r>');
     const named = this.pattern ? plain.replace(this.pattern, (raw) => this.of(raw)) : plain;
-    return named.replace(REFUSED_POD, '$1$2-<p>$3');
+    return named.replace(REJECTED_POD, '$1$2-<p>$3');
   }
 
   /** Replaces in all keys and texts of a value. */

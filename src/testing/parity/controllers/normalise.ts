@@ -6,7 +6,7 @@ import type { ApiObject } from '../../../sim/api/meta.ts';
 import { controllerOf } from '../../../sim/api/meta.ts';
 import { keyFields } from './fields.ts';
 import { contentKey, finalObject } from './final.ts';
-import { rewrite, sorted, textOf } from './json.ts';
+import { rewrite, sorted, canonicalJson } from './json.ts';
 import type { Plain } from './json.ts';
 import { Names, idOf } from './names.ts';
 import { WATCHED } from './resources.ts';
@@ -25,7 +25,7 @@ export interface Run {
 }
 
 /** The data from which all sections of a recording are built. */
-interface Story {
+interface RunData {
   readonly run: Run;
   readonly log: readonly LogEntry[];
   readonly names: Names;
@@ -62,28 +62,28 @@ function isLeftOut({ plural, object }: LogEntry, include: Include): boolean {
 
 const kindOf = (entry: LogEntry): string => WATCHED[entry.plural]?.kind ?? entry.object.kind;
 
-function nameOf({ run, names }: Story, object: ApiObject): string {
+function nameOf({ run, names }: RunData, object: ApiObject): string {
   const { namespace, name = '' } = object.metadata;
   return (namespace && namespace !== run.namespace ? `${namespace}:` : '') + names.text(name);
 }
 
-interface Life {
+interface ObjectHistory {
   readonly sequence: unknown[];
   last: string;
   deleting: boolean;
 }
 
 /** Follows every object from its first to its last event. */
-class Lives {
+class ObjectTracker {
   readonly trajectories = new Map<string, unknown[]>();
   readonly groups = new Map<string, unknown[][]>();
   readonly order: PodOperation[] = [];
   /** The last state of what still exists, by id. */
   readonly left = new Map<string, LogEntry>();
-  private readonly lives = new Map<string, Life>();
-  private readonly story: Story;
+  private readonly lives = new Map<string, ObjectHistory>();
+  private readonly story: RunData;
 
-  constructor(story: Story) {
+  constructor(story: RunData) {
     this.story = story;
     for (const entry of story.log) if (!isLeftOut(entry, story.run.include)) this.follow(entry);
   }
@@ -101,13 +101,13 @@ class Lives {
     this.left.set(id, entry);
     if (this.story.run.include.omitTrajectory?.includes(plural)) return;
     const fields = this.story.names.deep(keyFields(plural, object));
-    const text = textOf(fields);
+    const text = canonicalJson(fields);
     if (text !== life.last) life.sequence.push(fields);
     life.last = text;
   }
 
-  private begin(entry: LogEntry, id: string): Life {
-    const life: Life = { sequence: this.sequenceFor(entry), last: '', deleting: false };
+  private begin(entry: LogEntry, id: string): ObjectHistory {
+    const life: ObjectHistory = { sequence: this.sequenceFor(entry), last: '', deleting: false };
     this.lives.set(id, life);
     if (entry.plural === 'pods' && !entry.initial) this.order.push(['create', nameOf(this.story, entry.object)]);
     return life;
@@ -135,7 +135,7 @@ class Lives {
     return owner ? `${owner.kind}/${names.text(owner.name)}` : `generateName/${names.text(generateName)}`;
   }
 
-  private followPod({ object, type }: LogEntry, life: Life): void {
+  private followPod({ object, type }: LogEntry, life: ObjectHistory): void {
     const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata;
     const name = nameOf(this.story, object);
     if (deletionTimestamp && !life.deleting && (type !== 'DELETED' || deletionGracePeriodSeconds > 0)) {
@@ -150,7 +150,7 @@ function podGroups(groups: ReadonlyMap<string, readonly unknown[][]>): Record<st
   const grouped = [...groups].sort(by(([name]) => name)).map(([name, sequences]) => {
     const counts = new Map<string, number>();
     for (const sequence of sequences) {
-      const text = withoutNumbers(textOf(sequence));
+      const text = withoutNumbers(canonicalJson(sequence));
       counts.set(text, (counts.get(text) ?? 0) + 1);
     }
     return [name, [...counts].sort(by(([text]) => text)).map(([text, n]) => ({ n, seq: JSON.parse(text) as unknown[] }))] as const;
@@ -175,7 +175,7 @@ function isArtefact({ involvedObject, reason }: Event, initialNodes: ReadonlySet
 }
 
 /** Returns the last state of each Event, summing the counts of those with the same text. */
-function events({ log, names }: Story): readonly RecordedEvent[] {
+function events({ log, names }: RunData): readonly RecordedEvent[] {
   const nodeNames = (entries: readonly LogEntry[]): Set<string> =>
     new Set(entries.filter(({ plural }) => plural === 'nodes').map(({ object }) => object.metadata.name ?? ''));
   const initialNodes = nodeNames(log.filter((entry) => entry.initial));
@@ -189,7 +189,7 @@ function events({ log, names }: Story): readonly RecordedEvent[] {
   for (const event of last.values()) {
     if (isArtefact(event, initialNodes, goneNodes)) continue;
     const line = eventLine(event, names);
-    const key = textOf(line);
+    const key = canonicalJson(line);
     lines.set(key, { ...line, count: (lines.get(key)?.count ?? 0) + (event.series?.count ?? event.count ?? 1) });
   }
   return [...lines].sort(by(([key]) => key)).map(([, line]) => line);
@@ -211,7 +211,7 @@ function eventLine(event: Event, names: Names): Omit<RecordedEvent, 'count'> {
   };
 }
 
-function finals(story: Story, left: Iterable<LogEntry>): Record<string, Plain> {
+function finals(story: RunData, left: Iterable<LogEntry>): Record<string, Plain> {
   const byName = new Map<string, Plain[]>();
   const anonymous = (text: string): string => withoutLives(withoutNumbers(text));
   for (const entry of left) {
@@ -227,7 +227,7 @@ function finals(story: Story, left: Iterable<LogEntry>): Record<string, Plain> {
 }
 
 /** Owner (or single pod) → node → number of pods. */
-function placement(story: Story, left: Iterable<LogEntry>): Record<string, Record<string, number>> {
+function placement(story: RunData, left: Iterable<LogEntry>): Record<string, Record<string, number>> {
   const result: Record<string, Record<string, number>> = {};
   for (const { plural, object } of left) {
     const node = plural === 'pods' ? (object as Pod).spec?.nodeName : undefined;
@@ -249,7 +249,7 @@ function weight({ what, selector }: Invariant, pod: Pod): number {
 }
 
 /** Recomputes the sum after every write between two marks. Marks are resourceVersions, so every earlier write is included. */
-function checkInvariant(invariant: Invariant, { log, run }: Story): CheckedInvariant {
+function checkInvariant(invariant: Invariant, { log, run }: RunData): CheckedInvariant {
   const from = invariant.from === undefined ? -Infinity : (run.marksRv[invariant.from] ?? NaN);
   const to = invariant.to === undefined ? Infinity : (run.marksRv[invariant.to] ?? NaN);
   const weights = new Map<string, number>();
@@ -279,8 +279,8 @@ function checkInvariant(invariant: Invariant, { log, run }: Story): CheckedInvar
 /** Converts a run to a recording, with placeholders for values that vary between runs. */
 export function normalise(run: Run): Recording {
   const log = run.log.filter((entry) => belongs(entry, run.namespace, run.include)).sort((a, b) => a.rv - b.rv || a.t - b.t);
-  const story: Story = { run, log, names: new Names(log) };
-  const lives = new Lives(story);
+  const story: RunData = { run, log, names: new Names(log) };
+  const lives = new ObjectTracker(story);
   return {
     events: events(story),
     trajectory: trajectory(lives.trajectories),

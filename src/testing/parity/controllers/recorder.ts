@@ -64,10 +64,10 @@ function record(state: RecorderState, { type, informer: plural, object }: Change
 }
 
 /** Lists the objects in the recorder's cache. */
-export function listed(state: RecorderState, plural: string): readonly ApiObject[] {
+export function listCached(state: RecorderState, plural: string): readonly ApiObject[] {
   return [...(state.client.informers.get(plural)?.objects.values() ?? [])];
 }
 
-export function known(state: RecorderState, plural: string, namespace: string, name: string): ApiObject | undefined {
+export function getCached(state: RecorderState, plural: string, namespace: string, name: string): ApiObject | undefined {
   return state.client.informers.get(plural)?.get(keyFor(namespace, name));
 }

@@ -5,7 +5,7 @@ import type { Pod } from '../../../sim/api/generated/types.ts';
 import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { Cluster, MS } from './cluster.ts';
 import type { Run } from './normalise.ts';
-import { known, listed } from './recorder.ts';
+import { getCached, listCached } from './recorder.ts';
 import { WATCHED } from './resources.ts';
 import { requestSpec } from './rest.ts';
 import type { LogEntry, Ref, Scenario, Step, Wait } from './scenario.ts';
@@ -63,8 +63,8 @@ class Player {
     this.setUp();
     // Timestamps have one-second resolution, and real runs started at any point in a second. Starting just before a full second makes ages
     // the same in every run, and makes a half-second operation cross into the next second, as it often did.
-    this.cluster.pass((1000 + START_MS - (this.cluster.unixMs % 1000)) % 1000);
-    const initial = listed(this.cluster.recorder, 'nodes').map((object): LogEntry => ({
+    this.cluster.advance((1000 + START_MS - (this.cluster.unixMs % 1000)) % 1000);
+    const initial = listCached(this.cluster.recorder, 'nodes').map((object): LogEntry => ({
       t: this.cluster.nowMs,
       rv: Number(object.metadata.resourceVersion),
       type: 'ADDED',
@@ -105,7 +105,7 @@ class Player {
     const isTainted = { 'spec.taints[key=node.kubernetes.io/not-ready].effect': { exists: true } };
     this.require({ resource: 'nodes', count: nodes.length, where: isReady });
     this.require({ resource: 'nodes', count: 0, where: isTainted });
-    this.cluster.pass(BEFORE_START_MS);
+    this.cluster.advance(BEFORE_START_MS);
     this.cluster.request({
       method: 'POST',
       path: '/api/v1/namespaces',
@@ -127,7 +127,7 @@ class Player {
   }
 
   private step(recorded: Step): void {
-    const step = this.filledIn(recorded) as Step;
+    const step = this.substitute(recorded) as Step;
     const begunMs = this.cluster.nowMs;
     const response = this.perform(step);
     if (step.mark !== undefined) this.setMark(step, begunMs);
@@ -142,29 +142,30 @@ class Player {
     if (wait) {
       if (!this.wait(wait)) this.problems.push(`wait timed out: ${JSON.stringify(wait)}`);
     } else if (step.settle !== undefined) this.settle(step.settle, step.maxMs ?? SETTLE_MAX_MS);
-    else if (step.sleep !== undefined) this.cluster.pass(step.sleep);
-    else if (step.align) this.cluster.pass((60_000 + step.align.second * 1000 - (this.cluster.unixMs % 60_000)) % 60_000);
+    else if (step.sleep !== undefined) this.cluster.advance(step.sleep);
+    else if (step.align) this.cluster.advance((60_000 + step.align.second * 1000 - (this.cluster.unixMs % 60_000)) % 60_000);
     else if (ref) this.nameObject(ref);
     else if (node) this.operateNode(node);
     else if (kubelet) this.operatePod(kubelet);
-    else if (watch) this.cluster.tell({ type: 'watch', plural: watch.plural, gvr: requestSpec({ method: 'GET', path: watch.path }).gvr });
+    else if (watch)
+      this.cluster.sendToRecorder({ type: 'watch', plural: watch.plural, gvr: requestSpec({ method: 'GET', path: watch.path }).gvr });
     else if (step.metrics) this.cluster.setLoad(this.scenario.namespace, step.metrics);
     return undefined;
   }
 
   /** Replaces `${name}` and `${uid:plural/name}`. */
-  private filledIn(value: unknown): unknown {
+  private substitute(value: unknown): unknown {
     if (typeof value === 'string') {
       const { namespace } = this.scenario;
       const withUids = value.replace(
         /\$\{uid:(\w+)\/([\w.-]+)\}/g,
-        (_, plural: string, name: string) => known(this.cluster.recorder, plural, namespace, name)?.metadata.uid ?? '',
+        (_, plural: string, name: string) => getCached(this.cluster.recorder, plural, namespace, name)?.metadata.uid ?? '',
       );
       return withUids.replace(/\$\{(\w+)\}/g, (whole, name: string) => this.names.get(name) ?? whole);
     }
-    if (Array.isArray(value)) return value.map((member) => this.filledIn(member));
+    if (Array.isArray(value)) return value.map((member) => this.substitute(member));
     if (!isObject(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, this.filledIn(member)]));
+    return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, this.substitute(member)]));
   }
 
   private setMark({ mark = '', since, wait }: Step, begunMs: number): void {
@@ -198,17 +199,17 @@ class Player {
     const plural = requestSpec({ method: 'GET', path }).gvr.resource;
     if (!version || !WATCHED[plural]) return;
     const limitUs = this.cluster.nowUs + CATCH_UP_MS * MS;
-    do this.cluster.pass(CATCH_UP_POLL_MS);
+    do this.cluster.advance(CATCH_UP_POLL_MS);
     while ((this.cluster.recorder.seenRv.get(plural) ?? 0) < version && this.cluster.nowUs < limitUs);
   }
 
   private wait(wait: Wait): boolean {
-    return this.cluster.untilSeen(() => this.isSo(wait), wait.timeoutMs ?? WAIT_MS);
+    return this.cluster.untilSeen(() => this.isSatisfied(wait), wait.timeoutMs ?? WAIT_MS);
   }
 
-  private isSo({ resource, name, namePrefix, namespace, selector, involved, where, count, all, gone }: Wait): boolean {
+  private isSatisfied({ resource, name, namePrefix, namespace, selector, involved, where, count, all, gone }: Wait): boolean {
     const inNamespace = namespace ?? (WATCHED[resource]?.namespaced === false ? undefined : this.scenario.namespace);
-    const candidates = listed(this.cluster.recorder, resource).filter(
+    const candidates = listCached(this.cluster.recorder, resource).filter(
       (object) =>
         (inNamespace === undefined || object.metadata.namespace === inNamespace) &&
         (name === undefined || object.metadata.name === name) &&
@@ -234,7 +235,7 @@ class Player {
         this.problems.push('settle: never quiet');
         return;
       }
-      this.cluster.passUntil(Math.min(this.cluster.nowUs + SETTLE_POLL_MS * MS, limitUs));
+      this.cluster.advanceUntil(Math.min(this.cluster.nowUs + SETTLE_POLL_MS * MS, limitUs));
       this.lookForChanges();
     }
   }
@@ -256,7 +257,7 @@ class Player {
 
   private nameObject(ref: Ref): void {
     const { as, resource, selector, sort = 'creation', index = 0, where, owner } = ref;
-    const candidates = listed(this.cluster.recorder, resource).filter(
+    const candidates = listCached(this.cluster.recorder, resource).filter(
       (object) =>
         object.metadata.namespace === this.scenario.namespace &&
         hasLabels(object, selector) &&
@@ -285,7 +286,7 @@ class Player {
   }
 
   private operatePod({ pod, ready, exit }: NonNullable<Step['kubelet']>): void {
-    const uid = known(this.cluster.recorder, 'pods', this.scenario.namespace, pod)?.metadata.uid;
+    const uid = getCached(this.cluster.recorder, 'pods', this.scenario.namespace, pod)?.metadata.uid;
     if (uid === undefined) {
       this.problems.push(`kubelet: no pod ${pod}`);
       return;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenario } from './compare.ts';
-import { textOf } from './json.ts';
+import { canonicalJson } from './json.ts';
 import knownDifferences from './known-differences.json';
 import { normalise } from './normalise.ts';
 import { playScenario } from './runner.ts';
@@ -33,7 +33,9 @@ function differences(scenario: Scenario, seed = SEED): readonly string[] {
   // A comparison reports only the first state that differs, which would leave the later ones unchecked.
   const states = Object.entries(recording.trajectory)
     .filter(([key]) => found.some((text) => text.startsWith(`trajectory: ${key}: `)))
-    .flatMap(([key, sequence]) => sequence.map((state, index) => `simulated ${key} at ${index}: ${textOf(state).replaceAll('"', '')}`));
+    .flatMap(([key, sequence]) =>
+      sequence.map((state, index) => `simulated ${key} at ${index}: ${canonicalJson(state).replaceAll('"', '')}`),
+    );
   return [...played.problems, ...found, ...states];
 }
 

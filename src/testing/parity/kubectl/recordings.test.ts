@@ -5,12 +5,12 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { configOf } from '../../../kubectl/config.ts';
-import { type Asked, KubectlCluster } from '../../../server/kubectl-cluster.ts';
+import { type KubectlInvocation, KubectlCluster } from '../../../server/kubectl-cluster.ts';
 import { stateOf } from '../../../server/state-file.ts';
 import { explainStructure } from './explain-structure.ts';
 import structures from './fixtures/explain-structure.json';
 
-interface Recording extends Asked {
+interface Recording extends KubectlInvocation {
   readonly id: string;
   /** Rules for what differs from run to run. */
   readonly normalize?: readonly Rule[];

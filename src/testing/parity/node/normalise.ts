@@ -3,7 +3,7 @@ import type { ContainerState, ContainerStatus, Event, Node, Pod } from '../../..
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import type { Output, Recording } from './scenario.ts';
 
-export interface Seen {
+export interface ObservedEvent {
   readonly type: string;
   readonly object: ApiObject;
 }
@@ -83,7 +83,7 @@ function nodeFacts({ spec, status }: Node): ReadonlyMap<string, string> {
 }
 
 /** Lists the states of each pod and node, keeping only the facts that changed from the previous state. */
-function podStates(seen: readonly Seen[]): Recording['pods'] {
+function podStates(seen: readonly ObservedEvent[]): Recording['pods'] {
   const last = new Map<string, ReadonlyMap<string, string>>();
   const states: Record<string, string[][]> = {};
   for (const { type, object } of seen) {
@@ -99,13 +99,13 @@ function podStates(seen: readonly Seen[]): Recording['pods'] {
 }
 
 /** Events that depend on the recording machine, or on the kubelet starting before its first disk statistics. */
-const OF_THE_MACHINE: ReadonlySet<string | undefined> = new Set(['CgroupV1', 'InvalidDiskCapacity']);
+const MACHINE_SPECIFIC_EVENTS: ReadonlySet<string | undefined> = new Set(['CgroupV1', 'InvalidDiskCapacity']);
 
 /** Groups events by involved object. Counts are reduced to once or more than once. */
-function eventLines(seen: readonly Seen[]): Recording['events'] {
+function eventLines(seen: readonly ObservedEvent[]): Recording['events'] {
   const last = new Map<string, Event>();
   for (const { type, object } of seen)
-    if (object.kind === 'Event' && type !== 'DELETED' && !OF_THE_MACHINE.has((object as Event).reason))
+    if (object.kind === 'Event' && type !== 'DELETED' && !MACHINE_SPECIFIC_EVENTS.has((object as Event).reason))
       last.set(object.metadata.uid ?? '', object as Event);
   const lines: Record<string, string[]> = {};
   for (const { involvedObject: about, type, reason, message, source, reportingComponent, count, series } of last.values()) {
@@ -120,7 +120,7 @@ function eventLines(seen: readonly Seen[]): Recording['events'] {
 }
 
 /** Maps generated names to placeholders such as `web-<hash-1>-<1>`. */
-function madeNames(seen: readonly Seen[]): readonly (readonly [string, string])[] {
+function generatedNames(seen: readonly ObservedEvent[]): readonly (readonly [string, string])[] {
   const names = new Map<string, string>();
   const hashes = new Map<string, string>();
   for (const { metadata } of seen.flatMap(({ object }) => (object.kind === 'Pod' ? [object] : []))) {
@@ -132,9 +132,9 @@ function madeNames(seen: readonly Seen[]): readonly (readonly [string, string])[
   return [...names, ...hashes];
 }
 
-export function recordingFrom(seen: readonly Seen[], outputs: readonly Output[]): Recording {
+export function recordingFrom(seen: readonly ObservedEvent[], outputs: readonly Output[]): Recording {
   const clean = outputs.map((output) => ({ ...output, stdout: withoutVolatile(output.stdout), stderr: withoutVolatile(output.stderr) }));
   const recording: Recording = { outputs: clean, pods: podStates(seen), events: eventLines(seen) };
-  const text = madeNames(seen).reduce((result, [name, alias]) => result.replaceAll(name, alias), JSON.stringify(recording));
+  const text = generatedNames(seen).reduce((result, [name, alias]) => result.replaceAll(name, alias), JSON.stringify(recording));
   return JSON.parse(text) as Recording;
 }

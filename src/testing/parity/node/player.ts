@@ -4,8 +4,8 @@ import type { ApiObject } from '../../../sim/api/meta.ts';
 import { fulfils } from '../controllers/where.ts';
 import type { Where } from '../controllers/scenario.ts';
 import { recordingFrom } from './normalise.ts';
-import type { Seen } from './normalise.ts';
-import { printedText } from './printed.ts';
+import type { ObservedEvent } from './normalise.ts';
+import { normaliseOutput } from './output.ts';
 import { words } from './scenario.ts';
 import type { Output, Recording, Scenario, Step } from './scenario.ts';
 
@@ -22,18 +22,18 @@ export interface Driver {
   /** Waits for the watches to catch up. */
   settle?(): Promise<void>;
   /** Everything that watches of pods and events have brought, in order. */
-  readonly seen: readonly Seen[];
+  readonly seen: readonly ObservedEvent[];
 }
 
 const LIMIT_S = 120;
 
 /** The pod as the last event of the watch shows it; undefined once it is gone. */
-function podOf(seen: readonly Seen[], name: string): ApiObject | undefined {
+function podOf(seen: readonly ObservedEvent[], name: string): ApiObject | undefined {
   const last = seen.findLast(({ object }) => object.kind === 'Pod' && object.metadata.name === name);
   return last?.type === 'DELETED' ? undefined : last?.object;
 }
 
-function isReached(seen: readonly Seen[], { pod: name, ...where }: { readonly pod: string } & Where): boolean {
+function isReached(seen: readonly ObservedEvent[], { pod: name, ...where }: { readonly pod: string } & Where): boolean {
   const pod = podOf(seen, name);
   return Object.keys(where).length === 0 ? pod === undefined : pod !== undefined && isObject(pod) && fulfils(pod, where);
 }
@@ -60,7 +60,11 @@ export async function play(driver: Driver, { name, steps, pods, isAboutOutput }:
   for (const step of steps) await perform(driver, name, step, outputs);
   await driver.settle?.();
   if (isAboutOutput) {
-    const printed = outputs.map((output) => ({ ...output, stdout: printedText(output.stdout), stderr: printedText(output.stderr) }));
+    const printed = outputs.map((output) => ({
+      ...output,
+      stdout: normaliseOutput(output.stdout),
+      stderr: normaliseOutput(output.stderr),
+    }));
     return recordingFrom([], printed);
   }
   const recording = recordingFrom(driver.seen, outputs);

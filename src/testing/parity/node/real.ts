@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Driver } from './player.ts';
-import type { Seen } from './normalise.ts';
+import type { ObservedEvent } from './normalise.ts';
 
 const POLL_MS = 50;
 const SEEN_MS = 300;
@@ -26,13 +26,13 @@ const ABOUT_SECOND = [
 ];
 
 /** Resets the second node, so that its earlier activity does not appear in the next recording. */
-export async function forgetSecondNode(): Promise<void> {
+export async function resetSecondNode(): Promise<void> {
   await runKubectl(['uncordon', 'node-2']);
   await runKubectl(['delete', 'events', '-n', 'default', '--field-selector', 'involvedObject.name=node-2']);
 }
 
 export class RealCluster implements Driver {
-  readonly seen: Seen[] = [];
+  readonly seen: ObservedEvent[] = [];
   private readonly watches: ChildProcess[];
 
   /** Needs the namespace, and KUBECONFIG for the kubectl on the path. */
@@ -40,7 +40,7 @@ export class RealCluster implements Driver {
     const own = ['pods', 'events'].map((plural) => `/api/v1/namespaces/${namespace}/${plural}?watch=true&resourceVersion=0`);
     this.watches = [...own, ...(hasSecondNode ? ABOUT_SECOND : [])].map((path) => {
       const watch = spawn('kubectl', ['get', '--raw', path]);
-      createInterface({ input: watch.stdout }).on('line', (line) => this.seen.push(JSON.parse(line) as Seen));
+      createInterface({ input: watch.stdout }).on('line', (line) => this.seen.push(JSON.parse(line) as ObservedEvent));
       return watch;
     });
   }

@@ -4,7 +4,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { differences } from './compare.ts';
 import { play } from './player.ts';
-import { RealCluster, forgetSecondNode, runKubectl } from './real.ts';
+import { RealCluster, resetSecondNode, runKubectl } from './real.ts';
 import { loadScenarios, readRecording, recordingOf } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { SimulatedCluster } from './simulated.ts';
@@ -17,7 +17,7 @@ async function record(scenario: Scenario): Promise<void> {
   await runKubectl(['delete', 'namespace', name, '--ignore-not-found']);
   await runKubectl(['create', 'namespace', name]);
   await runKubectl(['wait', '--for=create', 'serviceaccount/default', '-n', name]);
-  if (hasSecondNode) await forgetSecondNode();
+  if (hasSecondNode) await resetSecondNode();
   const cluster = new RealCluster(name, hasSecondNode);
   try {
     await cluster.sleep(1);

@@ -13,7 +13,7 @@ import { createWorld } from '../../../sim/world.ts';
 import { RECORDER, recorder } from '../controllers/recorder.ts';
 import type { RecorderState } from '../controllers/recorder.ts';
 import type { Driver } from './player.ts';
-import type { Seen } from './normalise.ts';
+import type { ObservedEvent } from './normalise.ts';
 import type { Scenario } from './scenario.ts';
 
 const S = 1_000_000;
@@ -65,10 +65,10 @@ export class SimulatedCluster implements Driver {
     return (this.kernel.stateOf(RECORDER) as RecorderState).log;
   }
 
-  get seen(): readonly Seen[] {
-    const isOwn = ({ plural, object }: Seen & { readonly plural: string }): boolean =>
+  get seen(): readonly ObservedEvent[] {
+    const isOwn = ({ plural, object }: ObservedEvent & { readonly plural: string }): boolean =>
       (plural === 'pods' || plural === 'events') && object.metadata.namespace === this.namespace;
-    const isSecond = ({ object }: Seen): boolean =>
+    const isSecond = ({ object }: ObservedEvent): boolean =>
       object.kind === 'Event' ? (object as Event).involvedObject.name === SECOND.name : object.metadata.name === SECOND.name;
     const now = this.log.slice(0, this.seenBefore).findLast(({ object }) => object.kind === 'Node' && object.metadata.name === SECOND.name);
     const later = this.log.slice(this.seenBefore);

@@ -2,7 +2,7 @@ import './texts.ts';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../shared/Button.tsx';
 import styles from '../AnswerStrip.module.css';
-import { mendProblem, revealRange } from '../answers.ts';
+import { fixProblem, revealRange } from '../answers.ts';
 import type { FieldProblem } from '../contract.ts';
 import { useFiles } from '../files.ts';
 import type { TextRange } from '../../../base/text-range.ts';
@@ -35,7 +35,7 @@ export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Eleme
   if (sentence === undefined) return null;
   const mend = (changed: string): void => {
     const { startLine, startColumn } = advice?.range ?? range;
-    void mendProblem(changed, problem);
+    void fixProblem(changed, problem);
     revealRange(fileId, { startLine, startColumn, endLine: startLine, endColumn: startColumn });
   };
   const mended = advice?.mended;

@@ -57,7 +57,7 @@ beforeAll(async () => {
 });
 
 /** What is said of a problem at `place`, and the text that it was made of, unless that does not come out again. */
-function told(text: string, place: string, meant: string): string {
+function adviceFor(text: string, place: string, meant: string): string {
   const at = text.indexOf(place);
   const advice = adviceAt(text, rangeOf(text, [at, at + place.length]), '', '');
   const mended = advice?.mended?.();
@@ -79,7 +79,7 @@ test.each([
 ])('%s instead of %s', (right, wrong, sentence) => {
   const text = POD.replace(right, wrong);
   const meant = wrong.startsWith('    - ') ? POD.replace('    app', '      app') : POD;
-  expect(told(text, wrong.trim(), meant)).toBe(sentence);
+  expect(adviceFor(text, wrong.trim(), meant)).toBe(sentence);
 });
 
 describe('a field in another place', () => {
@@ -93,20 +93,20 @@ describe('a field in another place', () => {
     ['replicas', 'metadata:\n', '  replicas: 2\n', 'replicas belongs under spec.'],
   ])('%s after %s', (place, after, line, sentence) => {
     const text = DEPLOYMENT.replace('  replicas: 2\n', '').replace(after, after + line);
-    expect(told(text, place, DEPLOYMENT)).toBe(sentence);
+    expect(adviceFor(text, place, DEPLOYMENT)).toBe(sentence);
   });
 
   test('goes into the only entry of a list that lacks it', () => {
     const ports = lines(POD, '      ports:', '      env:');
     const text = POD.replace(ports, '') + ports.replaceAll(/^ {4}/gm, '');
     const meant = POD.replace(ports, '').replace('  restart', `${ports}  restart`);
-    expect(told(text, 'ports', meant)).toBe('ports belongs under spec.containers.');
+    expect(adviceFor(text, 'ports', meant)).toBe('ports belongs under spec.containers.');
   });
 
   test('takes along the name that is missing above it', () => {
     const spec = lines(DEPLOYMENT, '    spec:', '  replicas');
     const text = DEPLOYMENT.replace(spec, spec.replace('    spec:\n', '').replaceAll(/^ {2}/gm, ''));
-    expect(told(text, 'containers', DEPLOYMENT)).toBe('containers belongs under spec.template.spec.');
+    expect(adviceFor(text, 'containers', DEPLOYMENT)).toBe('containers belongs under spec.template.spec.');
   });
 
   test('is the one that is missing elsewhere', () => {
@@ -121,23 +121,25 @@ describe('a field in another place', () => {
 test('fields without dashes become the entry of their list', () => {
   const text = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    name: web\n    image: nginx\n';
   const meant = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    - name: web\n      image: nginx\n';
-  expect(told(text, 'name: web', meant)).toBe('containers is a list: each item starts with a dash.');
+  expect(adviceFor(text, 'name: web', meant)).toBe('containers is a list: each item starts with a dash.');
 });
 
 test('where nothing is near, or nothing is wrong, nothing is guessed', () => {
-  expect(told(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
-  expect(told(POD, 'image', '')).toBe('nothing\nfor the author');
+  expect(adviceFor(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
+  expect(adviceFor(POD, 'image', '')).toBe('nothing\nfor the author');
 });
 
 test('each document and each object of a List is read by itself', () => {
   const list = `kind: List\napiVersion: v1\nitems:\n${POD.replaceAll(/^/gm, '    ').replace('    api', '  - api').trimEnd()}\n`;
   const all = `${DEPLOYMENT}---\n${list}`;
-  expect(told(all.replace('protocol', 'protocl'), 'protocl', all)).toBe('Did you mean protocol instead of protocl?');
+  expect(adviceFor(all.replace('protocol', 'protocl'), 'protocl', all)).toBe('Did you mean protocol instead of protocl?');
 });
 
 test('a missing apiVersion is told where only one has the kind', () => {
   const text = `kind: List\napiVersion: v1\nitems:\n  - apiVersion: apps/v1\n    kind: Deployment\n`;
-  expect(told(text.replace('apiVersion: apps/v1\n    ', ''), 'Deployment', text)).toBe('Deployment needs the line apiVersion: apps/v1');
+  expect(adviceFor(text.replace('apiVersion: apps/v1\n    ', ''), 'Deployment', text)).toBe(
+    'Deployment needs the line apiVersion: apps/v1',
+  );
 });
 
 test('fields of custom kinds are known as their definition has them', () => {
@@ -146,9 +148,13 @@ test('fields of custom kinds are known as their definition has them', () => {
   const versions = [{ name: 'v1', served: true, schema: { openAPIV3Schema } }];
   setSchema(editorSchema({}, {}, customKinds({ spec: { group: 'school.example', names: { kind: 'Course' }, versions } })));
   const course = 'apiVersion: school.example/v1\nkind: Course\nspec:\n  seats: 12\n  level: advanced\n';
-  expect(told(course.replace('seats', 'seat'), 'seat', course)).toBe('Did you mean seats instead of seat?');
-  expect(told(course.replace('advanced', 'Advanced'), 'Advanced', course)).toBe('Did you mean advanced instead of Advanced?');
+  expect(adviceFor(course.replace('seats', 'seat'), 'seat', course)).toBe('Did you mean seats instead of seat?');
+  expect(adviceFor(course.replace('advanced', 'Advanced'), 'Advanced', course)).toBe('Did you mean advanced instead of Advanced?');
   expect(
-    told(course.replace('  seats: 12\n', '').replace('kind', 'seats: 12\nkind'), 'seats', course.replace(/( {2}seats.*\n)(.*\n)/, '$2$1')),
+    adviceFor(
+      course.replace('  seats: 12\n', '').replace('kind', 'seats: 12\nkind'),
+      'seats',
+      course.replace(/( {2}seats.*\n)(.*\n)/, '$2$1'),
+    ),
   ).toBe('seats belongs under spec.');
 });

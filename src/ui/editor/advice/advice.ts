@@ -1,7 +1,7 @@
 // Suggests fixes for errors whose message only says what is wrong.
 import type { TextRange } from '../../../base/text-range.ts';
-import { type Advice, meantAt } from './documents.ts';
-import { sentenceOf, slipNear } from './slips.ts';
+import { type Advice, suggestionAt } from './documents.ts';
+import { formatSyntaxHint, findSyntaxHint } from './syntax-hints.ts';
 
 /**
  * Suggests a fix for a problem found by kubectl, the API server or the editor's validation. `said` is the error message, and `field` the
@@ -14,10 +14,10 @@ export function adviceAt(
   field: string,
   lines: readonly string[] = text.split('\n'),
 ): Advice | undefined {
-  const slip = slipNear(lines, range.startLine, said);
-  if (!slip) return meantAt(text, range, field);
+  const slip = findSyntaxHint(lines, range.startLine, said);
+  if (!slip) return suggestionAt(text, range, field);
   const { line, mended } = slip;
   const place =
     line === range.startLine ? range : { startLine: line, startColumn: 1, endLine: line, endColumn: (lines[line - 1] ?? '').length + 1 };
-  return { sentence: sentenceOf(slip), range: place, ...(mended && { mended }) };
+  return { sentence: formatSyntaxHint(slip), range: place, ...(mended && { mended }) };
 }

@@ -4,16 +4,16 @@ import type { JSONSchema } from 'monaco-yaml';
 import { type Document, isMap, isScalar, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { kindsOf } from '../schema.ts';
 import { offsetsOf, rangeOf, type TextRange } from '../../../base/text-range.ts';
-import { edited, insert } from './edits.ts';
+import { applyEdits, insert } from './edits.ts';
 import { explainKind, type KnownKind } from './kinds.ts';
-import { isText, type Misfit, Reading, spanOf } from './misfits.ts';
-import { nearest } from './near.ts';
-import type { Resolve } from './spots.ts';
+import { isText, type SchemaError, DocumentChecker, spanOf } from './schema-errors.ts';
+import { nearest } from './spelling.ts';
+import type { Resolve } from './field-locations.ts';
 
 const DEFINITIONS = '#/definitions/';
 
 /** The schema that completion works from. */
-class Known {
+class KnownSchema {
   readonly kinds: readonly KnownKind[];
   private readonly schema: JSONSchema;
 
@@ -34,18 +34,18 @@ class Known {
   };
 }
 
-let known: Known | undefined;
+let known: KnownSchema | undefined;
 
 /** Sets the schema of the kinds that the cluster serves. Nothing is reported until it is set. */
 export function setSchema(schema: JSONSchema): void {
-  known = new Known(schema);
-  readings.clear();
+  known = new KnownSchema(schema);
+  errorCache.clear();
 }
 
 const IDENTITY = ['apiVersion', 'kind'] as const;
 
 /** Reports a missing or unserved kind, in which case the rest of the object cannot be checked. */
-function identityOf(text: string, map: YAMLMap, { kinds }: Known): Misfit | undefined {
+function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaError | undefined {
   const within = spanOf(map);
   const [apiVersion, kind] = IDENTITY.map((name) => map.get(name, true));
   const say = (key: 'meant' | 'version', found: string, meant: string): string =>
@@ -55,7 +55,12 @@ function identityOf(text: string, map: YAMLMap, { kinds }: Known): Misfit | unde
     const { sentence, meant } = explainKind(written, kinds);
     const [node, word] = meant && meant.apiVersion !== written.apiVersion ? [apiVersion, meant.apiVersion] : [kind, meant?.kind];
     const at = spanOf(node);
-    return { at, within, sentence, ...(word !== undefined && { mend: () => edited(text, [{ start: at[0], end: at[1], text: word }]) }) };
+    return {
+      at,
+      within,
+      sentence,
+      ...(word !== undefined && { mend: () => applyEdits(text, [{ start: at[0], end: at[1], text: word }]) }),
+    };
   }
   const missing = IDENTITY.filter((name) => !map.has(name));
   for (const { key } of map.items) {
@@ -66,22 +71,22 @@ function identityOf(text: string, map: YAMLMap, { kinds }: Known): Misfit | unde
         at,
         within,
         sentence: say('meant', String(key), meant),
-        mend: () => edited(text, [{ start: at[0], end: at[1], text: meant }]),
+        mend: () => applyEdits(text, [{ start: at[0], end: at[1], text: meant }]),
       };
   }
   const served = isScalar(kind) ? kinds.filter((each) => each.kind === kind.value).map((each) => each.apiVersion) : [];
   const [only] = served;
   if (only === undefined || served.length > 1 || map.flow) return undefined;
   const indent = ' '.repeat(within[0] - text.lastIndexOf('\n', within[0] - 1) - 1);
-  const mend = (): string => edited(text, [insert(within[0], `apiVersion: ${only}\n${indent}`)]);
+  const mend = (): string => applyEdits(text, [insert(within[0], `apiVersion: ${only}\n${indent}`)]);
   return { at: spanOf(kind), within, sentence: say('version', String(kind), only), mend };
 }
 
-function misfitsOf(text: string, schema: Known): readonly Misfit[] {
+function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError[] {
   const { contents, errors }: Document = parseDocument(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' });
   if (!isMap(contents) || errors.length > 0) return [];
   const items = contents.get('kind') === 'List' ? contents.get('items') : undefined;
-  const reading = new Reading(text, schema.resolve);
+  const reading = new DocumentChecker(text, schema.resolve);
   const identities = (isSeq(items) ? items.items : [contents]).filter(isMap).flatMap((map) => {
     const content = schema.contentOf({ apiVersion: String(map.get('apiVersion')), kind: String(map.get('kind')) });
     if (content === undefined) return identityOf(text, map, schema) ?? [];
@@ -92,17 +97,17 @@ function misfitsOf(text: string, schema: Known): readonly Misfit[] {
 }
 
 /** Longer documents are not written by hand, and parsing them would block the page. */
-const READ_AT_MOST = 50_000;
+const MAX_DOCUMENT_LENGTH = 50_000;
 
 /** Caches findings by language and document text, for reuse across a document's problems and while other documents are edited. */
-const readings = new Map<string, readonly Misfit[]>();
-const REMEMBERED = 50;
+const errorCache = new Map<string, readonly SchemaError[]>();
+const CACHE_SIZE = 50;
 
-function read(text: string, schema: Known): readonly Misfit[] {
+function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaError[] {
   const key = `${i18next.language} ${text}`;
-  const misfits = readings.get(key) ?? misfitsOf(text, schema);
-  if (readings.size >= REMEMBERED) readings.clear();
-  readings.set(key, misfits);
+  const misfits = errorCache.get(key) ?? schemaErrorsOf(text, schema);
+  if (errorCache.size >= CACHE_SIZE) errorCache.clear();
+  errorCache.set(key, misfits);
   return misfits;
 }
 
@@ -120,19 +125,19 @@ export interface Advice {
  * Whether a schema error explains why `field` is missing or empty: the field, an ancestor or a descendant was written elsewhere. For some
  * errors only the field's name is known, not its path.
  */
-const isMissed = ({ misses }: Misfit, field: string): boolean =>
+const explainsMissingField = ({ misses }: SchemaError, field: string): boolean =>
   misses !== undefined && (`${field}.`.startsWith(`${misses}.`) || misses.startsWith(`${field}.`) || misses.endsWith(`.${field}`));
 
 /** Suggests a fix for a problem reported at `range`. `field` is the field that it concerns, which may be missing from the text. */
-export function meantAt(text: string, range: TextRange, field: string): Advice | undefined {
+export function suggestionAt(text: string, range: TextRange, field: string): Advice | undefined {
   const [from, to] = offsetsOf(text, range);
   const [start, next] = [text.lastIndexOf('\n---', from) + 1, text.indexOf('\n---', from)];
   const end = next < 0 ? text.length : next + 1;
-  if (known === undefined || end - start > READ_AT_MOST) return undefined;
-  const misfits = read(text.slice(start, end), known);
+  if (known === undefined || end - start > MAX_DOCUMENT_LENGTH) return undefined;
+  const misfits = cachedSchemaErrors(text.slice(start, end), known);
   const misfit =
     misfits.find(({ within }) => from < start + within[1] && to > start + within[0]) ??
-    misfits.find((each) => isMissed(each, field.replaceAll(/\[[^\]]*\]/g, '')));
+    misfits.find((each) => explainsMissingField(each, field.replaceAll(/\[[^\]]*\]/g, '')));
   if (misfit === undefined) return undefined;
   const { at, sentence, mend } = misfit;
   return {

@@ -8,25 +8,25 @@ export interface Edit {
 }
 
 /** Applies non-overlapping edits to a text. */
-export function edited(text: string, edits: readonly Edit[]): string {
+export function applyEdits(text: string, edits: readonly Edit[]): string {
   return edits
     .toSorted((a, b) => b.start - a.start)
     .reduce((all, { start, end, text: put }) => all.slice(0, start) + put + all.slice(end), text);
 }
 
-interface Place {
+interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
 /** Returns the zero-based line and column of an offset. */
-function placeOf(text: string, offset: number): Place {
+function positionOf(text: string, offset: number): TextPosition {
   const start = text.lastIndexOf('\n', offset - 1) + 1;
   return { line: text.slice(0, start).split('\n').length - 1, column: offset - start };
 }
 
 /** Returns the first line after a field. Deeper-indented lines belong to the field, as do list dashes aligned with its key. */
-function endOfField(lines: readonly string[], { line, column }: Place): number {
+function endOfField(lines: readonly string[], { line, column }: TextPosition): number {
   let end = line + 1;
   for (let next = end; next < lines.length; next++) {
     const indent = lines[next]?.search(/\S/) ?? -1;
@@ -54,7 +54,7 @@ export interface Target {
 
 /** Moves the field whose key starts at `offset`. Returns undefined if the fields are not on separate lines. */
 export function moveField(text: string, offset: number, { map, nameAt, name, inList }: Target): (() => string) | undefined {
-  const from = placeOf(text, offset);
+  const from = positionOf(text, offset);
   const lines = text.split('\n');
   if (lines[from.line]?.slice(0, from.column).trim() !== '') return undefined;
   const last = map && !map.flow ? keyStart(map, -1) : undefined;
@@ -70,11 +70,11 @@ export function moveField(text: string, offset: number, { map, nameAt, name, inL
     const put = (line: number, moved: readonly string[]): string =>
       rest.toSpliced(line > from.line ? line - (end - from.line) : line, 0, ...moved).join('\n');
     if (last !== undefined) {
-      const beside = placeOf(text, last);
+      const beside = positionOf(text, last);
       return put(endOfField(lines, beside), shifted(beside.column));
     }
     if (nameAt === undefined) return put(from.line, [`${' '.repeat(from.column)}${name}:`, ...shifted(from.column + 2, inList)]);
-    const above = placeOf(text, nameAt);
+    const above = positionOf(text, nameAt);
     return put(above.line + 1, shifted(above.column + 2, inList));
   };
 }
@@ -97,7 +97,7 @@ export function asPairs(text: string, map: YAMLMap): readonly Edit[] | undefined
   return pairs.flatMap(({ key: [start, end], value }) => {
     const [from, to] = value.range ?? [end, end];
     const quote = typeof value.value === 'string' || value.value === null ? '' : '"';
-    const indent = ' '.repeat(placeOf(text, start).column);
+    const indent = ' '.repeat(positionOf(text, start).column);
     return [insert(start, '- name: '), { start: end, end: from, text: `\n${indent}  value: ${quote}` }, insert(to, quote)];
   });
 }

@@ -1,6 +1,6 @@
 // Suggests the intended kind for one that is not served. The schema's own error would list every kind.
 import i18next from 'i18next';
-import { nearest } from './near.ts';
+import { nearest } from './spelling.ts';
 
 /** A kind and the API version that serves it. */
 export interface KnownKind {
@@ -17,7 +17,7 @@ export interface ExplainedKind {
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(0, apiVersion.lastIndexOf('/')));
 
 /** Kubernetes' own groups; those that a CustomResourceDefinition adds have a domain. */
-const isOwn = (group: string): boolean => !group.includes('.') || group.endsWith('.k8s.io');
+const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group.endsWith('.k8s.io');
 
 /** What is wrong with a kind that is not among the served ones. */
 export function explainKind({ apiVersion, kind }: KnownKind, served: readonly KnownKind[]): ExplainedKind {
@@ -26,7 +26,7 @@ export function explainKind({ apiVersion, kind }: KnownKind, served: readonly Kn
     i18next.t(`unknownKind.${key}`, { ns: 'advice', apiVersion, kind, all: [...new Set(all)].join(', ') });
   const beside = served.filter((each) => each.apiVersion === apiVersion).map((each) => each.kind);
   // A third-party kind may have the same name as a served one.
-  const near = served.filter((each) => beside.length > 0 || isOwn(group) || groupOf(each.apiVersion) === group);
+  const near = served.filter((each) => beside.length > 0 || isBuiltInGroup(group) || groupOf(each.apiVersion) === group);
   const elsewhere = near.filter((each) => each.kind === kind).map((each) => each.apiVersion);
   const newest = elsewhere.toSorted().at(-1);
   if (newest !== undefined) return { sentence: say('elsewhere', elsewhere), meant: { apiVersion: newest, kind } };

@@ -54,7 +54,7 @@ const OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions = {
   autoIndent: 'full',
 };
 
-function takeOver(editor: CodeEditor, model: monaco.editor.ITextModel, view: PlainView): void {
+function restoreView(editor: CodeEditor, model: monaco.editor.ITextModel, view: PlainView): void {
   editor.setSelection(monaco.Range.fromPositions(model.getPositionAt(view.start), model.getPositionAt(view.end)));
   editor.setScrollTop(view.scrollTop);
   if (view.focused) editor.focus();
@@ -84,7 +84,7 @@ function useModel(editor: CodeEditor | undefined, file: EditorFile): void {
       editor.setModel(held.model);
       if (held.view !== null) editor.restoreViewState(held.view);
       const plainView = takePlainView(file.id);
-      if (plainView !== undefined) takeOver(editor, held.model, plainView);
+      if (plainView !== undefined) restoreView(editor, held.model, plainView);
     }
     return () => {
       held.view = editor.saveViewState();

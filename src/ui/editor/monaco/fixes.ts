@@ -1,29 +1,29 @@
 // Adds a quick-fix link below a marker's message.
 import i18next from 'i18next';
 import * as monaco from 'monaco-editor/editor/editor.api.js';
-import type { Mark, Worded } from '../advice/markWords.ts';
+import type { EditorMarker, TranslatedMarker } from '../advice/marker-messages.ts';
 import { replaceText } from './replaceText.ts';
 
-interface Offered {
+interface OfferedFixes {
   /** The model version for which the fixes were computed. */
   readonly version: number;
-  readonly marks: readonly Worded<Mark>[];
+  readonly marks: readonly TranslatedMarker<EditorMarker>[];
 }
 
-const offered = new WeakMap<monaco.editor.ITextModel, Offered>();
+const offered = new WeakMap<monaco.editor.ITextModel, OfferedFixes>();
 
 const waiting = new Set<() => void>();
 const LONGEST_WAIT_MS = 2_000;
 
 /** Stores the available fixes for a model's markers. */
-export function offerFixes(model: monaco.editor.ITextModel, marks: readonly Worded<Mark>[]): void {
+export function offerFixes(model: monaco.editor.ITextModel, marks: readonly TranslatedMarker<EditorMarker>[]): void {
   offered.set(model, { version: model.getVersionId(), marks: marks.filter(({ mended }) => mended !== undefined) });
   for (const resolve of waiting) resolve();
   waiting.clear();
 }
 
 /** Resolves once the current text has been validated. Monaco requests a hover only once, even if a marker appears just afterwards. */
-export async function marksAreThere(model: monaco.editor.ITextModel): Promise<void> {
+export async function whenValidated(model: monaco.editor.ITextModel): Promise<void> {
   if (offered.get(model)?.version === model.getVersionId()) return;
   await new Promise<void>((resolve) => {
     waiting.add(resolve);
@@ -33,7 +33,7 @@ export async function marksAreThere(model: monaco.editor.ITextModel): Promise<vo
 
 const FIX = 'wheelhouse.fix';
 
-function marksOf(model: monaco.editor.ITextModel | null): readonly Worded<Mark>[] {
+function marksOf(model: monaco.editor.ITextModel | null): readonly TranslatedMarker<EditorMarker>[] {
   const fixes = model && offered.get(model);
   return fixes && fixes.version === model.getVersionId() ? fixes.marks : [];
 }

@@ -5,10 +5,10 @@ import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'mo
 import type { Language } from '../../../i18n/index.ts';
 import { usePreferences } from '../../shared/preferences.ts';
 import { setSchema } from '../advice/documents.ts';
-import { withWords } from '../advice/markWords.ts';
+import { translateMarkers } from '../advice/marker-messages.ts';
 import { type ApiSchema, type EditorKind, editorSchema, type FieldTexts } from '../schema.ts';
 import { followCustomKinds } from './customKinds.ts';
-import { fixAt, marksAreThere, offerFixes } from './fixes.ts';
+import { fixAt, whenValidated, offerFixes } from './fixes.ts';
 
 const SCHEMA_URI = 'wheelhouse://schemas/kubernetes.json';
 
@@ -62,7 +62,7 @@ function registerHover(selector: monaco.languages.LanguageSelector, provider: mo
   return monaco.languages.registerHoverProvider(selector, {
     provideHover: async (model, position, token, context) => {
       const hover = model.getWordAtPosition(position) && (await provider.provideHover(model, position, token, context));
-      await marksAreThere(model);
+      await whenValidated(model);
       const fixes = fixAt(model, position);
       const contents = (hover?.contents ?? []).map((part) => ({ ...part, value: part.value.replace(SOURCE_LINE, '') }));
       const told = contents.every((part) => ONLY_TITLE.test(part.value.trim())) ? [] : contents;
@@ -94,14 +94,14 @@ function registerCompletion(
 }
 
 /** The desired configuration of the language services. */
-interface Wanted {
+interface ServiceConfiguration {
   readonly schemas: Readonly<Record<string, ApiSchema>>;
   readonly language: Language;
   readonly custom: readonly EditorKind[];
 }
 
 function setMarks(model: monaco.editor.ITextModel, owner: string, marks: monaco.editor.IMarkerData[]): void {
-  const worded = withWords(marks, () => model.getValue());
+  const worded = translateMarkers(marks, () => model.getValue());
   offerFixes(model, worded);
   monaco.editor.setModelMarkers(model, owner, [...worded]);
 }
@@ -114,7 +114,7 @@ const monacoForYaml = {
 
 let services: MonacoYaml | undefined;
 
-async function configure(wanted: () => Wanted): Promise<void> {
+async function configure(wanted: () => ServiceConfiguration): Promise<void> {
   const texts = await loadTexts(wanted().language);
   const schema = editorSchema(wanted().schemas, texts, wanted().custom);
   setSchema(schema);
@@ -130,8 +130,8 @@ async function configure(wanted: () => Wanted): Promise<void> {
 
 /** Starts the language services, and updates them when the UI language or the cluster's custom resources change. */
 export async function startKubernetesServices(): Promise<void> {
-  let wanted: Wanted = { schemas: await loadSchemas(), language: usePreferences.getState().language, custom: [] };
-  const want = (change: Partial<Wanted>): void => {
+  let wanted: ServiceConfiguration = { schemas: await loadSchemas(), language: usePreferences.getState().language, custom: [] };
+  const want = (change: Partial<ServiceConfiguration>): void => {
     wanted = { ...wanted, ...change };
     void configure(() => wanted);
   };

@@ -9,7 +9,7 @@ const LARGE_DELAY_MS = 250;
 /** The Monaco marker owner for the API server's errors. */
 export const SERVER_MARKS = 'api-server';
 
-interface Held {
+interface ModelEntry {
   readonly model: monaco.editor.ITextModel;
   view: monaco.editor.ICodeEditorViewState | null;
   timer: ReturnType<typeof setTimeout> | undefined;
@@ -17,20 +17,20 @@ interface Held {
   text: string;
 }
 
-const held = new Map<string, Held>();
+const modelEntries = new Map<string, ModelEntry>();
 
 function languageOf(length: number): 'yaml' | 'plaintext' {
   return length > LARGE_BYTES ? 'plaintext' : 'yaml';
 }
 
-function handOver(id: string, entry: Held): void {
+function flushToStore(id: string, entry: ModelEntry): void {
   clearTimeout(entry.timer);
   entry.timer = undefined;
   entry.text = entry.model.getValue();
   setText(id, entry.text);
 }
 
-function hold(file: EditorFile): Held {
+function createEntry(file: EditorFile): ModelEntry {
   const uri = monaco.Uri.parse(`file:///${file.id}/${encodeURIComponent(file.name)}`);
   const model = monaco.editor.createModel(file.text, languageOf(file.text.length), uri);
   model.updateOptions({
@@ -38,25 +38,25 @@ function hold(file: EditorFile): Held {
     insertSpaces: true,
     bracketColorizationOptions: { enabled: false, independentColorPoolPerBracketType: false },
   });
-  const entry: Held = { model, view: null, timer: undefined, text: file.text };
+  const entry: ModelEntry = { model, view: null, timer: undefined, text: file.text };
   model.onDidChangeContent(() => {
     const length = model.getValueLength();
     const language = languageOf(length);
     if (model.getLanguageId() !== language) monaco.editor.setModelLanguage(model, language);
-    if (length <= LARGE_BYTES) handOver(file.id, entry);
-    else entry.timer ??= setTimeout(() => handOver(file.id, entry), LARGE_DELAY_MS);
+    if (length <= LARGE_BYTES) flushToStore(file.id, entry);
+    else entry.timer ??= setTimeout(() => flushToStore(file.id, entry), LARGE_DELAY_MS);
   });
-  held.set(file.id, entry);
+  modelEntries.set(file.id, entry);
   return entry;
 }
 
 onFlush(() => {
-  for (const [id, entry] of held) if (entry.timer !== undefined) handOver(id, entry);
+  for (const [id, entry] of modelEntries) if (entry.timer !== undefined) flushToStore(id, entry);
 });
 
 /** The model of a file, made on first use; a text that changed outside replaces the model's as one undoable edit. */
-export function modelOf(file: EditorFile): Held {
-  const entry = held.get(file.id) ?? hold(file);
+export function modelOf(file: EditorFile): ModelEntry {
+  const entry = modelEntries.get(file.id) ?? createEntry(file);
   if (entry.timer === undefined && entry.text !== file.text) {
     entry.text = file.text;
     replaceText(entry.model, file.text);
@@ -67,10 +67,10 @@ export function modelOf(file: EditorFile): Held {
 /** Disposes the models of closed files. This loses their undo history, but not their text. */
 export function releaseClosed(): void {
   const open = new Set(useFiles.getState().files.map((file) => file.id));
-  for (const [id, entry] of held) {
+  for (const [id, entry] of modelEntries) {
     if (open.has(id)) continue;
     clearTimeout(entry.timer);
     entry.model.dispose();
-    held.delete(id);
+    modelEntries.delete(id);
   }
 }

@@ -1,7 +1,7 @@
 // Links the editor to the shared selection: the selected object's lines are highlighted, and the cursor selects the object it is in.
 import { useEffect } from 'react';
 import { useLesson } from '../../../lessons/state.ts';
-import { useBlamedFields } from '../../../state/blamed-fields.ts';
+import { useHighlightedFields } from '../../../state/highlighted-fields.ts';
 import { selectFromEditor, useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
 import { linesOfField } from '../fieldLines.ts';
@@ -48,8 +48,8 @@ function openFileOf(key: string): void {
 }
 
 /** Highlights the fields for which the scheduling view shows nodes being rejected. */
-function useBlamedLines(editor: CodeEditor | undefined, file: EditorFile): void {
-  const { key, paths } = useBlamedFields();
+function useHighlightedLines(editor: CodeEditor | undefined, file: EditorFile): void {
+  const { key, paths } = useHighlightedFields();
   useEffect(() => {
     if (!editor || paths.length === 0) return undefined;
     const text = editor.getValue();
@@ -67,7 +67,7 @@ function useBlamedLines(editor: CodeEditor | undefined, file: EditorFile): void 
 export function useSelectionLink(editor: CodeEditor | undefined, file: EditorFile): void {
   const key = useSelection(({ selection, fromEditor }) => (selection?.type === 'object' && !fromEditor ? selection.key : undefined));
   useCursorSelection(editor);
-  useBlamedLines(editor, file);
+  useHighlightedLines(editor, file);
   useEffect(() => {
     if (key !== undefined) openFileOf(key);
   }, [key]);

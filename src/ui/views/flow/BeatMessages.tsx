@@ -1,8 +1,8 @@
 import { useStore } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import type { Mark } from '../../../view/mark-store.ts';
-import { parkingPlaces, writtenParts } from '../../../view/flow/parking.ts';
-import type { Capsule } from '../../../view/flow/parking.ts';
+import { placeLabels, textAreas } from '../../../view/flow/label-placement.ts';
+import type { LabelBox } from '../../../view/flow/label-placement.ts';
 import { endAngle, endOf, svgPath } from '../../../view/flow/curve.ts';
 import type { Curve } from '../../../view/flow/curve.ts';
 import { visiblePods } from '../../../view/flow/pods.ts';
@@ -17,7 +17,7 @@ import styles from './Stage.module.css';
 const NAMED_MAX = 6;
 /** The approximate size of a label in px: 13 px text, padding and border. */
 const LETTER_PX = 7.5;
-const CAPSULE_PX = { sides: 20, height: 24 } as const;
+const LABEL_PX = { sides: 20, height: 24 } as const;
 /** Beats shorter than this are too fast to read: then only dots travel. */
 export const READABLE_MS = 140;
 
@@ -32,8 +32,8 @@ interface Hop {
   readonly curve: Curve;
 }
 
-function capsuleOf({ mark, curve }: Hop, scale: number): Capsule {
-  return { curve, width: (mark.label.length * LETTER_PX + CAPSULE_PX.sides) * scale, height: CAPSULE_PX.height * scale };
+function labelBoxOf({ mark, curve }: Hop, scale: number): LabelBox {
+  return { curve, width: (mark.label.length * LETTER_PX + LABEL_PX.sides) * scale, height: LABEL_PX.height * scale };
 }
 
 /** The lines of the current beat with their labels. The labels stand still so that they can be read and clicked; MessageLayer moves the dots. */
@@ -52,16 +52,16 @@ export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; read
   const scale = wholeZoom / zoom;
   const named = hops.slice(0, NAMED_MAX);
   const involved = scene.transient.filter(({ id }) => marks.some(({ from, to }) => from === id || to === id));
-  const places = parkingPlaces(
-    named.map((hop) => capsuleOf(hop, scale)),
+  const places = placeLabels(
+    named.map((hop) => labelBoxOf(hop, scale)),
     scene.extent,
-    [...writtenParts(scene, podCount), ...involved.map(({ box }) => box)],
+    [...textAreas(scene, podCount), ...involved.map(({ box }) => box)],
   );
   return (
     <>
       <svg className={styles['ties']} width={scene.extent.width} height={scene.extent.height} aria-hidden="true">
         {hops.map(({ mark, curve }) => (
-          <Way key={mark.id} mark={mark} curve={curve} scale={scale} />
+          <MessageLine key={mark.id} mark={mark} curve={curve} scale={scale} />
         ))}
         {places.map((place, i) => place.tie && <path key={named[i]?.mark.id} d={`M${place.x} ${place.y}L${place.tie.x} ${place.tie.y}`} />)}
       </svg>
@@ -88,7 +88,7 @@ export function BeatMessages({ scene, wholeZoom }: { readonly scene: Scene; read
 }
 
 /** The line of a message with an arrow head where it arrives. */
-function Way({ mark, curve, scale }: Hop & { readonly scale: number }): React.JSX.Element {
+function MessageLine({ mark, curve, scale }: Hop & { readonly scale: number }): React.JSX.Element {
   const [end, angle] = [endOf(curve), endAngle(curve)];
   return (
     <g data-kind={mark.kind} data-refused={mark.refused || mark.lost || undefined}>

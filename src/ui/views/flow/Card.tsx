@@ -4,7 +4,7 @@ import { instanceOf, kindOf } from '../../../base/actor-id.ts';
 import { useWorld } from '../../../state/store.ts';
 import { cx } from '../../shared/classNames.ts';
 import styles from './Card.module.css';
-import { useIsInspected, useStanding } from './focus.ts';
+import { useIsInspected, useHighlight } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 
 interface CardProps {
@@ -31,7 +31,7 @@ const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 export function Card({ actor, title, hint, purpose, aside, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
-  const standing = useStanding(actor);
+  const standing = useHighlight(actor);
   const inspected = useIsInspected(actor);
   const kind = kindOf(actor);
   const name = `${title} ${instanceOf(actor)}`.trim();

@@ -11,7 +11,7 @@ import { ApiServerCard } from './ApiServerCard.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { EtcdCard } from './EtcdCard.tsx';
-import { useFocus, useIsDetailed, useIsInspected, useStanding } from './focus.ts';
+import { useFocus, useIsDetailed, useIsInspected, useHighlight } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
@@ -123,7 +123,7 @@ const hasTexts = (kind: string): kind is keyof typeof CHIP_TEXTS => kind in CHIP
 /** A component that has only a name. */
 export function Chip({ actor }: { readonly actor: string }): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const standing = useStanding(actor);
+  const standing = useHighlight(actor);
   const inspected = useIsInspected(actor);
   const kind = kindOf(actor);
   return (

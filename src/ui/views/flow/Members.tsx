@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { instanceOf } from '../../../base/actor-id.ts';
 import type { MemberFacts } from '../../../protocol/index.ts';
 import { useWorld } from '../../../state/store.ts';
-import { useIsInspected, useStanding } from './focus.ts';
+import { useIsInspected, useHighlight } from './focus.ts';
 import { inspectComponent } from './inspect.ts';
 import styles from './Members.module.css';
 
@@ -26,7 +26,7 @@ export function Members(): React.JSX.Element {
 
 function MemberChip({ member: { id, role, behind, serves } }: { readonly member: MemberFacts }): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const standing = useStanding(id);
+  const standing = useHighlight(id);
   const inspected = useIsInspected(id);
   const isBehind = role !== 'stopped' && behind >= BEHIND_FROM;
   const hint = [

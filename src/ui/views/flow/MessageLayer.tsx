@@ -9,8 +9,8 @@ import { useWorld } from '../../../state/store.ts';
 import type { Flight } from '../../../state/store.ts';
 import { usePreferences } from '../../shared/preferences.ts';
 import { READABLE_MS } from './BeatMessages.tsx';
-import { drawTravel, inkOf } from './drawMessage.ts';
-import type { Ink } from './drawMessage.ts';
+import { drawTravel, paletteOf } from './drawMessage.ts';
+import type { Palette } from './drawMessage.ts';
 import { marksOf } from './focus.ts';
 import styles from './Stage.module.css';
 
@@ -64,7 +64,7 @@ export function MessageLayer({ scene }: { readonly scene: Scene }): React.JSX.El
       clear(context);
       return undefined;
     }
-    const ink = inkOf(context.canvas);
+    const ink = paletteOf(context.canvas);
     travelling.current = [...travelling.current.filter((hop) => hop.startedMs < flight.startedMs), ...hopsOf(flight, marks, scene)];
     let frame = requestAnimationFrame(function draw(nowMs) {
       travelling.current = travelling.current.filter(({ startedMs, ms }) => nowMs < startedMs + ms + PULSE_MS);
@@ -96,7 +96,7 @@ function drawAll(
   hops: readonly Hop[],
   nowMs: number,
   transform: readonly [number, number, number],
-  ink: Ink,
+  ink: Palette,
 ): void {
   const ratio = fit(context);
   clear(context);

@@ -7,17 +7,17 @@ import { insideFits, podGridFor } from '../../../view/flow/density.ts';
 import { nameOnTile } from '../../../view/flow/grid.ts';
 import { nodeState } from '../../../view/flow/pods.ts';
 import { partName } from '../../../view/flow/tile.ts';
-import { later } from '../../shared/later.tsx';
+import { lazyComponent } from '../../shared/lazy.tsx';
 import { Countdown } from '../../story/Countdown.tsx';
 import type { TileData } from './flow-nodes.ts';
-import { useFocus, useIsInspected, useStanding, useWait } from './focus.ts';
+import { useFocus, useIsInspected, useHighlight, useWait } from './focus.ts';
 import { inspectComponent, inspectNode } from './inspect.ts';
 import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
 
 // A pod's contents are shown only when zoomed in.
-const PodDetails = later(async () => (await import('./PodDetail.tsx')).PodDetails);
+const PodDetails = lazyComponent(async () => (await import('./PodDetail.tsx')).PodDetails);
 
 const GIB = 1024 ** 3;
 
@@ -144,7 +144,7 @@ interface PartProps {
 function Part({ kind, node, box, isStopped }: PartProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const actor = `${kind}/${node}`;
-  const standing = useStanding(actor);
+  const standing = useHighlight(actor);
   const inspected = useIsInspected(actor);
   const explained = EXPLAINED.find((each) => each === kind);
   return (

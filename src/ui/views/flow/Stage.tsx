@@ -3,7 +3,7 @@ import type { Edge, NodeTypes } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { later } from '../../shared/later.tsx';
+import { lazyComponent } from '../../shared/lazy.tsx';
 import { BeatMessages } from './BeatMessages.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
 import { flowNodes } from './flow-nodes.ts';
@@ -20,12 +20,12 @@ import { useFittedScene } from './useFittedScene.ts';
 import { Zones } from './Zones.tsx';
 
 // Only large clusters are drawn as dots.
-const Dots = later(async () => (await import('./Dots.tsx')).Dots);
+const Dots = lazyComponent(async () => (await import('./Dots.tsx')).Dots);
 
 const NODE_TYPES: NodeTypes = { component: ComponentCard, tile: NodeTile, dots: Dots };
 const NO_EDGES: Edge[] = [];
 /** The greatest zoom relative to the whole scene: one of a thousand nodes then fills the view. */
-const NEAREST = 60;
+const MAX_ZOOM = 60;
 
 /** The Flow view: the cluster at the playhead, and the messages that travel through it. */
 export function Stage(): React.JSX.Element {
@@ -68,7 +68,7 @@ function Flow(): React.JSX.Element {
         edges={NO_EDGES}
         nodeTypes={NODE_TYPES}
         minZoom={0.15}
-        maxZoom={NEAREST * zoom}
+        maxZoom={MAX_ZOOM * zoom}
         nodesDraggable={false}
         nodesConnectable={false}
         elementsSelectable={false}

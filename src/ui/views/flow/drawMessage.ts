@@ -3,7 +3,7 @@ import { endOf, pointAt, startOf } from '../../../view/flow/curve.ts';
 import type { Curve, Point } from '../../../view/flow/curve.ts';
 
 /** The page's current colours and UI scale. */
-export interface Ink {
+export interface Palette {
   readonly now: string;
   readonly refused: string;
   readonly surface: string;
@@ -28,14 +28,14 @@ interface View {
 
 const DOT_PX = 6;
 
-export function inkOf(element: HTMLElement): Ink {
+export function paletteOf(element: HTMLElement): Palette {
   const style = getComputedStyle(element);
   const token = (name: string): string => style.getPropertyValue(name).trim();
   return { now: token('--now'), refused: token('--message-refused'), surface: token('--surface'), scale: Number(token('--ui-scale')) || 1 };
 }
 
 /** One message at one moment: a dot on its way, then the pulse at its end. */
-export function drawTravel(context: CanvasRenderingContext2D, { mark, curve, t, arrived, body }: Travel, view: View, ink: Ink): void {
+export function drawTravel(context: CanvasRenderingContext2D, { mark, curve, t, arrived, body }: Travel, view: View, ink: Palette): void {
   const color = mark.refused || mark.lost ? ink.refused : ink.now;
   const at = (point: Point): Point => ({ x: point.x * view.zoom + view.x, y: point.y * view.zoom + view.y });
   if (body !== 'dot') strokeCurve(context, curve, at, color, 1 - arrived);
@@ -72,7 +72,7 @@ function ring(context: CanvasRenderingContext2D, { x, y }: Point, radius: number
 }
 
 /** Writes are filled, watch events and reads hollow, calls inside a node square. */
-function dot(context: CanvasRenderingContext2D, { x, y }: Point, mark: Mark, color: string, ink: Ink): void {
+function dot(context: CanvasRenderingContext2D, { x, y }: Point, mark: Mark, color: string, ink: Palette): void {
   const radius = DOT_PX * ink.scale;
   context.beginPath();
   context.roundRect(x - radius, y - radius, radius * 2, radius * 2, mark.kind === 'node' ? 2 : radius);

@@ -68,7 +68,7 @@ export function marksOf({ ids }: Flight, marks: MarkStore): readonly Mark[] {
     .filter(({ to }) => to !== MACHINES);
 }
 
-function lit(ends: readonly string[], failedEnds: readonly string[]): Pick<Focus, 'actors' | 'failed' | 'nodes'> {
+function highlightsOf(ends: readonly string[], failedEnds: readonly string[]): Pick<Focus, 'actors' | 'failed' | 'nodes'> {
   const setOf = (ids: readonly string[]): ReadonlySet<string> => (ids.length === 0 ? NONE : new Set(ids));
   const withKinds = (ids: readonly string[]): ReadonlySet<string> => setOf([...ids, ...ids.map(kindOf)]);
   return { actors: withKinds(ends), failed: withKinds(failedEnds), nodes: setOf(ends.map(instanceOf).filter(Boolean)) };
@@ -77,7 +77,7 @@ function lit(ends: readonly string[], failedEnds: readonly string[]): Pick<Focus
 function showBeat({ flight, marks }: WorldState): void {
   const found = flight ? marksOf(flight, marks) : NO_MARKS;
   const ends = flight && flight.durationMs >= FOCUS_MS ? found.flatMap(({ from, to }) => [from, to]) : [];
-  useFocus.setState({ marks: found, arrived: 0, objects: NONE, ...lit(ends, []) });
+  useFocus.setState({ marks: found, arrived: 0, objects: NONE, ...highlightsOf(ends, []) });
 }
 
 let waveTimer: ReturnType<typeof setTimeout> | undefined;
@@ -90,7 +90,7 @@ function showWaves(story: ShownStep): void {
   const done = step.waves.slice(0, arrived).flat();
   const senders = (step.waves[arrived] ?? []).map(({ from }) => from);
   const failed = done.filter((hop) => hop.failed).flatMap(({ from, to }) => [from, to]);
-  useFocus.setState({ marks: NO_MARKS, arrived, ...lit([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
+  useFocus.setState({ marks: NO_MARKS, arrived, ...highlightsOf([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
   if (arrived < step.waves.length)
     waveTimer = setTimeout(() => showWaves(story), (arrived + 1) * waveDuration(step.waves, travelMs) - elapsedMs + 1);
 }
@@ -151,7 +151,7 @@ export function useFollowPlayback(): void {
 }
 
 /** Whether an actor, by id or by kind, is at an end of a message on screen. */
-export function useStanding(actor: string): 'now' | 'failed' | undefined {
+export function useHighlight(actor: string): 'now' | 'failed' | undefined {
   const isSpotlit = useViews(({ spotlight }) => spotlight === kindOf(actor));
   return useFocus(({ actors, failed }) => (failed.has(actor) ? 'failed' : isSpotlit || actors.has(actor) ? 'now' : undefined));
 }

@@ -4,7 +4,7 @@ import type { RefObject } from 'react';
 import { useWorld } from '../../../state/store.ts';
 import { frameFor } from '../../../view/flow/layout.ts';
 import type { Frame } from '../../../view/flow/layout.ts';
-import { nearnessAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
+import { zoomStepAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
 import type { Cluster, Scene } from '../../../view/flow/scene.ts';
 import { PANEL_IDS, useLayout } from '../../frame/layout.ts';
 import { usePreferences } from '../../shared/preferences.ts';
@@ -49,7 +49,7 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
   const frame = useMemo(() => frameFor(width, height, presenter), [width, height, presenter]);
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
-  const nearness = useStore((state) => nearnessAt(state.transform[2], view.zoom));
+  const nearness = useStore((state) => zoomStepAt(state.transform[2], view.zoom));
   const scene = useMemo(() => (nearness === 1 ? whole : sceneFor(cluster, frame, nearness)), [whole, cluster, frame, nearness]);
   const { getViewport, setViewport } = useReactFlow();
   // The node that was zoomed into. It stays in view when the inspector opens.

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { SIZES, quantity, rounded } from '../../../view/scheduling/fixes.ts';
-import type { AttemptNode, FoundAttempt, NodeRoom } from '../../../protocol/index.ts';
+import type { AttemptNode, FoundAttempt, NodeResourceUsage } from '../../../protocol/index.ts';
 import { lastPart } from './words.ts';
 import styles from './Scheduling.module.css';
 
@@ -106,7 +106,7 @@ export function Offers({ nodes, about = '' }: { readonly nodes: readonly Attempt
 }
 
 /** How much is free, as a number and as the length of a bar. */
-function RoomCell({ of: { free, all }, size }: { readonly of: NodeRoom; readonly size: number }): React.JSX.Element {
+function RoomCell({ of: { free, all }, size }: { readonly of: NodeResourceUsage; readonly size: number }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (
     <td className={styles['room']}>

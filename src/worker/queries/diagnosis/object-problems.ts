@@ -78,7 +78,7 @@ function workloadProblems(cluster: ClusterReader, object: ApiObject): readonly P
     .find((message) => message !== undefined);
   return [
     ...(failed ? [{ code: 'jobFailed', params: { reason: failed.reason ?? '' }, ...quote(failed.message) } as const] : []),
-    ...(refusal === undefined ? [] : [refusalProblem(refusal)]),
+    ...(refusal === undefined ? [] : [rejectionProblem(refusal)]),
     ...groupedProblems(cluster, cluster.podsOf(object)),
   ];
 }
@@ -96,7 +96,7 @@ function creationFailure(cluster: ClusterReader, controller: Workload): string |
   return pods.length < wanted && pods.every((pod) => createdUs(pod) <= lastSeenUs(event)) ? event.message : undefined;
 }
 
-function refusalProblem(message: string): Problem {
+function rejectionProblem(message: string): Problem {
   const [, verb, quota = ''] = /(exceeded|failed) quota: ([^\s,:]+)/.exec(message) ?? [];
   const code = verb === undefined ? 'createRefused' : verb === 'exceeded' ? 'quota' : 'quotaNeedsResources';
   return { code, params: { quota }, message };

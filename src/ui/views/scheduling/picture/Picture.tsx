@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
-import { blameFields } from '../../../../state/blamed-fields.ts';
+import { highlightFields } from '../../../../state/highlighted-fields.ts';
 import { preemptionStory, sceneOf, type SceneNode, type SceneStep, sceneSteps } from '../../../../view/scheduling/scene.ts';
 import { Button, IconButton } from '../../../shared/Button.tsx';
 import { useAttempt, useAttempts } from '../data.ts';
@@ -82,8 +82,8 @@ function useBlame(pod: string, scene: readonly SceneNode[], step: SceneStep | un
   const paths = scene.flatMap(({ rejection }) => (rejection && rejection.plugin === step?.plugin ? (rejection.collision?.pod ?? []) : []));
   const joined = [...new Set(paths)].join('\n');
   useEffect(() => {
-    blameFields(`pods/${pod}`, joined === '' ? [] : joined.split('\n'));
-    return () => blameFields('', []);
+    highlightFields(`pods/${pod}`, joined === '' ? [] : joined.split('\n'));
+    return () => highlightFields('', []);
   }, [pod, joined]);
 }
 

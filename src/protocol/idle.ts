@@ -1,0 +1,55 @@
+import { isQuiet } from './inputs.ts';
+import type { SessionInput } from './session.ts';
+
+/** During playback, the cluster counts as idle after this long without foreground messages. */
+const QUIET_US = 12_000_000;
+/** Time for a new pod's metrics to be scraped twice, after which a HorizontalPodAutoscaler may act. */
+const METRICS_DELAY_US = 32_000_000;
+/** An autoscaler removes pods only when it has wanted fewer of them for 5 minutes. */
+const SCALE_DOWN_DELAY_US = 380_000_000;
+/** Time for a new pod's liveness probe to fail, with typical probe settings. */
+const PROBE_FAILURE_DELAY_US = 50_000_000;
+
+/**
+ * Returns how long an input's effects may take to appear, in virtual µs. A lost node or link is noticed when the lease expires (40 s), and
+ * pods are evicted when their toleration ends (300 s). Disconnected clients retry at least every 30 s. New pods may fail their probes.
+ */
+function effectDelayUs(input: SessionInput['input']): number {
+  switch (input.type) {
+    case 'nodeStop':
+    case 'kubeletStop':
+      return 360_000_000;
+    case 'link':
+      return input.cut ? 360_000_000 : 0;
+    // The kubelet's back-off between pulls and restarts grows to 300 s.
+    case 'imageRestore':
+      return 360_000_000;
+    case 'imageRemove':
+    case 'linkRestore':
+    case 'componentStart':
+    case 'nodeStart':
+    case 'kubeletStart':
+      return 60_000_000;
+    case 'kubectl':
+    case 'request':
+      return isQuiet(input) ? 0 : PROBE_FAILURE_DELAY_US;
+    default:
+      return 0;
+  }
+}
+
+/** Whether the cluster has a HorizontalPodAutoscaler. */
+export function isAutoscaled(objectKeys: Iterable<string>): boolean {
+  for (const key of objectKeys) if (key.startsWith('horizontalpodautoscalers.')) return true;
+  return false;
+}
+
+/** Returns how long the cluster must be silent at `nowUs` to count as idle. It is longer after a fault, until its effects appear. */
+export function restHorizonUs(inputs: readonly SessionInput[], nowUs: number, autoscaled = false): number {
+  const withinUs = (input: SessionInput['input']): number =>
+    autoscaled && !isQuiet(input) ? Math.max(SCALE_DOWN_DELAY_US, effectDelayUs(input)) : effectDelayUs(input);
+  return inputs.reduce(
+    (longest, { atUs, input }) => Math.max(longest, atUs + withinUs(input) - nowUs),
+    autoscaled ? METRICS_DELAY_US : QUIET_US,
+  );
+}

@@ -1,0 +1,143 @@
+// How a container responds on its ports.
+import { writeHttp } from '../../net/http-text.ts';
+import type { HttpAnswer } from '../../net/http-text.ts';
+import type { HttpAsked } from '../../wire/http.ts';
+import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
+import { pulledImage } from '../../../catalog/images/registry.ts';
+import type { LocalCall } from '../shell/process.ts';
+import { portResponse, containerEnvironment } from '../process/process.ts';
+import type { PortResponse, ReceivedInputs } from '../process/process.ts';
+import { buildHttpResponse, parseDirective, serverName } from '../process/server-programs.ts';
+import type { ServerContext } from '../process/server-programs.ts';
+import { Files } from '../shell/files.ts';
+import { machineAt } from './machine.ts';
+import { staticCommands, processesOf } from './process-list.ts';
+import type { ContainerRecord, RuntimeState } from './state.ts';
+
+/** Returns a read-only view of a container's files. */
+export function filesOf({ volumes }: RuntimeState, { container: { id, startedUnixUs }, config }: ContainerRecord): Files {
+  const { mounts = [] } = containerEnvironment(config, id);
+  return new Files({ mounts, volumes, by: '', startedUnixUs, sinceUs: Infinity, nowUs: Infinity });
+}
+
+export function serverContext(
+  state: RuntimeState,
+  record: ContainerRecord,
+  image: CatalogueImage,
+  client: string,
+  unixUs: number,
+): ServerContext {
+  const { container, config, plan } = record;
+  const { ip = '' } = state.sandboxes.get(container.sandboxId) ?? {};
+  return { image, config, root: plan.root, ip, client, files: filesOf(state, record), atUs: unixUs - container.startedUnixUs, unixUs };
+}
+
+/** Whether the server's responses may depend on files that are not part of the image. */
+export function servesFiles(state: RuntimeState, { container, plan }: ContainerRecord): boolean {
+  return plan.root !== undefined || plan.httpPaths === undefined || state.volumes.has(container.id);
+}
+
+/** Returns the result of connecting to a container port. Nothing listens if the container is not running. */
+export function connectToPort(
+  record: ContainerRecord | undefined,
+  unixUs: number,
+  handler: 'httpGet' | 'tcpSocket' | 'grpc',
+  port: number,
+  path: string,
+): PortResponse {
+  if (record?.container.state !== 'CONTAINER_RUNNING') return { outcome: 'refused' };
+  const { answers } = record;
+  const plan = answers ? { ...record.plan, ports: Object.keys(answers).map((place) => Number.parseInt(place, 10)) } : record.plan;
+  const answer = portResponse(plan, unixUs - record.container.startedUnixUs, handler, port, path);
+  if (handler !== 'httpGet' || answer.outcome === 'refused' || answer.statusCode !== 200) return answer;
+  if (answers) return { outcome: 'answered', statusCode: answers[`${port}${path}`] ?? 404 };
+  return { outcome: 'answered', statusCode: parseDirective(record.config.image, path).status ?? 200 };
+}
+
+/**
+ * Finds the container of a pod that listens on a port. A stand-in takes a port that no container has if it names no ports of its
+ * own, or if the port is `isTargeted` by a Service or a port-forward.
+ */
+export function listenerOf(
+  state: RuntimeState,
+  sandboxId: string,
+  port: number,
+  unixUs: number,
+  isTargeted = false,
+): ContainerRecord | undefined {
+  const listens = (record: ContainerRecord): boolean => connectToPort(record, unixUs, 'tcpSocket', port, '').outcome === 'answered';
+  let standIn: ContainerRecord | undefined;
+  for (const record of state.containers.values()) {
+    const { container, plan } = record;
+    if (container.sandboxId !== sandboxId) continue;
+    if (listens(record)) return record;
+    if (standIn || !plan.isStandInServer || (plan.ports.length > 0 && !isTargeted)) continue;
+    const withPort = { ...record, plan: { ...plan, ports: [port] } };
+    if (listens(withPort)) standIn = withPort;
+  }
+  return standIn;
+}
+
+/** `requestMs` is the CPU time spent on the request. */
+export interface ServerResponse {
+  readonly answer: HttpAnswer;
+  readonly text: string;
+  readonly requestMs: number;
+}
+
+const REQUEST_MS = 0.2;
+export const LOCALHOST = '127.0.0.1';
+
+/** Returns a server's response and its wire text, or undefined if it does not respond. */
+export function respondToRequest(
+  state: RuntimeState,
+  record: ContainerRecord,
+  port: number,
+  asked: HttpAsked,
+  client: string,
+  unixUs: number,
+): ServerResponse | undefined {
+  const image = pulledImage(record.config.image);
+  const at = connectToPort(record, unixUs, 'httpGet', port, asked.path);
+  if (at.outcome === 'refused') return undefined;
+  const answer = buildHttpResponse(at.statusCode, asked, serverContext(state, record, image, client, unixUs));
+  return { answer, requestMs: image.requestMs ?? REQUEST_MS, text: writeHttp(answer, asked, serverName(image, record.config), unixUs) };
+}
+
+/** Returns the main process's inputs so far. Planning has no access to local servers, so the process dials them like remote ones. */
+export function receivedInputs(state: RuntimeState, record: ContainerRecord, nowUs: number): ReceivedInputs {
+  const {
+    input,
+    past,
+    printed,
+    container: { id, startedUnixUs },
+  } = record;
+  const { volumes } = state;
+  return {
+    machine: (atUs) => ({ ...machineAt(state, startedUnixUs + atUs), processes: processesOf(state, record, 0, atUs, staticCommands) }),
+    input,
+    heard: past.heard,
+    from: past.point,
+    nowUs,
+    printed,
+    by: id,
+    startedUnixUs,
+    volumes,
+  };
+}
+
+/**
+ * Lets programs in a container call servers in their pod. `atUs` is relative to the container's start. With hostNetwork, localhost is the
+ * node instead of the pod.
+ */
+export function localCaller(
+  state: RuntimeState,
+  { container: { sandboxId, startedUnixUs } }: ContainerRecord,
+): { readonly ask?: (atUs: number) => LocalCall } {
+  if (state.sandboxes.get(sandboxId)?.hostNetwork !== false) return {};
+  const ask = (atUs: number) => (port: number, asked: HttpAsked | undefined) => {
+    const server = listenerOf(state, sandboxId, port, startedUnixUs + atUs);
+    return server && (asked ? respondToRequest(state, server, port, asked, LOCALHOST, startedUnixUs + atUs)?.text : '');
+  };
+  return { ask };
+}

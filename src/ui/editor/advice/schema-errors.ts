@@ -1,0 +1,134 @@
+// Finds schema violations in a document and guesses what was meant.
+import i18next from 'i18next';
+import type { JSONSchema } from 'monaco-yaml';
+import { isMap, isNode, isScalar, isSeq, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
+import { asEntry, asPairs, type Edit, applyEdits, insert, withoutDashes } from './edits.ts';
+import { nearest, findByWordParts } from './spelling.ts';
+import { fieldsOf, fits, has, findFieldParent, pathIn, type Resolve, type ObjectLocation, typesOf } from './field-locations.ts';
+
+/** Start and end offsets in the text. */
+export type Span = readonly [start: number, end: number];
+
+export interface SchemaError {
+  /** The incorrect text. */
+  readonly at: Span;
+  /** A problem reported within this span is attributed to this violation. */
+  readonly within: Span;
+  readonly sentence: string;
+  /** The field that is missing because of this. */
+  readonly misses?: string;
+  /** Returns the corrected document. Absent if the fix cannot be inferred. */
+  readonly mend?: () => string;
+}
+
+/** A value's place: the field it belongs to, and the object that has this field. */
+interface Field {
+  readonly name: string;
+  readonly from: number;
+  readonly above?: ObjectLocation;
+  readonly inList: boolean;
+}
+
+export const spanOf = (node: unknown): Span => (isNode(node) && node.range ? [node.range[0], node.range[1]] : [0, 0]);
+export const isText = (value: unknown): value is string => typeof value === 'string';
+
+/** Checks one document. Its findings are guesses, used only where kubectl, the API server or the editor has reported a problem. */
+export class DocumentChecker {
+  readonly found: SchemaError[] = [];
+  private readonly text: string;
+  private readonly resolve: Resolve;
+
+  constructor(text: string, resolve: Resolve) {
+    this.text = text;
+    this.resolve = resolve;
+  }
+
+  private add(
+    key: 'meant' | 'belongs' | 'text' | 'bare' | 'list' | 'inList' | 'pairs' | 'fields',
+    [at, within]: readonly [Span, Span],
+    values: { readonly found: string; readonly meant?: string },
+    mend?: readonly Edit[] | (() => string),
+    misses?: string,
+  ): void {
+    const make = mend === undefined || typeof mend === 'function' ? mend : () => applyEdits(this.text, mend);
+    const sentence = i18next.t(`misfit.${key}`, { ns: 'advice', ...values });
+    this.found.push({ at, within, sentence, ...(make && { mend: make }), ...(misses !== undefined && { misses }) });
+  }
+
+  value(node: unknown, wanted: JSONSchema, field: Field): void {
+    const schema = this.resolve(wanted);
+    if (isMap(node)) this.map(node, schema, field);
+    else if (isSeq(node)) this.list(node, schema, field);
+    else if (isScalar(node) && node.value !== null) this.scalar(node, schema, field);
+  }
+
+  private map(map: YAMLMap, schema: JSONSchema, { name, from, above, inList }: Field): void {
+    const types = typesOf(schema);
+    if (types.includes('array')) {
+      const fields = this.resolve(schema.items as JSONSchema).properties ?? {};
+      const isEntry = map.items.some(({ key }) => String(key) in fields);
+      const spans = [spanOf(map), [from, spanOf(map)[1]]] as const;
+      if (!isEntry && 'name' in fields && 'value' in fields) this.add('pairs', spans, { found: name }, asPairs(this.text, map));
+      else this.add('list', spans, { found: name }, isEntry ? asEntry(this.text, map) : undefined);
+    }
+    if (types.length > 0 && !types.includes('object')) return;
+    const path = above === undefined ? '' : pathIn(above, name);
+    const spot: ObjectLocation = { path, schema, map, name, inList, ...(above && { above }) };
+    for (const pair of map.items) {
+      if (!isScalar(pair.key) || !isText(pair.key.value)) continue;
+      const key = pair.key.value;
+      const known = schema.properties?.[key] ?? schema.additionalProperties;
+      if (typeof known === 'object') this.value(pair.value, known, { name: key, from: spanOf(pair.key)[0], above: spot, inList: false });
+      else if (known === false) this.unknown(pair, key, spot);
+    }
+  }
+
+  /** Reports a field that is not in its object's schema. */
+  private unknown(pair: Pair, found: string, spot: ObjectLocation): void {
+    const at = spanOf(pair.key);
+    const spans = [at, [at[0], Math.max(at[1], spanOf(pair.value)[1])]] as const;
+    const free = fieldsOf(spot.schema)
+      .filter(([name, field]) => !has(spot, name) && fits(pair.value, this.resolve(field)))
+      .map(([name]) => name);
+    const near = nearest(found, free);
+    const home = near === undefined ? findFieldParent(this.text, pair, found, spot, this.resolve) : undefined;
+    if (home) return this.add('belongs', spans, { found, meant: home.path }, home.mend, `${home.path}.${found}`);
+    const wanted = free.filter((name) => spot.schema.required?.includes(name));
+    const meant = near ?? findByWordParts(found, wanted) ?? findByWordParts(found, free);
+    if (meant === undefined) return;
+    this.add('meant', spans, { found, meant }, [{ start: at[0], end: at[1], text: meant }], pathIn(spot, meant));
+  }
+
+  private list(list: YAMLSeq, schema: JSONSchema, field: Field): void {
+    if (typeof schema.items === 'object') {
+      for (const item of list.items) this.value(item, schema.items as JSONSchema, { ...field, from: spanOf(item)[0], inList: true });
+    } else if (typesOf(schema).includes('object')) {
+      const edits = list.flow ? undefined : withoutDashes(this.text, list.items);
+      this.add('fields', [spanOf(list), [field.from, spanOf(list)[1]]], { found: field.name }, edits);
+    }
+  }
+
+  private scalar(node: Scalar, schema: JSONSchema, { name, from }: Field): void {
+    const at = spanOf(node);
+    const spans = [at, [from, at[1]]] as const;
+    const [types, written, { value }] = [typesOf(schema), this.text.slice(...at), node];
+    const isBare = node.type === 'PLAIN';
+    const options = (schema.enum ?? []).filter(isText);
+    if (options.length > 0) {
+      const found = isText(value) ? value : written;
+      const meant = options.includes(found) ? undefined : nearest(found, options);
+      if (meant !== undefined) this.add('meant', spans, { found, meant }, [{ start: at[0], end: at[1], text: meant }]);
+    } else if (types.length === 1 && types[0] === 'string') {
+      if (isBare && !isText(value)) this.add('text', spans, { found: written }, [insert(at[0], '"'), insert(at[1], '"')]);
+    } else if (types.length === 1 && types[0] === 'array') {
+      this.add('inList', spans, { found: name }, /\s/.test(written) ? undefined : [insert(at[0], '['), insert(at[1], ']')]);
+    } else if (!isBare && isText(value) && !types.includes('string') && isMeantBare(value, types)) {
+      this.add('bare', spans, { found: value }, [{ start: at[0], end: at[1], text: value }]);
+    }
+  }
+}
+
+const isMeantBare = (value: string, types: readonly string[]): boolean =>
+  types.includes('boolean')
+    ? /^(?:true|false)$/.test(value)
+    : (types.includes('integer') || types.includes('number')) && /^-?\d+$/.test(value);

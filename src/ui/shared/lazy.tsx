@@ -1,0 +1,96 @@
+// Lazily loaded parts of the page. They load on first use, or earlier when the browser is idle.
+import { type ComponentType, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { reloadPage } from '../../state/release.ts';
+import { Button } from './Button.tsx';
+import { cx } from './classNames.ts';
+import { Icon } from './Icon.tsx';
+import styles from './PanelBoundary.module.css';
+
+const lazyModules: (() => Promise<void>)[] = [];
+const loadErrors = new Set<unknown>();
+
+/** Whether an error is the failure of a lazy part, which shows its own message when it is used. */
+export function isReportedInPlace(error: unknown): boolean {
+  return loadErrors.has(error);
+}
+
+interface LazyModule<T> {
+  /** Undefined until it has been loaded. */
+  readonly value: T | undefined;
+  readonly load: () => Promise<void>;
+}
+
+/** Wraps a dynamic import, and registers it for `preloadLazyModules`. */
+export function lazyModule<T>(fetchPart: () => Promise<T>): LazyModule<T> {
+  let loading: Promise<void> | undefined;
+  const part: { value: T | undefined; readonly load: () => Promise<void> } = {
+    value: undefined,
+    load: () =>
+      (loading ??= fetchPart()
+        .then((value) => {
+          part.value = value;
+        })
+        .catch((error: unknown) => {
+          loadErrors.add(error);
+          throw error;
+        })
+        .finally(() => {
+          loading = undefined;
+        })),
+  };
+  lazyModules.push(part.load);
+  return part;
+}
+
+/**
+ * Returns a lazily loaded component. If loading fails, it shows an error in its place, or over the page if it is a dialog. It offers
+ * a reload and no retry, because browsers cache a failed module fetch.
+ */
+export function lazyComponent<P extends object>(fetchPart: () => Promise<ComponentType<P>>): ComponentType<P> {
+  const part = lazyModule(fetchPart);
+  return function Later(props: P) {
+    const Part = part.value;
+    const [outcome, setOutcome] = useState<'there' | 'failed'>();
+    useEffect(() => {
+      if (part.value) return undefined;
+      let current = true;
+      const show = (next: 'there' | 'failed'): void => {
+        if (current) setOutcome(next);
+      };
+      part.load().then(
+        () => show('there'),
+        () => show('failed'),
+      );
+      return () => {
+        current = false;
+      };
+    }, []);
+    if (Part) return <Part {...props} />;
+    return outcome === 'failed' ? <NotLoaded onClose={'onClose' in props ? (props.onClose as () => void) : undefined} /> : null;
+  };
+}
+
+/** Preloads the remaining parts, one at a time. */
+export async function preloadLazyModules(): Promise<void> {
+  for (const load of lazyModules) await load().catch(() => undefined);
+}
+
+function NotLoaded({ onClose }: { readonly onClose: (() => void) | undefined }): React.JSX.Element {
+  const { t } = useTranslation('errors');
+  return (
+    <div className={cx(styles['broken'], onClose && styles['over'])} role="alert" data-testid="not-loaded">
+      <h2 className={styles['title']}>
+        <Icon name="alert" />
+        {t('notLoaded')}
+      </h2>
+      <p className={styles['do']}>{t('notLoadedDo')}</p>
+      <div className={styles['actions']}>
+        <Button look="outlined" onClick={reloadPage}>
+          {t('reload')}
+        </Button>
+        {onClose && <Button onClick={onClose}>{t('close')}</Button>}
+      </div>
+    </div>
+  );
+}
