@@ -1,4 +1,4 @@
-// The Story level of playback: a chapter (one user action and all that it caused) told in a few steps.
+// The Story level of playback: a chapter (one user action and all its effects) shown in a few steps.
 import type { CaptionCode } from './caption-codes.ts';
 import type { MessageKind } from './marks.ts';
 

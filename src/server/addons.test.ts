@@ -4,7 +4,7 @@ import type { EtcdState } from '../sim/etcd/state.ts';
 import { ETCD } from '../sim/wire/actors.ts';
 import { WorldServer } from './world-server.ts';
 
-it('CoreDNS has the address that kubelets tell their pods', () => {
+it('CoreDNS has the address that kubelets configure as the cluster DNS', () => {
   const options = { 'apiserver.service-cluster-ip-range': '10.0.0.0/24' };
   const world = new WorldServer({ seed: 1, components: ['apiserver', 'coredns'], options, nodes: [] });
   const { store } = world.kernel.stateOf(ETCD) as EtcdState;

@@ -27,7 +27,7 @@ function requestOf(change: Partial<ApiRequest>): Omit<ApiRequest, 'requestId'> {
   };
 }
 
-/** A world with a metrics API behind the name; what it was asked, and how it answers. */
+/** Creates a cluster whose metrics API is an ExternalName Service, and records the requests to that backend. */
 async function worldWith(
   externalName: string,
 ): Promise<{
@@ -82,8 +82,8 @@ async function worldWith(
 
 const statusOf = { group: 'apiregistration.k8s.io', resource: 'apiservices', verb: 'get', name: 'v1beta1.metrics.k8s.io' } as const;
 
-describe('metrics APIs outside of the world', () => {
-  it('are asked on this machine', async () => {
+describe('external metrics APIs', () => {
+  it('are called on loopback', async () => {
     const { asked, send } = await worldWith('localhost');
     expect((await send(statusOf)).body).toMatchObject({
       status: { conditions: [{ type: 'Available', status: 'True', reason: 'Passed' }] },
@@ -102,7 +102,7 @@ describe('metrics APIs outside of the world', () => {
     ]);
   });
 
-  it('are not asked anywhere else', async () => {
+  it('are not called on any other host', async () => {
     const { asked, send } = await worldWith('metrics.example.org');
     expect((await send(statusOf)).body).toMatchObject({
       status: { conditions: [{ type: 'Available', status: 'False', reason: 'FailedDiscoveryCheck' }] },
@@ -111,7 +111,7 @@ describe('metrics APIs outside of the world', () => {
   });
 });
 
-it('a world with metrics-server answers by itself, in tables too', () => {
+it('a cluster with metrics-server serves the metrics API itself, including tables', () => {
   const nodes = [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'a' }];
   const world = new WorldServer({
     seed: 1,

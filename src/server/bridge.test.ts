@@ -11,7 +11,7 @@ interface Sent {
   readonly payload: { readonly connection: string; readonly http: HttpRequest };
 }
 
-/** A page that keeps what it is sent, and answers a request as told. */
+/** A page that records the messages it receives and sends canned responses. */
 class FakePage implements Page {
   readonly sent: Sent[] = [];
   onGone: () => void = () => undefined;
@@ -52,7 +52,7 @@ function openPage(): FakePage {
 const pods = { status: 200, headers: { 'content-type': 'application/json' }, body: '{"kind":"PodList","apiVersion":"v1","items":[]}\n' };
 
 describe('the bridge', () => {
-  it('says clearly that no page is open, or several', async () => {
+  it('returns a clear error if no page or several pages are open', async () => {
     const none = await fetch(`${base}/api/v1/pods`);
     expect([none.status, await none.json()]).toMatchObject([503, { kind: 'Status', reason: 'ServiceUnavailable' }]);
     openPage();
@@ -61,7 +61,7 @@ describe('the bridge', () => {
     expect([many.status, await many.json()]).toMatchObject([409, { kind: 'Status', reason: 'Conflict' }]);
   });
 
-  it('hands a request to the page and its answer back, in YAML if that is wanted', async () => {
+  it('forwards a request to the page and returns its response, as YAML if requested', async () => {
     const page = openPage();
     page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'answer', response: pods }]);
     expect(await (await fetch(`${base}/api/v1/pods?limit=5`, { headers: { accept: 'application/yaml' } })).text()).toBe(
@@ -75,7 +75,7 @@ describe('the bridge', () => {
     });
   });
 
-  it('gives the page JSON, whatever was sent', async () => {
+  it('converts request bodies to JSON for the page', async () => {
     const page = openPage();
     page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'answer', response: pods }]);
     await fetch(`${base}/api/v1/namespaces`, {
@@ -101,7 +101,7 @@ describe('the bridge', () => {
     ]);
   });
 
-  it('streams a watch until the page ends it, and tells the page when the client goes', async () => {
+  it('streams a watch until the page ends it, and notifies the page when the client disconnects', async () => {
     const page = openPage();
     page.onRequest = (connection) => bridge.deliverResponses([{ connection, type: 'line', text: '', contentType: 'application/json' }]);
     const response = await fetch(`${base}/api/v1/pods?watch=true`);
@@ -121,7 +121,7 @@ describe('the bridge', () => {
     expect(page.sent.at(-1)?.event).toBe('wheelhouse:gone');
   });
 
-  it('does not leave a client waiting for a page that is closed', async () => {
+  it('fails pending requests when the page closes', async () => {
     const page = openPage();
     page.onRequest = () => bridge.onPageClosed(page);
     const response = await fetch(`${base}/api/v1/pods`);
@@ -131,7 +131,7 @@ describe('the bridge', () => {
     ]);
   });
 
-  it('answers no web page and no other host', async () => {
+  it('rejects requests from web pages and other hosts', async () => {
     openPage();
     const fromSite = await fetch(`${base}/api/v1/pods`, { headers: { origin: 'http://localhost:3000' } });
     expect([fromSite.status, await fromSite.json()]).toMatchObject([403, { reason: 'Forbidden' }]);

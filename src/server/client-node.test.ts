@@ -1,4 +1,4 @@
-// The client library that most programs in JavaScript use, against a served world.
+// Runs the official JavaScript client library against a served cluster.
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Readable, Writable } from 'node:stream';
@@ -38,7 +38,7 @@ beforeAll(async () => {
     nodes: [machine],
   });
   server = await serve(world, { port: 0, host: '127.0.0.1' });
-  // Ten times as fast as the wall clock: nobody has to wait for an image.
+  // Run at ten times real speed, so that image pulls do not slow the tests.
   clock = setInterval(() => world.advance(TICK_MS * 10_000), TICK_MS);
   config = new KubeConfig();
   config.loadFromClusterAndUser(
@@ -58,7 +58,7 @@ const box = { ...inDefault, name: 'box' };
 const contentType = (strategy: string): ReturnType<typeof setHeaderOptions> => setHeaderOptions('Content-Type', strategy);
 
 describe('@kubernetes/client-node', () => {
-  it('follows pods with an informer: added, running, gone', async () => {
+  it('sees pods added, running and deleted through an informer', async () => {
     const seen: string[] = [];
     const informer = makeInformer(config, '/api/v1/namespaces/default/pods', () => core.listNamespacedPod(inDefault));
     const phases: Record<'add' | 'update' | 'delete', (pod: V1Pod) => void> = {
@@ -77,7 +77,7 @@ describe('@kubernetes/client-node', () => {
     await informer.stop();
   });
 
-  it('patches, applies on the server, and is told what is wrong', async () => {
+  it('patches, uses server-side apply and receives errors', async () => {
     const patched = await core.patchNamespacedPod(
       { ...box, body: { metadata: { labels: { tier: 'front' } } } },
       contentType(PatchStrategy.MergePatch),
@@ -116,7 +116,7 @@ describe('@kubernetes/client-node', () => {
     expect([printed, status]).toMatchObject(['inside\n', { status: 'Success' }]);
   });
 
-  it('types into commands, attaches, and speaks to ports', async () => {
+  it('sends stdin to commands, attaches and forwards ports', async () => {
     const heard = (): { readonly stream: Writable; text: string } => {
       const found = {
         text: '',

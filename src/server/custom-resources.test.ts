@@ -88,7 +88,7 @@ function referenceTo({ apiVersion, kind, metadata: { name, uid } }: ApiObject): 
 }
 
 describe('the garbage collector', () => {
-  it('collects what custom resources own, and custom resources that are owned', () => {
+  it('collects custom resources and their dependents', () => {
     const world = new World().defined();
     const root = world.make(WIDGETS, 'default', widget('root'));
     const middle = world.make(CONFIG_MAPS, 'default', configMap('middle', [root]));
@@ -111,7 +111,7 @@ describe('the garbage collector', () => {
     expect((world.ask('get', WIDGETS, 'default', 'kid').body as ApiObject).metadata.ownerReferences).toBeUndefined();
   });
 
-  it('forgets custom resources with their definition, and learns them again', () => {
+  it('stops tracking custom resources when their CRD is deleted, and resumes when it is recreated', () => {
     const world = new World().defined();
     world.make(WIDGETS, 'default', widget('a'));
     world.ask('delete', CRDS, '', 'widgets.example.org');
@@ -141,7 +141,7 @@ describe('the namespace controller', () => {
     ]);
   });
 
-  it('empties many namespaces at once: it may ask more than other controllers', () => {
+  it('empties many namespaces at once, using its higher rate limit', () => {
     const world = new World();
     const names = Array.from({ length: 25 }, (_, i) => `x${i}`);
     for (const name of names) world.make(NAMESPACES, '', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } });

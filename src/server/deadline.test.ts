@@ -24,7 +24,7 @@ class World extends WorldServer {
     return this;
   }
 
-  /** Without a delay, etcd cannot be reached at all. */
+  /** With no `extraUs`, etcd is unreachable. */
   slowEtcd(extraUs = 0): this {
     return this.submitInput({ type: 'link', a: API_SERVER, b: 'etcd', cut: extraUs === 0, factor: 1, extraUs });
   }
@@ -57,18 +57,18 @@ describe('the timeout parameter', () => {
     });
   });
 
-  it('leaves alone what is answered in time', () => {
+  it('does not affect a request that completes in time', () => {
     for (const value of ['', '0', '-1s', '1s', '1h']) expect(healthy.ask('GET', `${MAPS}?timeout=${value}`).status).toBe(200);
     const before = healthy.kernel.lastId;
     healthy.advance(70_000_000);
     for (let id = before + 1; id <= healthy.kernel.lastId; id++) expect(healthy.kernel.trace.get(id)?.body.type).not.toBe('api-response');
   });
 
-  it('can be too short for anything', () => {
+  it('fails a request if it is too short to complete', () => {
     expect(healthy.ask('GET', '/version?timeout=1ns')).toMatchObject({ status: 504, body: TIMED_OUT });
   });
 
-  it('means nothing to long-running requests', () => {
+  it('is ignored for long-running requests', () => {
     expect(healthy.ask('GET', '/api/v1/namespaces/default/pods/a/log?timeout=soon').status).toBe(404);
     expect(healthy.ask('GET', `${MAPS}?watch=1&timeout=1ms`).status).toBeUndefined();
     healthy.advance(5_000_000);
@@ -85,23 +85,28 @@ describe('the timeout parameter', () => {
     expect(new World().slowEtcd().ask(method, url)).toMatchObject({ status: 504, body: TIMED_OUT, seconds });
   });
 
-  it('does not give a write more than 34 s', () => {
+  it('caps a write at 34 s', () => {
     expect(new World().slowEtcd().ask('POST', `${MAPS}?timeout=50s`)).toMatchObject({ status: 504, seconds: 34 });
   });
 
-  it('frees the seat of a write, which may still take effect', () => {
+  it('releases the seat of a timed-out write, which may still take effect', () => {
     const world = new World().slowEtcd(2_000_000);
     expect(world.ask('POST', `${MAPS}?timeout=1s`)).toMatchObject({ status: 504, body: TIMED_OUT, seconds: 1 });
     expect(world.ask('GET', `${MAPS}/a?timeout=5s`)).toMatchObject({ status: 200, seconds: 4 });
     expect([...(world.kernel.stateOf(API_SERVER) as Server).flowControl.levels.values()].every((level) => level.isIdle)).toBe(true);
   });
 
-  it('counts while the server is starting', () => {
+<<<<<<< HEAD
+  it("applies while the server is starting", () => {
     const world = new World().slowEtcd().submitInput({ type: 'component-start', component: API_SERVER });
+=======
+  it('applies while the server is starting', () => {
+    const world = new World().slowEtcd().give({ type: 'component-start', component: API_SERVER });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     expect(world.ask('GET', `${MAPS}?timeout=3s`)).toMatchObject({ status: 504, seconds: 3 });
   });
 
-  it('is reported by kubectl as client-go words it', () => {
+  it("is reported by kubectl with client-go's message", () => {
     expect(runToEnd(new World().slowEtcd().kernel, ['get', '--raw', `${MAPS}?timeout=1s`], []).stderr).toBe(
       'Error from server (Timeout): the server was unable to return a response in the time allotted, but may still be processing the request\n',
     );

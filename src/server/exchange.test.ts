@@ -63,20 +63,20 @@ describe('paths', () => {
     ['GET', '/api/v1/namespaces/default/nodes/x', 404, NO_SUCH],
     ['DELETE', '/api/v1/watch/pods', 405, NO_METHOD],
     ['GET', '/api/v1/namespaces/default/bindings', 405, NO_METHOD],
-  ])('%s %s answers %i', (method, path, status, message) => {
+  ])('%s %s returns %i', (method, path, status, message) => {
     const answer = ask(method, path);
     expect(answer.status).toBe(status);
     expect(answer.body['message']).toBe(message);
   });
 
-  it('say what is missing before what cannot be done', () => {
+  it('return 404 for the proxy subresource of a missing object', () => {
     expect(ask('GET', `${pods}/none/proxy`).body).toMatchObject({ code: 404, message: 'pods "none" not found' });
     expect(ask('GET', '/api/v1/nodes/none/proxy/metrics').body).toMatchObject({ code: 404, message: 'nodes "none" not found' });
   });
 });
 
-describe('forms that an answer cannot have', () => {
-  it('are refused in the words of the real server', () => {
+describe('unsupported response formats', () => {
+  it("are rejected with the real server's message", () => {
     const as = (form: string, url: string): unknown =>
       ask('GET', url, undefined, `application/json;as=${form};v=v1;g=meta.k8s.io`).body['message'];
     expect(as('PartialObjectMetadata', pods)).toBe(
@@ -92,7 +92,7 @@ describe('JSON', () => {
   const lines = (url: string, accept?: string, userAgent?: string): number =>
     raw('GET', url, undefined, accept, userAgent).text.split('\n').length;
 
-  it('is indented for people, and as the query says', () => {
+  it('is indented for human-facing clients, or as the query requests', () => {
     const one = 2;
     expect(lines(configMaps)).toBe(one);
     for (const reader of ['curl/8.5.0', 'Wget/1.21', 'Mozilla/5.0 (X11)'])
@@ -122,8 +122,8 @@ describe('watches', () => {
   });
 });
 
-describe('bindings by their name', () => {
-  it('bind the pod of that name', () => {
+describe('the bindings resource', () => {
+  it('binds the pod that the Binding names', () => {
     ask('POST', '/api/v1/namespaces/default/serviceaccounts', { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } });
     expect(
       ask('POST', pods, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec: { containers: [{ name: 'c', image: 'i' }] } })
@@ -138,8 +138,8 @@ describe('bindings by their name', () => {
   });
 });
 
-describe('options of a deletion', () => {
-  it('belong to every group, and are told as the decoder tells them when they cannot be read', () => {
+describe('DeleteOptions', () => {
+  it('are accepted in any API group, and report decoder errors when malformed', () => {
     const remove = (body: object): Record<string, unknown> => ask('DELETE', `${configMaps}/none`, body).body;
     expect(remove({ kind: 'DeleteOptions', apiVersion: 'apps/v1', propagationPolicy: 'Orphan' })).toMatchObject({ code: 404 });
     expect(remove({ propagationPolicy: 'Nothing' })).toMatchObject({ code: 422 });
@@ -159,13 +159,13 @@ describe('options of a deletion', () => {
   });
 });
 
-describe('tokens on demand', () => {
+describe('requested tokens', () => {
   const path = '/api/v1/namespaces/default/serviceaccounts/default/token';
   const request = (spec: object, metadata: object = {}): Record<string, unknown> =>
     ask('POST', path, { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', metadata, spec }).body;
   const bound = (boundObjectRef: object): Record<string, unknown> => request({ boundObjectRef });
 
-  it('are bound to objects that exist and belong to the account', () => {
+  it('can be bound only to existing objects of the same service account', () => {
     expect(bound({ kind: 'Pod', apiVersion: 'v1', name: 'a' })).toMatchObject({ spec: { boundObjectRef: { kind: 'Pod', name: 'a' } } });
     expect(bound({ kind: 'Pod', apiVersion: 'v1', name: 'none' })).toMatchObject({ code: 404, message: 'pods "none" not found' });
     expect(bound({ kind: 'ConfigMap', apiVersion: 'v1', name: 'x' })).toMatchObject({
@@ -184,7 +184,7 @@ describe('tokens on demand', () => {
     });
   });
 
-  it('end with what they are bound to', () => {
+  it('become invalid when their bound object is deleted', () => {
     const { token } = bound({ kind: 'Pod', apiVersion: 'v1', name: 'a' })['status'] as { token: string };
     const review = (): unknown =>
       ask('POST', '/apis/authentication.k8s.io/v1/tokenreviews', {
@@ -198,8 +198,8 @@ describe('tokens on demand', () => {
   });
 });
 
-describe('resourceVersions that make no sense', () => {
-  it('are refused by storage, after validation and not in dry runs', () => {
+describe('invalid resourceVersions', () => {
+  it('are rejected by storage after validation, except in dry runs', () => {
     const set = 'resourceVersion should not be set on objects to be created';
     expect(ask('POST', configMaps, { metadata: { name: 'x', resourceVersion: '5' } }).body).toEqual({
       kind: 'Status',

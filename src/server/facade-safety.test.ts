@@ -41,7 +41,7 @@ function ask(method: string, path: string, headers: Record<string, string> = {},
   });
 }
 
-/** What comes back for bytes that need not be HTTP. */
+/** Sends raw bytes, which need not be valid HTTP, and returns the response. */
 function raw(bytes: string): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
@@ -58,17 +58,17 @@ function raw(bytes: string): Promise<string> {
 const namespaces = '/api/v1/namespaces';
 const configMaps = '/api/v1/namespaces/default/configmaps';
 
-describe('the façade keeps to this machine', () => {
+describe('the façade accepts only local clients', () => {
   it('listens on loopback', () => {
     expect((server.address() as AddressInfo).address).toBe('127.0.0.1');
   });
 
-  it.each(['localhost', '127.0.0.1', '[::1]', 'LOCALHOST', '127.9.9.9'])('is reached as %s', async (host) => {
+  it.each(['localhost', '127.0.0.1', '[::1]', 'LOCALHOST', '127.9.9.9'])('accepts the host %s', async (host) => {
     expect((await ask('GET', namespaces, { host: `${host}:${port}` })).status).toBe(200);
   });
 
   it.each(['evil.example', 'localhost.evil.example', '127.0.0.1.evil.example', 'evil.example:8080', '10.0.0.1', 'localhost@evil.example'])(
-    'refuses the host %j (DNS rebinding)',
+    'rejects the host %j (DNS rebinding)',
     async (host) => {
       const { status, text } = await ask('GET', namespaces, { host });
       expect(status).toBe(403);
@@ -77,19 +77,19 @@ describe('the façade keeps to this machine', () => {
   );
 
   it.each(['https://evil.example', 'http://localhost.evil.example', 'null', 'file://', 'http://localhost@evil.example'])(
-    'refuses pages of %s',
+    'rejects the origin %s',
     async (origin) => {
       expect((await ask('POST', namespaces, { origin, 'content-type': 'text/plain' }, '{}')).status).toBe(403);
       expect((await ask('GET', namespaces, { origin })).headers['access-control-allow-origin']).toBeUndefined();
     },
   );
 
-  it('refuses what other sites embed, which has no origin', async () => {
+  it('rejects cross-site requests that have no Origin header', async () => {
     expect((await ask('GET', '/sim/v1/hash', { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors' })).status).toBe(403);
     expect((await ask('GET', namespaces, { 'sec-fetch-site': 'none' })).status).toBe(200);
   });
 
-  it('refuses connections of other sites, too', async () => {
+  it('rejects cross-site upgrade requests', async () => {
     const upgrade = (headers: string): Promise<string> =>
       raw(
         `GET /api/v1/namespaces/default/pods/a/exec?command=sh HTTP/1.1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n${headers}\r\n\r\n`,
@@ -100,7 +100,7 @@ describe('the façade keeps to this machine', () => {
 });
 
 describe('the façade under bad input', () => {
-  it('refuses a body over 3 MiB with a Status, and goes on', async () => {
+  it('rejects a body over 3 MiB with a Status, and keeps serving', async () => {
     const body = JSON.stringify({
       apiVersion: 'v1',
       kind: 'ConfigMap',
@@ -121,7 +121,7 @@ describe('the façade under bad input', () => {
     expect((await ask('GET', `${configMaps}/large`)).status).toBe(404);
   });
 
-  it('takes bytes that are no UTF-8 as Go does', async () => {
+  it('handles invalid UTF-8 as Go does', async () => {
     const body = Buffer.concat([
       Buffer.from('{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"bytes"},"data":{"a":"'),
       Buffer.from([0xff, 0xfe, 0xc0]),
@@ -137,12 +137,12 @@ describe('the façade under bad input', () => {
     `GET /${'x'.repeat(2_000_000)} HTTP/1.1\r\nHost: localhost\r\n\r\n`,
     'POST /api HTTP/1.1\r\nHost: localhost\r\nContent-Length: x\r\n\r\n',
     '\0\0\0\0\r\n\r\n',
-  ])('survives what is no HTTP', async (bytes) => {
+  ])('survives input that is not HTTP', async (bytes) => {
     expect(await raw(bytes)).toMatch(/^(HTTP\/1\.1 4\d\d .*)?/);
     expect((await ask('GET', '/healthz')).text).toBe('ok');
   });
 
-  it('takes long selectors, and clients that leave in the middle', async () => {
+  it('handles long selectors and clients that disconnect mid-request', async () => {
     expect((await ask('GET', `${configMaps}?labelSelector=${'a%20in%20(b),'.repeat(4000)}a`)).status).toBe(200);
     await new Promise<void>((resolve) => {
       const socket = connect(port, '127.0.0.1', () =>
@@ -153,7 +153,7 @@ describe('the façade under bad input', () => {
     expect((await ask('GET', '/readyz')).status).toBe(200);
   });
 
-  it('lets a client that shows a token once be anonymous without it on that connection', async () => {
+  it('treats a request without a token as anonymous if its connection sent one earlier', async () => {
     const both =
       'GET /api HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer admin-token\r\n\r\nGET /api HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n';
     const text = await new Promise<string>((resolve) => {

@@ -41,18 +41,18 @@ const get = async (path: string, headers: Record<string, string> = {}): Promise<
 const post = (path: string, body: unknown): Promise<Response> =>
   fetch(base + path, { method: 'POST', body: JSON.stringify(body), headers: { 'content-type': 'application/json' } });
 
-describe('a served world', () => {
-  it('begins with a given state at its own revisions, and names what it cannot serve', async () => {
+describe('a served cluster', () => {
+  it('starts from a given state with its own revisions, and reports objects that it cannot serve', async () => {
     expect(await get('/api/v1/namespaces/default/configmaps/settings')).toMatchObject({ metadata: { resourceVersion: '41' } });
     expect(world.unknown).toEqual({ 'example.org/v1 Rocket': 1 });
   });
 
-  it('lets time pass before anybody has asked for anything', () => {
+  it('can advance time before the first request', () => {
     const quiet = new WorldServer({ seed: 2, components: ['apiserver'], options: {}, nodes: [] });
     expect(() => quiet.advance(1_000_000)).not.toThrow();
   });
 
-  it('packs long answers for clients that take it', async () => {
+  it('gzips long responses for clients that accept it', async () => {
     const packingOf = async (path: string, accepted: string): Promise<string | null> =>
       (await fetch(base + path, { headers: { 'accept-encoding': accepted } })).headers.get('content-encoding');
     expect(await packingOf('/openapi/v3/api/v1', 'gzip')).toBe('gzip');
@@ -83,7 +83,7 @@ describe('a served world', () => {
     });
   });
 
-  it('selects events by the object that they are about', async () => {
+  it('selects events by involved object', async () => {
     await post('/api/v1/namespaces/default/events', {
       metadata: { name: 'e1' },
       involvedObject: { kind: 'Pod', name: 'web', namespace: 'default' },

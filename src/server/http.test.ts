@@ -1,4 +1,4 @@
-// The HTTP layer alone, in front of exchanges that the tests play.
+// Tests the HTTP layer alone, with stubbed exchanges.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
@@ -24,8 +24,8 @@ async function ask(begin: StartExchange, headers = 'Connection: close', path = '
   return socket;
 }
 
-describe('a watch whose time is up', () => {
-  it('ends after the events that it was given', async () => {
+describe('a watch that times out', () => {
+  it('ends after delivering its pending events', async () => {
     const socket = await ask((_, sink) => {
       vi.useFakeTimers({ toFake: ['setTimeout'] });
       queueMicrotask(() => {
@@ -43,7 +43,7 @@ describe('a watch whose time is up', () => {
 describe('a WebSocket', () => {
   const UPGRADE = `Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${'A'.repeat(22)}==`;
 
-  it('is closed after a malformed frame, and the process lives on', async () => {
+  it('is closed after a malformed frame without crashing the process', async () => {
     const socket = await ask((_, sink) => {
       sink.chunk?.({ type: 'stream-chunk', requestId: 1, text: '', to: 'out', connection: 0, closes: false, done: false, exitCode: 0 });
       return OPEN;
@@ -52,11 +52,11 @@ describe('a WebSocket', () => {
     expect(await text(socket)).toContain('101 Switching Protocols');
   });
 
-  it('is hung up on when its path cannot be read', async () => {
+  it('is disconnected if its path is malformed', async () => {
     expect(await text(await ask(() => OPEN, UPGRADE, '//'))).toBe('');
   });
 
-  it('is refused for a watch, and not left waiting', async () => {
+  it('is rejected for a watch instead of hanging', async () => {
     const socket = await ask((_, sink) => {
       sink.line('', 'application/json');
       sink.line('{}\n', 'application/json');

@@ -1,4 +1,4 @@
-// Real kubectl, command by command, against `npm run serve`. Every line is one command with its exit code and what it prints.
+// Runs real kubectl against `npm run serve`, checking each command's exit code and output.
 import type { ChildProcess } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findKubectl, versionOf } from '../../tools/find-kubectl.mjs';
@@ -8,8 +8,13 @@ import { Kubectl, startServe } from './testing/kubectl.ts';
 const path = findKubectl();
 if (!path) console.warn('There is no real kubectl here and none can be had: its commands are not tested. KUBECTL_PATH may name one.');
 
-/** What was wanted, if the text is that; else the text, for the difference to be seen. */
+<<<<<<< HEAD
+/** Returns `wanted` if the text matches it, or else the text, so that a failure shows the difference. */
 function matchOrActual(text: string, wanted: string | RegExp): string {
+=======
+/** Returns `wanted` if the text matches it, or else the text, so that a failure shows the difference. */
+function asWanted(text: string, wanted: string | RegExp): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return (typeof wanted === 'string' ? text === wanted : wanted.test(text)) ? String(wanted) : text;
 }
 
@@ -43,7 +48,7 @@ describe.skipIf(!path)(`kubectl ${versionOf(path) ?? ''}`, () => {
     });
   }
 
-  it('forwards ports to a server of the catalogue, which writes down what it was asked', async () => {
+  it('forwards ports to a catalogue server, which logs the request', async () => {
     await kubectl.run(['run', 'site', '--image=nginx:1.27']);
     await kubectl.run(['wait', '--for=condition=Ready', 'pod/site']);
     // Without a readiness probe a pod is ready before its server listens.
@@ -68,7 +73,7 @@ describe.skipIf(!path)(`kubectl ${versionOf(path) ?? ''}`, () => {
     expect(stdout).toMatch(/127\.0\.0\.1 - - \[\d\d\/\w{3}\/\d{4}:\d\d:\d\d:\d\d \+0000\] "GET \/none HTTP\/1\.1" 404 \d+ "-" ".*" "-"\n/);
   });
 
-  it('is told which port nothing listens at', async () => {
+  it('reports a forwarded port that has no listener', async () => {
     let asked: Promise<unknown> | undefined;
     const { exitCode, stderr } = await kubectl.run(['port-forward', 'pod/site', ':81'], {
       heard: (said) => {
@@ -85,5 +90,5 @@ describe.skipIf(!path)(`kubectl ${versionOf(path) ?? ''}`, () => {
     ]);
   });
 
-  it('is a script of more than sixty commands', () => expect(script.length).toBeGreaterThan(60));
+  it('covers more than sixty commands', () => expect(script.length).toBeGreaterThan(60));
 });

@@ -15,7 +15,7 @@ let world: WorldServer;
 let clock: WallClock;
 
 beforeEach(() => {
-  // Immediates wait a millisecond, or a clock that polls with them would never see time pass.
+  // Delay immediates by a millisecond, or a clock that polls with them would never see time pass.
   vi.useFakeTimers();
   vi.stubGlobal('setImmediate', (work: () => void) => setTimeout(work, 1));
   world = new WorldServer({ seed: 1, components: ['apiserver'], options: {}, nodes: [] });
@@ -31,7 +31,7 @@ const advanceClock = (ms: number): void => void vi.advanceTimersByTime(ms);
 const submitInput = (input: ClusterInput): void => world.input(CLUSTER, input);
 const slowEtcd = (extraUs: number): void => submitInput({ type: 'link', a: API_SERVER, b: 'etcd', cut: false, factor: 1, extraUs });
 
-/** `heard` gets the status of an answer, or 'open', the type of each event and 'end'. */
+/** `heard` collects the response status or, for a watch, 'open', each event type and 'end'. */
 function ask(method: string, url: string, body?: object) {
   const heard: (number | string)[] = [];
   const headers = { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
@@ -51,7 +51,7 @@ function ask(method: string, url: string, body?: object) {
 }
 
 describe('a watch that waits for etcd', () => {
-  it.each(['real', 'manual'])('can still be refused, with a %s clock', (kind) => {
+  it.each(['real', 'manual'])('can still be rejected, with a %s clock', (kind) => {
     if (kind === 'manual') clock.stop();
     slowEtcd(60_000_000);
     const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
@@ -59,7 +59,7 @@ describe('a watch that waits for etcd', () => {
     expect(heard).toEqual([504]);
   });
 
-  it('opens when the API server has opened it', () => {
+  it('opens only once the API server has accepted it', () => {
     slowEtcd(500_000);
     const { heard } = ask('GET', `${CONFIG_MAPS}?watch=true`);
     advanceClock(900);
@@ -68,7 +68,7 @@ describe('a watch that waits for etcd', () => {
     expect(heard).toEqual(['open']);
   });
 
-  it('is forgotten when its client leaves', () => {
+  it('is cancelled when its client disconnects', () => {
     const { watches } = world.kernel.stateOf(API_SERVER) as Server;
     const before = watches.size;
     slowEtcd(100_000);
@@ -78,7 +78,7 @@ describe('a watch that waits for etcd', () => {
   });
 });
 
-describe('definitions', () => {
+describe('CRDs', () => {
   const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
   const WIDGETS = '/apis/example.org/v1/widgets';
   const name = 'widgets.example.org';
@@ -93,7 +93,7 @@ describe('definitions', () => {
     return heard[0];
   }
 
-  it('can be read without silencing the watches of others', () => {
+  it("can be read without stalling other clients' watches", () => {
     const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
     ask('GET', `${DEFINITIONS}/${name}`);
     ask('GET', CONFIG_MAPS);
@@ -102,7 +102,7 @@ describe('definitions', () => {
     expect(watch.heard).toEqual(['open', 'ADDED']);
   });
 
-  it('have come or gone by the time the writer is answered', () => {
+  it('take effect before the create or delete response is sent', () => {
     expect(statusOf('POST', DEFINITIONS, definition)).toBe(201);
     expect(statusOf('POST', WIDGETS, widget)).toBe(201);
     expect(statusOf('DELETE', `${DEFINITIONS}/${name}`)).toBe(200);
@@ -120,8 +120,8 @@ describe('definitions', () => {
   });
 });
 
-describe('the end of the API server', () => {
-  it.each(['component-stop', 'component-start'] as const)('by %s ends watches and fails requests under way', (type) => {
+describe('API server shutdown', () => {
+  it.each(['component-stop', 'component-start'] as const)('by %s closes watches and fails requests in flight', (type) => {
     const watch = ask('GET', `${CONFIG_MAPS}?watch=true`);
     advanceClock(100);
     slowEtcd(500_000);
@@ -134,7 +134,7 @@ describe('the end of the API server', () => {
     expect(world.isAwaited).toBe(false);
   });
 
-  it("is outlived by the façade's own watches", () => {
+  it("does not end the façade's internal watches", () => {
     const watched = (): number => (world.kernel.stateOf(API_SERVER) as Server).watches.size;
     bridgeBackends(world);
     advanceClock(100);
@@ -148,7 +148,7 @@ describe('the end of the API server', () => {
 });
 
 describe('timeoutSeconds', () => {
-  it('is left to the API server while its clock runs', () => {
+  it('is enforced by the API server while its clock runs', () => {
     const { heard, stream } = ask('GET', `${CONFIG_MAPS}?watch=true&timeoutSeconds=1`);
     expect(stream?.timeoutSeconds).toBeUndefined();
     advanceClock(1100);
@@ -161,7 +161,7 @@ describe('timeoutSeconds', () => {
   });
 });
 
-describe('an answer that cannot be written', () => {
+describe('a response that cannot be serialized', () => {
   it('becomes a 500', () => {
     const answer = vi.fn<ResponseSink['answer']>().mockImplementationOnce(() => {
       throw new Error('bad header');

@@ -4,7 +4,7 @@ import { jsonOfProtobuf } from './protobuf.ts';
 
 type Fields = readonly (readonly [number, string | number | Uint8Array])[];
 
-/** Bytes of a message: texts, numbers (as varints), and messages in messages. */
+/** Encodes a message with string, varint and nested message fields. */
 function message(fields: Fields): Uint8Array<ArrayBuffer> {
   const writer = new BinaryWriter();
   for (const [number, value] of fields) {
@@ -36,7 +36,7 @@ function envelope(apiVersion: string, kind: string, object: Uint8Array): Uint8Ar
 const parsed = (body: Uint8Array): unknown => JSON.parse(jsonOfProtobuf(body) ?? 'null');
 
 describe('protobuf bodies', () => {
-  it('keep zeros for the decoder to judge, and read quantities, ports, maps and embedded structs', () => {
+  it('preserve zero values, and decode quantities, ports, maps and embedded structs', () => {
     const probe = message([
       [
         1,
@@ -143,7 +143,7 @@ describe('protobuf bodies', () => {
     });
   });
 
-  it('read bytes, times, lists inside maps, and options of a deletion in any group', () => {
+  it('decode bytes, times, lists inside maps, and DeleteOptions in any group', () => {
     const secret = message([
       [
         1,
@@ -195,7 +195,7 @@ describe('protobuf bodies', () => {
     });
   });
 
-  it('are refused when they are cut off, of an unknown kind, or no protobuf at all', () => {
+  it('are rejected if truncated, of an unknown kind, or not protobuf', () => {
     const whole = envelope('v1', 'ConfigMap', message([[1, message([[1, 'settings']])]]));
     expect(parsed(whole)).toEqual({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } });
     expect(jsonOfProtobuf(whole.subarray(0, whole.length - 12))).toBeUndefined();

@@ -1,12 +1,12 @@
-// What the API server says to updates, subresources, roles and rules, asked for over HTTP.
+// The API server's responses to updates, subresources, roles and CRD rules, sent over HTTP.
 import { describe, expect, it } from 'vitest';
 import { PATCHES, ask, inDefault, send } from './testing/http.ts';
 
-// Pods are only made where their account is.
+// A pod needs its service account to exist.
 ask('POST', inDefault('serviceaccounts'), { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } });
 
 describe('updates', () => {
-  it('of RuntimeClasses say which version they are of', () => {
+  it('of RuntimeClasses require a resourceVersion', () => {
     const made = ask('POST', '/apis/node.k8s.io/v1/runtimeclasses', {
       apiVersion: 'node.k8s.io/v1',
       kind: 'RuntimeClass',
@@ -19,7 +19,7 @@ describe('updates', () => {
     );
   });
 
-  it('may send terms of a node affinity as null', () => {
+  it('may set node affinity terms to null', () => {
     const terms = [{ matchExpressions: [{ key: 'a', operator: 'In', values: ['b'] }] }];
     const volume = (nodeSelectorTerms: unknown): object => ({
       apiVersion: 'v1',
@@ -36,7 +36,7 @@ describe('updates', () => {
     expect(ask('PUT', '/api/v1/persistentvolumes/pv', volume(null))).toMatchObject({ code: 422 });
   });
 
-  it("of a policy's status are checked", () => {
+  it("of a policy's status are validated", () => {
     const policies = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies';
     const rule = { apiGroups: ['example.com'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['widgets'] };
     ask('POST', policies, {
@@ -58,7 +58,7 @@ describe('updates', () => {
 });
 
 describe('subresources', () => {
-  it('are asked for in the namespace and of the object that the path names', () => {
+  it('must match the namespace and name in the path', () => {
     const deployments = inDefault('deployments', '/apis/apps/v1');
     const template = { metadata: { labels: { app: 'w' } }, spec: { containers: [{ name: 'c', image: 'i' }] } };
     ask('POST', deployments, {
@@ -101,13 +101,13 @@ describe('subresources', () => {
   });
 });
 
-describe('roles of the beginning', () => {
-  it('that are put together of others are empty until a controller does it', () => {
+describe('bootstrap roles', () => {
+  it('are empty if aggregated, until the controller fills them', () => {
     expect(ask('GET', '/apis/rbac.authorization.k8s.io/v1/clusterroles/view')).toMatchObject({ rules: null, aggregationRule: {} });
   });
 });
 
-describe('rules of custom resources', () => {
+describe('CRD validation rules', () => {
   const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
   const definition = (spec: object, name = 'rules.example.com'): object => ({
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -143,7 +143,7 @@ describe('rules of custom resources', () => {
     expect(compiled(rule)).toBe(wanted);
   });
 
-  it('warn of what an update leaves as it was', () => {
+  it('only warn about invalid values that an update leaves unchanged', () => {
     const gadgets = inDefault('gadgets', '/apis/rules.example.com/v1');
     const size = { type: 'integer' };
     ask('POST', definitions, definition({ type: 'object', properties: { size, note: { type: 'string' } } }));

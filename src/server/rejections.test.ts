@@ -1,4 +1,4 @@
-// What the API server refuses, changes or leaves as it is, asked for over HTTP.
+// Requests that the API server rejects, adjusts or ignores, sent over HTTP.
 import { describe, expect, it } from 'vitest';
 import { PATCHES, TABLE, ask, inDefault, send } from './testing/http.ts';
 
@@ -10,24 +10,24 @@ const service = (spec: object): object => ({
 });
 const tryService = (spec: object): Record<string, unknown> => ask('POST', `${inDefault('services')}?dryRun=All`, service(spec));
 
-describe('what no router knows', () => {
-  it.each(['GET', 'POST', 'PUT', 'PATCH', 'DELETE'])('is not found by %s either', (method) => {
+describe('a request that matches no route', () => {
+  it.each(['GET', 'POST', 'PUT', 'PATCH', 'DELETE'])('returns 404 for %s', (method) => {
     for (const url of [inDefault('gadgets'), '/apis/apps/v9/deployments', '/api/v2/pods', '/api/v1/configmaps/a'])
       expect(ask(method, url)).toMatchObject({ code: 404, message: 'the server could not find the requested resource' });
     expect(send(method, '/apis/none.example.com/v1/gadgets')).toMatchObject({ status: 404, body: '404 page not found\n' });
   });
 
-  it('is told to those alone who may ask', () => {
+  it('is authorized before its media type is checked', () => {
     expect(ask('PATCH', inDefault('configmaps/a'), {}, { type: 'text/plain', user: 'mallory' })).toMatchObject({ code: 403 });
     expect(ask('PATCH', inDefault('configmaps/a'), {}, { type: 'text/plain' })).toMatchObject({ code: 415 });
   });
 
-  it.each(['/api', '/api/v1', '/apis/apps/v1', '/version'])('is another method than GET for %s', (path) => {
+  it.each(['/api', '/api/v1', '/apis/apps/v1', '/version'])('returns 405 for a POST to %s', (path) => {
     expect(send('POST', path, {}).status).toBe(405);
     expect(send('GET', path).status).toBe(200);
   });
 
-  it('lists what it can write: lists can be streamed as well', () => {
+  it('lists the available representations, including streamed ones for lists', () => {
     const wanted = (url: string): unknown => ask('GET', url, undefined, { accept: 'text/html' })['message'];
     expect(wanted(inDefault('configmaps/a'))).toBe(
       '406: Not Acceptable\n\nAvailable representations: application/json, application/yaml, application/vnd.kubernetes.protobuf',
@@ -37,7 +37,7 @@ describe('what no router knows', () => {
 });
 
 describe('discovery', () => {
-  it('is refused in forms that it does not have', () => {
+  it('rejects unsupported media types', () => {
     const message = (path: string, accept: string): unknown => ask('GET', path, undefined, { accept })['message'];
     const only = 'only the following media types are accepted: application/json, application/yaml, application/vnd.kubernetes.protobuf';
     expect(message('/apis', 'application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList')).toBe(only);
@@ -52,7 +52,7 @@ describe('discovery', () => {
     expect(send('GET', '/apis/none', undefined, { accept: 'text/html' })).toMatchObject({ status: 404, body: '404 page not found\n' });
   });
 
-  it('has an index of OpenAPI documents whose type is guessed', () => {
+  it('serves the OpenAPI index with a sniffed content type', () => {
     const { status, headers, body } = send('GET', '/openapi/v3');
     expect(status).toBe(200);
     expect(headers['content-type']).toBe('text/plain; charset=utf-8');
@@ -62,8 +62,8 @@ describe('discovery', () => {
   });
 });
 
-describe('Services that are only tried out', () => {
-  it('get the address of the network, and ports that no Service can have', () => {
+describe('dry-run Services', () => {
+  it('get the network address and out-of-range node ports as placeholders', () => {
     expect(
       tryService({
         type: 'NodePort',
@@ -79,7 +79,7 @@ describe('Services that are only tried out', () => {
     );
   });
 
-  it('are told what does not go together before anything is given out', () => {
+  it('are validated for conflicting fields before anything is allocated', () => {
     expect(tryService({ clusterIPs: ['10.96.0.9'] })['message']).toBe(
       'Service "tried" is invalid: spec.clusterIPs: Invalid value: ["10.96.0.9"]: must be empty when `clusterIP` is not specified',
     );
@@ -100,7 +100,7 @@ describe('Services that are only tried out', () => {
     ).toBe('Service "tried" is invalid: spec.ports[1].nodePort: Invalid value: 30001: provided port is already allocated');
   });
 
-  it('keep the node port of a port by its name', () => {
+  it("keep a port's node port, matched by name", () => {
     const url = inDefault('services/web');
     const made = ask('POST', inDefault('services'), {
       ...service({ type: 'NodePort', ports: [{ name: 'http', port: 80 }] }),
@@ -119,7 +119,7 @@ describe('patches', () => {
   const warningOf = (patch: string, type: keyof typeof PATCHES, query = ''): unknown =>
     send('PATCH', `${url}?dryRun=All${query}`, patch, { type: PATCHES[type] }).headers['warning'];
 
-  it('are read strictly themselves', () => {
+  it('are checked for duplicate and unknown fields', () => {
     expect(warningOf('{"data":{"b":"1","b":"2"}}', 'strategic')).toEqual(['299 - "duplicate field \\"data.b\\""']);
     expect(warningOf('[{"op":"add","path":"/data/b","value":"2","why":"because"}]', 'json')).toEqual([
       '299 - "json patch unknown field \\"[0].why\\""',
@@ -131,26 +131,26 @@ describe('patches', () => {
     );
   });
 
-  it('may be null where that is an empty one', () => {
+  it('may be null, except for merge patches', () => {
     expect(send('PATCH', url, 'null', { type: PATCHES.strategic }).status).toBe(200);
     expect(send('PATCH', url, 'null', { type: PATCHES.json }).status).toBe(200);
     expect(send('PATCH', url, 'null', { type: PATCHES.merge }).status).toBe(400);
   });
 
-  it('say nothing that a header cannot carry', () => {
+  it('omit warnings that are not valid in a header', () => {
     const twice = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: patched\ndata:\n  c: one\n  c: two\n';
     expect(send('PATCH', `${url}?fieldManager=tester&dryRun=All`, twice, { type: PATCHES.apply })).toMatchObject({ status: 200 });
     expect(send('PATCH', `${url}?fieldManager=tester&dryRun=All`, twice, { type: PATCHES.apply }).headers['warning']).toBeUndefined();
   });
 
-  it('take all field managers away with an empty list', () => {
+  it('clear all field managers with an empty list', () => {
     ask('PATCH', url, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'patched' }, data: { mine: 'x' } }, { type: PATCHES.apply });
     const left = ask('PATCH', url, { metadata: { managedFields: [] } }, { type: PATCHES.merge })['metadata'];
     expect(left).not.toHaveProperty('managedFields');
   });
 });
 
-describe('annotations that only a version has', () => {
+describe('version-specific annotations', () => {
   const autoscalers = inDefault('horizontalpodautoscalers', '/apis/autoscaling/v1');
   const autoscaler = {
     kind: 'HorizontalPodAutoscaler',
@@ -158,7 +158,7 @@ describe('annotations that only a version has', () => {
     spec: { maxReplicas: 3, scaleTargetRef: { kind: 'Deployment', name: 'd', apiVersion: 'apps/v1' } },
   };
 
-  it('are no annotations of what is stored', () => {
+  it('are not stored as annotations', () => {
     expect(ask('POST', `${autoscalers}?dryRun=All`, { ...autoscaler, apiVersion: 'autoscaling/v1' })).toMatchObject({
       metadata: { annotations: { note: 'kept' } },
     });
@@ -173,7 +173,7 @@ describe('annotations that only a version has', () => {
     ]);
   });
 
-  it('are not in tables', () => {
+  it('do not appear in tables', () => {
     const { rows } = ask('GET', `${autoscalers}/h`, undefined, { accept: TABLE }) as {
       readonly rows?: readonly { readonly object: { readonly metadata: { readonly annotations: object } } }[];
     };
@@ -181,8 +181,8 @@ describe('annotations that only a version has', () => {
   });
 });
 
-describe('what is ending already', () => {
-  it('is not written again by another deletion', () => {
+describe('a terminating object', () => {
+  it('is not rewritten by a second delete', () => {
     ask('POST', inDefault('configmaps'), {
       apiVersion: 'v1',
       kind: 'ConfigMap',
@@ -195,8 +195,8 @@ describe('what is ending already', () => {
   });
 });
 
-describe('owners', () => {
-  it('are kept once, and the client is told', () => {
+describe('duplicate owner references', () => {
+  it('are removed with a warning', () => {
     const owner = { apiVersion: 'v1', kind: 'Pod', name: 'o', uid: 'u1' };
     const { headers, body } = send('POST', inDefault('configmaps'), {
       apiVersion: 'v1',
@@ -218,20 +218,20 @@ describe('owners', () => {
   });
 });
 
-describe('what is there before anybody asks', () => {
-  it('may not go: classes of the system', () => {
+describe('built-in checks', () => {
+  it('forbid deleting system PriorityClasses', () => {
     expect(ask('DELETE', '/apis/scheduling.k8s.io/v1/priorityclasses/system-node-critical')['message']).toBe(
       'priorityclasses.scheduling.k8s.io "system-node-critical" is forbidden: this is a system priority class and cannot be deleted',
     );
   });
 
-  it('is checked against preconditions in the query', () => {
+  it('enforce preconditions given in the query', () => {
     ask('POST', inDefault('configmaps'), { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'fixed' } });
     expect(ask('DELETE', `${inDefault('configmaps/fixed')}?resourceVersion=7`)).toMatchObject({ code: 409 });
     expect(ask('DELETE', `${inDefault('configmaps/fixed')}?uid=other`)).toMatchObject({ code: 409 });
   });
 
-  it('is no namespace that ends: nothing is made in it, bindings and evictions neither', () => {
+  it('forbid creating anything in a terminating namespace, including bindings and evictions', () => {
     ask('POST', '/api/v1/namespaces', {
       apiVersion: 'v1',
       kind: 'Namespace',
@@ -249,14 +249,14 @@ describe('what is there before anybody asks', () => {
   });
 });
 
-describe('objects without what makes them', () => {
-  it('PUT to a status is judged by its body first', () => {
+describe('incomplete objects', () => {
+  it('a PUT to a subresource validates its body before looking up the object', () => {
     for (const path of [inDefault('pods/none/resize'), inDefault('deployments/none/scale', '/apis/apps/v1'), '/api/v1/nodes/none/status']) {
       expect(ask('PUT', path, {})['message']).toBe('the name of the object (none based on URL) was undeterminable: name must be provided');
     }
   });
 
-  it('a Service that had node ports and no ports at all keeps having none', () => {
+  it('a NodePort Service without ports can become an ExternalName Service', () => {
     ask('POST', inDefault('services'), { ...service({ type: 'NodePort' }), metadata: { name: 'bare' } });
     const stored = ask(
       'PATCH',
@@ -268,19 +268,19 @@ describe('objects without what makes them', () => {
     expect(stored['spec']).not.toHaveProperty('ports');
   });
 
-  it('PUT to the status of a Service makes the Service', () => {
+  it('a PUT to the status of a missing Service creates it', () => {
     expect(send('PUT', inDefault('services/from-status/status'), { ...service({}), metadata: { name: 'from-status' } }).status).toBe(201);
     expect(ask('GET', inDefault('services/from-status'))['spec']).not.toHaveProperty('clusterIP');
   });
 
-  it('name themselves: LimitRanges', () => {
+  it('a LimitRange without a name gets a generated one', () => {
     expect(ask('POST', inDefault('limitranges'), {})).toMatchObject({
       kind: 'LimitRange',
       metadata: { name: expect.stringMatching(/^[0-9a-f-]{36}$/) as unknown },
     });
   });
 
-  it('have one address twice: pods, whose first one counts', () => {
+  it('podIP takes precedence if it differs from podIPs', () => {
     ask('POST', inDefault('serviceaccounts'), { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } });
     ask('POST', inDefault('pods'), {
       apiVersion: 'v1',
@@ -295,7 +295,7 @@ describe('objects without what makes them', () => {
   });
 });
 
-describe('values of another type', () => {
+describe('values of the wrong type', () => {
   const container = (more: object): object => ({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -305,7 +305,7 @@ describe('values of another type', () => {
   const why = (resource: string, body: object, api?: string): string =>
     String(ask('POST', `${inDefault(resource, api)}?dryRun=All`, body)['message']).replace(/^.*cannot be handled as a \w+: /, '');
 
-  it('are told with the structs that Go embeds', () => {
+  it("are reported with Go's embedded struct names", () => {
     expect(why('pods', container({ livenessProbe: { httpGet: 'x' } }))).toBe(
       'json: cannot unmarshal string into Go struct field Probe.spec.containers.livenessProbe.ProbeHandler.httpGet of type v1.HTTPGetAction',
     );
@@ -318,14 +318,14 @@ describe('values of another type', () => {
     );
   });
 
-  it('are told with the names of the types of items', () => {
+  it('are reported with the names of list item types', () => {
     const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'typed' }, spec: { accessModes: [5] } };
     expect(why('persistentvolumeclaims', claim)).toBe(
       'json: cannot unmarshal number into Go struct field PersistentVolumeClaimSpec.spec.accessModes of type v1.PersistentVolumeAccessMode',
     );
   });
 
-  it('are none: a quantity that is null is nothing', () => {
+  it('do not include a null quantity, which becomes zero', () => {
     expect(ask('POST', `${inDefault('pods')}?dryRun=All`, container({ resources: { limits: { cpu: null } } }))).toMatchObject({
       spec: { containers: [{ resources: { limits: { cpu: '0' } } }] },
     });

@@ -24,7 +24,7 @@ function ask<T>(world: WorldServer, method: string, path: string, body = ''): T 
   return JSON.parse(text) as T;
 }
 
-it('tells how the scheduler decided, with the table of the attempt', () => {
+it("returns the scheduler's decision with the attempt's table", () => {
   const nodes = ['a', 'b', 'c'].map((name) => ({ name, cpu: '4', memory: '8Gi', pods: 110, zone: '' }));
   const world = new WorldServer({ seed: 1, components: ['apiserver', 'controller-manager', 'scheduler', 'nodes'], options: {}, nodes });
   expect(runToEnd(world.kernel, ['run', 'web', '--image=nginx'], [])).toMatchObject({ exitCode: 0 });
@@ -82,7 +82,7 @@ describe('input', () => {
     ['GET trace?from=1.5', '', 'from: Invalid value: "1.5"'],
     ['GET trace?limit=all', '', 'limit: Invalid value: "all"'],
     ['GET scheduling/default', '', 'the path must be'],
-  ])('that is bad is refused and changes nothing: %s %s', (route, body, message) => {
+  ])('that is invalid is rejected and changes nothing: %s %s', (route, body, message) => {
     const [method = '', path = ''] = route.split(' ');
     const before = [world.kernel.lastId, world.kernel.actorCount, world.kernel.nowUs];
     const status = ask<Status>(world, method, path, body);
@@ -91,7 +91,7 @@ describe('input', () => {
     expect([world.kernel.lastId, world.kernel.actorCount, world.kernel.nowUs]).toEqual(before);
   });
 
-  it('of every documented type is carried out', () => {
+  it('of every documented type is applied', () => {
     const faults = [
       KILL,
       { type: 'node-add', node: { ...MACHINE, labels: { disk: 'ssd' }, taints: [TAINT] } },

@@ -8,7 +8,7 @@ function lengthPrefixed(text: string): Buffer {
   return Buffer.concat([length, Buffer.from(text)]);
 }
 
-/** The frames that a client opens streams with; each one's headers lean on those before. */
+/** Builds a client's SYN_STREAM frames. Their headers share one compression context. */
 class Client {
   private readonly deflate = createDeflate({ dictionary: DICTIONARY });
 
@@ -49,7 +49,7 @@ function newServer(): { readonly server: SpdyServer; readonly heard: string[]; r
 }
 
 describe('SPDY/3.1', () => {
-  it('opens streams and carries their bytes, however the frames are cut', async () => {
+  it('opens streams and carries their data, however the frames are split', async () => {
     const { server, heard, sent } = newServer();
     const client = new Client();
     const bytes = Buffer.concat([
@@ -70,7 +70,7 @@ describe('SPDY/3.1', () => {
     expect(sent[2]?.toString('latin1')).toBe('\0\0\0\x03\x01\0\0\x02ok');
   });
 
-  it('answers pings, and hears of streams that are given up', async () => {
+  it('answers pings and reports reset streams', async () => {
     const { server, heard, sent } = newServer();
     const ping = Buffer.from([0x80, 3, 0, 6, 0, 0, 0, 4, 0, 0, 0, 7]);
     server.receive(ping);
@@ -80,7 +80,7 @@ describe('SPDY/3.1', () => {
     expect(sent).toEqual([ping]);
   });
 
-  it('gives up what is no SPDY', async () => {
+  it('closes the connection on input that is not SPDY', async () => {
     const { server, heard } = newServer();
     server.receive(Buffer.from([0x80, 3, 0, 1, 0, 0, 0, 12, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 9, 9]));
     await expect.poll(() => heard).toContain('gone 0');

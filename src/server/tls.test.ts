@@ -1,4 +1,4 @@
-// Who a client is over TLS: its certificate, its token, or nobody.
+// Client authentication over TLS: by certificate, by token or anonymous.
 import 'reflect-metadata';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:http';
@@ -85,7 +85,7 @@ const whoAmI = (sent: Sent): Promise<Answer> =>
 const admin = (): Promise<CertificatePair> => authority.issueClient({ name: 'root', groups: ['system:masters'] });
 
 describe('over TLS', () => {
-  it('a certificate names the user and the groups', async () => {
+  it('a client certificate identifies the user and groups', async () => {
     const pair = await authority.issueClient({ name: 'anna', groups: ['dev', 'ops'] });
     const { status, body } = await whoAmI({ pair });
     expect([status, body]).toMatchObject([
@@ -96,14 +96,14 @@ describe('over TLS', () => {
     expect(extra['authentication.kubernetes.io/credential-id']?.[0]).toMatch(/^X509SHA256=[0-9a-f]{64}$/);
   });
 
-  it('a token does, and a certificate goes before it', async () => {
+  it('a token identifies the user, and a certificate takes precedence', async () => {
     expect((await whoAmI({ token: 'hush' })).body).toMatchObject({
       status: { userInfo: { username: 'bob', groups: ['readers', 'system:authenticated'] } },
     });
     expect((await whoAmI({ token: 'hush', pair: await admin() })).body).toMatchObject({ status: { userInfo: { username: 'root' } } });
   });
 
-  it('without either a client is nobody, and with a wrong one it is refused', async () => {
+  it('a client without credentials is anonymous, and one with invalid credentials is rejected', async () => {
     expect(await ask('/api/v1/namespaces')).toMatchObject({
       status: 403,
       body: {
@@ -119,7 +119,7 @@ describe('over TLS', () => {
     expect(await ask('/api/v1/namespaces', { pair: await admin() })).toMatchObject({ status: 200 });
   });
 
-  it('an approved request for a certificate is signed, and what is signed is believed', async () => {
+  it('an approved CertificateSigningRequest is signed, and its certificate authenticates', async () => {
     const keys = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify']);
     const asked = await Pkcs10CertificateRequestGenerator.create({
       name: 'CN=carl, O=sailors',
@@ -154,14 +154,14 @@ describe('over TLS', () => {
   });
 });
 
-describe('an authority', () => {
+describe('an existing CA', () => {
   const pem = (key: ArrayBuffer): string =>
     `# for tests\n-----BEGIN PRIVATE KEY-----\n${Buffer.from(key).toString('base64')}\n-----END PRIVATE KEY-----\n`;
 
   it.each([
     { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' },
     { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256', modulusLength: 2048, publicExponent: new Uint8Array([1, 0, 1]) },
-  ])('that exists already signs as well: $name', async (algorithm) => {
+  ])('can sign certificates: $name', async (algorithm) => {
     const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
     // A UTF8String, as openssl writes names; ours are PrintableStrings.
     const name = `CN=#0c05${Buffer.from('fleet').toString('hex')}`;
@@ -178,7 +178,7 @@ describe('an authority', () => {
 });
 
 describe('a kubeconfig', () => {
-  it('has one context a user, is read by its owner, and overwrites its like alone', () => {
+  it('has one context per user, is readable only by its owner, and overwrites only a Wheelhouse kubeconfig', () => {
     const folder = mkdtempSync(join(tmpdir(), 'wheelhouse-'));
     const file = join(folder, 'config');
     const access = {

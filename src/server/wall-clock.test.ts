@@ -36,8 +36,8 @@ const answer = (world: WorldServer): Promise<number> =>
     world.send(LIST, (output) => resolve(output.type === 'api-response' ? output.code : 0));
   });
 
-describe('a world on the wall clock', () => {
-  it('does not run ahead of it, however many requests come', async () => {
+describe('a cluster on the wall clock', () => {
+  it('never runs ahead of the clock, however many requests arrive', async () => {
     const { world, aheadMs } = newWorld();
     let furthestMs = -Infinity;
     for (let i = 0; i < 20; i++) {
@@ -48,14 +48,14 @@ describe('a world on the wall clock', () => {
     expect(world.isAwaited).toBe(false);
   });
 
-  it('goes on while nobody asks', async () => {
+  it('advances without requests', async () => {
     const { world, aheadMs } = newWorld();
     const beforeUs = world.kernel.nowUs;
     await vi.waitFor(() => expect(world.kernel.nowUs).toBeGreaterThan(beforeUs + 60_000));
     expect(aheadMs()).toBeLessThan(1);
   });
 
-  it('counts from where it was told to go', async () => {
+  it('continues from the new time after a manual advance', async () => {
     const { world } = newWorld();
     world.advance(3_600_000_000);
     expect(await answer(world)).toBe(200);

@@ -1,4 +1,4 @@
-// A served world without a clock: time passes for whoever asks, and for nobody else.
+// A served cluster without a clock: time advances only while a request is being served.
 import { describe, expect, it } from 'vitest';
 import type { ApiRequest } from '../sim/wire/api.ts';
 import type { GatewayOutput } from './gateway.ts';
@@ -42,20 +42,20 @@ function run(command: readonly string[], stdin: boolean): Run {
 }
 
 describe('a command in a container, without a clock', () => {
-  it('is waited for, however long it takes', () => {
+  it('runs to completion, however long it takes', () => {
     const beforeUs = world.kernel.nowUs;
     expect(run(['sh', '-c', 'sleep 5; echo done'], false).said()).toBe('done\nexit 0');
     expect(world.kernel.nowUs - beforeUs).toBeGreaterThan(5_000_000);
     expect(world.kernel.nowUs - beforeUs).toBeLessThan(6_000_000);
   });
 
-  it('is waited for once its input has ended', () => {
+  it('runs to completion once its stdin is closed', () => {
     const { requestId, said } = run(['sh', '-c', 'cat; sleep 5; echo done'], true);
     world.sendToStream(requestId, { connection: 0, port: 0, text: '', end: true });
     expect(said()).toBe('done\nexit 0');
   });
 
-  it('answers what it is sent', () => {
+  it('responds to its input', () => {
     const { requestId, said } = run(['cat'], true);
     const send = (text: string, end: boolean): void => world.sendToStream(requestId, { connection: 0, port: 0, text, end });
     send('one\n', false);

@@ -1,4 +1,4 @@
-// What a cluster does without one part of its control plane, and when the part is back.
+// How a cluster behaves while one control plane component is stopped, and after it restarts.
 import { expect, it } from 'vitest';
 import { TestCluster, deployment } from '../testing/clusters.ts';
 import type { Deployment } from './api/generated/types.ts';
@@ -15,20 +15,20 @@ function running(): TestCluster {
 const ready = (cluster: TestCluster): number | undefined =>
   cluster.stored<Deployment & ApiObject>('deployments').find(({ metadata }) => metadata.name === 'web')?.status?.readyReplicas;
 
-/** How many messages and timers a world delivers in so many seconds. */
+/** Counts the messages and timers delivered in the next `seconds`. */
 function deliveredIn(cluster: TestCluster, seconds: number): number {
   const before = cluster.session.position;
   cluster.run(seconds);
   return cluster.session.position - before;
 }
 
-it('goes on without its API server, but nobody can ask or change anything', () => {
+it('keeps running without its API server, but all requests fail', () => {
   const cluster = running();
   cluster.do({ type: 'component-stop', component: 'kube-apiserver' });
   cluster.run(1);
   const refused = 'The connection to the server wheelhouse:6443 was refused - did you specify the right host or port?\n';
   expect(cluster.kubectl(['scale', 'deployment', 'web', '--replicas=5'])).toMatchObject({ stderr: refused, exitCode: 1 });
-  // Clients try again, ever more rarely.
+  // Clients retry with a growing back-off.
   expect(deliveredIn(cluster, 300)).toBeLessThan(4000);
   cluster.do({ type: 'component-start', component: 'kube-apiserver' });
   cluster.run(60);
@@ -38,20 +38,20 @@ it('goes on without its API server, but nobody can ask or change anything', () =
   expect(ready(cluster)).toBe(5);
 });
 
-it('leaves pods without a node while its scheduler is stopped', () => {
+it('leaves pods unscheduled while its scheduler is stopped', () => {
   const cluster = running();
   cluster.do({ type: 'component-stop', component: 'kube-scheduler' });
   cluster.kubectl(['scale', 'deployment', 'web', '--replicas=5']);
   cluster.run(30);
   expect(cluster.kubectl(['get', 'pods', '--no-headers']).stdout.match(/ Pending /g)).toHaveLength(2);
-  // A check of the progress deadline is due at once by then, again and again: ten times a second at most.
+  // By then the progress deadline check is always overdue, and repeats at most ten times a second.
   expect(deliveredIn(cluster, 600)).toBeLessThan(12_000);
   cluster.do({ type: 'component-start', component: 'kube-scheduler' });
   cluster.run(30);
   expect(ready(cluster)).toBe(5);
 });
 
-it('makes no pods while its controllers are stopped, and the next leader waits for the lease of the last', () => {
+it('creates no pods while its controllers are stopped, and the next leader waits for the old lease to expire', () => {
   const cluster = running();
   cluster.do({ type: 'component-stop', component: 'kube-controller-manager' });
   cluster.kubectl(['delete', 'pods', '-l', 'app=web', '--wait=false']);
@@ -62,7 +62,7 @@ it('makes no pods while its controllers are stopped, and the next leader waits f
   expect(ready(cluster)).toBe(3);
 });
 
-it('writes nothing while etcd is stopped, and has lost nothing afterwards', () => {
+it('accepts no writes while etcd is stopped, and loses no data', () => {
   const cluster = running();
   cluster.do({ type: 'component-stop', component: 'etcd' });
   expect(deliveredIn(cluster, 300)).toBeLessThan(4000);
@@ -73,7 +73,7 @@ it('writes nothing while etcd is stopped, and has lost nothing afterwards', () =
   expect(ready(cluster)).toBe(4);
 });
 
-it('is the same when it is played again', () => {
+it('replays deterministically', () => {
   const cluster = running();
   for (const component of ['kube-apiserver', 'kube-scheduler']) cluster.do({ type: 'component-stop', component });
   cluster.run(45);

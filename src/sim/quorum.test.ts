@@ -1,4 +1,4 @@
-// A whole cluster on three members of etcd: what users see when one, two or all of them are gone.
+// A cluster with three etcd members: what users see when one, two or all of them are down.
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../base/prng.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
@@ -25,14 +25,19 @@ class ThreeMembers extends TestCluster {
     for (const member of members) this.do({ type: 'component-start', component: member });
   }
 
-  /** The members, he to whom the API server speaks first. */
+  /** Lists the members, starting with the one that the API server is connected to. */
   get order(): readonly [string, string, string] {
     const { at } = (this.session.kernel.stateOf('kube-apiserver') as Server).etcd;
     return [at, ...MEMBERS.filter((member) => member !== at)] as unknown as [string, string, string];
   }
 
-  /** What a command says in the end, and after how many seconds. */
+<<<<<<< HEAD
+  /** Returns a command's output and its duration in seconds. */
   timedKubectl(...args: readonly string[]): readonly [string, number] {
+=======
+  /** Returns a command's output and its duration in seconds. */
+  says(...args: readonly string[]): readonly [string, number] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const { kernel } = this.session;
     this.session.input(KUBECTL, { type: 'kubectl-run', args, files: [] } as never);
     const id = kernel.lastId;
@@ -48,8 +53,13 @@ class ThreeMembers extends TestCluster {
   }
 }
 
-/** Objects that the API server has otherwise than etcd, or that only one of them has. */
+<<<<<<< HEAD
+/** Lists the objects that differ between the API server's cache and etcd, or exist in only one of them. */
 function staleCacheEntries(cluster: ThreeMembers): readonly string[] {
+=======
+/** Lists the objects that differ between the API server's cache and etcd, or exist in only one of them. */
+function wrongCaches(cluster: ThreeMembers): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { caches } = cluster.session.kernel.stateOf('kube-apiserver') as Server;
   return [...caches].flatMap(([prefix, cache]) => {
     const stored = cluster.stored(prefix.slice('/registry/'.length, -1)).map(({ metadata }) => metadata);
@@ -60,8 +70,8 @@ function staleCacheEntries(cluster: ThreeMembers): readonly string[] {
   });
 }
 
-describe('a cluster on three members of etcd', () => {
-  it('does not notice that one is gone', () => {
+describe('a cluster with three etcd members', () => {
+  it('is unaffected by the loss of one member', () => {
     const cluster = new ThreeMembers(1);
     for (const member of MEMBERS) {
       cluster.stop(member);
@@ -77,7 +87,7 @@ describe('a cluster on three members of etcd', () => {
     expect(cluster.leaseholders.every((holder) => holder.endsWith(' 0'))).toBe(true);
   });
 
-  it('goes on after a pause when the link to its member is cut', () => {
+  it("resumes after a pause when the link to the API server's member is cut", () => {
     const cluster = new ThreeMembers(2);
     const [at] = cluster.order;
     cluster.do({ type: 'link', a: 'kube-apiserver', b: at, cut: true, factor: 1, extraUs: 0 });
@@ -86,7 +96,7 @@ describe('a cluster on three members of etcd', () => {
     expect(cluster.timedKubectl('create', 'configmap', 'a')[0]).toBe('configmap/a created');
   });
 
-  it('stands still without a majority, while pods run on, and recovers by itself', () => {
+  it('stalls without a quorum while pods keep running, and recovers automatically', () => {
     const cluster = new ThreeMembers(3);
     cluster.apply(deployment('web', 2));
     cluster.run(20);
@@ -107,16 +117,22 @@ describe('a cluster on three members of etcd', () => {
     expect(cluster.stored<Pod>('pods').map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
     cluster.start(others[0] ?? '');
     cluster.run(40);
+<<<<<<< HEAD
     expect(cluster.timedKubectl('create', 'configmap', 'b')[0]).toBe('configmap/b created');
     expect(cluster.timedKubectl('get', '--raw', '/readyz')[0]).toBe('ok');
-    // Nobody could renew its lease: others hold them now.
+    // No lease could be renewed, so each has a new holder.
+=======
+    expect(cluster.says('create', 'configmap', 'b')[0]).toBe('configmap/b created');
+    expect(cluster.says('get', '--raw', '/readyz')[0]).toBe('ok');
+    // No lease could be renewed, so each has a new holder.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     expect(cluster.leaseholders.filter((holder) => holders.includes(holder))).toEqual([]);
     expect(cluster.leaseholders.map((holder) => holder.slice(-2))).toEqual([' 1', ' 1']);
     const ready = cluster.stored<Node>('minions').map(({ status }) => findCondition(status?.conditions, 'Ready')?.status);
     expect(ready).toEqual(['True', 'True', 'True']);
   });
 
-  it('comes back when all were gone', () => {
+  it('recovers after all members were down', () => {
     const cluster = new ThreeMembers(4);
     cluster.stop(...MEMBERS);
     cluster.run(100);
@@ -125,7 +141,7 @@ describe('a cluster on three members of etcd', () => {
     expect(cluster.timedKubectl('create', 'configmap', 'a')[0]).toBe('configmap/a created');
   });
 
-  it.each([11, 12, 13, 14, 15, 16, 17, 18])('has in its caches what etcd has, after whatever came, seed %i', (seed) => {
+  it.each([11, 12, 13, 14, 15, 16, 17, 18])('has caches that match etcd after random faults, seed %i', (seed) => {
     const cluster = new ThreeMembers(seed);
     const random = Prng.stream(seed, 'misfortunes');
     const links = [
@@ -150,7 +166,7 @@ describe('a cluster on three members of etcd', () => {
     expect(staleCacheEntries(cluster)).toEqual([]);
   });
 
-  it('goes on from any moment as the straight run did', () => {
+  it('resumes from any checkpoint with the same result as an uninterrupted run', () => {
     const cluster = new ThreeMembers(5);
     cluster.stop(cluster.order[0]);
     cluster.run(20);

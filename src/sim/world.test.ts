@@ -20,14 +20,25 @@ function runLifecycle(seed: number): TestCluster {
   return cluster;
 }
 
-describe('the world', () => {
-  it('is the same for the same seed and inputs, and another for another seed', () => {
+<<<<<<< HEAD
+describe("the simulation", () => {
+  it("is identical for the same seed and inputs, and differs for another seed", () => {
     expect(hashOf(runLifecycle(1))).toBe(hashOf(runLifecycle(1)));
     expect(hashOf(runLifecycle(1))).not.toBe(hashOf(runLifecycle(2)));
   });
 
-  it('goes on from any moment as the straight run did', () => {
+  it("resumes from any checkpoint with the same result as an uninterrupted run", () => {
     const { session } = runLifecycle(3);
+=======
+describe('the simulation', () => {
+  it('is identical for the same seed and inputs, and differs for another seed', () => {
+    expect(hashOf(life(1))).toBe(hashOf(life(1)));
+    expect(hashOf(life(1))).not.toBe(hashOf(life(2)));
+  });
+
+  it('resumes from any checkpoint with the same result as an uninterrupted run', () => {
+    const { session } = life(3);
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const endUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     const random = Prng.stream(3, 'moments');
@@ -38,7 +49,7 @@ describe('the world', () => {
     }
   });
 
-  it('takes over a Node that was there before its machine', () => {
+  it('adopts a Node object that existed before its machine', () => {
     const cluster = new TestCluster(5, 1);
     cluster.apply('apiVersion: v1\nkind: Node\nmetadata: {name: early, labels: {tier: gold}}\n');
     cluster.run(60);
@@ -51,7 +62,7 @@ describe('the world', () => {
     expect(node?.spec?.taints).toBeUndefined();
   });
 
-  it('puts cluster roles together from others', () => {
+  it('aggregates ClusterRoles', () => {
     const cluster = new TestCluster(6, 1);
     const role = (name: string, rest: string): string =>
       `apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: ${name}${rest}\n`;
@@ -61,8 +72,13 @@ describe('the world', () => {
     expect(all?.rules).toEqual([{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]);
   });
 
-  it('leads every message back to exactly one input', () => {
+<<<<<<< HEAD
+  it("traces every message back to exactly one input", () => {
     const { kernel, log } = runLifecycle(4).session;
+=======
+  it('traces every message back to exactly one input', () => {
+    const { kernel, log } = life(4).session;
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const rootOf = new Map<number, number>();
     for (let id = 1; id <= kernel.lastId; id++) {
       const cause = kernel.trace.get(id)?.cause ?? -1;
@@ -72,7 +88,7 @@ describe('the world', () => {
     expect([...rootOf.values()].includes(-1)).toBe(false);
   });
 
-  it('looks for a place for the next pod when the last one has been told that there is none', () => {
+  it('schedules the next pod only after reporting the previous one as unschedulable', () => {
     const cluster = new TestCluster(7, 1);
     cluster.apply(deployment('web', 3).replace('100m', '8'));
     const { kernel } = cluster.session;
@@ -97,8 +113,13 @@ describe('the world', () => {
   });
 });
 
-/** What must hold in a cluster that has come to rest with all machines on and all links whole. */
+<<<<<<< HEAD
+/** Lists the invariants that are violated in an idle cluster with all nodes on and all links up. */
 function invariantViolations(cluster: TestCluster, wanted: number): readonly string[] {
+=======
+/** Lists the invariants that are violated in an idle cluster with all nodes on and all links up. */
+function brokenRules(cluster: TestCluster, wanted: number): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const nodes = new Map(cluster.stored<Node>('minions').map((node) => [node.metadata.name ?? '', node]));
   const pods = cluster
     .stored<Pod>('pods')
@@ -118,8 +139,13 @@ function invariantViolations(cluster: TestCluster, wanted: number): readonly str
   return broken;
 }
 
-/** One random misfortune, or its end. */
+<<<<<<< HEAD
+/** Injects or repairs one random fault. */
 function injectRandomFault(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
+=======
+/** Injects or repairs one random fault. */
+function mishap(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const node = `node-${1 + random.below(3)}`;
   const [pod] = cluster.stored<Pod>('pods').slice(random.below(3));
   switch (random.below(5)) {
@@ -146,9 +172,9 @@ function injectRandomFault(cluster: TestCluster, random: Prng, stopped: Set<stri
   }
 }
 
-describe('a cluster with misfortunes', () => {
+describe('a cluster under random faults', () => {
   for (const seed of [11, 12, 13, 14, 15, 16]) {
-    it(`comes to rest as wanted, seed ${seed}`, () => {
+    it(`converges to the desired state with seed ${seed}`, () => {
       const cluster = new TestCluster(seed);
       const random = Prng.stream(seed, 'misfortunes');
       const stopped = new Set<string>();

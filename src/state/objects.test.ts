@@ -15,17 +15,17 @@ const OBJECTS = [
 ];
 const MODEL = { ...EMPTY_MODEL, objects: new Map(OBJECTS.map((each) => [each.key, each])) };
 
-it('lists one’s own before what comes with the cluster, workloads first', () => {
+it("lists the user's objects before system objects, workloads first", () => {
   expect(listObjects(MODEL).map((each) => each.name)).toEqual(['web', 'web-1', 'default', 'extension']);
 });
 
-it('finds by kind and name in any order of words', () => {
+it('finds objects by kind and name in any word order', () => {
   expect(findObjects(listObjects(MODEL), 'web deploy', 10).map((each) => each.key)).toEqual(['deployments.apps/default/web']);
   expect(findObjects(listObjects(MODEL), 'default/web', 1)).toHaveLength(1);
   expect(findObjects(listObjects(MODEL), 'nothing', 10)).toEqual([]);
 });
 
-it('knows resources by the names that kubectl knows, and takes them first', () => {
+it("matches kubectl's resource short names before object names", () => {
   const resources = [{ name: 'configmaps', others: ['cm', 'configmap'] }];
   const all = listObjects({
     ...MODEL,
@@ -37,7 +37,7 @@ it('knows resources by the names that kubectl knows, and takes them first', () =
   expect(names('svc')).toEqual([]);
 });
 
-it('leads from keys of etcd to objects', () => {
+it('maps etcd keys to object keys', () => {
   expect(keyOfEtcdKey(MODEL, '/registry/deployments/default/web')).toBe('deployments.apps/default/web');
   expect(keyOfEtcdKey(MODEL, '/registry/namespaces/default')).toBe('namespaces//default');
   expect(keyOfEtcdKey(MODEL, '/registry/deployments/default/gone')).toBeUndefined();

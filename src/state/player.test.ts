@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Player, paceOf } from './player.ts';
 import type { Pace, StepResult } from './player.ts';
 
-/** A cluster that always has more to say, shown at 60 frames a second by a clock of the test. */
+/** Creates a player for a cluster that is never idle, with a fake clock at 60 frames per second. */
 function endless(pace: Pace): { readonly player: Player; readonly asked: number[]; readonly frames: (count: number) => Promise<void> } {
   const asked: number[] = [];
   let nowMs = 0;
@@ -39,7 +39,7 @@ function endless(pace: Pace): { readonly player: Player; readonly asked: number[
   };
 }
 
-test('a blur that goes on grows until thousands of messages share a frame, and begins small again', async () => {
+test('sustained fast playback ramps up to thousands of messages per frame, and restarts slowly', async () => {
   const { player, asked, frames } = endless(paceOf('beats 256'));
   player.play();
   await frames(30);
@@ -52,7 +52,7 @@ test('a blur that goes on grows until thousands of messages share a frame, and b
   expect(asked.at(-1)).toBeLessThan(10);
 });
 
-test('who is in a hurry leaves the pace for once', async () => {
+test('fast-forward overrides the pace until playback pauses', async () => {
   const { player, asked, frames } = endless(paceOf('beats 1'));
   player.play();
   await frames(5);

@@ -3,7 +3,7 @@ import { SLOW_MS, WorldClient } from './worker-client.ts';
 import type { WorkerLike } from './worker-client.ts';
 import type { CommandEnvelope, FromWorker } from '../protocol/index.ts';
 
-/** A worker that answers when the test says so. */
+/** A worker that replies only when the test tells it to. */
 class FakeWorker implements WorkerLike {
   readonly asked: CommandEnvelope[] = [];
   onmessage: WorkerLike['onmessage'] = null;
@@ -57,29 +57,44 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a worker that ends without a word is noticed by its lock, and what it was asked fails', async () => {
+<<<<<<< HEAD
+test("detects a silently terminated worker by its lock, and rejects its pending commands", async () => {
   current().emit({ type: 'alive', lock: 'a' });
+=======
+test('detects a silently terminated worker by its lock, and rejects its pending commands', async () => {
+  current().say({ type: 'alive', lock: 'a' });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const asked = client.save();
   end('a');
   await expect(asked).rejects.toThrow('the worker ended');
   expect(reports).toEqual(['died: ']);
 });
 
-test('one that threw is told once, with its error', async () => {
+<<<<<<< HEAD
+test("reports a worker that threw once, with its error", async () => {
   current().emit({ type: 'alive', lock: 'a' });
+=======
+test('reports a worker that threw once, with its error', async () => {
+  current().say({ type: 'alive', lock: 'a' });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   current().onerror?.({ message: 'out of memory' });
   end('a');
   await vi.advanceTimersByTimeAsync(0);
   expect(reports).toEqual(['died: out of memory']);
 });
 
-test('a long computation is said to be one, and is no death', async () => {
+test('reports a long computation as slow, not as dead', async () => {
   const asked = [client.save(), client.save()];
   await vi.advanceTimersByTimeAsync(SLOW_MS);
   expect(reports).toEqual(['slow']);
   current().answer();
+<<<<<<< HEAD
   expect(reports).toEqual(['slow', 'answers']);
-  // The second had to wait for its turn.
+  // The second command was queued behind the first.
+=======
+  expect(told).toEqual(['slow', 'answers']);
+  // The second command was queued behind the first.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   await vi.advanceTimersByTimeAsync(SLOW_MS - 1);
   current().answer();
   await expect(Promise.all(asked)).resolves.toHaveLength(2);
@@ -87,8 +102,13 @@ test('a long computation is said to be one, and is no death', async () => {
   expect(reports).toEqual(['slow', 'answers']);
 });
 
-test('after a restart the old worker is forgotten', async () => {
+<<<<<<< HEAD
+test("ignores the old worker after a restart", async () => {
   current().emit({ type: 'alive', lock: 'a' });
+=======
+test('ignores the old worker after a restart', async () => {
+  current().say({ type: 'alive', lock: 'a' });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const [old, asked] = [current(), client.save()];
   client.restart();
   await expect(asked).rejects.toThrow('the worker was replaced');

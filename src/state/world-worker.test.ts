@@ -3,7 +3,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DEFAULT_CONFIG } from './config.ts';
 import { startWorker, takeWorker } from './world-worker.ts';
 
-/** A worker as far as the page sees one. */
 class FakeWorker extends EventTarget {
   static readonly made: FakeWorker[] = [];
   readonly sent: unknown[] = [];
@@ -25,7 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-test('the worker that was begun early is taken once, and was told what to prepare', () => {
+test('the prestarted worker is returned once, and has received the configuration to prepare', () => {
   startWorker();
   const [early] = FakeWorker.made;
   expect(early?.sent).toEqual([{ type: 'prepare', config: DEFAULT_CONFIG }]);
@@ -34,13 +33,13 @@ test('the worker that was begun early is taken once, and was told what to prepar
   expect(FakeWorker.made[1]?.sent).toEqual([]);
 });
 
-test('an early worker that could not load is not taken', () => {
+test('a prestarted worker that failed to load is not used', () => {
   startWorker();
   FakeWorker.made[0]?.onerror?.();
   expect(takeWorker()).toBe(FakeWorker.made[1]);
 });
 
-test('the world of the address is the one that is prepared', () => {
+test('prepares the cluster configuration from the URL', () => {
   globalThis.history.replaceState(null, '', '?nodes=2');
   startWorker();
   expect(FakeWorker.made[0]?.sent).toEqual([

@@ -1,4 +1,4 @@
-// The tasks of Kubernetes' documentation, done as a learner does them: every line is typed in the page's terminal.
+// Runs tasks from the Kubernetes documentation by typing each line in the page's terminal.
 import { expect, it } from 'vitest';
 import { outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
@@ -9,15 +9,20 @@ import { ShellState, runScript } from '../ui/terminal/host.ts';
 import type { TerminalEnvironment } from '../ui/terminal/programs.ts';
 import { TestCluster } from './clusters.ts';
 
-/** Somebody at the terminal of a cluster of two machines. */
+/** A user at the terminal of a two-node cluster. */
 class Learner {
   readonly cluster = new TestCluster(1, 2, undefined, ['metrics-server', 'cloud-controller-manager']);
   readonly files = new Map<string, string>();
   private readonly state = new ShellState();
   private into: readonly string[] = [];
 
-  /** What a line prints; `into` is typed one after the other into the shell that it opens. */
+<<<<<<< HEAD
+  /** Runs a line and returns its output. The `into` lines are typed in turn into the shell that it opens. */
   async typeLine(line: string, ...into: readonly string[]): Promise<string> {
+=======
+  /** Runs a line and returns its output. The `into` lines are typed in turn into the shell that it opens. */
+  async types(line: string, ...into: readonly string[]): Promise<string> {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     this.into = into;
     const parsed = parseLine(line);
     if (parsed.kind !== 'script') throw new Error(`${parsed.kind}: ${line}`);
@@ -68,7 +73,7 @@ class Learner {
 const pod = (name: string, spec: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, labels: {app: ${name}}}\nspec: ${spec}\n`;
 
-it('keeps what is in a volume while its container ends and begins again', async () => {
+it("keeps a volume's data across a container restart", async () => {
   const learner = new Learner();
   learner.files.set(
     'redis.yaml',
@@ -92,7 +97,7 @@ it('keeps what is in a volume while its container ends and begins again', async 
   expect(await learner.typeLine('kubectl exec redis -- cat /data/redis/test-file')).toBe('Hello\n');
 }, 30_000);
 
-it('has a Job that prints pi, and variables that an init container has written', async () => {
+it('runs a Job that prints pi, and reads variables written by an init container', async () => {
   const learner = new Learner();
   await learner.typeLine(`kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle 'print bpi(50)'`);
   learner.files.set(
@@ -118,7 +123,7 @@ it('has a Job that prints pi, and variables that an init container has written',
   expect(await learner.typeLine('kubectl logs env -c read')).toBe('here\n');
 }, 30_000);
 
-it('reaches a backend through its frontend, and looks at both from a pod', async () => {
+it('reaches a backend through its frontend, and inspects both from a pod', async () => {
   const learner = new Learner();
   await learner.typeLine('kubectl create deployment hello --image=gcr.io/google-samples/hello-go-gke:1.0 --replicas=2');
   await learner.typeLine('kubectl create deployment frontend --image=gcr.io/google-samples/hello-frontend:1.0');
@@ -136,7 +141,7 @@ it('reaches a backend through its frontend, and looks at both from a pod', async
   expect(shown).toMatch(/Address 1: \S+ hello\.default\.svc\.cluster\.local\n[^]*{"message":"Hello"}\n[^]* 1 root +0:00 sh\n/);
 }, 30_000);
 
-it('runs what asks for a resource that somebody has given to a machine', async () => {
+it('runs a pod that requests an extended resource advertised on a node', async () => {
   const learner = new Learner();
   learner.files.set('dongle.yaml', pod('dongle', '{containers: [{name: a, image: nginx, resources: {limits: {example.com/dongle: 3}}}]}'));
   expect(await learner.typeLine('kubectl apply -f dongle.yaml; kubectl get pod dongle')).toContain('Pending');
@@ -145,7 +150,7 @@ it('runs what asks for a resource that somebody has given to a machine', async (
   expect(await learner.typeLine('kubectl wait --for=condition=Ready pod/dongle')).toBe('pod/dongle condition met\n');
 }, 30_000);
 
-it('names the pods behind a headless Service, and the indexes of a Job that its program lets fail', async () => {
+it('resolves the pods behind a headless Service, and reports the failed indexes of a Job', async () => {
   const learner = new Learner();
   learner.files.set(
     'pair.yaml',
@@ -182,7 +187,7 @@ spec:
   );
 }, 30_000);
 
-it('installs the example driver of devices, and runs a pod that claims one', async () => {
+it('installs the example DRA driver, and runs a pod that claims a device', async () => {
   const learner = new Learner();
   learner.files.set(
     'driver.yaml',
@@ -245,7 +250,7 @@ ${pod('user', '{resourceClaims: [{name: gpu, resourceClaimName: some-gpu}], cont
   expect(await learner.typeLine('kubectl get resourceslices')).toBe('No resources found\n');
 }, 30_000);
 
-it('empties a volume whose reclaim policy is Recycle, for the next claim', async () => {
+it('scrubs a volume with the Recycle reclaim policy for the next claim', async () => {
   const learner = new Learner();
   const claim =
     '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: c}, spec: {storageClassName: manual, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}';
@@ -264,7 +269,7 @@ it('empties a volume whose reclaim policy is Recycle, for the next claim', async
   expect(await learner.typeLine('kubectl get pods -o name')).toBe('pod/user\n');
 }, 30_000);
 
-it('asks the kubelet of a node for its configuration, its pods and what they use', async () => {
+it("fetches a kubelet's configuration, pods and resource usage", async () => {
   const learner = new Learner();
   const node = '/api/v1/nodes/node-1/proxy';
   const raw = (path: string): Promise<string> => learner.typeLine(`kubectl get --raw "${node}${path}"`);

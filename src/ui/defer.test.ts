@@ -30,20 +30,30 @@ test('waits for the session, and runs once', () => {
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-test('runs at once where the session is there', () => {
+test('runs immediately if the session is ready', () => {
   connectPorts({ editor });
   whenClusterIsReady(run);
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-test('does not wait for ever for a world that never comes up', () => {
+<<<<<<< HEAD:src/ui/defer.test.ts
+test("times out if the cluster never starts", () => {
   whenClusterIsReady(run);
+=======
+test('times out if the cluster never starts', () => {
+  whenWorldIsUp(run);
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/when.test.ts
   vi.advanceTimersByTime(60_000);
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-test('can be called off', () => {
+<<<<<<< HEAD:src/ui/defer.test.ts
+test("can be cancelled", () => {
   whenClusterIsReady(run)();
+=======
+test('can be cancelled', () => {
+  whenWorldIsUp(run)();
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/when.test.ts
   connectPorts({ editor });
   vi.advanceTimersByTime(60_000);
   expect(run).not.toHaveBeenCalled();

@@ -3,7 +3,7 @@ import { parseManifest } from '../kubectl/manifest.ts';
 import { withField, withTag } from './scheduling/fields.ts';
 import { objectText, yamlText } from './yaml-text.ts';
 
-test('shared parts are written out at each place', () => {
+test('writes shared values in full instead of using aliases', () => {
   const requests = { cpu: '100m' };
   expect(yamlText({ spec: { requests }, status: { requests } })).toBe(
     'spec:\n  requests:\n    cpu: 100m\nstatus:\n  requests:\n    cpu: 100m\n',
@@ -22,12 +22,12 @@ test.each(['yes', 'No', 'on', 'OFF', 'y', 'n', 'true', 'null', '010', '0o14', '0
   },
 );
 
-test('long lines stay in one piece', () => {
+test('does not wrap long lines', () => {
   const text = 'word '.repeat(40).trim();
   expect(yamlText({ text })).toBe(`text: ${text}\n`);
 });
 
-test('an object is shown without the records of its managers, and the rest in its order', () => {
+test('omits managedFields and keeps the order of the other fields', () => {
   expect(objectText({ kind: 'Pod', metadata: { name: 'a', managedFields: [{ manager: 'kubectl' }] }, spec: {} })).toBe(
     'kind: Pod\nmetadata:\n  name: a\nspec: {}\n',
   );

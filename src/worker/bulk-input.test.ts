@@ -23,7 +23,7 @@ function apply(host: WorldHost, text: string): readonly CommandOutput[] {
   return outputs;
 }
 
-/** 9,999 ConfigMaps, and last a kind that no cluster knows. */
+/** 9,999 ConfigMaps followed by one object of an unknown kind. */
 const manyDocuments = (name: string): string =>
   [
     ...Array.from({ length: 9_999 }, (_, i) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}${i}}`),
@@ -37,7 +37,7 @@ test('a file of 10,000 documents reports its progress and is applied to the end'
   expect(outputs.at(-1)?.stderr).toContain('no matches for kind "Nothing"');
 });
 
-test('each of 10,000 refused documents is reported with its place', () => {
+test('each of 10,000 rejected documents is reported with its location', () => {
   const problems = apply(hostOf(1), manyDocuments('Not_valid_')).at(-1)?.problems ?? [];
   expect(problems).toHaveLength(10_000);
   expect(problems.find(({ document }) => document === 9_998)).toMatchObject({ field: 'metadata.name' });

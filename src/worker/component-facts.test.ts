@@ -12,7 +12,7 @@ const queryComponent = (actor: string): readonly Query[] => [
   { type: 'attempts', pod: '', limit: 5 },
 ];
 
-it('every part of the control plane can be looked at while it is stopped, and the page goes on', () => {
+it('every control plane component can be inspected while it is stopped', () => {
   const host = new WorldHost(configOf(2));
   const settle = (): Update => host.handle({ type: 'step', granularity: 'quiet', background: false, horizonUs: 60_000_000 }) as Update;
   const { facts } = settle();

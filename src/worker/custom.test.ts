@@ -27,7 +27,7 @@ function kubectl(args: readonly string[], text = ''): readonly Update[] {
 const apply = (text: string): readonly Update[] => kubectl(['apply', '-f', 'x.yaml'], text);
 const ask = (query: Query): Reply => host.handle({ type: 'query', query });
 
-test('custom resources are in the picture like other objects, from their creation to their end', () => {
+test('custom resources appear in the picture from creation to deletion', () => {
   host.handle({ type: 'advance', us: 20_000_000, maxMessages: 1_000_000 });
   apply(DEFINITION);
   const summaries = apply(WIDGET).flatMap(({ objects }) => objects);
@@ -57,7 +57,7 @@ test('custom resources are in the picture like other objects, from their creatio
   expect(ask({ type: 'object', key: KEY })).toMatchObject({ object: undefined });
 });
 
-test('custom resources show the columns of their definition, and follow it', () => {
+test("custom resources show their CRD's printer columns, and update when it changes", () => {
   const columns = (...names: readonly string[]): string =>
     DEFINITION.replace(
       'schema:',

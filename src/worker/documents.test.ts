@@ -3,7 +3,7 @@ import { loadDocumentsFor } from './documents.ts';
 import { WorldHost } from './host.ts';
 import type { Command } from '../protocol/index.ts';
 
-it('explains kinds once the documents are loaded, which only such a command does', async () => {
+it('loads the OpenAPI documents only for commands that need them, such as explain', async () => {
   const host = new WorldHost({ seed: 1, nodes: [], options: {} });
   const look = (...args: readonly string[]): Extract<Command, { readonly type: 'query' }> => ({
     type: 'query',

@@ -3,7 +3,7 @@ import { configOf, withEtcdMembers } from '../state/config.ts';
 import { WorldHost } from './host.ts';
 import type { Granularity, Update, UserInput } from '../protocol/index.ts';
 
-/** A cluster with three members of etcd, gone through step by step. */
+/** Steps through a cluster with three etcd members. */
 class Viewer {
   private readonly host = new WorldHost(withEtcdMembers(configOf(1), 3));
 
@@ -15,8 +15,13 @@ class Viewer {
     return this.host.handle({ type: 'step', granularity, background: false, horizonUs: 60_000_000 }) as Update;
   }
 
-  /** What is told in so many steps, in codes; the same thing twice in a row once. */
+<<<<<<< HEAD
+  /** Returns the caption codes of the next `steps` steps, without consecutive duplicates. */
   captionCodes(steps: number): readonly string[] {
+=======
+  /** Returns the caption codes of the next `steps` steps, without consecutive duplicates. */
+  told(steps: number): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const codes = Array.from({ length: steps }, () => this.step().narration?.code ?? '');
     return codes.filter((code, i) => code !== codes[i - 1]);
   }
@@ -24,8 +29,8 @@ class Viewer {
 
 const roles = ({ facts }: Update): readonly string[] => facts.etcd.members.map(({ role }) => role);
 
-describe('members of etcd on the page', () => {
-  it('are seen agreeing on a write', () => {
+describe('etcd member captions', () => {
+  it('show the members committing a write', () => {
     const viewer = new Viewer();
     viewer.submitInput({ type: 'kubectl', args: ['create', 'configmap', 'a'], files: [] });
     expect(viewer.captionCodes(12)).toEqual([
@@ -43,9 +48,9 @@ describe('members of etcd on the page', () => {
     ]);
   });
 
-  it('are seen electing a leader, once', () => {
+  it('show a leader election once', () => {
     const viewer = new Viewer();
-    // The lesson about them counts on it.
+    // The etcd lesson depends on this order.
     expect(roles(viewer.step('quiet'))).toEqual(['follower', 'follower', 'leader']);
     viewer.submitInput({ type: 'componentStop', component: 'etcd/etcd-2' });
     expect(viewer.captionCodes(8)).toEqual([
@@ -60,10 +65,15 @@ describe('members of etcd on the page', () => {
     ]);
   });
 
-  it('are not seen asking for votes again and again', () => {
+  it('omit repeated vote requests', () => {
     const viewer = new Viewer();
-    // It hears no leader, but the third member does, and does not answer.
+<<<<<<< HEAD
+    // This member loses the leader, but the third member still has it and ignores the vote requests.
     viewer.submitInput({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
+=======
+    // This member loses the leader, but the third member still has it and ignores the vote requests.
+    viewer.give({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     viewer.step('quiet');
     const { beatCount, quiet, facts, narration } = viewer.step();
     expect([beatCount, quiet, narration?.code]).toEqual([0, true, 'raftPreVote']);

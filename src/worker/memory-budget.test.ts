@@ -36,7 +36,7 @@ describe('the memory budget', () => {
     expect(host.fullUpdate().pods).toEqual([]);
   });
 
-  it('goes on after Continue, and such a session replays whole', () => {
+  it('resumes after Continue, and the session then replays in full', () => {
     const host = withReplicas(100_000);
     move(host, PLAY);
     host.handle({ type: 'raiseMemoryBudget' });

@@ -1,12 +1,17 @@
-// How it is told that processes ask for names.
+// Captions of DNS lookups.
 import { expect, it } from 'vitest';
 import { COREDNS_MANIFEST } from '../base/manifests/coredns.ts';
 import narrator from '../i18n/en/narrator.ts';
 import { TestCluster } from '../testing/clusters.ts';
 import { describe as tell, narrate } from './presenters/index.ts';
 
-/** What is shown while a command runs in the pod `box`, from the network plugins on. */
+<<<<<<< HEAD
+/** Returns the captions of the network messages while a command runs in the pod `box`. */
 function captionsFor(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
+=======
+/** Returns the captions of the network messages while a command runs in the pod `box`. */
+function shown(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { kernel } = cluster.session;
   const first = kernel.lastId + 1;
   cluster.kubectl(['exec', 'box', '--', ...command]);
@@ -19,7 +24,7 @@ function captionsFor(cluster: TestCluster, ...command: readonly string[]): reado
   });
 }
 
-it('is told question by question, and when nobody answers', () => {
+it('captions each DNS query, and a lookup that gets no response', () => {
   const cluster = new TestCluster(1, 2);
   cluster.apply(COREDNS_MANIFEST.text);
   cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', 'infinity']);

@@ -14,14 +14,14 @@ const phaseWith = (state: ContainerState, ready = false): string => {
   return summarisePod(pod, 0).phase;
 };
 
-test('a container that ended with an error is no container that is not ready yet', () => {
+test('a container that exited with an error shows as Failed, not NotReady', () => {
   expect(phaseWith({ running: {} })).toBe('NotReady');
   expect(phaseWith({ terminated: { exitCode: 0 } })).toBe('NotReady');
   expect(phaseWith({ terminated: { exitCode: 1 } })).toBe('Failed');
   expect(phaseWith({ waiting: { reason: 'CrashLoopBackOff' } })).toBe('Failed');
 });
 
-test('a pod that runs may still wait for the resources that it asks for', () => {
+test('a running pod can have a pending resize', () => {
   const pod = (type: string): Pod => ({
     apiVersion: 'v1',
     kind: 'Pod',

@@ -21,7 +21,7 @@ function podsOf(world: WorldHost): readonly string[] {
   return (world.handle({ type: 'query', query }) as ReadOnlyAnswer).output?.stdout.split(' ') ?? [];
 }
 
-describe('the saved inputs are those that the world was given', () => {
+describe('the saved inputs match the submitted ones', () => {
   it('after the second of two inputs at one position is undone', () => {
     run('one');
     run('two');
@@ -31,7 +31,7 @@ describe('the saved inputs are those that the world was given', () => {
     expect(podsOf(reopened(host.save()))).toEqual(['one']);
   });
 
-  it('after an input just before another one of the same position', () => {
+  it('after inserting an input before another at the same position', () => {
     run('one');
     host.handle({ type: 'step', granularity: 'message', background: false, horizonUs: 1_000_000 });
     const { position } = host.save();
@@ -51,7 +51,7 @@ function replayed(saved: SavedSession): { readonly again: WorldHost; readonly di
   return { again, divergence: again.restore(JSON.parse(JSON.stringify(saved)) as SavedSession) };
 }
 
-/** Two pods, and the playhead ten seconds after the second. */
+/** Saves a session with two pods and the playhead ten seconds after the second. */
 function prepared(): SavedSession {
   run('one');
   play(10);
@@ -66,7 +66,7 @@ function withoutFingerprints(saved: SavedSession): SavedSession {
   ) as SavedSession;
 }
 
-/** As if the simulator that saved it had needed so many more messages. */
+/** Shifts all positions, as if the simulator that saved the session had sent `by` more messages. */
 function shifted(saved: SavedSession, by: number): SavedSession {
   return {
     ...withoutFingerprints(saved),
@@ -100,8 +100,8 @@ function anyCommand(random: Prng, count: number): Exclude<Command, { readonly ty
   return commands[random.below(commands.length)] ?? { type: 'undo' };
 }
 
-describe('a session that the same simulator replays', () => {
-  it.each([1, 2, 3])('is at its exact moment and raises no alarm, whatever was done (seed %i)', { timeout: 120_000 }, (seed) => {
+describe('a session replayed by the same simulator', () => {
+  it.each([1, 2, 3])('restores the exact moment without a warning after random commands (seed %i)', { timeout: 120_000 }, (seed) => {
     const random = Prng.stream(seed, 'visitor');
     for (let count = 0; count < 25; count++) {
       host.handle(anyCommand(random, count));
@@ -112,7 +112,7 @@ describe('a session that the same simulator replays', () => {
     }
   });
 
-  it('goes on to the playhead that a closing page has noted', () => {
+  it('continues to the playhead that was saved when the page closed', () => {
     const saved = prepared();
     play(10);
     const { position, nowUs } = host.save();
@@ -121,7 +121,7 @@ describe('a session that the same simulator replays', () => {
     expect(again.save()).toEqual(host.save());
   });
 
-  it('needs no fingerprints', () => {
+  it('works without fingerprints', () => {
     const saved = prepared();
     const { again, divergence } = replayed(withoutFingerprints(saved));
     expect(divergence).toBeUndefined();
@@ -129,28 +129,28 @@ describe('a session that the same simulator replays', () => {
   });
 });
 
-describe('a session that another simulator has saved', () => {
-  it('is noticed by its fingerprint at the playhead, even if every position fits', () => {
+describe('a session saved by a different simulator', () => {
+  it('is detected by the fingerprint at the playhead, even if all positions match', () => {
     const saved = prepared();
     expect(replayed({ ...saved, savedAt: { position: saved.position, atUs: saved.nowUs, fingerprint: 1 } }).divergence).toEqual({
       skipped: 0,
     });
   });
 
-  it('is noticed if only an input after the playhead meets another world', () => {
+  it('is detected if only an input after the playhead diverges', () => {
     const { inputs } = prepared();
     host.handle({ type: 'seek', to: { position: 10 } });
     const other = inputs.map((given, index) => (index === 1 ? { ...given, fingerprint: 1 } : given));
     expect(replayed({ ...host.save(), inputs: other }).divergence).toEqual({ skipped: 0 });
   });
 
-  it('has another fingerprint where only the random numbers differ', () => {
+  it('has a different fingerprint even if only the random numbers differ', () => {
     const other = new WorldHost({ ...CONFIG, seed: 2 });
     for (const each of [host, other]) each.handle({ type: 'seek', to: { position: 40 } });
     expect(other.save().savedAt?.fingerprint).not.toBe(host.save().savedAt?.fingerprint);
   });
 
-  it.each([-1_000_000, -5, 5, 1e12])('is replayed by the clock if its positions are off by %i, and is exact from then on', (by) => {
+  it.each([-1_000_000, -5, 5, 1e12])('is replayed by time if its positions are off by %i, and is exact afterwards', (by) => {
     const saved = prepared();
     const { again, divergence } = replayed(shifted(saved, by));
     expect(divergence).toEqual({ skipped: 0 });
@@ -159,7 +159,7 @@ describe('a session that another simulator has saved', () => {
   });
 
   it.each([{ type: 'containerKill', namespace: 'default', pod: 'named-otherwise', container: 'main' }, { type: 'ofAnotherVersion' }])(
-    'keeps an input that no longer applies, and says so once: $type',
+    'keeps an input that no longer applies, and reports it once: $type',
     (input) => {
       const saved = prepared();
       const inputs = saved.inputs.map((given, index) => (index === 0 ? { ...given, input: input as UserInput } : given));

@@ -37,19 +37,19 @@ describe('a new cluster in the page', () => {
     );
   });
 
-  it("answers through a Service with the pod's name and the tag", () => {
+  it("responds through a Service with the pod's name and the image tag", () => {
     expect(summaryOf(cluster, 'shop')).toMatchObject({ phase: 'Running', standIn: true });
     expect(get('shop')).toContain('Hello from shop, version v1.0');
     expect(cluster.kubectl('logs shop')).toContain('stand-in for ikubernetes/demoapp:v1.0');
   });
 
-  it('listens on the ports that the pod, its probes and its Service name, and on no other', () => {
+  it('listens only on the ports declared by the pod, its probes and its Service', () => {
     const ip = summaryOf(cluster, 'ports')?.ip;
     for (const url of ['ports', `${ip}:8080`, `${ip}:8081`, `${ip}:3000`]) expect(get(url)).toContain('Hello from ports');
     expect(get(`${ip}:9999`)).toContain('refused');
   });
 
-  it('runs a command, and takes an unknown program for the server', () => {
+  it('runs a command, and treats an unknown program as the server', () => {
     expect(summaryOf(cluster, 'script')?.status).toBe('Error');
     expect(cluster.kubectl('logs script')).toBe('hi\n');
     expect(get('program')).toContain('Hello from program');
@@ -65,7 +65,7 @@ describe('a new cluster in the page', () => {
     for (const name of ['mirror', 'tomcat']) expect(summaryOf(cluster, name)).toMatchObject({ phase: 'Running', standIn: false });
   });
 
-  it('fails to pull mistakes', () => {
+  it('fails to pull misspelt images', () => {
     for (const name of ['typo', 'tag'])
       expect(summaryOf(cluster, name)).toMatchObject({ status: expect.stringMatching(PULL_FAILS), standIn: false });
   });

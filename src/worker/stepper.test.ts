@@ -22,7 +22,7 @@ beforeEach(() => {
   host = new WorldHost({ seed: 1, nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'a' }], options: {} });
 });
 
-test.each(['message', 'request', 'phase'] as const)('a step by %s can be taken back', (granularity) => {
+test.each(['message', 'request', 'phase'] as const)('a step by %s can be reversed', (granularity) => {
   apply('one');
   step(granularity);
   const there = step(granularity).narration;
@@ -30,12 +30,12 @@ test.each(['message', 'request', 'phase'] as const)('a step by %s can be taken b
   expect(next).not.toEqual(there);
   const again = back(granularity);
   expect(again.narration).toEqual(there);
-  // What is told there is also shown there.
+  // The captioned message must be part of the displayed beat.
   expect(again.beat).toContain(there?.messageId);
   expect(step(granularity).narration).toEqual(next);
 });
 
-test('back to quiet is back to before the last stir, and from there to before the one before', () => {
+test('each step back to quiet returns to the previous idle point', () => {
   const rest = step('quiet').position;
   apply('one');
   expect(step('quiet').pods).toHaveLength(1);
@@ -49,11 +49,16 @@ test('back to quiet is back to before the last stir, and from there to before th
   const second = back('quiet');
   expect(second.pods).toEqual([]);
   expect(second.position).toBeLessThanOrEqual(rest);
-  // The end is where it was left: at rest.
+<<<<<<< HEAD
+  // The end of the session is unchanged and still idle.
   expect(send({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
+=======
+  // The end of the session is unchanged and still idle.
+  expect(give({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 });
 
-test('the way back leads through what the trace has forgotten', () => {
+test('steps back through messages that were dropped from the trace', () => {
   const cluster = new TestCluster(1, 3, 20_000);
   cluster.apply(deployment('web', 3));
   cluster.run(3600);
@@ -72,7 +77,7 @@ test('the way back leads through what the trace has forgotten', () => {
   expect(trace.get(trace.idAt(lastShown(session, session.position, false)))).toBeDefined();
 });
 
-test('a step by phase tells what is new about the pod', () => {
+test('a step by phase captions the change in the pod', () => {
   apply('one');
   const told = Array.from({ length: 6 }, () => step('phase').narration).filter((each) => each?.code.startsWith('etcdTellsPod'));
   expect(
@@ -85,7 +90,7 @@ test('a step by phase tells what is new about the pod', () => {
   ]);
 });
 
-test('a session that is opened again at rest is at rest', () => {
+test('a session saved while idle reopens as idle', () => {
   apply('one');
   expect(step('quiet').quiet).toBe(true);
   const saved = host.save();
@@ -96,7 +101,7 @@ test('a session that is opened again at rest is at rest', () => {
   expect(again.handle({ type: 'step', granularity: 'message', background: false, horizonUs: 600_000_000 })).toMatchObject({ quiet: false });
 });
 
-test('what the kubelet reports of a pod stands in the words of kubectl', () => {
+test("pod status captions use kubectl's status terms", () => {
   apply('one');
   const told = Array.from({ length: 60 }, () => step('message').narration).filter(
     (each) => each?.code === 'kubeletReports' && each.params['name'] === 'one',
@@ -104,13 +109,13 @@ test('what the kubelet reports of a pod stands in the words of kubectl', () => {
   expect(told.map((each) => each?.params['phase']).filter(Boolean)).toEqual(['ContainerCreating', 'Ready']);
 });
 
-test('what follows a stopped node is told without the heartbeats of the others', () => {
+test("the captions after a node stops omit other nodes' heartbeats", () => {
   apply('one');
   step('quiet');
   const { narration } = send({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
   expect(narration).toBeUndefined();
   const told = Array.from({ length: 30 }, () => step('message').narration);
-  // A cluster without a single healthy node evicts nobody.
+  // No pods are evicted while every node is unhealthy.
   expect(told.filter((each) => each?.code.startsWith('node')).map((each) => [each?.code, each?.params['taints']])).toEqual([
     ['nodeSilent', ''],
     ['nodeTainted', 'unreachable:NoSchedule'],
@@ -118,7 +123,7 @@ test('what follows a stopped node is told without the heartbeats of the others',
   expect(told.find((each) => each !== undefined)?.code).toBe('nodeSilent');
 });
 
-test('a controller that needs several requests gives its reason for each of them', () => {
+test("each request of a multi-request sync carries the controller's reason", () => {
   host = new WorldHost({
     seed: 1,
     nodes: ['node-1', 'node-2'].map((name) => ({ name, cpu: '4', memory: '8Gi', pods: 110, zone: 'a' })),
@@ -135,7 +140,7 @@ test('a controller that needs several requests gives its reason for each of them
   });
 });
 
-test('nobody sees metrics-server measure, but who asks it sees it answer', () => {
+test("metrics-server's scrapes are hidden, but its responses to clients are shown", () => {
   host = new WorldHost({
     seed: 1,
     nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'a' }],
@@ -149,7 +154,7 @@ test('nobody sees metrics-server measure, but who asks it sees it answer', () =>
   expect(told.slice(from, from + 6)).toEqual(['request_list', 'passedOn', 'measured', 'answered', 'request_list', 'answered']);
 });
 
-test('a connection from outside is told from hop to hop, as is how its address came about', () => {
+test('captions the provisioning of a load balancer, and each hop of an external connection', () => {
   host = new WorldHost({
     seed: 1,
     nodes: [{ name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'a' }],
@@ -168,12 +173,17 @@ test('a connection from outside is told from hop to hop, as is how its address c
   expect(told().filter((code) => code?.includes('balancer'))).toEqual(['ensure_load_balancer', 'ensure_load_balancer_done']);
   send({ type: 'input', input: { type: 'kubectl', args: ['label', 'pod', 'one', 'a=b'], files: [] } });
   step('quiet');
+<<<<<<< HEAD
   send({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
-  // First what was given.
+  // The first caption is the input itself.
+=======
+  give({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
+  // The first caption is the input itself.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(told().slice(1)).toEqual(['reachesBalancer', 'balanced', 'net_connect_asked', 'net_connect_answered', 'outside_answered']);
 });
 
-test('a login is told by what is typed, and never touches the API server', () => {
+test('an SSH session is captioned with its typed input, and never reaches the API server', () => {
   const told = (): readonly (string | undefined)[] => {
     const texts: (string | undefined)[] = [];
     for (let update = step('message'); !update.quiet; update = step('message'))
@@ -188,7 +198,7 @@ test('a login is told by what is typed, and never touches the API server', () =>
   expect(told()).toEqual(['systemctl restart kubelet']);
 });
 
-test('a cluster is not at rest while a container that ignores its signal has time to stop', () => {
+test('a cluster is not idle during the grace period of a container that ignores SIGTERM', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: deaf}\nspec: {containers: [{name: c, image: "busybox:1.36", command: [sleep, "3600"]}]}\n';
   send({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });
@@ -198,7 +208,7 @@ test('a cluster is not at rest while a container that ignores its signal has tim
   expect(host.fullUpdate().pods).toEqual([]);
 });
 
-test('a cluster is not at rest while a command waits for its time to be over', () => {
+test('a cluster is not idle while a command waits for its timeout', () => {
   for (const line of [
     { args: ['wait', '--for=condition=Sunny', 'node/node-1', '--timeout=170s'] },
     { program: 'sleep' as const, args: ['100'] },
@@ -213,7 +223,7 @@ test('a cluster is not at rest while a command waits for its time to be over', (
   expect([...ended.values()]).toEqual([1, 0]);
 });
 
-test('a cluster is at rest although a kubelet asks for an image again and again', () => {
+test('a cluster is idle while a kubelet retries an image pull', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: lost}\nspec: {containers: [{name: c, image: nginx, envFrom: [{configMapRef: {name: nowhere}}]}]}\n';
   send({ type: 'input', input: { type: 'kubectl', args: ['apply', '-f', 'x.yaml'], files: [{ name: 'x.yaml', text: pod }] } });

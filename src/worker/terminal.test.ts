@@ -38,8 +38,8 @@ const answerTo = (connection: string): { readonly status: number; readonly body:
 const settings = (name: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
 const PATH = '/api/v1/namespaces/default/configmaps';
 
-describe('a client in a terminal', () => {
-  it('has its answer at once, and what it did is shown afterwards', () => {
+describe('an external client', () => {
+  it('gets its response at once, and its effects are played afterwards', () => {
     const { position, revision } = ask('before', http('GET', PATH));
     const before = ask('a', http('POST', PATH, settings('one')));
     expect(answerTo('a')).toMatchObject({ status: 201, body: { kind: 'ConfigMap', metadata: { name: 'one' } } });
@@ -56,7 +56,7 @@ describe('a client in a terminal', () => {
     expect(after.actors).toContain('kubectl/terminal');
   });
 
-  it('reads what it has written, shown or not, and reading is seen as well', () => {
+  it('reads its own writes before they are played, and its reads are played too', () => {
     ask('a', http('POST', PATH, settings('one')));
     const { position, inputs } = ask('b', {
       ...http('GET', `${PATH}/one`),
@@ -73,14 +73,14 @@ describe('a client in a terminal', () => {
     expect(heard.filter((each) => each.connection === 'b')).toHaveLength(1);
   });
 
-  it('keeps what it was told when the page does something before that has been shown', () => {
+  it('keeps its writes if the page submits an input before they are played', () => {
     ask('a', http('POST', PATH, settings('one')));
     send({ type: 'input', input: { type: 'nodeStop', node: 'node-1' } });
     ask('b', http('GET', `${PATH}/one`));
     expect(answerTo('b')?.body['metadata']).toEqual(answerTo('a')?.body['metadata']);
   });
 
-  it('types into a command, as a part of the session', () => {
+  it('sends stdin to a command, which is recorded in the session', () => {
     const pod = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -101,7 +101,7 @@ describe('a client in a terminal', () => {
     expect(host.save().inputs.map(({ input }) => input.type)).toEqual(['request', 'request', 'requestSend', 'requestSend']);
   });
 
-  it('is told at once what no request changes, and what cannot be read', () => {
+  it('gets static and invalid requests answered without recording an input', () => {
     const { inputs } = ask('version', http('GET', '/version'));
     expect(answerTo('version')).toMatchObject({ status: 200, body: { gitVersion: 'v1.36.2' } });
     ask('bad', http('PUT', PATH));
@@ -109,7 +109,7 @@ describe('a client in a terminal', () => {
     expect(inputs).toEqual([]);
   });
 
-  it('hears the events of a watch until it goes', () => {
+  it('receives watch events until it disconnects', () => {
     ask('w', http('GET', `${PATH}?watch=true&fieldSelector=metadata.name%3Dtwo`));
     play();
     ask('a', http('POST', PATH, settings('two')));
@@ -123,13 +123,13 @@ describe('a client in a terminal', () => {
     expect(heard.filter((each) => each.connection === 'w')).toHaveLength(lines.length);
   });
 
-  it('is told why a watch is refused', () => {
+  it('receives the error when a watch is rejected', () => {
     ask('w', { ...http('GET', `${PATH}?watch=true`), credentials: { user: 'nobody', groups: [] } });
     play();
     expect(heard).toMatchObject([{ type: 'answer', response: { status: 403 } }]);
   });
 
-  it('sees its watch end with the API server', () => {
+  it('has its watch closed when the API server stops', () => {
     ask('w', http('GET', `${PATH}?watch=true`));
     play();
     send({ type: 'input', input: { type: 'componentStop', component: 'kube-apiserver' } });
@@ -137,7 +137,7 @@ describe('a client in a terminal', () => {
     expect(heard.at(-1)).toMatchObject({ connection: 'w', type: 'end' });
   });
 
-  it('does not cut the known future off: in the past it is refused', () => {
+  it('is rejected while the playhead is in the past, so later history is kept', () => {
     ask('a', http('POST', PATH, settings('three')));
     const { position, endPosition } = play();
     send({ type: 'seek', to: { position: position - 5 } });
@@ -150,7 +150,7 @@ describe('a client in a terminal', () => {
     expect(send({ type: 'seek', to: { position } }).endPosition).toBe(endPosition);
   });
 
-  it('goes on after a reload in the middle of the show', () => {
+  it('can continue after a reload during playback', () => {
     ask('a', http('POST', PATH, settings('one')));
     const { position } = ask('then', http('GET', PATH));
     host = new WorldHost(CONFIG, JSON.parse(JSON.stringify(host.save())) as ReturnType<typeof host.save>);
@@ -162,14 +162,14 @@ describe('a client in a terminal', () => {
     expect(play().position).toBeGreaterThan(position);
   });
 
-  it('is told when the world goes back to before its watch began', () => {
+  it('is notified when the playhead moves to before its watch began', () => {
     ask('w', http('GET', `${PATH}?watch=true`));
     const { position } = play();
     send({ type: 'seek', to: { position: position - 20 } });
     expect(heard.findLast((each) => each.connection === 'w')).toMatchObject({ type: 'end' });
   });
 
-  it('is part of the session: undo takes its last change back, and a saved session has it', () => {
+  it('is part of the session: its changes can be undone and are saved', () => {
     ask('a', http('POST', PATH, settings('five')));
     play();
     ask('b', http('GET', `${PATH}/five`));

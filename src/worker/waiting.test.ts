@@ -14,14 +14,14 @@ function creations({ session: { kernel } }: TestCluster, of: string): readonly T
   });
 }
 
-it('a binding that the rate limiter held back is still told with its scores', () => {
+it('a binding delayed by the rate limiter is still captioned with its scores', () => {
   const cluster = new TestCluster(1, 3, undefined, [], { 'scheduler.kube-api-qps': '2', 'scheduler.kube-api-burst': '1' });
   cluster.apply(deployment('web', 4));
   const codes = creations(cluster, 'binding').map((entry) => narrate(cluster.session.kernel, entry).code);
   expect(codes.join(' ')).toMatch(/^(bind(Scored|Tied) ?){4}$/);
 });
 
-it('a request that waited for a seat has its own stages, transaction and answer', () => {
+it('a request that waited for a seat has its own stages, transaction and response', () => {
   const flags = { 'apiserver.max-requests-inflight': '8', 'apiserver.max-mutating-requests-inflight': '0' };
   const cluster = new TestCluster(1, 3, undefined, [], flags);
   cluster.apply(deployment('web', 15));

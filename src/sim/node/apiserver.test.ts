@@ -28,8 +28,13 @@ function podObject(name: string, spec: object): object {
 
 const podOf = (world: TestWorld, name: string): Pod => world.ask(getRequest(PODS, 'default', name)).body as unknown as Pod;
 
-/** What the API server refused to the kubelet, other than the first look at the lease. */
+<<<<<<< HEAD
+/** Lists the kubelet's requests that the API server rejected, except the first GET of the lease. */
 function rejectedRequests(world: TestWorld): readonly string[] {
+=======
+/** Lists the kubelet's requests that the API server rejected, except the first GET of the lease. */
+function refusals(world: TestWorld): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const found: string[] = [];
   const requests = new Map<number, ApiRequest>();
   for (let id = 1; id <= world.kernel.lastId; id++) {
@@ -39,7 +44,7 @@ function rejectedRequests(world: TestWorld): readonly string[] {
     if (body.type === 'api-request' && world.kernel.actorId(entry.from) === 'kubelet/node-1') requests.set(body.requestId, body);
     if (body.type !== 'api-response' || world.kernel.actorId(entry.to) !== 'kubelet/node-1' || body.code < 400) continue;
     const request = requests.get(body.requestId);
-    // Two may delete a pod that has ended: the user, and the kubelet that was told of it.
+    // Both the user and the kubelet may delete a terminated pod, so one of them can get a 404.
     const wasGone = request?.verb === 'delete' && body.code === 404;
     if (request?.resource !== 'leases' && !wasGone) found.push(`${request?.verb} ${request?.resource}: ${JSON.stringify(body.body)}`);
   }
@@ -58,7 +63,7 @@ describe('a node with the real API server', () => {
     expect(rejectedRequests(world)).toEqual([]);
   });
 
-  it('starts a pod, keeps its status, ends it', () => {
+  it('starts a pod, reports its status and terminates it', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'cfg' }, data: { a: 'b' } }, 'default'));
     world.must(
@@ -95,7 +100,7 @@ describe('a node with the real API server', () => {
     expect(rejectedRequests(world)).toEqual([]);
   });
 
-  it('reports crashes, failures and rejections that the server accepts', () => {
+  it('reports crashes, failures and rejections with statuses that the server accepts', () => {
     const world = newWorld();
     world.must(
       createRequest(
@@ -133,7 +138,7 @@ describe('a node with the real API server', () => {
     expect(rejectedRequests(world)).toEqual([]);
   });
 
-  it('puts its conditions right when somebody else has changed them', () => {
+  it('restores its conditions after another client changes them', () => {
     const world = newWorld();
     world.must(createRequest(PODS, podObject('web', { containers: [{ name: 'web', image: 'nginx:1.28' }] }), 'default'));
     world.run(10);

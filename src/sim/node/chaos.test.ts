@@ -11,7 +11,7 @@ const NODES = ['node-1', 'node-2'];
 type Spec = NonNullable<Pod['spec']>;
 const command = (script: string): readonly string[] => ['sh', '-c', script];
 
-/** Pods of every kind that end up running if they are left alone. */
+/** Pods of every kind that eventually run if nothing disturbs them. */
 const SPECS: readonly Spec[] = [
   {
     containers: [{ name: 'a', image: 'nginx:1.28', readinessProbe: { httpGet: { port: 80, path: '/' }, periodSeconds: 3 } }],
@@ -33,8 +33,13 @@ const SPECS: readonly Spec[] = [
   { hostNetwork: true, containers: [{ name: 'a', image: 'nginx:1.28', livenessProbe: { tcpSocket: { port: 80 } } }] },
 ];
 
-/** One random deed. */
+<<<<<<< HEAD
+/** Performs one random action. */
 function applyRandomAction(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
+=======
+/** Performs one random action. */
+function disturb(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const node = NODES[random.below(2)] as string;
   const names = [...alive];
   const victim = names[random.below(Math.max(1, names.length))];
@@ -87,8 +92,13 @@ function restoreNodes(world: NodeWorld, off: Set<string>): void {
   world.run(1800);
 }
 
-/** What must be so when nothing has disturbed the nodes for half an hour. */
+<<<<<<< HEAD
+/** Lists the invariants that are violated after half an hour without disturbance. */
 function invariantViolations(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
+=======
+/** Lists the invariants that are violated after half an hour without disturbance. */
+function problems(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const found: string[] = [];
   const nodes = NODES.map((node) => inspectNode(node, (id) => world.kernel.stateOf(id), EPOCH_US + world.kernel.nowUs));
   for (const name of alive) if (!world.ready(name)) found.push(`${name} is not ready: ${world.status(name)}`);
@@ -113,8 +123,8 @@ function nodeProblems(world: NodeWorld, node: NodeInspection, alive: ReadonlySet
   return found;
 }
 
-describe('nodes that are disturbed at random', () => {
-  it.each(Array.from({ length: 25 }, (_, i) => i + 1))('come to rest as they should, seed %i', (seed) => {
+describe('nodes under random faults', () => {
+  it.each(Array.from({ length: 25 }, (_, i) => i + 1))('converge to the desired state with seed %i', (seed) => {
     const world = new NodeWorld(NODES, seed);
     const random = Prng.stream(seed, 'chaos');
     world.put('configmaps', {

@@ -3,7 +3,7 @@ import { NodeWorld } from './testing.ts';
 
 const cache = { volumes: [{ name: 'cache', emptyDir: {} }], volumeMounts: [{ name: 'cache', mountPath: '/cache' }] };
 
-/** A pod that writes so much after 5 seconds. */
+/** Adds a pod that writes `mebibytes` after 5 seconds. */
 function addWriter(world: NodeWorld, name: string, mebibytes: number): void {
   const script = `sleep 5; fallocate -l ${mebibytes}M /cache/x; sleep 1d`;
   const container = { name: 'main', image: 'busybox:1.36', command: ['sh', '-c', script], volumeMounts: cache.volumeMounts };
@@ -14,7 +14,7 @@ const pressure = (world: NodeWorld): string | undefined =>
   world.node()?.status?.conditions?.find(({ type }) => type === 'DiskPressure')?.status;
 
 describe('a node whose disk fills up', () => {
-  it('says so, ends the pod that has written most, and takes no others until it is over', () => {
+  it('reports DiskPressure, evicts the pod that wrote most, and rejects new pods until the pressure ends', () => {
     const world = new NodeWorld();
     world.addPod('quiet', { containers: [{ name: 'c', image: 'nginx:1.28' }] });
     world.run(10);
@@ -41,7 +41,7 @@ describe('a node whose disk fills up', () => {
     expect(pressure(world)).toBe('False');
   });
 
-  it('first takes away images that nobody uses, and containers that have ended', () => {
+  it('first removes unused images and exited containers', () => {
     const world = new NodeWorld();
     world.addPod('once', {
       restartPolicy: 'Never',

@@ -30,7 +30,7 @@ const VOLUMES: readonly Volume[] = [
   },
 ];
 
-/** How a pod ends whose only container runs the script. */
+/** Runs the script in a single-container pod and returns the pod's final phase. */
 function phaseOf(script: string, more: Partial<Container> = {}): string | undefined {
   const world = new NodeWorld();
   world.put('configmaps', SETTINGS);
@@ -51,8 +51,8 @@ function phaseOf(script: string, more: Partial<Container> = {}): string | undefi
   return world.pod('p')?.status?.phase;
 }
 
-describe('a container knows', () => {
-  it('the values of its variables, wherever they come from', () => {
+describe('a container sees', () => {
+  it('environment variables from every kind of source', () => {
     const env = [
       { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'keys', key: 'password' } } },
       { name: 'POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
@@ -66,17 +66,17 @@ describe('a container knows', () => {
     expect(phaseOf('test "$COLOR" = blue')).toBe('Failed');
   });
 
-  it('them in its arguments', () => {
+  it('variables expanded in its arguments', () => {
     expect(phaseOf('', { command: ['test'], args: ['$(COLOR)', '=', 'blue'], env: [{ name: 'COLOR', value: 'blue' }] })).toBe('Succeeded');
   });
 
-  it('where Services are, but for those of other namespaces', () => {
+  it('Service variables, except those of other namespaces', () => {
     const script =
       'test "$WEB_SERVICE_HOST:$WEB_SERVICE_PORT $WEB_PORT" = "10.96.0.9:80 tcp://10.96.0.9:80" && test "$OTHER_SERVICE_HOST$NONE_SERVICE_HOST" = ""';
     expect(phaseOf(script)).toBe('Succeeded');
   });
 
-  it('what its volumes bring', () => {
+  it('the files of its volumes', () => {
     const volumeMounts = [
       { name: 'config', mountPath: '/srv' },
       { name: 'all', mountPath: '/run/labels', subPath: 'labels' },
@@ -89,7 +89,7 @@ describe('a container knows', () => {
   });
 });
 
-it('a container that must not run as root does not, whatever its image says', () => {
+it('a container with runAsNonRoot never runs as root, whatever its image specifies', () => {
   const world = new NodeWorld();
   const start = (name: string, image: string, securityContext: Container['securityContext']) =>
     world.addPod(name, { securityContext: { runAsNonRoot: true }, containers: [{ name: 'c', image, securityContext }] });
@@ -107,7 +107,7 @@ it('a container that must not run as root does not, whatever its image says', ()
   expect([waiting('user'), waiting('other')]).toEqual([undefined, undefined]);
 });
 
-it('whom a container runs as stands in its status, whoever says it', () => {
+it('the container status reports the effective user, wherever it was specified', () => {
   const world = new NodeWorld();
   world.addPod('p', {
     securityContext: { runAsUser: 1000, fsGroup: 2000 },

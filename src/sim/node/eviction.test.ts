@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NodeWorld } from './testing.ts';
 
-/** A pod on the node of 8Gi that holds so much memory, or takes ever more. */
+/** Adds a pod with constant or growing memory usage to the 8Gi node. */
 function addPod(
   world: NodeWorld,
   name: string,
@@ -20,7 +20,7 @@ const pressure = (world: NodeWorld): string | undefined =>
   world.node()?.status?.conditions?.find(({ type }) => type === 'MemoryPressure')?.status;
 
 describe('a node that runs out of memory', () => {
-  it('says so, and evicts who takes more than was asked for', () => {
+  it('reports MemoryPressure and evicts the pod that exceeds its request', () => {
     const world = new NodeWorld();
     addPod(world, 'modest', '4Gi', { request: '4Gi' });
     world.run(10);
@@ -48,7 +48,7 @@ describe('a node that runs out of memory', () => {
     expect(pressure(world)).toBe('False');
   });
 
-  it('goes by priority, then by who uses most beyond the request, and spares critical pods', () => {
+  it('evicts by priority, then by usage above the request, and spares critical pods', () => {
     const world = new NodeWorld();
     addPod(world, 'critical', '2Gi', { priority: 2_000_001_000 });
     addPod(world, 'important', '3Gi', { priority: 10 });
@@ -63,7 +63,7 @@ describe('a node that runs out of memory', () => {
     ]);
   });
 
-  it('takes no pods meanwhile that ask for nothing', () => {
+  it('rejects BestEffort pods while under pressure', () => {
     const world = new NodeWorld();
     addPod(world, 'leak', '+500Mi/s');
     world.run(40);

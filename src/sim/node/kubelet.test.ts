@@ -11,7 +11,7 @@ const nginx = (name = 'web', cpu = '100m'): NonNullable<Pod['spec']>['containers
 });
 
 describe('the node', () => {
-  it('registers, gets its network, becomes ready, and says so', () => {
+  it('registers, configures its network and reports Ready', () => {
     const world = new NodeWorld();
     expect(world.node()).toMatchObject({
       metadata: { labels: { 'kubernetes.io/hostname': 'node-1', 'kubernetes.io/os': 'linux', 'topology.kubernetes.io/zone': 'zone-a' } },
@@ -39,7 +39,7 @@ describe('the node', () => {
     expect(world.object('csinodes', '', 'node-1')).toMatchObject({ spec: { drivers: [{ name: 'csi.wheelhouse.dev', nodeID: 'node-1' }] } });
   });
 
-  it('costs one lease renewal in ten seconds when idle', () => {
+  it('sends only one lease renewal every ten seconds when idle', () => {
     const world = new NodeWorld();
     world.run(60);
     const from = world.kernel.lastId;
@@ -54,7 +54,7 @@ describe('the node', () => {
     expect(lines.length).toBeLessThanOrEqual(10);
   });
 
-  it('reports its status once in about five minutes', () => {
+  it('reports its status about every five minutes', () => {
     const world = new NodeWorld();
     world.run(60);
     const from = world.kernel.lastId;
@@ -64,7 +64,7 @@ describe('the node', () => {
     expect(patches).toBeLessThanOrEqual(6);
   });
 
-  it('is not ready while its runtime does not answer, and recovers', () => {
+  it('is NotReady while its runtime does not respond, and then recovers', () => {
     const world = new NodeWorld();
     world.addPod('before', { containers: [nginx()] });
     world.run(10);
@@ -105,7 +105,7 @@ describe('admission', () => {
       'NodeAffinity',
       "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
     ],
-  ])('refuses for %s with the real words', (_, spec, reason, message) => {
+  ])("rejects a pod for %s with the real kubelet's message", (_, spec, reason, message) => {
     const world = new NodeWorld();
     world.addPod('p', spec);
     world.run(2);
@@ -116,7 +116,7 @@ describe('admission', () => {
     expect(world.pod('p')).toBeUndefined();
   });
 
-  it('counts the pods that are there, and not those that have ended', () => {
+  it('counts active pods but not terminated ones', () => {
     const world = new NodeWorld();
     world.addPod('a', { containers: [nginx('web', '3')] });
     world.run(5);
@@ -133,7 +133,7 @@ describe('admission', () => {
     expect(world.ready('c')).toBe(true);
   });
 
-  it('refuses host ports that are taken', () => {
+  it('rejects host ports that are in use', () => {
     const world = new NodeWorld();
     const ports = [{ containerPort: 80, hostPort: 8080, protocol: 'TCP' as const }];
     world.addPod('a', { containers: [{ ...nginx(), ports }] });
@@ -154,7 +154,7 @@ describe('init containers and sidecars', () => {
     command,
   });
 
-  it('run in order; the pod waits in Pending', () => {
+  it('init containers run in order while the pod stays Pending', () => {
     const world = new NodeWorld();
     world.addPod('p', { initContainers: [init('one', ['sleep', '3']), init('two', ['sleep', '3'])], containers: [nginx()] });
     world.run(3);
@@ -172,7 +172,7 @@ describe('init containers and sidecars', () => {
     expect(one).toMatchObject({ ready: true, started: false });
   });
 
-  it('that fail are repeated with back-off, or fail the pod when nothing is to be restarted', () => {
+  it('failed init containers restart with back-off, or fail the pod with restartPolicy Never', () => {
     const world = new NodeWorld();
     world.addPod('again', { initContainers: [init('one', ['false'])], containers: [nginx()] });
     world.addPod('never', { restartPolicy: 'Never', initContainers: [init('one', ['false'])], containers: [nginx()] });
@@ -182,7 +182,7 @@ describe('init containers and sidecars', () => {
     expect(world.pod('never')?.status).toMatchObject({ phase: 'Failed' });
   });
 
-  it('sidecars start in their turn, stay, and end after the others in reverse order', () => {
+  it('sidecars start in order, keep running, and stop last in reverse order', () => {
     const world = new NodeWorld();
     const sidecar = (name: string): ReturnType<typeof init> => ({ name, image: 'redis:7', restartPolicy: 'Always' });
     world.addPod('p', { initContainers: [sidecar('s1'), sidecar('s2'), init('one', ['true'])], containers: [nginx()] });
@@ -221,7 +221,7 @@ describe('init containers and sidecars', () => {
 });
 
 describe('the network of a node', () => {
-  it('gives addresses out once, does not use them again at once, and runs out', () => {
+  it('assigns unique addresses, delays their reuse, and can be exhausted', () => {
     const world = new NodeWorld();
     const pods = Array.from({ length: 105 }, (_, i) => `p${i}`);
     for (const name of pods) world.addPod(name, { containers: [{ name: 'c', image: 'registry.k8s.io/pause:3.10' }] });
@@ -238,7 +238,7 @@ describe('the network of a node', () => {
     );
   });
 
-  it('is the host for pods that want it', () => {
+  it("gives hostNetwork pods the node's address", () => {
     const world = new NodeWorld();
     world.addPod('p', { hostNetwork: true, containers: [nginx()] });
     world.run(5);
@@ -277,7 +277,7 @@ describe('determinism', () => {
     world.run(1.37);
   }
 
-  it('the same seed gives the same world, another seed another', () => {
+  it('the same seed gives the same run, and another seed a different one', () => {
     const run = (seed: number): string => {
       const world = busyWorld(seed);
       for (let step = 0; step < 60; step++) script(world, step);
@@ -287,7 +287,7 @@ describe('determinism', () => {
     expect(run(2)).not.toBe(run(1));
   });
 
-  it('going on from any checkpoint equals the straight run', () => {
+  it('resuming from any checkpoint matches an uninterrupted run', () => {
     const straight = busyWorld(3);
     for (let step = 0; step < 60; step++) script(straight, step);
     const expected = hashWorld(straight.kernel.checkpoint());
@@ -295,7 +295,7 @@ describe('determinism', () => {
       const world = busyWorld(3);
       for (let step = 0; step < at; step++) script(world, step);
       const checkpoint = world.kernel.checkpoint();
-      // What happens after a checkpoint must not reach back into it.
+      // Later steps must not mutate the checkpoint.
       for (let step = at; step < Math.min(60, at + 10); step++) script(world, step);
       world.kernel.restore(checkpoint);
       for (let step = at; step < 60; step++) script(world, step);

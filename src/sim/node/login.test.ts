@@ -12,7 +12,7 @@ beforeEach(() => {
 
 const ssh = (...args: readonly string[]): RunOutput => cluster.runCommand({ type: 'kubectl-run', program: 'ssh', args, files: [] });
 
-/** A session on a machine: what it has printed, with what is typed into it. */
+/** An SSH session on a node. */
 class Login {
   private readonly run: number;
 
@@ -28,7 +28,7 @@ class Login {
     return { ...output, stdout: output?.stdout.replaceAll('\r', '') ?? '' } as RunOutput;
   }
 
-  /** What it prints because of a line, up to the next prompt. */
+  /** Types a line and returns its output up to the next prompt. */
   type(line: string, seconds = 1): string {
     const before = this.output.stdout.length + line.length + 1;
     const message: TypeInto = { type: 'kubectl-type', run: this.run, sent: { connection: 0, port: 0, text: `${line}\r`, end: false } };
@@ -38,7 +38,7 @@ class Login {
   }
 }
 
-test('a session is on the machine, with its files and processes, whatever becomes of the API server', () => {
+test("an SSH session sees the node's files and processes, even without the API server", () => {
   cluster.kubectl(['run', 'web', '--image=nginx']);
   cluster.run(20);
   cluster.do({ type: 'link', a: 'kube-apiserver', b: 'kubelet/node-2', cut: true, factor: 1, extraUs: 0 });
@@ -55,7 +55,7 @@ test('a session is on the machine, with its files and processes, whatever become
   expect(login.output.stdout).toMatch(/exit 3\nlogout\n$/);
 });
 
-test('one command gives its exit code; what it leaves is there for the next, and for pods that mount it', () => {
+test('a single command returns its exit code, and its files persist for later commands and hostPath mounts', () => {
   expect(ssh('node-2', 'hostname', '>', '/tmp/name;', 'exit', '4')).toMatchObject({ stdout: '', exitCode: 4 });
   expect(ssh('-t', '172.18.0.3', 'cat /tmp/name')).toMatchObject({
     stdout: 'node-2\r\nConnection to 172.18.0.3 closed.\n',
@@ -75,7 +75,7 @@ test('one command gives its exit code; what it leaves is there for the next, and
   expect(stdout).toContain('node-2\nnode-2\n');
 });
 
-test('who cannot be reached or is not let in hears why', () => {
+test('ssh reports why a host is unreachable or the login is denied', () => {
   const said = (output: RunOutput): unknown => [output.stderr, output.exitCode];
   expect(said(ssh('node-7'))).toEqual(['ssh: Could not resolve hostname node-7: Name or service not known\n', 255]);
   expect(said(ssh('bob@node-1'))).toEqual(['bob@node-1: Permission denied (publickey).\n', 255]);
@@ -94,7 +94,7 @@ test('who cannot be reached or is not let in hears why', () => {
 const onNode2 = ['--image=nginx:1.27', '--overrides={"spec":{"nodeName":"node-2"}}'];
 const statusOf = (node: string): string => cluster.kubectl(['get', 'node', node, '--no-headers']).stdout.split(/ +/)[1] ?? '';
 
-test('a kubelet that is stopped leaves its node silent and its containers alone, and takes them over when it starts', () => {
+test('a stopped kubelet sends no heartbeats, leaves containers running, and adopts them on restart', () => {
   cluster.kubectl(['run', 'web', ...onNode2]);
   cluster.run(15);
   const login = new Login('node-2');
@@ -125,7 +125,7 @@ test('a kubelet can be stopped without logging in', () => {
   expect(state()).toBe('active\n');
 });
 
-test('what is disabled does not start with the machine', () => {
+test('a disabled service does not start at boot', () => {
   expect(ssh('node-2', 'systemctl disable kubelet; systemctl is-enabled kubelet')).toMatchObject({
     stdout: 'disabled\n',
     stderr: "Removed '/etc/systemd/system/multi-user.target.wants/kubelet.service'.\n",
@@ -145,7 +145,7 @@ test('what is disabled does not start with the machine', () => {
   });
 });
 
-test('without containerd a node is not ready after half a minute, and nobody knows how containers ended meanwhile', () => {
+test('without containerd a node is NotReady after 30 seconds, and exit codes from that time are unknown', () => {
   cluster.kubectl(['run', 'job', ...onNode2, '--restart=Never', '--command', '--', 'sleep', '40']);
   cluster.run(10);
   const login = new Login('node-2');
@@ -162,7 +162,7 @@ test('without containerd a node is not ready after half a minute, and nobody kno
   expect(cluster.kubectl(['get', 'pod', 'job', '--no-headers']).stdout).toContain('Unknown');
 });
 
-test('the journal says what the kubelet had trouble with, also as it happens', () => {
+test("journalctl shows the kubelet's errors, and can follow them", () => {
   const login = new Login('node-2');
   expect(login.type('journalctl -u kubelet')).toBe(
     'Jan 05 09:00:03 node-2 systemd[1]: Started kubelet.service - kubelet: The Kubernetes Node Agent.\n',
@@ -183,7 +183,7 @@ test('the journal says what the kubelet had trouble with, also as it happens', (
   });
 });
 
-test('crictl shows what the runtime has, and the kubelet replaces what is stopped there', () => {
+test("crictl lists the runtime's contents, and the kubelet replaces what crictl stops", () => {
   cluster.kubectl(['run', 'web', ...onNode2]);
   cluster.run(15);
   const login = new Login('node-2');

@@ -6,7 +6,7 @@ import { EPOCH_US, NodeWorld } from './testing.ts';
 
 const WEB = { containers: [{ name: 'web', image: 'nginx:1.28' }], volumes: [{ name: 'tmp', emptyDir: {} }] };
 
-/** What a pod needs of its node, in order: the flow that the documentation tells. */
+/** The calls that start a pod on its node, in the documented order. */
 const START = [
   'kube-apiserver → kubelet: ADDED pods',
   'kubelet → kube-apiserver: patch pods/status',
@@ -49,8 +49,8 @@ const END = [
   'container-runtime → kubelet: cri-remove-pod-sandbox-response',
 ];
 
-describe('the life of one pod', () => {
-  it('starts: volumes, sandbox with the network inside, image, container', () => {
+describe('the pod lifecycle', () => {
+  it('starts in order: volumes, sandbox and network, image, container', () => {
     const world = new NodeWorld();
     const from = world.kernel.lastId;
     world.addPod('web', WEB);
@@ -92,7 +92,7 @@ describe('the life of one pod', () => {
     });
   });
 
-  it('takes near the time of a real one once the image is there', () => {
+  it('starts about as fast as a real pod when the image is present', () => {
     const world = new NodeWorld();
     world.addPod('first', WEB);
     world.run(10);
@@ -101,12 +101,12 @@ describe('the life of one pod', () => {
     while (!world.ready('web')) world.run(0.01);
     const tookMs = (world.kernel.nowUs - fromUs) / 1000;
     expect(tookMs).toBeGreaterThan(300);
-    // The container runs after half a second; that is seen with the next relist, which comes every second.
+    // The container runs after half a second, and the next once-per-second relist observes it.
     expect(tookMs).toBeLessThan(1700);
     expect(world.events('web')[0]).toBe('Pulled: Container image "nginx:1.28" already present on machine and can be accessed by the pod');
   });
 
-  it('ends: SIGTERM, sandbox, network, volumes, last status, DELETE', () => {
+  it('terminates in order: SIGTERM, sandbox, network, volumes, final status, DELETE', () => {
     const world = new NodeWorld();
     world.addPod('web', WEB);
     world.run(10);
@@ -118,7 +118,7 @@ describe('the life of one pod', () => {
     expect(world.events('web').at(-1)).toBe('Killing: Stopping container web');
   });
 
-  it('costs no more than 45 messages, events and heartbeats included', () => {
+  it('takes at most 45 messages, including events and heartbeats', () => {
     const world = new NodeWorld();
     world.addPod('first', WEB);
     world.run(30);
@@ -128,7 +128,7 @@ describe('the life of one pod', () => {
     expect(world.kernel.lastId - from).toBeLessThanOrEqual(45);
   });
 
-  it('waits for SIGKILL when the process ignores SIGTERM, and not longer than the grace period', () => {
+  it('sends SIGKILL at the end of the grace period if the process ignores SIGTERM', () => {
     const world = new NodeWorld();
     world.addPod('sleeper', { containers: [{ name: 'c', image: 'busybox:1.36', command: ['sleep', '3600'] }] });
     world.run(10);
@@ -139,7 +139,7 @@ describe('the life of one pod', () => {
     expect(world.pod('sleeper')).toBeUndefined();
   });
 
-  it('ends sooner when the grace period is shortened', () => {
+  it('terminates sooner when the grace period is shortened', () => {
     const world = new NodeWorld();
     world.addPod('sleeper', { containers: [{ name: 'c', image: 'busybox:1.36', command: ['sleep', '3600'] }] });
     world.run(10);
@@ -150,7 +150,7 @@ describe('the life of one pod', () => {
     expect(world.pod('sleeper')).toBeUndefined();
   });
 
-  it('takes a pod down that was deleted by force, and forgets it', () => {
+  it('tears down and forgets a force-deleted pod', () => {
     const world = new NodeWorld();
     world.addPod('web', WEB);
     world.run(10);
@@ -160,7 +160,7 @@ describe('the life of one pod', () => {
     expect(world.transcript(0).filter((line) => line.endsWith('delete pods'))).toHaveLength(0);
   });
 
-  it('runs to completion: Succeeded only when the sandbox is down, Ready false, network given back', () => {
+  it('reports Succeeded only after the sandbox has stopped, with Ready false and the IP released', () => {
     const world = new NodeWorld();
     world.addPod('job', {
       restartPolicy: 'Never',
@@ -179,7 +179,7 @@ describe('the life of one pod', () => {
     expect(world.pod('job')).toBeUndefined();
   });
 
-  it('fails for good when a container fails and nothing restarts it', () => {
+  it('fails permanently when a container fails and is not restarted', () => {
     const world = new NodeWorld();
     world.addPod('job', { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox:1.36', command: ['false'] }] });
     world.run(5);
@@ -213,8 +213,8 @@ describe('the life of one pod', () => {
   });
 });
 
-describe('changes of a running pod', () => {
-  it('another image restarts the container', () => {
+describe('updates to a running pod', () => {
+  it('changing the image restarts the container', () => {
     const world = new NodeWorld();
     world.addPod('web', { containers: [{ name: 'web', image: 'nginx:1.27' }] });
     world.run(10);
@@ -234,7 +234,7 @@ describe('changes of a running pod', () => {
     expect(world.pod('web')?.status?.observedGeneration).toBe(2);
   });
 
-  it('a readiness gate holds Ready back until its condition is true', () => {
+  it('a readiness gate keeps Ready false until its condition is true', () => {
     const world = new NodeWorld();
     world.addPod('web', { ...WEB, readinessGates: [{ conditionType: 'example.com/lb' }] });
     world.run(10);
@@ -253,7 +253,7 @@ describe('changes of a running pod', () => {
     expect(ready()).toMatchObject({ status: 'True' });
   });
 
-  it('fails when it was active for too long', () => {
+  it('the pod fails when it exceeds activeDeadlineSeconds', () => {
     const world = new NodeWorld();
     world.addPod('late', { ...WEB, activeDeadlineSeconds: 20 });
     world.run(15);
@@ -268,8 +268,8 @@ describe('changes of a running pod', () => {
   });
 });
 
-describe('what there is on a node', () => {
-  it('can be read: sandbox, network, containers, cgroups, images, volumes', () => {
+describe('node inspection', () => {
+  it('lists sandboxes, networks, containers, cgroups, images and volumes', () => {
     const world = new NodeWorld();
     const resources = { requests: { cpu: '100m' }, limits: { cpu: '500m', memory: '64Mi' } };
     world.addPod('web', { containers: [{ name: 'web', image: 'nginx:1.28', resources }], volumes: [{ name: 'tmp', emptyDir: {} }] });

@@ -9,7 +9,7 @@ function probesOf(world: NodeWorld): number {
 }
 
 describe('probes', () => {
-  it('keep a container unready until it answers, and tell how it failed', () => {
+  it('keep a container unready until it responds, and report each failure', () => {
     const world = new NodeWorld();
     world.addPod(
       'slow',
@@ -31,7 +31,7 @@ describe('probes', () => {
     expect(world.restarts('slow')).toBe(0);
   });
 
-  it('reach whatever listens in the pod, in another container too', () => {
+  it('reach any listener in the pod, even in another container', () => {
     const world = new NodeWorld();
     const containers = [
       { name: 'sleeps', image: 'busybox', command: ['sleep', '1h'], readinessProbe: HTTP },
@@ -43,7 +43,7 @@ describe('probes', () => {
     expect([world.ready('pair'), world.ready('alone')]).toEqual([true, false]);
   });
 
-  it('never make a container ready that says 503 for ever', () => {
+  it('never mark a container ready that always returns 503', () => {
     const world = new NodeWorld();
     world.addPod(
       'never',
@@ -56,7 +56,7 @@ describe('probes', () => {
     expect(world.events('never').at(-1)).toMatch(/^Unhealthy ×\d+: Readiness probe failed: HTTP probe failed with statuscode: 503$/);
   });
 
-  it('tick with their period after the initial delay', () => {
+  it('run once per period after the initial delay', () => {
     const world = new NodeWorld();
     world.addPod('web', { containers: [{ name: 'c', image: 'nginx:1.28', livenessProbe: { ...HTTP, initialDelaySeconds: 20 } }] });
     world.run(20);
@@ -66,7 +66,7 @@ describe('probes', () => {
     expect(probesOf(world)).toBeLessThanOrEqual(12);
   });
 
-  it('restart a container whose liveness fails, after the threshold and the grace period', () => {
+  it('restart a container whose liveness probe fails, after the threshold and the grace period', () => {
     const world = new NodeWorld();
     world.addPod(
       'sick',
@@ -83,7 +83,7 @@ describe('probes', () => {
     );
   });
 
-  it('hold liveness and readiness back until the startup probe has succeeded', () => {
+  it('delay liveness and readiness checks until the startup probe succeeds', () => {
     const world = new NodeWorld();
     const startupProbe: Probe = { tcpSocket: { port: 80 }, periodSeconds: 2, failureThreshold: 30 };
     world.addPod(
@@ -109,7 +109,7 @@ describe('probes', () => {
     expect(world.events('stuck')).toContain('Killing: Container c failed startup probe, will be restarted');
   });
 
-  it('run commands: the liveness example of the documentation', () => {
+  it("run commands, as in the documentation's liveness example", () => {
     const world = new NodeWorld();
     world.addPod('exec', {
       containers: [
@@ -134,7 +134,7 @@ describe('probes', () => {
     expect(world.restarts('exec')).toBe(1);
   });
 
-  it('give up commands that take too long', () => {
+  it('time out on slow commands', () => {
     const world = new NodeWorld();
     world.addPod('hang', {
       containers: [{ name: 'c', image: 'nginx:1.28', readinessProbe: { exec: { command: ['sleep', '5'] }, timeoutSeconds: 1 } }],
@@ -145,7 +145,7 @@ describe('probes', () => {
 });
 
 describe('hooks', () => {
-  it('postStart that fails kills the container', () => {
+  it('a failed postStart hook kills the container', () => {
     const world = new NodeWorld();
     world.addPod('hook', { containers: [{ name: 'c', image: 'nginx:1.28', lifecycle: { postStart: { exec: { command: ['false'] } } } }] });
     world.run(20);
@@ -155,7 +155,7 @@ describe('hooks', () => {
     expect(world.pod('hook')?.status?.containerStatuses?.[0]?.lastState?.terminated).toMatchObject({ exitCode: 0, reason: 'Completed' });
   });
 
-  it('preStop runs before SIGTERM and uses up the grace period', () => {
+  it('preStop runs before SIGTERM and counts towards the grace period', () => {
     const world = new NodeWorld();
     world.addPod('drain', { containers: [{ name: 'c', image: 'nginx:1.28', lifecycle: { preStop: { sleep: { seconds: 5 } } } }] });
     world.run(10);
@@ -167,7 +167,7 @@ describe('hooks', () => {
     expect(world.pod('drain')).toBeUndefined();
   });
 
-  it('preStop that hangs is cut off by the grace period', () => {
+  it('a hanging preStop hook is cut off by the grace period', () => {
     const world = new NodeWorld();
     world.addPod('hang', {
       terminationGracePeriodSeconds: 3,

@@ -1,4 +1,4 @@
-// Programs in containers: those that there are, and what is said of those that there are not.
+// Programs in containers, and the errors for programs that an image lacks.
 import { describe, expect, it } from 'vitest';
 import type { Container } from '../api/generated/types.ts';
 import type { Body } from '../kernel/actor.ts';
@@ -21,7 +21,7 @@ describe('a command that is not in the image', () => {
     ['busybox', 'nginx', 'exec: "nginx": executable file not found in $PATH'],
     ['busybox', '/bin/foo', 'exec: "/bin/foo": stat /bin/foo: no such file or directory'],
     ['nginx', '/app/server', 'exec: "/app/server": stat /app/server: no such file or directory'],
-  ])('keeps %s with %s from starting', (image, program, problem) => {
+  ])('prevents %s with %s from starting', (image, program, problem) => {
     const world = worldWith({ image, command: [program] });
     const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${problem}`;
     const status = world.pod('box')?.status?.containerStatuses?.[0];
@@ -35,14 +35,14 @@ describe('a command that is not in the image', () => {
     expect(world.events('box')).toContainEqual(expect.stringMatching(/^Failed( ×\d)?: Error: failed to create containerd task/));
   });
 
-  it('lets programs run that an image has and nobody simulates', () => {
+  it('is not confused with an installed program that is not simulated', () => {
     expect(
       worldWith({ image: 'postgres:16', command: ['psql', '-c', 'select 1'] }).pod('box')?.status?.containerStatuses?.[0]?.lastState,
     ).toMatchObject({ terminated: { exitCode: 0 } });
   });
 });
 
-describe('programs that tell of the machine', () => {
+describe('system information commands', () => {
   const world = worldWith({ command: ['sh', '-c', 'while true; do date; sleep 5; done'] });
   it.each([
     [
@@ -73,7 +73,7 @@ describe('programs that tell of the machine', () => {
   });
 });
 
-it('nginx tells its version, and serves the files that it has', () => {
+it('nginx prints its version and serves its files', () => {
   const world = new NodeWorld();
   world.addPod('web', { containers: [{ name: 'main', image: 'nginx:1.27' }] });
   world.run(10);
@@ -86,8 +86,8 @@ it('nginx tells its version, and serves the files that it has', () => {
   expect(said('rm /usr/share/nginx/html/index.html; curl -s localhost | grep h1')).toContain('403 Forbidden');
 });
 
-describe('what a container finds about itself', () => {
-  it('its system, its limits, its name and its folder', () => {
+describe('a container', () => {
+  it('sees its OS release, limits, hostname and working directory', () => {
     const world = new NodeWorld();
     world.addPod('box', {
       hostname: 'box',
@@ -105,7 +105,7 @@ describe('what a container finds about itself', () => {
   });
 });
 
-describe('scripts in files', () => {
+describe('script files', () => {
   const run = (command: readonly string[]): string => {
     const world = worldWith({
       command: [
@@ -116,7 +116,7 @@ describe('scripts in files', () => {
     });
     return world.log('box', 'main');
   };
-  it('are run by a shell, and by themselves', () => {
+  it('run through a shell or directly', () => {
     expect(run(['sh', '/tmp/run.sh', 'you'])).toBe('hello you\n3\n');
     expect(run(['/tmp/run.sh', 'you'])).toBe('hello you\n3\n');
     expect(run(['sh', '/tmp/none.sh'])).toBe("sh: can't open '/tmp/none.sh': No such file or directory\n2\n");
@@ -124,7 +124,7 @@ describe('scripts in files', () => {
 });
 
 describe('kill 1', () => {
-  it('ends a server, and no program that has no handler', () => {
+  it('stops a server, but not a program without a signal handler', () => {
     const server = worldWith({ image: 'nginx:1.27' });
     server.exec('box', 'main', 'kill 1');
     server.run(5);
@@ -136,8 +136,8 @@ describe('kill 1', () => {
   });
 });
 
-describe('a command in the background', () => {
-  it('counts on beside the one in front, however long both run', () => {
+describe('a background command', () => {
+  it('keeps running alongside the foreground command indefinitely', () => {
     const loop = (name: string, seconds: number): string =>
       `while true; do n=$((n+1)); echo ${name} $n; date >> /tmp/${name}; sleep ${seconds}; done`;
     const world = worldWith({ command: ['sh', '-c', `n=0; (${loop('back', 7)}) & ${loop('front', 10)}`] }, 3_000);
@@ -154,10 +154,10 @@ describe('a command in the background', () => {
   });
 });
 
-describe('what a container says of its end', () => {
+describe('the termination message', () => {
   const lastWords = (container: Partial<Container>): string | undefined =>
     worldWith(container).pod('box')?.status?.containerStatuses?.[0]?.lastState?.terminated?.message;
-  it('stands in its termination message, or at the end of its log', () => {
+  it('comes from the message file or from the end of the log', () => {
     const exits = (script: string): readonly string[] => ['sh', '-c', `echo a; echo b; ${script}`];
     expect(lastWords({ command: exits('echo why > /dev/termination-log; exit 3') })).toBe('why\n');
     expect(lastWords({ command: exits('echo why > /tmp/why'), terminationMessagePath: '/tmp/why' })).toBe('why\n');
@@ -166,7 +166,7 @@ describe('what a container says of its end', () => {
   });
 });
 
-describe('hooks, probes and secrets that cannot be had', () => {
+describe('failed hooks, invalid probes and missing pull secrets', () => {
   it('a container whose postStart hook fails is stopped with its preStop hook', () => {
     const world = worldWith(
       { image: 'nginx:1.27', lifecycle: { postStart: { exec: { command: ['foo'] } }, preStop: { exec: { command: ['bar'] } } } },
@@ -182,7 +182,7 @@ describe('hooks, probes and secrets that cannot be had', () => {
     expect(world.restarts('box')).toBeGreaterThan(0);
   });
 
-  it('a probe of a port that nobody has named is no failure', () => {
+  it('a probe of an undeclared named port does not count as a failure', () => {
     const world = worldWith(
       { command: ['sleep', '1d'], livenessProbe: { httpGet: { port: 'web' }, periodSeconds: 1, failureThreshold: 1 } },
       20,
@@ -193,7 +193,7 @@ describe('hooks, probes and secrets that cannot be had', () => {
     expect(world.restarts('box')).toBe(0);
   });
 
-  it('an image is pulled without a secret that is missing', () => {
+  it('an image is pulled even if its pull secret is missing', () => {
     const world = new NodeWorld();
     world.addPod('box', { imagePullSecrets: [{ name: 'registry' }], containers: [{ name: 'main', image: 'nginx:1.27' }] });
     world.run(10);
@@ -206,7 +206,7 @@ describe('hooks, probes and secrets that cannot be had', () => {
   });
 });
 
-describe('a shell that is told to end', () => {
+describe('a shell that receives SIGTERM', () => {
   it.each([
     ['trap "echo bye; exit 4" TERM; while true; do sleep 2; done', 4, 'bye\n'],
     ['end() { echo saving; sleep 3; exit 0; }; trap end TERM; while true; do sleep 1; done', 0, 'saving\n'],
@@ -247,7 +247,7 @@ describe('a shell that is told to end', () => {
   });
 });
 
-describe('containers that see the processes of others', () => {
+describe("containers that see each other's processes", () => {
   it('with shareProcessNamespace', () => {
     const world = new NodeWorld();
     const containers = [
@@ -262,7 +262,7 @@ describe('containers that see the processes of others', () => {
   });
 });
 
-it('a volume of a plugin that is gone keeps its pod waiting', () => {
+it('a volume of a removed plugin keeps its pod waiting', () => {
   const world = new NodeWorld();
   const volumes = [{ name: 'v', glusterfs: { endpoints: 'cluster', path: 'v' } }];
   world.addPod('box', { volumes, containers: [{ name: 'main', image: 'nginx:1.27' }] });
@@ -288,7 +288,7 @@ describe('a hostPath', () => {
     );
   });
 
-  it('is there for the next pod once one has made it', () => {
+  it('persists for the next pod once it has been created', () => {
     const world = new NodeWorld();
     for (const type of ['DirectoryOrCreate', 'Directory'] as const) {
       world.addPod(type.toLowerCase(), {

@@ -14,7 +14,7 @@ type Resources = NonNullable<Container['resources']>;
 
 const MACHINE = { machine: { name: 'node-1', cpu: '4', memory: '8Gi', pods: 110, zone: 'zone-a' }, index: 1, options: {} };
 
-/** A node of four cores and 8Gi behind the real API server, and what a user does to its pods. */
+/** A node with four cores and 8Gi behind the real API server, with helpers for resizing its pods. */
 class ResizeWorld {
   readonly world = new TestWorld(allKinds, nodeActors);
 
@@ -41,7 +41,7 @@ class ResizeWorld {
     return this.world.ask(patchRequest(PODS, 'default', name, 'strategic', { spec: { containers: [{ name: 'c', resources }] } }, 'resize'));
   }
 
-  /** The machine goes off and on again, and its kubelet with it. */
+  /** Power-cycles the node, which restarts its kubelet. */
   reboot(): void {
     const { kernel } = this.world;
     const others = nodeParts('node-1').filter((id) => id !== runtimeId('node-1'));
@@ -76,7 +76,7 @@ class ResizeWorld {
 const of = (cpu: string, memory: string): Resources => ({ requests: { cpu, memory }, limits: { cpu, memory } });
 
 describe('a pod resized in place', () => {
-  it('gets more while it runs, and says when that is done', () => {
+  it('gets more resources while running, and reports when the resize is complete', () => {
     const world = new ResizeWorld();
     world.start('web', of('500m', '64Mi'), {}, { 'wheelhouse.dev/behavior': 'memory=+1Mi/s' });
     expect(world.resize('web', of('1', '1Gi')).code).toBe(200);
@@ -94,7 +94,7 @@ describe('a pod resized in place', () => {
     ]);
   });
 
-  it('is killed by the limit that it has now, not by the one it began with', () => {
+  it('is OOM-killed at its current limit, not its original one', () => {
     const world = new ResizeWorld();
     const leaking = { 'wheelhouse.dev/behavior': 'memory=+5Mi/s' };
     world.start('grown', of('100m', '256Mi'), {}, leaking);
@@ -107,7 +107,7 @@ describe('a pod resized in place', () => {
     expect(world.status('grown')?.lastState?.terminated?.reason).toBe('OOMKilled');
   });
 
-  it('has used the processor as its limits of then allowed', () => {
+  it('accumulates CPU time under the limit that applied at each moment', () => {
     const world = new ResizeWorld();
     world.start('busy', of('500m', '64Mi'), {}, { 'wheelhouse.dev/behavior': 'cpu=2' });
     const usedSeconds = (): number => {
@@ -121,7 +121,7 @@ describe('a pod resized in place', () => {
     expect(usedSeconds() - before).toBeCloseTo(100, 0);
   });
 
-  it('gives back what it no longer wants, but not memory that it uses', () => {
+  it('shrinks, but not below its current memory usage', () => {
     const world = new ResizeWorld();
     world.start('web', of('1', '1Gi'), {}, { 'wheelhouse.dev/behavior': 'memory=100Mi' });
     world.resize('web', of('500m', '64Mi'));
@@ -139,7 +139,7 @@ describe('a pod resized in place', () => {
     expect(world.status('web')).toMatchObject({ resources: of('500m', '128Mi'), restartCount: 0 });
   });
 
-  it('waits until others have given back enough', () => {
+  it('is deferred until other pods have released enough resources', () => {
     const world = new ResizeWorld();
     for (const name of ['a', 'b']) world.start(name, of('2', '1Gi'));
     world.resize('a', of('2500m', '1Gi'));
@@ -156,7 +156,7 @@ describe('a pod resized in place', () => {
     expect(world.status('a')).toMatchObject({ resources: { limits: { cpu: '2500m' } }, restartCount: 0 });
   });
 
-  it('waits in line behind Guaranteed pods', () => {
+  it('is queued behind Guaranteed pods', () => {
     const world = new ResizeWorld();
     const burstable = (cpu: string): Resources => ({ requests: { cpu } });
     world.start('burstable', burstable('1'));
@@ -171,7 +171,7 @@ describe('a pod resized in place', () => {
     expect(['burstable', 'guaranteed'].map((name) => world.condition(name)?.reason)).toEqual(['Deferred', undefined]);
   });
 
-  it('still waits when its node was off in between', () => {
+  it('stays deferred after its node reboots', () => {
     const world = new ResizeWorld();
     for (const name of ['a', 'b']) world.start(name, of('2', '1Gi'));
     world.resize('a', of('2500m', '1Gi'));
@@ -184,7 +184,7 @@ describe('a pod resized in place', () => {
     expect(world.status('a')).toMatchObject({ restartCount: 1, resources: { limits: { cpu: '2500m' } } });
   });
 
-  it('is refused what its node does not have, before the kubelet hears of it', () => {
+  it("is rejected by the API server if it exceeds the node's allocatable resources", () => {
     const world = new ResizeWorld();
     world.start('web', of('1', '1Gi'));
     const { code, body } = world.resize('web', of('5', '1Gi'));
@@ -195,7 +195,7 @@ describe('a pod resized in place', () => {
     expect(world.condition('web')).toBeUndefined();
   });
 
-  it('restarts the containers that want it so', () => {
+  it('restarts the containers whose resizePolicy requires it', () => {
     const world = new ResizeWorld();
     world.start('web', of('1', '1Gi'), {
       resizePolicy: [
@@ -213,7 +213,7 @@ describe('a pod resized in place', () => {
     expect(world.condition('web')).toBeUndefined();
   });
 
-  it('hands the limit of its pod on to containers without their own, each as its policy says', () => {
+  it('applies a pod-level limit to containers without their own, following each resizePolicy', () => {
     const world = new ResizeWorld();
     const restarts = { resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] };
     const containers = [

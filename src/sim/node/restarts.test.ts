@@ -18,7 +18,7 @@ function starts(world: NodeWorld, pod: string): readonly number[] {
 const CRASHING = { containers: [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', 'sleep 1; exit 3'] }] };
 
 describe('restarts', () => {
-  it('backs off 10 s doubling to 5 min after an immediate first restart, stretched by at most half', () => {
+  it('restarts immediately once, then backs off from 10 s doubling to 5 min, with at most 50% extra delay', () => {
     const world = new NodeWorld();
     world.addPod('crash', CRASHING);
     world.run(3600);
@@ -29,14 +29,14 @@ describe('restarts', () => {
       expect(gaps[i + 1]).toBeGreaterThanOrEqual(backoff);
       expect(gaps[i + 1]).toBeLessThan(backoff * 1.5 + 1);
     });
-    // From 80 s on the regular resync of one minute looks in between.
+    // From 80 s on, the periodic one-minute resync also runs during the back-off.
     [80, 160, 300, 300, 300].forEach((backoff, i) => {
       expect(gaps[i + 4]).toBeGreaterThanOrEqual(backoff);
       expect(gaps[i + 4]).toBeLessThan(backoff + 91);
     });
   });
 
-  it('says CrashLoopBackOff, why, and how the container ended last', () => {
+  it('reports CrashLoopBackOff with its message and the last termination state', () => {
     const world = new NodeWorld();
     world.addPod('crash', CRASHING);
     world.run(1200);
@@ -61,7 +61,7 @@ describe('restarts', () => {
     expect(containers.size).toBe(1);
   });
 
-  it('begins anew after ten quiet minutes', () => {
+  it('resets the back-off after ten minutes without a failure', () => {
     const world = new NodeWorld();
     world.addPod('rare', { containers: [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', 'sleep 700; exit 1'] }] });
     world.run(3000);
@@ -70,7 +70,7 @@ describe('restarts', () => {
     expect(times.length).toBeGreaterThan(3);
   });
 
-  it('restarts what succeeded only under Always', () => {
+  it('restarts a succeeded container only with restartPolicy Always', () => {
     const world = new NodeWorld();
     world.addPod('always', { containers: [{ name: 'c', image: 'busybox:1.36', command: ['true'] }] });
     world.addPod('failure', { restartPolicy: 'OnFailure', containers: [{ name: 'c', image: 'busybox:1.36', command: ['true'] }] });
@@ -79,7 +79,7 @@ describe('restarts', () => {
     expect(world.pod('failure')?.status).toMatchObject({ phase: 'Succeeded' });
   });
 
-  it('kills what takes more memory than its limit', () => {
+  it('OOM-kills a container that exceeds its memory limit', () => {
     const world = new NodeWorld();
     const resources = { limits: { memory: '64Mi' }, requests: { memory: '64Mi' } };
     world.addPod(
@@ -105,8 +105,8 @@ describe('restarts', () => {
   });
 });
 
-describe('a machine that was off', () => {
-  it('finds its pods again: new sandboxes, restart count one higher, images still there', () => {
+describe('a rebooted node', () => {
+  it('restarts its pods in new sandboxes, increments restart counts and keeps its images', () => {
     const world = new NodeWorld();
     world.addPod('web', { containers: [{ name: 'web', image: 'nginx:1.28' }] });
     world.run(10);
@@ -123,7 +123,7 @@ describe('a machine that was off', () => {
     expect(world.events('node-1').some((event) => event.startsWith('Rebooted: Node node-1 has been rebooted, boot id: '))).toBe(true);
   });
 
-  it('takes down what was deleted while it was off', () => {
+  it('tears down pods that were deleted while it was off', () => {
     const world = new NodeWorld();
     world.addPod('web', { containers: [{ name: 'web', image: 'nginx:1.28' }] });
     world.run(10);

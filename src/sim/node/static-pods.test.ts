@@ -40,7 +40,7 @@ beforeEach(() => {
   cluster.run(10);
 });
 
-it('runs what a file says, and shows it in the API by a mirror', () => {
+it('runs the pod in a manifest file and creates its mirror pod', () => {
   expect(onMachine('ls /host/etc/kubernetes')).toContain('manifests\n');
   onMachine(`cat > ${FOLDER}/web.yaml`, web());
   cluster.run(10);
@@ -56,7 +56,7 @@ it('runs what a file says, and shows it in the API by a mirror', () => {
   expect(cluster.kubectl(['exec', 'web-node-1', '--', 'hostname']).stdout).toBe('web-node-1\n');
 });
 
-it('makes a new mirror when somebody deletes it', () => {
+it('recreates a deleted mirror pod', () => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web());
   cluster.run(10);
   const containers = running();
@@ -64,14 +64,14 @@ it('makes a new mirror when somebody deletes it', () => {
     const before = mirror();
     expect(cluster.kubectl(['delete', 'pod', 'web-node-1', ...flags]).exitCode).toBe(0);
     expect(mirror()?.metadata.uid).not.toBe(before?.metadata.uid);
-    // The status comes with the next sync of all statuses.
+    // The status is written at the next periodic status sync.
     cluster.run(11);
     expect(mirror()?.status).toEqual(before?.status);
   }
   expect(running()).toEqual(containers);
 });
 
-it('follows its file', () => {
+it('updates the pod when its file changes', () => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web());
   cluster.run(10);
   const old = mirror()?.metadata.annotations?.['kubernetes.io/config.hash'];
@@ -85,7 +85,7 @@ it('follows its file', () => {
   expect([mirror(), ...running()]).toEqual([undefined]);
 });
 
-it('says what is wrong with a file, which then has no pod any more', () => {
+it('logs an invalid manifest and removes its pod', () => {
   onMachine(`cat > ${FOLDER}/web.yaml; cat ${FOLDER}/web.yaml > ${FOLDER}/.web.yaml`, web());
   cluster.run(10);
   onMachine(`cat > ${FOLDER}/web.yaml`, web('a: b'));
@@ -100,14 +100,14 @@ it.each([
   ['serviceaccounts', '  serviceAccountName: default\n'],
   ['secrets', '  volumes: [{name: a, secret: {secretName: b}}]\n'],
   ['configmaps', '    envFrom: [{configMapRef: {name: b}}]\n'],
-])('refuses a pod that needs %s', (kind, text) => {
+])('rejects a pod that needs %s', (kind, text) => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web() + text);
   cluster.run(30);
   expect(kubeletLog()).toContain(`"Could not process manifest file" err="static pods may not reference ${kind}" path="${PATH}"`);
   expect([mirror(), ...running()]).toEqual([undefined]);
 });
 
-it('stays where others have to go', () => {
+it('is not evicted under memory pressure', () => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web('nginx', 'wheelhouse.dev/behavior: memory=6Gi'));
   cluster.run(20);
   const containers = running();
@@ -123,7 +123,7 @@ it('stays where others have to go', () => {
   expect([mirror(), running()]).toEqual([undefined, containers]);
 });
 
-it('comes up again with its machine', () => {
+it('restarts after a node reboot', () => {
   onMachine(`cat > ${FOLDER}/web.yaml`, web());
   cluster.run(60);
   const uid = mirror()?.metadata.uid;
@@ -136,7 +136,7 @@ it('comes up again with its machine', () => {
   expect(running()).toHaveLength(1);
 });
 
-it('needs no API server', () => {
+it('runs without the API server', () => {
   apply('later', `sleep 30; cp /host/tmp/web.yaml ${FOLDER}; sleep 1d`);
   onMachine('cat > /host/tmp/web.yaml', web());
   const link = { a: 'kubelet/node-1', b: 'kube-apiserver' };

@@ -22,7 +22,7 @@ function worldWith(script: string, emptyDir: object, more: Partial<PodSpec['cont
   return world;
 }
 
-describe('a pod that writes more than it may', () => {
+describe('a pod that exceeds its storage limit', () => {
   const limits = { resources: { limits: { 'ephemeral-storage': '50Mi' } } };
   it.each([
     [
@@ -47,19 +47,19 @@ describe('a pod that writes more than it may', () => {
     expect(world.events('box')).toContain(`Evicted: ${message}`);
   });
 
-  it('is left alone below the limit', () => {
+  it('is not evicted below the limit', () => {
     expect(worldWith(fill('/cache/x', 99), { sizeLimit: '100Mi' }).status('box')).toBe('Running');
   });
 });
 
-describe('an emptyDir in memory', () => {
-  it('holds no more than its limit', () => {
+describe('a memory-backed emptyDir', () => {
+  it('holds at most its sizeLimit', () => {
     const world = worldWith(fill('/cache/x', 50), { medium: 'Memory', sizeLimit: '10Mi' });
     expect(world.log('box', 'main')).toMatch(/^dd: error writing '\/cache\/x': No space left on device\n(.*\n)+-rw-r--r-- .* 10485760 /);
     expect(world.status('box')).toBe('Running');
   });
 
-  it('is as large as the memory that its pod may use', () => {
+  it("is limited to its pod's memory limit", () => {
     const sizeOf = (more: object): string | undefined =>
       /(\d+) +\d+ +\d+ +\d+% \/cache/.exec(worldWith('sleep 1d', { medium: 'Memory' }, more).exec('box', 'main', 'df /cache'))?.[1];
     expect(sizeOf({ resources: { limits: { memory: '64Mi' } } })).toBe('65536');
@@ -69,7 +69,7 @@ describe('an emptyDir in memory', () => {
   it.each([
     [{ medium: 'Memory' }, 'none'],
     [{}, 'kept'],
-  ])('is empty after a power failure, unlike one on the disk: %j', (emptyDir, found) => {
+  ])('is empty after a power failure, unlike a disk-backed one: %j', (emptyDir, found) => {
     const world = worldWith('[ -f /cache/x ] && echo kept || echo none; touch /cache/x; sleep 1d', emptyDir);
     world.switchNode('node-1', false);
     world.run(10);

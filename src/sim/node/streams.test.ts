@@ -18,20 +18,20 @@ function linesUntil(seconds: number, script: string): readonly string[] {
   );
 }
 
-describe('what a process prints', () => {
-  it('comes when it is printed, and not before', () => {
+describe('process output', () => {
+  it('appears only once it has been printed', () => {
     expect(linesUntil(0.5, 'echo a; sleep 2; echo b')).toEqual(['0 a']);
     expect(linesUntil(3, 'echo a; sleep 2; echo b')).toEqual(['0 a', '2 b']);
   });
 
-  it('goes on for hours in a loop that has no end', () => {
+  it('continues for hours in an infinite loop', () => {
     const lines = linesUntil(7_200, 'while true; do echo "it is $(date)"; sleep 60; done');
     expect(lines[0]).toBe('0 it is Mon Jan  5 09:00:00 UTC 2026');
     expect(lines.at(-1)).toMatch(/^71\d\d it is Mon Jan {2}5 10:59:\d\d UTC 2026$/);
     expect(lines.length).toBe(120);
   });
 
-  it('does not change what the plan says of the process', () => {
+  it('does not affect the process plan', () => {
     const found = resolveImage('busybox:1.36');
     if ('code' in found) throw new Error(found.code);
     expect(planProcess(found.image, config('echo a; sleep 2; exit 3')).exit).toMatchObject({ exitCode: 3, reason: 'Error' });

@@ -30,7 +30,7 @@ function claim(world: NodeWorld, phase: 'Pending' | 'Bound'): void {
   } as ApiObject);
 }
 
-/** What the attach-detach controller does to the node's status. */
+/** Updates the node status as the attach-detach controller would. */
 function attach(world: NodeWorld): void {
   const node = world.node() as unknown as ApiObject & { readonly status: object };
   world.put('nodes', { ...node, status: { ...node.status, volumesAttached: [{ name: UNIQUE, devicePath: '' }] } } as ApiObject);
@@ -41,7 +41,7 @@ const calls = (world: NodeWorld, from: number): readonly string[] =>
   world.transcript(from).filter((line) => line.startsWith('kubelet → csi-node:') || line.endsWith('cri-run-pod-sandbox'));
 
 describe('configMap and secret volumes', () => {
-  it('hold the pod back while their object is missing', () => {
+  it('block the pod while their object is missing', () => {
     const world = new NodeWorld();
     world.addPod('p', web({ volumes: [{ name: 'cfg', configMap: { name: 'settings' } }] }));
     world.run(10);
@@ -55,7 +55,7 @@ describe('configMap and secret volumes', () => {
     expect(world.ready('p')).toBe(true);
   });
 
-  it('retry with pauses of half a second doubling', () => {
+  it('retry with a back-off that doubles from half a second', () => {
     const world = new NodeWorld();
     world.addPod('p', web({ volumes: [{ name: 's', secret: { secretName: 'keys' } }] }));
     world.run(33);
@@ -64,7 +64,7 @@ describe('configMap and secret volumes', () => {
     expect(world.events('p')[0]).toContain('MountVolume.SetUp failed for volume "s" : secret "keys" not found');
   });
 
-  it('may be optional, and must have the keys that are asked for', () => {
+  it('may be optional, and otherwise must contain the listed keys', () => {
     const world = new NodeWorld();
     world.put('configmaps', configMap('settings', { a: '1' }));
     world.addPod('optional', web({ volumes: [{ name: 'cfg', configMap: { name: 'none', optional: true } }] }));
@@ -74,7 +74,7 @@ describe('configMap and secret volumes', () => {
     expect(world.events('key')[0]).toContain('configmap references non-existent config key: b');
   });
 
-  it('ask for an object once for all pods that start together', () => {
+  it('fetch an object once for all pods that start together', () => {
     const world = new NodeWorld();
     world.put('configmaps', configMap('settings', { a: '1' }));
     for (const name of ['a', 'b', 'c']) world.addPod(name, web({ volumes: [{ name: 'cfg', configMap: { name: 'settings' } }] }));
@@ -82,7 +82,7 @@ describe('configMap and secret volumes', () => {
     expect(world.transcript(0).filter((line) => line === 'kubelet → kube-apiserver: get configmaps')).toHaveLength(1);
   });
 
-  it('the token of the service account needs nothing', () => {
+  it('need no object for the service account token', () => {
     const world = new NodeWorld();
     const sources = [
       { serviceAccountToken: { path: 'token' } },
@@ -95,7 +95,7 @@ describe('configMap and secret volumes', () => {
 });
 
 describe('environment', () => {
-  it('must be there: CreateContainerConfigError until it is', () => {
+  it('causes CreateContainerConfigError until its sources exist', () => {
     const world = new NodeWorld();
     const env = [{ name: 'LEVEL', valueFrom: { configMapKeyRef: { name: 'settings', key: 'level' } } }];
     world.addPod('p', { containers: [{ name: 'web', image: 'nginx:1.28', env }] });
@@ -114,7 +114,7 @@ describe('environment', () => {
     expect(world.ready('p')).toBe(true);
   });
 
-  it('decides whether a database starts', () => {
+  it('determines whether a database starts', () => {
     const world = new NodeWorld();
     world.addPod('bare', { containers: [{ name: 'db', image: 'postgres:16' }] });
     world.addPod('set', { containers: [{ name: 'db', image: 'postgres:16', env: [{ name: 'POSTGRES_PASSWORD', value: 'x' }] }] });
@@ -127,7 +127,7 @@ describe('environment', () => {
   });
 });
 
-describe('volumes of CSI drivers', () => {
+describe('CSI volumes', () => {
   it('are attached by the controller, staged and published before the sandbox', () => {
     const world = new NodeWorld();
     claim(world, 'Bound');
@@ -146,7 +146,7 @@ describe('volumes of CSI drivers', () => {
     expect(world.ready('p')).toBe(true);
   });
 
-  it('are taken down after the sandbox, and then no longer in use', () => {
+  it('are unmounted after the sandbox stops, and then removed from volumesInUse', () => {
     const world = new NodeWorld();
     claim(world, 'Bound');
     world.addPod('p', USES_CLAIM);
@@ -198,7 +198,7 @@ describe('volumes of CSI drivers', () => {
     expect(world.ready('p')).toBe(true);
   });
 
-  it('can be given up while they wait to be attached', () => {
+  it('are released if the pod is deleted while waiting for the attachment', () => {
     const world = new NodeWorld();
     claim(world, 'Bound');
     world.addPod('p', USES_CLAIM);
@@ -210,7 +210,7 @@ describe('volumes of CSI drivers', () => {
   });
 });
 
-/** Containers of busybox that run scripts, with volumes at /NAME. */
+/** Builds a pod of busybox containers that run scripts, with each volume at /NAME. */
 function pod(scripts: Readonly<Record<string, string>>, volumes: Readonly<Record<string, object>>, mount: object = {}): Spec {
   const volumeMounts = Object.keys(volumes).map((name) => ({ name, mountPath: `/${name}`, ...mount }));
   return {
@@ -229,7 +229,7 @@ const SHARED = { s: { emptyDir: {} } };
 const COUNTER = 'i=0; while true; do echo $i >> /s/log; i=$((i+1)); sleep 1; done';
 
 describe('an emptyDir', () => {
-  it('is one for all containers of its pod, and lives as long as the pod', () => {
+  it('is shared by all containers of its pod, and lasts as long as the pod', () => {
     const world = new NodeWorld();
     const {
       containers: [install],
@@ -256,7 +256,7 @@ describe('an emptyDir', () => {
     expect(world.log('p', 'look')).toBe("cat: can't open '/s/index.html': No such file or directory\n");
   });
 
-  it('shows a sidecar what is written as it is written', () => {
+  it('shows writes to a sidecar as they happen', () => {
     const world = new NodeWorld();
     world.addPod('p', pod({ count: COUNTER, tail: 'tail -n+1 -F /s/log', last: 'while sleep 10; do tail -n 1 /s/log; done' }, SHARED));
     world.run(1_000);
@@ -268,7 +268,7 @@ describe('an emptyDir', () => {
     expect(last.length).toBeGreaterThan(95);
   });
 
-  it('wakes whoever waits for a file, also when a command writes it', () => {
+  it('wakes a process that waits for a file, even if an exec command writes it', () => {
     const world = new NodeWorld();
     world.addPod(
       'p',
@@ -288,7 +288,7 @@ describe('an emptyDir', () => {
     expect(world.pod('p')?.status?.containerStatuses?.map(({ state }) => state?.terminated?.exitCode)).toEqual([3, 0]);
   });
 
-  it('goes on as it would have from any checkpoint', () => {
+  it('resumes from any checkpoint with the same result', () => {
     const play = (seconds: readonly number[]): string => {
       const world = new NodeWorld();
       world.addPod('p', pod({ count: COUNTER, read: 'while sleep 7; do wc -l < /s/log >> /s/lines; done' }, SHARED));
@@ -302,8 +302,8 @@ describe('an emptyDir', () => {
   });
 });
 
-describe('a path of the machine', () => {
-  it('keeps what is written, and a part of it is a folder', () => {
+describe('a hostPath volume', () => {
+  it('keeps its data across a reboot, and mounts a subPath as a directory', () => {
     const world = new NodeWorld();
     const disk = { s: { hostPath: { path: '/mnt/data' } } };
     world.addPod('a', pod({ write: 'echo kept > /s/file' }, disk, { subPath: 'part' }));
@@ -320,7 +320,7 @@ describe('a path of the machine', () => {
   });
 });
 
-it('the whole machine, as kubectl debug shows it, has its folders', () => {
+it("shows the node's root directories, as in kubectl debug", () => {
   const world = new NodeWorld();
   world.addPod('p', pod({ look: 'ls /s | head -n 3; ls /s/nowhere' }, { s: { hostPath: { path: '/' } } }));
   world.run(20);
@@ -328,7 +328,7 @@ it('the whole machine, as kubectl debug shows it, has its folders', () => {
 });
 
 describe('a ConfigMap in a volume', () => {
-  it('follows its object within a minute and a half, but not where a file of it is mounted alone', () => {
+  it('is updated within 90 seconds, except through a subPath mount', () => {
     const world = new NodeWorld();
     world.put('configmaps', configMap('settings', { color: 'blue' }));
     const loop = 'while sleep 1; do cat /s/color; echo; done';
@@ -351,7 +351,7 @@ describe('a ConfigMap in a volume', () => {
     expect(world.exec('p', 'whole', 'cat /s/color; echo x > /s/color')).toBe("greensh: can't create /s/color: Read-only file system\n");
   });
 
-  it('is watched while a pod has it', () => {
+  it('is watched while a pod mounts it', () => {
     const world = new NodeWorld();
     const watched = (): readonly string[] =>
       [...(world.kernel.stateOf(kubeletId('node-1')) as KubeletState).client.informers.keys()].filter((name) => name.includes('/'));

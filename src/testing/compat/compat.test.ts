@@ -23,7 +23,7 @@ interface StoredRecord {
   readonly value: unknown;
 }
 
-/** Playwright's storage state, as far as it is read here. */
+/** The fields of Playwright's storage state that this test reads. */
 interface StorageState {
   readonly origins: readonly {
     readonly indexedDB: readonly { readonly stores: readonly { readonly name: string; readonly records: readonly StoredRecord[] }[] }[];

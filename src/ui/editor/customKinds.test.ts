@@ -14,14 +14,14 @@ const definition = (...versions: readonly object[]): object => ({
   spec: { group: 'example.org', names: { kind: 'Lecture', plural: 'lectures' }, versions },
 });
 
-/** What becomes of a schema of `spec`. */
+/** Converts a CRD's `spec` schema to JSON Schema. */
 function converted(spec: object): JSONSchema | undefined {
   const field = customKinds(definition(version({ type: 'object', properties: { spec } })))[0]?.content.properties?.['spec'];
   return typeof field === 'object' ? field : undefined;
 }
 
-describe('kinds of a definition', () => {
-  test('one for each served version, with its own schema', () => {
+describe('the kinds of a CRD', () => {
+  test('yields one kind per served version, each with its own schema', () => {
     const kinds = customKinds(
       definition(
         version({ type: 'object', properties: { spec: { type: 'string' } } }),
@@ -33,7 +33,7 @@ describe('kinds of a definition', () => {
     expect(kinds[0]?.content.properties).toHaveProperty('spec');
     expect(kinds[1]?.content.properties).not.toHaveProperty('spec');
   });
-  test('apiVersion, kind and metadata are always those of an object; the status is not offered', () => {
+  test('uses the standard apiVersion, kind and metadata, and does not suggest status', () => {
     const [kind] = customKinds(
       definition(
         version({ type: 'object', description: 'One hour.', properties: { metadata: { type: 'object' }, status: { type: 'object' } } }),
@@ -56,10 +56,10 @@ describe('kinds of a definition', () => {
     { spec: null },
     { spec: { group: 'g', names: 'x', versions: 3 } },
     { spec: { group: 'g', names: { kind: 'K' }, versions: [null, { served: true }] } },
-  ])('nothing comes of %j', (value) => {
+  ])('yields no kinds for %j', (value) => {
     expect(customKinds(value)).toEqual([]);
   });
-  test('wrong forms inside a schema are left out', () => {
+  test('skips malformed parts of a schema', () => {
     expect(converted({ type: 7, properties: [], required: 'all', items: 'x', enum: 3, pattern: '(', minimum: '1', anyOf: {} })).toEqual({
       title: 'spec',
       items: {},
@@ -68,7 +68,7 @@ describe('kinds of a definition', () => {
 });
 
 describe('structural schemas', () => {
-  test('fields that are not named are refused, except where they are kept', () => {
+  test('rejects unknown fields unless they are preserved', () => {
     expect(converted({ type: 'object', properties: { a: { type: 'object' } } })).toMatchObject({
       additionalProperties: false,
       properties: { a: { additionalProperties: false } },
@@ -79,7 +79,7 @@ describe('structural schemas', () => {
     });
     expect(converted({ type: 'object', additionalProperties: true })?.additionalProperties).toBeUndefined();
   });
-  test('what only narrows a value closes nothing', () => {
+  test('allows additional properties inside anyOf and not', () => {
     const narrowed = converted({
       type: 'object',
       properties: { a: {} },
@@ -92,7 +92,7 @@ describe('structural schemas', () => {
     });
     expect(JSON.stringify(narrowed?.anyOf)).not.toContain('additionalProperties');
   });
-  test('bounds, choices and defaults', () => {
+  test('converts bounds, enums and defaults', () => {
     expect(converted({ type: 'integer', minimum: 1, exclusiveMinimum: true, maximum: 9, default: 2, multipleOf: 2 })).toEqual({
       title: 'spec',
       type: 'integer',
@@ -107,24 +107,24 @@ describe('structural schemas', () => {
       pattern: '^[ab]$',
     });
   });
-  test('patterns that only Go understands are left to the API server', () => {
+  test('leaves Go-only patterns to the API server', () => {
     expect(converted({ type: 'string', pattern: '(?i)^ab$' })?.pattern).toBeUndefined();
   });
-  test('null, and numbers or texts', () => {
+  test('converts nullable and int-or-string fields', () => {
     expect(converted({ type: 'string', nullable: true })?.type).toEqual(['string', 'null']);
     expect(converted({ 'x-kubernetes-int-or-string': true, anyOf: [{ type: 'integer' }, { type: 'string' }] })).toEqual({
       title: 'spec',
       type: ['integer', 'string'],
     });
   });
-  test('objects inside have the fields of every object', () => {
+  test('gives embedded resources the standard object fields', () => {
     expect(converted({ type: 'object', 'x-kubernetes-embedded-resource': true, properties: { spec: {} } })?.properties).toMatchObject({
       apiVersion: { type: 'string' },
       metadata: { title: 'metadata' },
       spec: {},
     });
   });
-  test('rules stand under the description', () => {
+  test('appends CEL rules to the description', () => {
     expect(
       converted({ type: 'object', description: 'Seats.', 'x-kubernetes-validations': [{ rule: 'self.min <= self.max' }] })?.description,
     ).toBe('Seats.\n\nself.min <= self.max');
@@ -133,7 +133,7 @@ describe('structural schemas', () => {
 
 const DOCUMENT = 'apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nspec: {group: example.org}\n';
 
-describe('definitions in a text', () => {
+describe('CRDs in a file', () => {
   const read = (text: string): readonly unknown[] | undefined => readDefinitions(definitionTexts(text));
   test('are found among other documents', () => {
     expect(read(`kind: Pod\n--- # next\n${DOCUMENT}---\n# CustomResourceDefinition\nkind: Service\n`)).toEqual([
@@ -141,15 +141,15 @@ describe('definitions in a text', () => {
     ]);
     expect(read('kind: Pod\n')).toEqual([]);
   });
-  test('cannot be read in the middle of a word', () => {
+  test('cannot be read while the YAML is incomplete', () => {
     expect(read(`${DOCUMENT}  sco`)).toBeUndefined();
   });
-  test('are left out where aliases could make them endless', () => {
+  test('are skipped if aliases could make them recursive', () => {
     expect(read(`${DOCUMENT}x: &a {b: *a}\n`)).toEqual([]);
   });
 });
 
-test('the first of equal kinds is taken', () => {
+test('keeps the first of duplicate kinds', () => {
   const kind = (apiVersion: string, title: string) => ({ apiVersion, kind: 'K', description: undefined, content: { title } });
   expect(
     distinctKinds([kind('g/v1', 'file'), kind('g/v2', 'file'), kind('g/v1', 'cluster')]).map(
@@ -158,7 +158,7 @@ test('the first of equal kinds is taken', () => {
   ).toEqual(['g/v1 file', 'g/v2 file']);
 });
 
-test('a definition counts once it is established', () => {
+test('uses a CRD only once it is established', () => {
   expect(
     isEstablished({
       status: {

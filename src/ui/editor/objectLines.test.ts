@@ -4,7 +4,7 @@ import { deployment, service } from '../../testing/apps-manifests.ts';
 import { EMPTY_MODEL, applyUpdate } from '../../view/model.ts';
 import { keyAtLine, linesOfObject } from './objectLines.ts';
 
-test('objects and lines are found from each other, and a pod leads to its template', () => {
+test('maps objects to lines and back, and a pod to its template', () => {
   const text = `# Comment\n${deployment('web', 1)}${service('web', 'web')}`;
   const model = applyUpdate(EMPTY_MODEL, new AppsCluster().apply(text));
   expect(linesOfObject(text, 'deployments.apps/default/web', model)).toEqual({ start: 2, end: 10 });

@@ -10,7 +10,7 @@ const { schemas } = JSON.parse(readFileSync(new URL('../../sim/api/generated/sch
 const schema = editorSchema(schemas, hoverEn);
 const kinds = (schema.oneOf ?? []).filter((kind) => typeof kind === 'object');
 const kind = (title: string) => kinds.find((candidate) => candidate.title === title);
-/** What an object of a kind holds: the branch of the same place in the list of contents. */
+/** Returns the schema branch that validates the content of a kind. */
 const content = (title: string) => {
   const branch = schema.allOf?.[kinds.findIndex((candidate) => candidate.title === title)];
   return typeof branch === 'object' && typeof branch.else === 'object' ? branch.else : undefined;
@@ -18,19 +18,19 @@ const content = (title: string) => {
 const definition = (id: string) => schema.definitions?.[id];
 
 describe('the schema for the editor', () => {
-  test('offers kinds that people write and no others', () => {
+  test('offers only kinds that users write', () => {
     const titles = kinds.map(({ title }) => title);
     expect(titles).toEqual(
       expect.arrayContaining(['Pod', 'Deployment', 'Service', 'PersistentVolumeClaim', 'CronJob', 'CustomResourceDefinition']),
     );
     expect(titles.filter((title) => /.List$|Review$|^Status$|^Binding$|^Scale$/.test(title ?? ''))).toEqual([]);
   });
-  test('tells kinds apart by constants', () => {
+  test('distinguishes kinds by constants', () => {
     expect(kind('Deployment')?.properties).toMatchObject({ apiVersion: { const: 'apps/v1' }, kind: { const: 'Deployment' } });
     expect(kind('Pod')?.properties).toMatchObject({ apiVersion: { const: 'v1' } });
     expect(kind('Deployment')?.required).toEqual(expect.arrayContaining(['apiVersion', 'kind']));
   });
-  test('asks for the content of the kind that a document names, and of no other', () => {
+  test("validates content only against the document's own kind", () => {
     expect(schema.allOf).toHaveLength(kinds.length);
     const conditions = schema.allOf?.map((branch) =>
       typeof branch === 'object' && typeof branch.if === 'object' ? branch.if.not : undefined,
@@ -41,7 +41,7 @@ describe('the schema for the editor', () => {
       properties: { data: { additionalProperties: { type: 'string' } } },
     });
   });
-  test('takes custom kinds in among the built-in ones', () => {
+  test('includes custom kinds with the built-in ones', () => {
     const custom = { apiVersion: 'example.org/v1', kind: 'Lecture', description: 'One hour.', content: { type: 'object' } };
     const extended = editorSchema(schemas, hoverEn, [custom]);
     expect(kindsOf(extended)).toEqual(
@@ -52,22 +52,22 @@ describe('the schema for the editor', () => {
     expect(extended.oneOf).toContainEqual(expect.objectContaining({ title: 'Lecture', description: 'One hour.' }));
     expect(extended.allOf).toContainEqual(expect.objectContaining({ else: custom.content }));
   });
-  test('every reference leads somewhere', () => {
+  test('has no dangling references', () => {
     const references = [...JSON.stringify(schema).matchAll(/"\$ref":"#\/definitions\/([^"]+)"/g)].map((match) => match[1] ?? '');
     expect(references.length).toBeGreaterThan(500);
     expect(references.filter((id) => definition(id) === undefined)).toEqual([]);
   });
-  test('refuses unknown fields, except where anything is allowed', () => {
+  test('rejects unknown fields except in free-form objects', () => {
     expect(definition('io.k8s.api.core.v1.Container')?.additionalProperties).toBe(false);
     expect(definition('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')?.properties).toMatchObject({
       labels: { additionalProperties: { type: 'string' } },
     });
   });
-  test('numbers or texts stay both', () => {
+  test('accepts both types for int-or-string fields', () => {
     expect(definition('io.k8s.apimachinery.pkg.util.intstr.IntOrString')?.type).toEqual(['integer', 'string']);
     expect(definition('io.k8s.apimachinery.pkg.api.resource.Quantity')?.type).toEqual(['string', 'number']);
   });
-  test('does not suggest what the server fills in', () => {
+  test('does not suggest server-populated fields', () => {
     expect(definition('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')?.properties).toMatchObject({ uid: { doNotSuggest: true } });
     expect(content('Pod')?.properties).toMatchObject({ status: { doNotSuggest: true } });
   });
@@ -85,7 +85,7 @@ describe('hover texts', () => {
     const known = new Set([...fields, ...kinds.map(({ title }) => title), 'apiVersion', 'kind']);
     expect(Object.keys(hoverEn).filter((key) => !known.has(key))).toEqual([]);
   });
-  test('reach the schema', () => {
+  test('are included in the schema', () => {
     expect(definition('io.k8s.api.apps.v1.DeploymentSpec')?.properties).toMatchObject({
       replicas: { description: hoverEn['DeploymentSpec.replicas'] },
     });

@@ -51,20 +51,20 @@ describe('decoding', () => {
     ['PDF', latin1('%PDF-1.7\n')],
     ['zeros', Buffer.alloc(64)],
     ['UTF-16 that is cut off', utf16(BOM + TEXT).subarray(0, 9)],
-  ])('refuses %s', (_name, bytes) => {
+  ])('rejects %s', (_name, bytes) => {
     expect(decodeText(bytes)).toBe('binary');
   });
 });
 
 const picked = (path: string, contents: BlobPart = 'a: b\n'): PickedFile => ({ path, blob: new Blob([contents]) });
 
-test('takes the configuration in a folder, and any file that was picked by itself', async () => {
+test('opens the configuration files in a folder, and any individually picked file', async () => {
   const paths = ['app/web.yaml', 'app/base/db.YML', 'app/logo.png', 'app/.git/a.yaml', 'app/node_modules/a/package.json', 'Makefile'];
   const read = await readFiles(paths.map((path) => picked(path)));
   expect(read).toMatchObject({ files: [{ name: 'Makefile' }, { name: 'app/base/db.YML' }, { name: 'app/web.yaml' }], skipped: 3 });
 });
 
-test('says why it refuses a file, and opens the others', async () => {
+test('reports why a file is rejected, and opens the others', async () => {
   const read = await readFiles([
     picked('a.yaml', new Uint8Array(MAX_FILE_MB * 1024 * 1024 + 1)),
     picked('b.yaml', new Uint8Array(9)),
@@ -76,7 +76,7 @@ test('says why it refuses a file, and opens the others', async () => {
   expect(read).toMatchObject({ refused, files: [{ name: 'e.yaml', text: 'a: b\n' }] });
 });
 
-test('refuses too many files at once', async () => {
+test('rejects too many files at once', async () => {
   expect(await readFiles(Array.from({ length: MAX_FILES + 1 }, (_, index) => picked(`${index}.yaml`)))).toBe('tooMany');
 });
 
@@ -97,7 +97,7 @@ describe('a session file', () => {
     ['damaged', text.slice(0, 200)],
     ['damaged', text.replace('"inputs":[]', '"inputs":[1]')],
     ['newer', text.replace('"version":1', '"version":2')],
-  ])('is refused as %s', async (reason, altered) => {
+  ])('is rejected as %s', async (reason, altered) => {
     expect(await readFiles([picked('x.json', altered)])).toMatchObject({ refused: [{ reason }], sessions: [], files: [] });
   });
 });

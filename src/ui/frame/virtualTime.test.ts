@@ -9,6 +9,6 @@ test.each([
   [727_250_000, '12:07.250'],
   [3_607_250_000, '1:00:07.250'],
   [90_000_000_000, '25:00:00.000'],
-])('%d µs reads %s', (us, text) => {
+])('formats %d µs as %s', (us, text) => {
   expect(formatVirtualTime(us)).toBe(text);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withoutRepeats } from './withoutRepeats.ts';
 
-test('what keeps a container from starting is told once', () => {
+test("reports a container's start failure only once", () => {
   const of = (code: string, container: string): { readonly about: string } =>
     ({ about: 'podActions', pod: 'default/web', actions: [{ code, params: { container } }] }) as { readonly about: string };
   const [request, waits, other] = [{ about: 'request' }, of('cannotStart', 'a'), of('startContainer', 'b')];

@@ -14,14 +14,14 @@ import styles from './Narrator.module.css';
 
 interface CaptionState {
   readonly text: string;
-  /** The message that it tells, which can be asked about. */
+  /** The captioned message, which "Why?" explains. */
   readonly message?: Narration;
 }
 
 function useCaptionState(): CaptionState {
   const { t } = useTranslation('narrator');
   const sentence = useSentence();
-  // In a lesson its task says what to do next, and what is broken is to be found out.
+  // In a lesson, the task gives the next action and the learner must find the fault, so hints are suppressed.
   const taught = useLesson((state) => state.lesson !== undefined);
   const state = useWorld();
   const { status, slow, playing, model, told } = state;
@@ -29,13 +29,18 @@ function useCaptionState(): CaptionState {
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
   if (isFresh(state)) return { text: t(taught ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
+<<<<<<< HEAD
   const rest = idleOutcomeOf(state, taught);
-  // What the API server refused has its reason there.
+  // A rejected request keeps its message, so that "Why?" can show the reason.
+=======
+  const rest = restOf(state, taught);
+  // A rejected request keeps its message, so that "Why?" can show the reason.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   if (rest)
     return { text: t(rest.text, rest), ...(rest.text === 'failed' && model.narration?.code === 'refused' && { message: model.narration }) };
   if (told) return { text: sentence(told), message: told };
   if (model.nowUs === 0) return { text: t(model.position === 0 ? 'off' : 'on') };
-  // What a person did last has been shown, and nothing after it.
+  // The user's last input has been shown, but none of its effects yet.
   return { text: t(model.inputs.length > 0 && (playing || !model.quiet) ? 'given' : 'idle') };
 }
 
@@ -49,7 +54,7 @@ function useVisibleFrame(): StoryFrame | undefined {
   return isWell && !(inLesson && SPOILERS.has(frame?.caption.code ?? '')) ? frame : undefined;
 }
 
-/** One sentence for this beat, the way to its reason, and the way back along its causes. */
+/** The caption of the current beat, with buttons to explain it and to go to its cause. */
 export function Narrator(): React.JSX.Element {
   const isIntroductory = useLesson(({ lesson, at }) => lesson?.introductory === true && at === 0);
   const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
@@ -96,7 +101,7 @@ function Caption(): React.JSX.Element {
   );
 }
 
-/** Who has never taken a lesson and has done nothing yet may not know what any of this is. */
+/** Offers the first lesson to a new user who has taken no lesson and done nothing yet. */
 function FirstLesson(): React.JSX.Element | null {
   const { t } = useTranslation('narrator');
   const taught = useLesson((state) => state.lesson !== undefined);
@@ -116,7 +121,7 @@ async function startCourse(): Promise<void> {
   if (LESSONS[0]) await startLesson(LESSONS[0]);
 }
 
-/** The cluster has come up and nobody has done anything yet: that is the moment to say what to do first. */
+/** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */
 function isFresh({ model, flight, playing }: WorldState): boolean {
   return model.inputs.length === 0 && model.nowUs > 0 && model.position === model.endPosition && !flight && !playing;
 }
@@ -127,15 +132,26 @@ type IdleOutcome =
   | { readonly text: 'partStopped'; readonly part: string }
   | { readonly text: 'failed' | 'noLeader' };
 
-/** What came of it once all that followed has been shown: that the command failed, how many pods are as asked, or how many are not. Undefined before, and without pods. */
+<<<<<<< HEAD
+/**
+ * Summarizes the result once the cluster is idle: a failed command, or how many pods are healthy or stuck. Returns undefined before that,
+ * or if there are no pods.
+ */
 function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean): IdleOutcome | undefined {
+=======
+/**
+ * Summarizes the result once the cluster is idle: a failed command, or how many pods are healthy or stuck. Returns undefined before that,
+ * or if there are no pods.
+ */
+function restOf({ model, flight, playing }: WorldState, taught: boolean): Rest | undefined {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   if (playing || flight || !model.quiet || model.inputs.length === 0 || model.position !== model.endPosition) return undefined;
   const last = model.outputs.at(-1);
-  // Some say no more with their exit code than they have printed, such as the status of a service that is stopped.
+  // A non-zero exit code without stderr is not a failure, as with `systemctl status` of a stopped service.
   if (last?.exitCode && last.stderr && last.inputIndex === model.inputs.length - 1) return { text: 'failed' };
   const { members } = model.facts.etcd;
   if (members.length > 0 && !members.some(({ role }) => role === 'leader')) return { text: 'noLeader' };
-  // One of several members is none that the cluster would miss.
+  // One stopped etcd member out of several does not affect the cluster.
   const part = model.facts.parts.find(({ id, stopped }) => stopped && !members.some((member) => member.id === id));
   if (part && !taught) return { text: 'partStopped', part: part.id };
   if (model.pods.size === 0) return undefined;
@@ -144,20 +160,20 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean):
   const leaving = phases.filter((phase) => phase === 'Terminating').length;
   const stuck = phases.filter((phase) => phase !== 'Running' && phase !== 'Succeeded').length - leaving;
   const cut = model.facts.faults.find((fault) => fault.cut);
-  // Of pods that cannot leave it is known which side they wait for; else the link is the first thing to know.
+  // Mention a cut link first, unless pods are stuck terminating, which has a more specific caption.
   if (cut && leaving === 0 && !taught) return { text: 'cut', a: cut.a, b: cut.b };
   if (stuck > 0) return { text: 'stuck', count: stuck };
   if (leaving > 0) return { text: 'leaving', count: leaving };
   const waiting = pods.filter(({ awaitsResize }) => awaitsResize).length;
   if (waiting > 0) return { text: 'awaitsResize', count: waiting };
-  // After the first success it is said what to try next.
+  // After the first success, suggest what to try next.
   return {
     text: phases.includes('Succeeded') ? 'doneEnded' : model.inputs.length === 1 && !taught ? 'doneFirst' : 'done',
     count: phases.length,
   };
 }
 
-/** Takes the playhead to the moment of the nearest cause that is itself a message between components. */
+/** Moves the playhead to the nearest cause that is a message between components. */
 async function goToCause(messageId: number): Promise<void> {
   const { causes } = await world.query({ type: 'explain', messageId });
   const cause = causes.find((each) => each.kind !== 'timer');

@@ -10,29 +10,29 @@ type ActorKind = keyof typeof en.who;
 const isCode = (code: string): code is Code => code in en.says;
 const isActorKind = (kind: string): kind is ActorKind => kind in en.who;
 
-/** Words a narration in the reader's language. */
+/** Returns a function that translates a narration into the current language. */
 export function useSentence(): (narration: Narration) => string {
   const { t } = useTranslation('narrator');
   return useCallback(
     (narration: Narration) => {
       const who = (actor: string | number | undefined): string => {
         const [kind, node] = [kindOf(String(actor ?? '')), instanceOf(String(actor ?? ''))];
-        // A class sees which of the two it was: the page's own, or that of somebody's terminal.
+        // Distinguish the page's own kubectl from one in an external terminal.
         if (kind === 'kubectl' && node === 'terminal') return t('who.terminal');
         if (kind === 'etcd' && node !== '') return node;
         return isActorKind(kind) ? t(`who.${kind}`, { node }) : String(actor ?? '');
       };
       const { from, to } = narration.params;
       const text = t(`says.${codeFor(narration)}`, { ...narration.params, from: who(from), to: who(to) });
-      // Names such as kubectl keep their small letter; an article does not.
-      // In Chinese a space stands beside Latin letters only, and which they are depends on what was filled in.
+      // Capitalize a leading article, but not names such as kubectl. Remove spaces between Chinese characters, which interpolation can
+      // leave.
       return text.replace(/^the /, 'The ').replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '');
     },
     [t],
   );
 }
 
-/** The code with its variant: some sentences lack a part when a parameter is empty. */
+/** Returns the code of the caption variant, because some captions omit a part when a parameter is empty. */
 function codeFor({ code, params }: Narration): Code {
   if (code === 'updateStatus' && !params['controller']) return 'updateStatus_other';
   if (code === 'kubeletReports' && !params['phase']) return 'kubeletReports_conditions';

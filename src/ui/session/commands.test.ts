@@ -30,7 +30,7 @@ const NO_MARKS: Update['marks'] = {
   labels: [],
 };
 
-/** A world that ends each kubectl command at the next step, with what `said` holds. */
+/** A fake worker that finishes each kubectl command at the next step, with the output in `said`. */
 class FakeWorker extends EventTarget {
   static said: Omit<CommandOutput, 'inputIndex'>;
   static refuse = false;
@@ -111,7 +111,7 @@ beforeEach(async () => {
 
 const request = { fileName: 'a,b.yaml', text: 'kind: Pod', dryRun: false };
 
-test('apply sends the file and answers when the command has ended', async () => {
+test('apply sends the file and resolves when the command exits', async () => {
   FakeWorker.said = { ...FakeWorker.said, stdout: 'pod/a created\n', stderr: 'Warning: old API\n' };
   const answer = await editorPort.apply(request);
   expect(answer).toEqual({
@@ -125,7 +125,7 @@ test('apply sends the file and answers when the command has ended', async () => 
   expect(input).toEqual({ type: 'kubectl', args: ['apply', '-f', 'a_b.yaml'], files: [{ name: 'a_b.yaml', text: 'kind: Pod' }] });
 });
 
-test('a refusal keeps its places', async () => {
+test('a rejection keeps the locations of its problems', async () => {
   const problem = { file: 'a_b.yaml', document: 0, object: 'pod/a', field: 'spec', message: 'Required value', line: 0, column: 0 };
   FakeWorker.said = { ...FakeWorker.said, stderr: 'The Pod "a" is invalid: spec: Required value', exitCode: 1, problems: [problem] };
   const answer = await editorPort.apply({ ...request, dryRun: true });
@@ -134,7 +134,7 @@ test('a refusal keeps its places', async () => {
   expect(useWorld.getState().model.inputs).toEqual([]);
 });
 
-test('diff shows objects as YAML; one that is not there yet is empty', async () => {
+test('diff shows objects as YAML, and a missing object as empty', async () => {
   const merged = {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -147,7 +147,7 @@ test('diff shows objects as YAML; one that is not there yet is empty', async () 
   ]);
 });
 
-test('a world that will not do it says why, in words', async () => {
+test('a worker failure is reported as a readable message', async () => {
   FakeWorker.refuse = true;
   await expect(editorPort.apply(request)).rejects.toThrow('There is no such node at this moment.');
   expect(useWorld.getState().failure).toBeUndefined();

@@ -15,7 +15,7 @@ const named = (): readonly unknown[] => definitions.get().map((object) => Reflec
 
 afterEach(() => vi.restoreAllMocks());
 
-test('definitions are asked for when they come or change, and are gone with their summary', async () => {
+test('fetches CRDs when they are added or changed, and drops them when deleted', async () => {
   const query = vi
     .spyOn(world, 'query')
     .mockImplementation((asked) => Promise.resolve({ type: 'object', object: { key: Reflect.get(asked, 'key') as unknown } } as never));
@@ -33,7 +33,7 @@ test('definitions are asked for when they come or change, and are gone with thei
   await vi.waitFor(() => expect(named()).toEqual([]));
 });
 
-test('an answer that comes after a later change does not count', async () => {
+test('ignores a stale response that arrives after a later change', async () => {
   const answers: ((object: object) => void)[] = [];
   vi.spyOn(world, 'query').mockImplementation(
     () =>

@@ -53,17 +53,17 @@ const state = (of: Model): Parameters<typeof clusterFacts>[0] =>
   Object.assign(Object.create(null) as Parameters<typeof clusterFacts>[0], { model: of });
 const inputs = (input: UserInput): readonly SessionInput[] => [{ position: 0, atUs: 0, input }];
 
-test('the cluster in numbers', () => {
+test('counts nodes and pods', () => {
   expect(clusterFacts(state(model))).toEqual({ nodes: 2, nodesReady: 1, pods: 4, podsRunning: 3 });
 });
 
-test('the same reference until something changed', () => {
+test('returns the same reference until something changes', () => {
   const first = clusterFacts(state(model));
   expect(clusterFacts(state({ ...model, nowUs: 6 }))).toBe(first);
   expect(clusterFacts(state({ ...model, pods: new Map() }))).not.toBe(first);
 });
 
-test('what can be broken, and what is', () => {
+test('lists fault targets and active faults', () => {
   const targets = faultTargets(state(model));
   expect(targets.nodes).toEqual([
     { name: 'node-1', stopped: false, hasKubelet: true },
@@ -74,7 +74,7 @@ test('what can be broken, and what is', () => {
   expect(targets.etcdDelayMs).toBe(250);
 });
 
-describe('what undo would take back', () => {
+describe('the undoable input', () => {
   test.each<[UserInput, string, string]>([
     [{ type: 'kubectl', args: ['apply', '-f', 'web.yaml'], files: [{ name: 'web.yaml', text: '' }] }, 'apply', 'web.yaml'],
     [
@@ -87,18 +87,18 @@ describe('what undo would take back', () => {
   ])('%o', (input, what, name) => {
     expect(lastInput(inputs(input), 0)).toEqual({ what, name });
   });
-  test('nothing at the beginning', () => expect(lastInput([], 0)).toBeUndefined());
-  test('nothing of what a lesson began with', () => {
+  test('is undefined at the start', () => expect(lastInput([], 0)).toBeUndefined());
+  test("excludes a lesson's setup inputs", () => {
     expect(lastInput(inputs({ type: 'nodeStop', node: 'node-1' }), 1)).toBeUndefined();
   });
 });
 
-test('the state of the session; of an error only the first line', () => {
+test('reports the session status, with only the first line of an error', () => {
   expect(statusOf('opening', '', false)).toEqual({ kind: 'starting' });
   expect(statusOf('dead', 'boom\n  at x', false)).toEqual({ kind: 'failed', message: 'boom' });
 });
 
-test('memoized computes once for the same parts', () => {
+test('memoized computes once for the same arguments', () => {
   let runs = 0;
   const sum = memoized((a: number, b: number) => {
     runs += 1;

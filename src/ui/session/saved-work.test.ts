@@ -68,7 +68,7 @@ describe('version 1', () => {
     expect((await (await browser.open([['tab', 'tab-1']])).library.findResumed())?.session).toEqual(sessionOf('a'));
   });
 
-  test('continues the cluster that was set aside for a lesson, and the lesson in its own tab', async () => {
+  test('resumes the cluster that was stashed for a lesson, and the lesson in its own tab', async () => {
     const browser = await browserWith(version1({ current: 'tab-1', 'tab-1': sessionOf('lesson'), 'tab-1-aside': sessionOf('own') }));
     const { library } = await browser.open(Object.entries({ tab: 'tab-1', lesson: 'first-pod' }));
     expect(await library.findResumed()).toMatchObject({ session: sessionOf('lesson'), info: { lesson: { id: 'first-pod' } } });
@@ -104,7 +104,7 @@ describe('version 1', () => {
 });
 
 describe('other releases', () => {
-  test('says that an older tab blocks the upgrade, and goes on when it closes', async () => {
+  test('reports that an older tab blocks the upgrade, and continues when it closes', async () => {
     const browser = await browserWith(version1({ current: sessionOf('a') }));
     const older = await openDB('wheelhouse', 1);
     const page = new TestPage(browser.localStorage, new Map());

@@ -38,7 +38,7 @@ const show = (): void =>
     ),
   );
 
-test('a panel that fails says what, where and what to do; its neighbours go on; trying again brings it back', () => {
+test('a crashed panel shows an actionable error, leaves other panels running, and recovers on retry', () => {
   broken = true;
   show();
   expect(place.textContent).toContain('The timeline stopped working');

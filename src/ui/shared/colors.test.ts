@@ -4,7 +4,7 @@ import { contrast, fullHex } from './colors.ts';
 
 const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8');
 
-/** The tokens of one theme, references to other tokens followed. */
+/** Returns a theme's tokens with references resolved. */
 function tokensOf(theme: 'light' | 'dark'): Map<string, string> {
   const start = css.indexOf(`:root[data-theme='${theme}'] {`);
   const block = css.slice(start, css.indexOf('\n}', start));
@@ -52,10 +52,10 @@ describe.each(['light', 'dark'] as const)('%s tokens', (theme) => {
   const tokens = tokensOf(theme);
   const ratio = (front: string, back: string): number => contrast(tokens.get(front) ?? '', tokens.get(back) ?? '');
 
-  test.each(TEXT)('text %s on %s reaches 4.5', (front, back) => {
+  test.each(TEXT)('text %s on %s has a contrast of at least 4.5', (front, back) => {
     expect(ratio(front, back)).toBeGreaterThanOrEqual(4.5);
   });
-  test.each(GRAPHICS)('graphics %s on %s reach 3', (front, back) => {
+  test.each(GRAPHICS)('graphics %s on %s have a contrast of at least 3', (front, back) => {
     expect(ratio(front, back)).toBeGreaterThanOrEqual(3);
   });
 });
@@ -64,11 +64,11 @@ test('both themes define the same tokens', () => {
   expect([...tokensOf('dark').keys()]).toEqual([...tokensOf('light').keys()]);
 });
 
-test('short colours', () => {
+test('expands short hex colours', () => {
   expect([fullHex('#fff'), fullHex('#1aF'), fullHex('#123456'), fullHex('none')]).toEqual(['#ffffff', '#11aaFF', '#123456', 'none']);
 });
 
-test('known ratios', () => {
+test('computes known contrast ratios', () => {
   expect(contrast('#000000', '#ffffff')).toBeCloseTo(21);
   expect(contrast('#777777', '#ffffff')).toBeCloseTo(4.48, 2);
   expect(contrast('not a colour', '#ffffff')).toBeNaN();

@@ -22,15 +22,25 @@ afterEach(() => {
 const press = (name: string): Promise<void> =>
   act(async () => [...place.querySelectorAll('button')].find((button) => button.textContent === name)?.click());
 
-test('a part that cannot be loaded says so in its place, and offers to load the page again', async () => {
+<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
+test("a component that fails to load shows an error in place, and offers a reload", async () => {
   const Part = lazyComponent(() => Promise.reject(new TypeError('Failed to fetch')));
+=======
+test('a component that fails to load shows an error in place, and offers a reload', async () => {
+  const Part = later(() => Promise.reject(new TypeError('Failed to fetch')));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
   await act(async () => root.render(<Part />));
   expect(place.textContent).toContain('could not be loaded');
   expect([...place.querySelectorAll('button')].map((button) => button.textContent)).toEqual(['Reload']);
 });
 
-test('a dialog that cannot be loaded can be closed', async () => {
+<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
+test("a dialog that fails to load can be closed", async () => {
   const Part = lazyComponent<{ readonly onClose: () => void }>(() => Promise.reject(new TypeError('Failed to fetch')));
+=======
+test('a dialog that fails to load can be closed', async () => {
+  const Part = later<{ readonly onClose: () => void }>(() => Promise.reject(new TypeError('Failed to fetch')));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
   let closed = false;
   await act(async () =>
     root.render(
@@ -45,9 +55,15 @@ test('a dialog that cannot be loaded can be closed', async () => {
   expect(closed).toBe(true);
 });
 
-test('what was loaded before it is needed is drawn at once', async () => {
+<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
+test("a preloaded component renders immediately", async () => {
   const Part = lazyComponent(async () => () => <p>there</p>);
   await preloadLazyModules();
+=======
+test('a preloaded component renders immediately', async () => {
+  const Part = later(async () => () => <p>there</p>);
+  await loadTheRest();
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
   act(() => root.render(<Part />));
   expect(place.textContent).toBe('there');
 });

@@ -5,7 +5,7 @@ import { glyphShape, PHASES, type Phase, phaseToken } from './phases.ts';
 
 const css = readFileSync(new URL('tokens.css', import.meta.url), 'utf8');
 
-test('every phase that the worker knows has a shape, and no two the same', () => {
+test('every pod phase has a distinct shape', () => {
   const known: readonly PodPhase[] = PHASES;
   const all: readonly Phase[] = known;
   expect(new Set(all.map((phase) => JSON.stringify(glyphShape(phase)))).size).toBe(PHASES.length);

@@ -14,29 +14,29 @@ describe('languages', () => {
     ['zh-Hans-SG', 'zh-CN'],
     ['en-GB', 'en'],
     ['de', 'en'],
-  ])('%s reads as %s', (tag, language) => {
+  ])('parses %s as %s', (tag, language) => {
     expect(languageOf(tag)).toBe(language);
   });
-  test('none is none', () => expect(languageOf('')).toBeUndefined());
+  test('returns undefined without a language tag', () => expect(languageOf('')).toBeUndefined());
 });
 
-describe('what a visitor sees first', () => {
-  test('the address wins', () => {
+describe('initial preferences', () => {
+  test('come from the URL first', () => {
     expect(
       initialPreferences('?lang=zh&theme=dark&presenter=on', stored({ language: 'en', theme: 'light', presenter: 'off' }), 'en'),
     ).toEqual({ language: 'zh-CN', theme: 'dark', presenter: true });
   });
-  test('then what was stored', () => {
+  test('fall back to storage', () => {
     expect(initialPreferences('', stored({ language: 'zh-CN', theme: 'light', presenter: 'on' }), 'en')).toEqual({
       language: 'zh-CN',
       theme: 'light',
       presenter: true,
     });
   });
-  test('then the browser', () => {
+  test('fall back to the browser language last', () => {
     expect(initialPreferences('', nothing, 'zh-TW')).toEqual({ language: 'zh-CN', theme: 'system', presenter: false });
   });
-  test('nonsense is ignored', () => {
+  test('ignore invalid values', () => {
     expect(initialPreferences('?theme=pink', stored({ theme: 'blue' }), undefined)).toEqual({
       language: 'en',
       theme: 'system',

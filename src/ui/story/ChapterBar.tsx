@@ -7,7 +7,7 @@ import { chaptersOf } from '../../view/story/chapters.ts';
 import type { Chapter } from '../../view/story/chapters.ts';
 import styles from './ChapterBar.module.css';
 
-/** A longer session is reached by stepping back, which moves this window. */
+/** Earlier chapters of a longer session are reached by stepping back, which moves this window. */
 const MAX_CHAPTERS = 60;
 
 /** Returns how much of a chapter has been played, from 0 to 1. */

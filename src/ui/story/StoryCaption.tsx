@@ -33,7 +33,7 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
   );
 }
 
-/** Stands before the caption: the countdown of a wait, or whether the chapter ended well. */
+/** The icon before the caption: a wait's countdown, or the chapter's success or failure. */
 export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JSX.Element | null {
   const shown = useWorld((state) => state.story);
   if (shown?.step.wait)
@@ -50,7 +50,7 @@ export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JS
   );
 }
 
-/** Ways from a step to its reason, to its messages and to the end of the chapter. */
+/** Buttons that explain the step, show its messages, and skip to the end of the chapter. */
 export function StoryActions({ frame }: { readonly frame: StoryFrame }): React.JSX.Element {
   const { t } = useTranslation(['story', 'narrator']);
   const explain = (): void => {

@@ -4,10 +4,10 @@ import { useViews } from '../../state/views.ts';
 import styles from '../narrator/Narrator.module.css';
 import { Button } from '../shared/Button.tsx';
 
-/** In the order in which an object meets them. */
+/** In the order in which they handle a new object. */
 const PARTS = ['kubectl', 'kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'container-runtime'] as const;
 
-/** Names the parts of the cluster one by one, in the caption's place, and lights each in the Flow view. */
+/** Introduces each component in the caption area, and highlights it in the Flow view. */
 export function Tour(): React.JSX.Element {
   const { t } = useTranslation('story');
   const [index, setIndex] = useState(0);

@@ -50,7 +50,7 @@ it.each([
   ['watch kubectl get no', ['nodes']],
 ])('%s', async (text, choices) => expect((await complete(text, known)).choices).toEqual(choices));
 
-it('says where the word begins, and what is common to all', async () => {
+it('returns the start of the word and the common prefix of the choices', async () => {
   const { from, choices } = await complete('kubectl get pod w', known);
   expect([from, commonPrefix(choices)]).toEqual([16, 'web-']);
   expect(commonPrefix([])).toBe('');

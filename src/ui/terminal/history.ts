@@ -1,4 +1,4 @@
-// The lines that were typed, and the one that is being typed, kept in this browser.
+// The command history and the current draft, kept in browser storage.
 import { readStored, writeStored } from '../../state/storage.ts';
 
 const HISTORY = 'terminal.history';
@@ -22,8 +22,13 @@ export function addToHistory(line: string): void {
   writeStored(HISTORY, JSON.stringify(lines));
 }
 
-/** The line that was typed so many lines ago (1: the last one). */
+<<<<<<< HEAD
+/** Returns the line typed `ago` lines earlier, where 1 is the latest. */
 export function historyEntry(ago: number): string | undefined {
+=======
+/** Returns the line typed `ago` lines earlier, where 1 is the latest. */
+export function remembered(ago: number): string | undefined {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return ago > 0 ? lines.at(-ago) : undefined;
 }
 

@@ -58,12 +58,12 @@ async function type(text: string, signal = new AbortController().signal): Promis
 }
 
 describe('the shell', () => {
-  it('asks from outside of the cluster with curl, and reads what it says', async () => {
+  it('runs curl from outside the cluster and pipes its output', async () => {
     expect(await type("curl -H 'Host: a.example' 203.0.113.2 | grep -o Host")).toBe('Host\n');
     expect(asked).toEqual([{ program: 'curl', args: ['-H', 'Host: a.example', '203.0.113.2'], files: [] }]);
   });
 
-  it('leaves kubectl out where nothing else is meant', async () => {
+  it('accepts kubectl subcommands without the kubectl prefix', async () => {
     for (const line of ['kubectl get pods', 'k get pods', 'get pods']) expect(await type(line)).toBe(PODS);
     expect(asked.map(({ args }) => args.join(' '))).toEqual(['get pods', 'get pods', 'get pods']);
     expect(await type('docker ps')).toBe('! docker: not here\n');
@@ -76,7 +76,7 @@ describe('the shell', () => {
     expect(await type('get pods -o name | xargs delete')).toBe(`delete ${PODS.split(/\s+/).join(' ').trim()}\n`);
   });
 
-  it('gives kubectl the files that it names, from the editor or from before the bar', async () => {
+  it('passes kubectl the files that it names, from the editor or from a pipe', async () => {
     await type('kubectl apply -f ./shop.yaml');
     await type('kubectl apply -f .');
     await type('cat web.yaml | kubectl apply -f -');
@@ -90,7 +90,7 @@ describe('the shell', () => {
     expect(asked[2]?.files[0]?.text).toBe('kind: Pod\n');
   });
 
-  it('takes the tab of the same name for a file in the web, and says when there is none', async () => {
+  it('uses the tab of the same name for a URL, and reports when there is none', async () => {
     const address = 'https://k8s.io/examples/pods/pod.yaml';
     expect(await type(`kubectl apply -f ${address}`)).toBe(`! ${address} belongs into pod.yaml\n`);
     expect(files.get('pod.yaml')).toBe('');
@@ -104,7 +104,7 @@ describe('the shell', () => {
     );
   });
 
-  it('chooses from JSON with jq', async () => {
+  it('filters JSON with jq', async () => {
     files.set('a.json', '{"items":[{"name":"a","size":1,"tags":{"x.y/z":"t"}},{"name":"b","size":3}]}');
     const line = (filter: string): Promise<string> => type(`cat a.json | jq -cr '${filter}'`);
     expect(await line('.items[].name')).toBe('a\nb\n');
@@ -115,12 +115,12 @@ describe('the shell', () => {
     expect(await type('jq . missing.json')).toBe('! jq: missing.json: No such file or directory\n');
   });
 
-  it('tee keeps what passes through it', async () => {
+  it('copies piped text to a file with tee', async () => {
     expect(await type('echo a | tee one.txt | wc -l; echo b | tee -a one.txt')).toBe('1\nb\n');
     expect(files.get('one.txt')).toBe('a\nb\n');
   });
 
-  it('knows folders, moves files and takes them away', async () => {
+  it('supports directories, and moves and removes files', async () => {
     await type('mkdir -p conf/; echo a > conf/a.txt; echo b > b.txt; mv b.txt conf/; kubectl create configmap c --from-file=conf/');
     expect(asked[0]?.files.map(({ name }) => name)).toEqual(['conf/a.txt', 'conf/b.txt']);
     expect(await type('rm -r conf; ls conf; rm absent')).toBe(
@@ -129,7 +129,7 @@ describe('the shell', () => {
     expect(await type('echo said >&2 | wc -c')).toBe('! said\n0\n');
   });
 
-  it('writes what is redirected into files of the editor', async () => {
+  it('writes redirected output to editor files', async () => {
     expect(await type('export do="--dry-run=client -o yaml"; run web $do > pod.yaml; echo more >> pod.yaml')).toBe('');
     expect(files.get('pod.yaml')).toBe('run web --dry-run=client -o yaml\nmore\n');
     expect(await type('drain > out.txt 2>&1; drain 2>/dev/null; cat out.txt; cat absent')).toBe(
@@ -138,14 +138,14 @@ describe('the shell', () => {
     expect([...files.keys()]).not.toContain('/dev/null');
   });
 
-  it('puts answers and variables into words', async () => {
+  it('expands command substitutions and variables', async () => {
     expect(await type('POD=$(get pods | grep db | cut -d " " -f 1)\necho "Name: $POD"; drain; echo $?')).toBe(
       'Name: db-1\n! Error: no\n1\n',
     );
     expect(await type('drain && echo a || echo b')).toBe('! Error: no\nb\n');
   });
 
-  it('goes through words, and on as long as something holds', async () => {
+  it('runs for and while loops', async () => {
     expect(await type('for i in {1..2} $(echo c); do\necho "- $i"; done | wc -l; echo $i')).toBe('3\nc\n');
     expect(await type('for f in a-{x,y}; do echo $f; done')).toBe('a-x\na-y\n');
     expect(await type('while ! cat done.txt 2>/dev/null; do seq 2 > done.txt; done')).toBe('1\n2\n');
@@ -153,7 +153,7 @@ describe('the shell', () => {
     expect(parseLine('for i in 1 2; do echo $i;')).toEqual({ kind: 'unfinished' });
   });
 
-  it('decides, compares and knows other names', async () => {
+  it('supports if, test and aliases', async () => {
     const grade = 'if [ $x -gt 5 ]; then echo many; elif test "$x" = 5; then echo five; else echo few; fi';
     expect(await type(`for x in 9 5 1; do ${grade}; done`)).toBe('many\nfive\nfew\n');
     expect(await type('[ -f web.yaml ] && [ ! -f absent ] && [ -n "$x" ] && echo yes; [ -z "$x" ] || echo no')).toBe('yes\nno\n');
@@ -163,35 +163,35 @@ describe('the shell', () => {
     );
   });
 
-  it('reads line by line, and prints as a format says', async () => {
+  it('supports read and printf', async () => {
     expect(await type("get pods | tail -n +2 | while read -r name ready; do printf '%-6s|%s\\n' $name $ready; done")).toBe(
       'web-1 |1/1\ndb-1  |1/1\nweb-2 |0/1\n',
     );
     expect(await type('read a b <<< "1 2 3"; echo "$b"; read c')).toBe('2 3\n! read: not here\n');
   });
 
-  it('has one place, where all files are', async () => {
+  it('has a single working directory', async () => {
     expect(await type('cd; cat $(pwd)/web.yaml; cd /etc')).toBe('kind: Pod\n! cd: not here\n');
   });
 
-  it('gives what it reads to one command after the other', async () => {
+  it('runs commands with xargs', async () => {
     expect(await type('seq 3 | xargs -n 2 echo a; seq 2 | xargs -I{} echo "<{}>"')).toBe('a 1 2\na 3\n<1>\n<2>\n');
   });
 
-  it('lists the files of a folder', async () => {
+  it('lists the files in a directory', async () => {
     await type('echo a > base/web.yaml');
     expect(await type('ls; ls base; ls ./base/; ls web.yaml; ls nowhere')).toBe(
       'web.yaml\nshop.yaml\nbase/web.yaml\nweb.yaml\nweb.yaml\nweb.yaml\n! ls: nowhere: No such file or directory\n',
     );
   });
 
-  it('changes files in their place', async () => {
+  it('edits files in place', async () => {
     await type("sed -i 's/Pod/Job/' web.yaml shop.yaml");
     expect([...files.values()]).toEqual(['kind: Job\n', 'kind: Service\n']);
     expect(await type("seq 9 | sed -n '3,/5/p;$p'; seq 3 | sed -E '2d;s/(3)/<\\1&>/'")).toBe('3\n4\n5\n9\n1\n<33>\n');
   });
 
-  it('shows a growing text behind what reads line by line', async () => {
+  it('streams output through line-buffered filters', async () => {
     const shown: string[] = [];
     const growing: TerminalEnvironment['kubectl'] = (_line, hear) => {
       for (const length of [13, 26, PODS.length]) hear({ stdout: PODS.slice(0, length), stderr: '', exitCode: undefined });
@@ -216,7 +216,7 @@ describe('the shell', () => {
     ]);
   });
 
-  it('watches until it is interrupted', async () => {
+  it('repeats a command with watch until interrupted', async () => {
     const control = new AbortController();
     const watching = type('watch -n 1 kubectl get pods', control.signal);
     setTimeout(() => control.abort(), 20);

@@ -10,7 +10,7 @@ const model = {
 const found = (text: string): readonly string[] =>
   namesIn(text, model).flatMap(({ text: name, key }) => (key === undefined ? [] : [`${name} → ${key}`]));
 
-test('names of pods and nodes, and any name with its kind, lead to their objects', () => {
+test('links bare pod and node names, and any kind/name, to their objects', () => {
   expect(found('web-1   1/1   Running   node-1')).toEqual(['web-1 → pods/default/web-1', 'node-1 → nodes//node-1']);
   expect(found('deployment.apps/web created\nNode:  node-1/172.18.0.2\n')).toEqual([
     'deployment.apps/web → deployments.apps/default/web',
@@ -19,7 +19,7 @@ test('names of pods and nodes, and any name with its kind, lead to their objects
   expect(found('web-10 my-web-1 web Running')).toEqual([]);
 });
 
-test('the text stays as it was', () => {
+test('preserves the text', () => {
   const text = 'NAME\n  pod/web-1 x node-1\n';
   expect(
     namesIn(text, model)

@@ -15,8 +15,13 @@ import { interrupt, start, submit } from './session.ts';
 startTranslations();
 await import('./texts.ts');
 
-/** The real world without a thread of its own. */
+<<<<<<< HEAD
+/** Runs the real worker host on the test's thread. */
 class InlineWorker extends EventTarget {
+=======
+/** Runs the real worker host on the test's thread. */
+class WorkerHere extends EventTarget {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   onmessage: ((event: { readonly data: { readonly id: number; readonly reply: Reply } }) => void) | null = null;
   onerror: (() => void) | null = null;
   private host: WorldHost | undefined;
@@ -42,7 +47,7 @@ const entryText = (entry: Entry | undefined): string => (entry?.said ?? []).map(
 const untilEnded = (count: number): Promise<void> =>
   vi.waitFor(() => expect(entries().filter(({ state }) => state === 'ended')).toHaveLength(count), { timeout: 20_000 });
 
-/** Runs a line to its end and answers what it printed. */
+/** Runs a line to completion and returns its output. */
 async function type(line: string): Promise<string> {
   const count = entries().filter(({ state }) => state === 'ended').length;
   expect(submit(line)).toBe(true);
@@ -66,7 +71,7 @@ beforeEach(async () => {
   clearLog();
 }, 30_000);
 
-it('reads at once and writes as the world goes', async () => {
+it('answers reads immediately, and runs writes as the simulation plays', async () => {
   expect(await type('kubectl apply -f web.yaml')).toBe('pod/web created\n');
   await world.step();
   const { position } = useWorld.getState().model;
@@ -78,7 +83,7 @@ it('reads at once and writes as the world goes', async () => {
   expect(useWorld.getState().model.inputs).toHaveLength(2);
 }, 60_000);
 
-it('follows until Control-C, and other lines run beside it', async () => {
+it('keeps a watch running until Control-C, while other lines run', async () => {
   submit('kubectl get pods -w');
   expect(await type('kubectl apply -f web.yaml')).toBe('pod/web created\n');
   await vi.waitFor(() => expect(entryText(entries()[0])).toMatch(/web .* Running/), { timeout: 20_000 });
@@ -88,7 +93,7 @@ it('follows until Control-C, and other lines run beside it', async () => {
   await vi.waitFor(() => expect(useWorld.getState().model.inputs.at(-1)?.input.type).toBe('kubectlStop'));
 }, 60_000);
 
-it('opens a port, and lines beside it find it there until Control-C', async () => {
+it('forwards a port that other lines can use until Control-C', async () => {
   submit('kubectl proxy');
   expect(await type('curl -s http://localhost:8001/api/v1/namespaces/default | grep phase')).toBe('    "phase": "Active"\n');
   expect(entryText(entries()[0])).toMatch(/^Starting to serve on 127\.0\.0\.1:8001\n.*curl/);
@@ -102,7 +107,7 @@ it('opens a port, and lines beside it find it there until Control-C', async () =
   expect(await type('minikube tunnel; docker build .')).toMatch(/No tunnel[^]*docker: Images/);
 }, 90_000);
 
-it('types into a shell in a container until that ends', async () => {
+it('sends input to a container shell until it exits', async () => {
   await type('kubectl apply -f web.yaml');
   await type('kubectl wait --for=condition=Ready pod/web');
   submit('kubectl exec -it web -- sh');
@@ -116,11 +121,16 @@ it('types into a shell in a container until that ends', async () => {
   expect(await type('echo here')).toBe('here\n');
 }, 90_000);
 
-it('logs in to a machine, and leaves it again', async () => {
+it('logs in to a node and logs out', async () => {
   submit('ssh node-1');
   const session = (): Entry | undefined => entries().find(({ typed }) => typed === 'ssh node-1');
+<<<<<<< HEAD
   await vi.waitFor(() => expect(entryText(session())).toMatch(/# $/), { timeout: 20_000 });
-  // What is clicked runs here and not there.
+  // A clicked command runs locally, not in the SSH session.
+=======
+  await vi.waitFor(() => expect(textOf(session())).toMatch(/# $/), { timeout: 20_000 });
+  // A clicked command runs locally, not in the SSH session.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   start('kubectl get nodes -o name');
   await vi.waitFor(() => expect(entryText(entries().at(-1))).toBe('node/node-1\n'), { timeout: 20_000 });
   submit('systemctl is-active kubelet');
@@ -131,8 +141,13 @@ it('logs in to a machine, and leaves it again', async () => {
   expect(await type('echo noted | ssh node-1 "cat > /tmp/note; cat /tmp/note"')).toBe('noted\n');
 }, 90_000);
 
-it('completes with what kubectl and the cluster know', async () => {
+<<<<<<< HEAD
+it("completes kubectl arguments and object names", async () => {
   const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await completionSources())).choices;
+=======
+it('completes kubectl arguments and object names', async () => {
+  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await knownNow())).choices;
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(await choices('kubectl get no')).toEqual(['nodes']);
   expect(await choices('kubectl describe node ')).toEqual(['node-1']);
   expect(await choices('kubectl rollout st')).toEqual(['status']);
@@ -147,7 +162,7 @@ it('edits an object as a file that can be applied again', async () => {
   expect(await type('edit pod absent')).toContain('not found');
 }, 60_000);
 
-it('keeps a kubeconfig of its own in a tab', async () => {
+it('keeps its kubeconfig in an editor tab', async () => {
   await type('kubectl config --kubeconfig=demo set-context lab --namespace=lab');
   expect(useFiles.getState().files.at(-1)).toMatchObject({ name: 'demo', text: expect.stringContaining('namespace: lab') as string });
   expect(await type('KUBECONFIG=demo; config get-contexts -o name; KUBECONFIG=; config current-context')).toBe(
@@ -155,7 +170,7 @@ it('keeps a kubeconfig of its own in a tab', async () => {
   );
 }, 60_000);
 
-it('does not tell what was done before a lesson', async () => {
+it("hides a lesson's setup commands", async () => {
   const kubectl = (name: string): Promise<boolean> => world.input({ type: 'kubectl', args: ['create', 'namespace', name], files: [] });
   await kubectl('before');
   await untilEnded(1);
@@ -167,14 +182,14 @@ it('does not tell what was done before a lesson', async () => {
   useLesson.setState({ lesson: undefined });
 }, 60_000);
 
-it('stops what the session ran already', async () => {
+it('interrupts a command that was submitted outside the terminal', async () => {
   await world.input({ type: 'kubectl', args: ['get', 'pods', '-w'], files: [] });
   await vi.waitFor(() => expect(entries()).toMatchObject([{ state: 'running' }]));
   interrupt();
   await untilEnded(1);
 }, 60_000);
 
-it('shows what buttons gave the session, and strikes out what was undone', async () => {
+it('shows commands submitted by buttons, and strikes out undone ones', async () => {
   await world.input({ type: 'kubectl', args: ['create', 'namespace', 'shop'], files: [] });
   await untilEnded(1);
   expect(entries()).toMatchObject([{ typed: 'kubectl create namespace shop', undone: false }]);

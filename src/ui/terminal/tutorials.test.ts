@@ -1,4 +1,4 @@
-// The official tutorials, as a learner does them in the page's terminal: what their lines are to bring, on a cluster of the page.
+// Runs the official Kubernetes tutorials in the page's terminal and checks each line's output.
 import { expect, it } from 'vitest';
 import { isListening, outputOf } from '../../kubectl/actor.ts';
 import type { KubectlState } from '../../kubectl/actor.ts';
@@ -11,7 +11,7 @@ import { ShellState, runScript } from './host.ts';
 import type { TerminalEnvironment } from './programs.ts';
 import type { ProgramOutput } from './output.ts';
 
-/** Somebody at the terminal. What follows the cluster, or reads what is typed, goes on behind the next line. */
+/** A user at the terminal. Watches and interactive commands keep running while later lines are typed. */
 class Learner {
   readonly cluster = new TestCluster(1, 3, undefined, ['metrics-server', 'cloud-controller-manager']);
   readonly files = new Map<string, string>();
@@ -33,7 +33,7 @@ class Learner {
     },
   };
 
-  /** What a line has printed by its end, or so far. */
+  /** Runs a line and returns its output, or its output so far if it keeps running. */
   async type(text: string): Promise<string> {
     const parsed = parseLine(text);
     if (parsed.kind !== 'script') throw new Error(parsed.kind);
@@ -44,7 +44,7 @@ class Learner {
     return shown.map(({ stdout, stderr }) => stdout + stderr).join('');
   }
 
-  /** Types into the newest command; answers all that it has said. */
+  /** Sends input to the newest command and returns all of its output. */
   answer(text: string): string {
     const typed: TypeInto = { type: 'kubectl-type', run: this.newest, sent: { connection: 0, port: 0, text, end: false } };
     this.cluster.session.input(KUBECTL, typed);
@@ -79,7 +79,7 @@ class Learner {
 const POD_NAME = `export POD_NAME="$(kubectl get pods -o go-template --template '{{range .items}}{{.metadata.name}}{{"\\n"}}{{end}}')"`;
 const NODE_PORT = `export NODE_PORT="$(kubectl get services/kubernetes-bootcamp -o go-template='{{(index .spec.ports 0).nodePort}}')"`;
 
-it('Learn Kubernetes Basics: an app is deployed, looked into, exposed, scaled, updated and rolled back', async () => {
+it('Learn Kubernetes Basics: an app is deployed, inspected, exposed, scaled, updated and rolled back', async () => {
   const learner = new Learner();
   await learner.type('kubectl create deployment kubernetes-bootcamp --image=gcr.io/google-samples/kubernetes-bootcamp:v1');
   await learner.type('kubectl rollout status deployment kubernetes-bootcamp');
@@ -129,11 +129,11 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `;
 
-it('StatefulSet Basics: names, volumes and order stay, and a watch beside it sees everything', async () => {
+it('StatefulSet Basics: names, volumes and order are stable, and a concurrent watch sees every change', async () => {
   const learner = new Learner();
   const fromWeb = 'kubectl apply -f https://k8s.io/examples/application/web/web.yaml';
   expect(await learner.type(fromWeb)).toContain('copy https://k8s.io/');
-  // The page loads nothing; what was copied into the editor is taken for it.
+  // The page does not fetch URLs. It uses the editor file of the same name.
   learner.files.set('web.yaml', WEB);
   expect(await learner.type(fromWeb)).toBe('service/nginx created\nstatefulset.apps/web created\n');
   await learner.type('kubectl rollout status sts/web');
@@ -147,12 +147,17 @@ it('StatefulSet Basics: names, volumes and order stay, and a watch beside it see
   await learner.type('kubectl set image sts/web nginx=registry.k8s.io/nginx-slim:0.24; kubectl rollout status sts/web');
   const image = `kubectl get pod "web-$p" --template '{{range $i, $c := .spec.containers}}{{$c.image}}{{end}}'; echo`;
   expect(await learner.type(`for p in 0 1; do ${image}; done`)).toBe('registry.k8s.io/nginx-slim:0.21\nregistry.k8s.io/nginx-slim:0.24\n');
+<<<<<<< HEAD
   const seen = learner.outputOf(watch).stdout;
-  // Each pod has run, once anew after it was deleted; and web-1 a third time, updated.
+  // Each pod ran initially and again after its deletion. web-1 ran a third time after the update.
+=======
+  const seen = learner.said(watch).stdout;
+  // Each pod ran initially and again after its deletion. web-1 ran a third time after the update.
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(['web-0', 'web-1'].map((name) => seen.match(new RegExp(`^${name} +1/1 +Running`, 'gm'))?.length)).toEqual([2, 3]);
 });
 
-it('Configuring Redis using a ConfigMap: the server has read its file when it started', async () => {
+it('Configuring Redis using a ConfigMap: the server reads its file only at startup', async () => {
   const learner = new Learner();
   learner.files.set(
     'redis-pod.yaml',
@@ -174,7 +179,7 @@ spec:
   expect(await learner.type('kubectl exec redis -- redis-cli config get maxmemory')).toBe('maxmemory\n2097152\n');
 });
 
-it('Using Source IP: a node port hides who asks, unless only the own pods are asked', async () => {
+it('Using Source IP: a node port masks the client IP unless externalTrafficPolicy is Local', async () => {
   const learner = new Learner();
   await learner.type('kubectl create deployment source-ip-app --image=registry.k8s.io/echoserver:1.10');
   await learner.type('kubectl expose deployment source-ip-app --name=nodeport --port=80 --target-port=8080 --type=NodePort; sleep 8');
@@ -191,7 +196,7 @@ it('Using Source IP: a node port hides who asks, unless only the own pods are as
   expect(healthy.match(/\d/g)?.toSorted()).toEqual(['0', '0', '1']);
 });
 
-it('Horizontal Pod Autoscaling: Control-C ends the load', async () => {
+it('Horizontal Pod Autoscaling: Control-C stops the load generator', async () => {
   const learner = new Learner();
   await learner.type(
     'kubectl create deployment php-apache --image=registry.k8s.io/hpa-example; kubectl expose deployment php-apache --port=80',
@@ -216,7 +221,7 @@ spec:
         command: [bash, -c, 'items=(foo bar baz); echo Processing \${items[$JOB_COMPLETION_INDEX]}']
 `;
 
-it('Parallel processing: Jobs made from a template, each pod with its own item of a list', async () => {
+it('Parallel processing: Jobs are expanded from a template, and each pod handles one item', async () => {
   const learner = new Learner();
   learner.files.set('job-tmpl.yaml', JOB('process-$ITEM'));
   await learner.type('mkdir ./jobs\nfor i in apple cherry\ndo\n  cat job-tmpl.yaml | sed "s/\\$ITEM/$i/" > ./jobs/job-$i.yaml\ndone');

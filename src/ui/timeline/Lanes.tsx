@@ -19,9 +19,9 @@ import styles from './Timeline.module.css';
 
 const LABEL_PX = 104;
 const SCALES = [0.25, 0.5, 1, 2, 4] as const;
-/** Following keeps the playhead here, so that a little of what comes can be seen. */
+/** Auto-scroll keeps the playhead at this fraction of the width, so that some upcoming marks are visible. */
 const FOLLOW_AT = 0.82;
-/** The first thing that somebody did stands so far from the left edge. */
+/** The distance of the user's first input from the left edge. */
 const BEGIN_PX = 24;
 
 interface Props {
@@ -29,7 +29,7 @@ interface Props {
   readonly nodesLabel: string;
 }
 
-/** The lanes of all nodes that exist at any known time: going back before they joined must not move them. */
+/** Returns lanes for the nodes of the whole session, so that seeking to before a node joined does not shift them. */
 function useLanes(nodesLabel: string): LaneMap {
   const nodeKey = useWorld(({ marks }) =>
     marks.actors
@@ -49,11 +49,11 @@ interface View {
   readonly height: number;
 }
 
-/** All that is drawn on the canvas at this moment. */
+/** Collects everything that the canvas draws. */
 function useFrame({ nodesLabel, scale, scrolled, hovered, width, height }: View): Frame {
   const marks = useWorld((state) => state.marks);
   const position = useWorld((state) => state.model.position);
-  // What came before anybody did anything lies to the left of the first view.
+  // The boot messages start scrolled out of view to the left.
   const begun = useWorld(({ model }) => model.inputs[0]?.position ?? model.endPosition);
   const beat = useWorld((state) => state.flight?.ids);
   const selected = useSelection((state) => (state.selection?.type === 'message' ? state.selection.id : 0));
@@ -88,8 +88,13 @@ function useFrame({ nodesLabel, scale, scrolled, hovered, width, height }: View)
   };
 }
 
-/** What a mark says when one points at it. */
+<<<<<<< HEAD
+/** The tooltip of a hovered mark. */
 function MarkTooltip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
+=======
+/** The tooltip of a hovered mark. */
+function Tip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { t } = useTranslation('timeline');
   return (
     <span className={styles['tip']} style={tooltipPosition(axis.xOf(mark.index) * scale - scroll, width)}>
@@ -100,7 +105,7 @@ function MarkTooltip({ mark, frame: { axis, scale, scroll, width } }: { readonly
   );
 }
 
-/** Marks on lanes, on one canvas. Drag the ruler to scrub, the wheel to look around, click a mark to open it. */
+/** Draws messages as marks on lanes. Drag the ruler to scrub, use the wheel to scroll, and click a mark to inspect it. */
 export function Lanes({ label, nodesLabel }: Props): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const marksVersion = useWorld((state) => state.marksVersion);
@@ -170,8 +175,13 @@ interface ScrollInputs {
   readonly beginX: number;
 }
 
-/** Looking around ends when the playhead moves: then the view follows it again. A message selected elsewhere is brought into view. */
+<<<<<<< HEAD
+/** Follows the playhead, overriding manual scrolling whenever it moves. Scrolls a message selected elsewhere into view. */
 function useScroll({ position, selected, selectedX, playheadX, width, beginX }: ScrollInputs, scrolled: Scrolled | undefined): number {
+=======
+/** Follows the playhead, overriding manual scrolling whenever it moves. Scrolls a message selected elsewhere into view. */
+function useScroll({ position, selected, selectedX, playheadX, width, beginX }: Looked, scrolled: Scrolled | undefined): number {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const [since, setSince] = useState({ selected, position });
   if (since.selected !== selected) setSince({ selected, position });
   if (scrolled?.position === position && scrolled.selected === selected) return scrolled.at;
@@ -189,7 +199,7 @@ interface TrackProps {
   readonly onScroll: (x: number) => void;
 }
 
-/** The canvas, and what pointing, dragging and the wheel do on it. */
+/** The canvas with its hover, drag and wheel handlers. */
 function Track({ label, canvas, frame, onHover, onScale, onScroll }: TrackProps): React.JSX.Element {
   const nowUs = useWorld((state) => state.model.nowUs);
   const endPosition = useWorld((state) => state.model.endPosition);
@@ -235,8 +245,13 @@ function Track({ label, canvas, frame, onHover, onScale, onScroll }: TrackProps)
   );
 }
 
-/** At the left edge a tip begins at its mark, at the right edge it ends there: it is never cut. */
+<<<<<<< HEAD
+/** Aligns the tooltip so that it is not clipped at the left or right edge. */
 function tooltipPosition(x: number, width: number): React.CSSProperties {
+=======
+/** Aligns the tooltip so that it is not clipped at the left or right edge. */
+function tipPlace(x: number, width: number): React.CSSProperties {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const share = Math.min(1, Math.max(0, x / Math.max(1, width)));
   return { left: `${share * 100}%`, transform: `translateX(${-share * 100}%)` };
 }

@@ -6,7 +6,7 @@ import styles from './Timeline.module.css';
 
 const ROWS_MAX = 600;
 
-/** The timeline as a table, newest first: what the canvas shows, for those who read or search rather than look. */
+/** The timeline as a table, newest first: an accessible and searchable alternative to the canvas. */
 export function MessageList(): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const marks = useWorld((state) => state.marks);

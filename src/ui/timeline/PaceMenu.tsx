@@ -6,7 +6,7 @@ import { Button } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { Menu, MenuChoices, MenuHeading, MenuLine } from '../shared/Menu.tsx';
 
-/** The level, the size of a step and the speed in one menu, for a narrow transport. */
+/** Combines the level, step size and speed in one menu, for narrow playback controls. */
 export function PaceMenu(): React.JSX.Element {
   const { t } = useTranslation(['timeline', 'story']);
   const level = useWorld((state) => state.level);

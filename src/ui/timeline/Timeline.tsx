@@ -8,7 +8,7 @@ import styles from './Timeline.module.css';
 import { Transport } from './Transport.tsx';
 import { usePlaybackKeys } from './usePlaybackKeys.ts';
 
-/** The transport, and a lane for each component. Folded, and at the Story level, only the transport stays. */
+/** The playback controls and one lane per component. Only the controls show when folded or at the Story level. */
 export function Timeline(): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const folded = useLayout((state) => state.timelineFolded);

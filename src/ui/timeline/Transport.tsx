@@ -14,22 +14,22 @@ import { LevelSwitch } from '../story/LevelSwitch.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
 import styles from './Timeline.module.css';
 
-/** Narrower than this the two fields become one menu. */
+/** Below this width, the step and speed fields collapse into one menu. */
 const FIELDS_FROM_PX = 840;
-/** Narrower than this the levels are only in that menu. */
+/** Below this width, the level switch also moves into that menu. */
 const LEVELS_FROM_PX = 680;
 const BARE_PX = 520;
-/** What the rest needs with the clock. */
+/** The minimum width at which the clock is shown. */
 const CLOCK_PX = 360;
 /** A pause shorter than this is not worth mentioning. */
 const SKIP_SHOWN_US = 50_000;
 
 interface Room {
-  /** Beside the inspector on a small screen only what plays and steps stays; the keys do the rest. */
+  /** Only the play and step buttons fit, as beside the inspector on a small screen. */
   readonly tight: boolean;
   /** There is room for the clock. */
   readonly told: boolean;
-  /** There is room for fields with their names. */
+  /** There is room for labelled fields. */
   readonly roomy: boolean;
   readonly levels: boolean;
 }
@@ -38,7 +38,7 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   const presenter = usePreferences((state) => state.presenter);
   const { width } = useSize(bar);
   const scale = useUiScale();
-  // Before the first measure nothing is known; the fields are what most visitors will have.
+  // Before the first measurement, assume the wide layout that most users get.
   const isWider = (px: number): boolean => width === 0 || width >= px;
   return {
     tight: !isWider(BARE_PX * scale),
@@ -48,7 +48,7 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   };
 }
 
-/** Play, step, step back; how far a step goes and how fast playing is; the clock. */
+/** The playback controls: play, step and step back, the step size, the speed and the clock. */
 export function Transport({ asList, onList }: { readonly asList: boolean; readonly onList: (asList: boolean) => void }): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const past = useWorld((state) => state.model.position < state.model.endPosition);
@@ -57,7 +57,7 @@ export function Transport({ asList, onList }: { readonly asList: boolean; readon
   const presenter = usePreferences((state) => state.presenter);
   const bar = useRef<HTMLDivElement>(null);
   const { tight, told, roomy, levels } = useRoom(bar);
-  /** The lanes and the list show messages, so asking for them leaves the Story level. */
+  /** The lanes and the list show messages, so opening them leaves the Story level. */
   const unfold = (): void => {
     if (isStory) world.setLevel('messages');
     foldTimeline(false);
@@ -152,7 +152,7 @@ function Play({ tight }: { readonly tight: boolean }): React.JSX.Element {
   );
 }
 
-/** From a moment in the past another future can begin. */
+/** Discards the history after the playhead, so that the session can branch from there. */
 function Fork(): React.JSX.Element {
   const { t } = useTranslation('timeline');
   return <IconButton icon="fork" label={t('fork')} hint={t('forkHint')} onClick={() => void world.fork()} data-testid="fork" />;
@@ -207,12 +207,12 @@ function Speed(): React.JSX.Element {
   );
 }
 
-/** Virtual time, and what the last move skipped. */
+/** Shows the virtual time, and how much of it the last move skipped. */
 function Clock({ brief }: { readonly brief: boolean }): React.JSX.Element {
   const { t } = useTranslation('timeline');
   const nowUs = useWorld((state) => state.model.nowUs);
   const quiet = useWorld((state) => !state.playing && state.stopped === 'quiet' && state.model.quiet);
-  // By the clock nothing is skipped: time passes.
+  // Real-time playback never skips time.
   const skippedUs = useWorld((state) => (state.playing && state.pace.mode === 'realtime' ? 0 : state.skippedUs));
   return (
     <span className={styles['clock']} title={t('clockHint')}>

@@ -17,9 +17,9 @@ export interface Frame {
   readonly playheadX: number;
   readonly beat: readonly number[] | undefined;
   readonly selected: number;
-  /** What led to the selection, and it: see useChain. */
+  /** The selected message and its causes, from useChain. */
   readonly chain: readonly number[];
-  /** How much larger letters are than usual. */
+  /** The text scale factor. */
   readonly uiScale: number;
 }
 export interface TimelinePalette {
@@ -37,10 +37,10 @@ export interface TimelinePalette {
 const RULER_PX = 22;
 const DOT_PX = 3;
 const HIT_PX = 7;
-/** Causal lines are drawn while they can be told apart. */
+/** With more marks than this in view, the lines between lanes are omitted. */
 const LINES_MAX = 700;
 const RULER_EVERY_PX = 110;
-/** What a time takes, and its distance from the playhead. */
+/** The width of a time label, and its gap from the playhead. */
 const RULER_TEXT_PX = 62;
 const RULER_GAP_PX = 8;
 /** A lane needs room for its label. */
@@ -62,7 +62,7 @@ export function timelinePalette(element: HTMLElement): TimelinePalette {
   };
 }
 
-/** The strip of times above the lanes. */
+/** The height of the time ruler above the lanes. */
 export const rulerPx = (uiScale: number): number => RULER_PX * uiScale;
 const laneHeight = (frame: Frame): number => (frame.height - rulerPx(frame.uiScale)) / Math.max(1, frame.lanes.lanes.length);
 const laneY = (frame: Frame, lane: number): number => rulerPx(frame.uiScale) + (lane + 0.5) * laneHeight(frame);
@@ -96,8 +96,13 @@ function drawBackground(context: CanvasRenderingContext2D, frame: Frame, ink: Ti
   context.stroke();
 }
 
-/** Times where there is room for them; the axis is not linear, so each says its own. */
+<<<<<<< HEAD
+/** Draws time labels where they fit. The axis is not linear, so each label shows its own mark's time. */
 function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
+=======
+/** Draws time labels where they fit. The axis is not linear, so each label shows its own mark's time. */
+function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   context.font = `${ink.size}px ${ink.font}`;
   context.fillStyle = ink.faint;
   context.textBaseline = 'middle';
@@ -106,7 +111,7 @@ function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: Timelin
   let freeFrom = 0;
   for (let index = first; index <= last; index++) {
     const x = screenX(frame, index);
-    // A time that the playhead would cross out waits until there is room behind it.
+    // Skip a label that the playhead would cross.
     const crossed = x - RULER_GAP_PX < playhead && playhead < x + RULER_TEXT_PX * frame.uiScale;
     const cut = x < 0 || x + RULER_TEXT_PX * frame.uiScale > frame.width;
     if (x < freeFrom || cut || crossed) continue;
@@ -115,7 +120,7 @@ function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: Timelin
   }
 }
 
-/** A line from the sender's lane to a dot on the receiver's; what is still to come is pale. */
+/** Draws a line from the sender's lane to a dot on the receiver's. Marks after the playhead are dimmed. */
 function drawMark(
   context: CanvasRenderingContext2D,
   frame: Frame,
@@ -131,7 +136,7 @@ function drawMark(
   const x = screenX(frame, index);
   const active = beat.has(mark.id) || mark.id === frame.selected;
   const color = mark.refused || mark.lost ? ink.refused : active || mark.input ? ink.now : ink.strong;
-  // While a chain is shown, what has no part in it steps back.
+  // While a causal chain is shown, dim the marks outside it.
   context.globalAlpha = mark.position > frame.position || (frame.chain.length > 0 && !active) ? 0.35 : 1;
   if (lines && from >= 0 && from !== to)
     line(context, x - Math.min(4, 4 * frame.scale), laneY(frame, from), x, laneY(frame, to), active ? color : ink.line, active ? 2 : 1);
@@ -171,8 +176,13 @@ function drawPlayhead(context: CanvasRenderingContext2D, frame: Frame, ink: Time
   context.fill();
 }
 
-/** The whole chain of causes as one line: along the lane of each receiver until it sends the next message. */
+<<<<<<< HEAD
+/** Draws a causal chain as one line, which follows each receiver's lane until it sends the next message. */
 function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
+=======
+/** Draws a causal chain as one line, which follows each receiver's lane until it sends the next message. */
+function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const chain = new Set(frame.chain);
   let before: { readonly x: number; readonly lane: number } | undefined;
   for (

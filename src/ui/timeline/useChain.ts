@@ -3,7 +3,7 @@ import { useWorld, world } from '../../state/store.ts';
 
 const NONE: readonly number[] = [];
 
-/** The selected message and what led to it, from the input on; ids in the order in which they were sent. */
+/** Returns the ids of the selected message and its causes, in the order sent, starting with the input. */
 export function useChain(selected: number): readonly number[] {
   const ready = useWorld((state) => state.status === 'ready');
   const [chain, setChain] = useState<{ readonly of: number; readonly ids: readonly number[] }>({ of: 0, ids: NONE });

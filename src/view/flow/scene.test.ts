@@ -127,14 +127,14 @@ describe('the grid of nodes', () => {
     expect(sceneFor(cluster(12), LAPTOP).tiles[1]?.node).toBe('node-2');
   });
 
-  it.each([3, 30, 300, 1000])('shows the components of one of %i nodes from near', (count) => {
+  it.each([3, 30, 300, 1000])('shows the components of one of %i nodes when zoomed in', (count) => {
     const whole = sceneFor(cluster(count), LAPTOP);
     const nearness = zoomStepAt(viewInto(whole.tiles[0]?.box ?? whole.extent, 1000, 600, 1).zoom, 1);
     expect(nearness).toBeGreaterThan(1);
     expect(sceneFor(cluster(count), LAPTOP, nearness).shown).toBe('parts');
   });
 
-  it('draws pods smaller as they get more, and counts those that do not fit', () => {
+  it('draws pods smaller as their number grows, and counts those that do not fit', () => {
     const space = { width: 318, height: 100 };
     expect([4, 8, 20, 50, 110].map((count) => podGridFor(count, space).density)).toEqual(['card', 'line', 'suffix', 'chip', 'many']);
     expect(podGridFor(20, { width: 130, height: 20 }, true)).toMatchObject({ density: 'chip', shown: 4 });
@@ -158,7 +158,7 @@ describe('message labels', () => {
     expect(labels.filter((label) => textAreas(scene, () => 1).some((box) => overlap(box, label)))).toEqual([]);
   });
 
-  it.each([30, 300])('of a call inside one of %i nodes rest near that node', (count) => {
+  it.each([30, 300])('of a call inside one of %i nodes stay near that node', (count) => {
     const scene = sceneFor(cluster(count), LAPTOP);
     const [label = scene.extent] = park(scene, [['kubelet/node-14', 'container-runtime/node-14']]);
     const { x, y } = scene.tileOf.get('node-14')?.box ?? scene.extent;

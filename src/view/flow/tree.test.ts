@@ -45,7 +45,7 @@ describe('the tree of objects in etcd', () => {
     expect(outline(5)).toEqual(['Deployment', '-ReplicaSet', '--Pod', '-ReplicaSet (older)', '--Pod ×3 (older)']);
   });
 
-  it("shows the user's objects of kinds that the cluster also has for itself", () => {
+  it("shows the user's objects of kinds that also have built-in objects", () => {
     kubectl('delete deployment web');
     for (const command of ['serviceaccount robot', 'clusterrole reader --verb=get --resource=pods', 'namespace shop'])
       kubectl(`create ${command}`);

@@ -1,4 +1,4 @@
-// Words a story caption, and works out how long it takes to read.
+// Translates a story caption and estimates its reading time.
 import type { i18n as I18n } from 'i18next';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type en from '../../i18n/en/story.ts';

@@ -12,7 +12,7 @@ const FIXED: readonly (readonly [string, string])[] = [
   ['kube-controller-manager', 'controllers'],
   ['kube-scheduler', 'scheduler'],
 ];
-/** Who has no lane of its own: what is outside of the cluster, and what helps the control plane. */
+/** Actors without a lane of their own (external systems and control plane add-ons), and the lanes that they use. */
 const SHARED: Readonly<Record<string, string>> = {
   cluster: 'kubectl',
   'load-balancer': 'kubectl',
@@ -31,7 +31,7 @@ export interface LaneMap {
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** One lane a component; one a node while they are few. `nodesLabel` names the shared lane. */
+/** Assigns one lane per component, and one per node if there are few. `nodesLabel` names the shared node lane. */
 export function lanesFor(nodes: readonly string[], nodesLabel: string): LaneMap {
   const own = nodes.length <= NODE_LANES_MAX;
   const names = own ? [...nodes].sort(collator.compare) : [];
@@ -41,7 +41,7 @@ export function lanesFor(nodes: readonly string[], nodesLabel: string): LaneMap 
   const cache = new Map<string, number>();
   const find = (actor: string): number => {
     const kind = kindOf(actor);
-    // There are several, and none is on a node.
+    // These kinds can have several instances, and none of them runs on a node.
     if (kind === 'kubectl' || kind === 'etcd') return byId.get(kind) ?? -1;
     const node = instanceOf(actor);
     if (node !== '') return byId.get(own ? `node/${node}` : 'nodes') ?? -1;

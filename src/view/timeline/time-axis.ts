@@ -3,14 +3,14 @@ import type { MarkStore } from '../mark-store.ts';
 const STEP_PX = 5;
 const GAP_PX_MAX = 36;
 
-/** Room for a pause, in px at scale 1: a microsecond takes none, a second as much as a minute nearly. */
+/** Returns the width of a pause in px at scale 1. It grows logarithmically, so a second is nearly as wide as a minute. */
 export function gapPx(us: number): number {
   return us <= 0 ? 0 : Math.min(GAP_PX_MAX, Math.log10(1 + us / 200) * 5);
 }
 
 /**
- * Where marks stand from left to right. Virtual time spans microseconds to minutes, so distance grows with the logarithm
- * of the pause before a mark: busy instants are stretched, idle gaps compressed. Kept incrementally as marks come.
+ * The horizontal positions of marks, updated incrementally. Virtual time spans microseconds to minutes, so the distance grows with the
+ * logarithm of the pause before a mark: busy instants are stretched and idle gaps compressed.
  */
 export class TimeAxis {
   private readonly marks: MarkStore;
@@ -22,7 +22,7 @@ export class TimeAxis {
     this.marks = marks;
   }
 
-  /** Takes in new marks; call before reading. */
+  /** Adds the positions of new marks. Call it before reading. */
   update(): void {
     const { marks } = this;
     if (marks.version === this.version && this.known === marks.count) return;
@@ -57,7 +57,7 @@ export class TimeAxis {
     return low - 1;
   }
 
-  /** Where the playhead stands: right after the last mark that has been delivered. */
+  /** Returns the playhead's x, just after the last delivered mark. */
   xOfPosition(position: number): number {
     const index = this.marks.after(position) - 1;
     return index < 0 ? 0 : this.xOf(index) + STEP_PX / 2;

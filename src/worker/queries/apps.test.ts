@@ -24,7 +24,7 @@ function find({ objects }: AppsAnswer, kind: string, name: string): AppObject | 
   return objects.find((object) => object.kind === kind && object.name === name);
 }
 
-/** Words each link, with generated suffixes as `*`. */
+/** Formats each link, with generated suffixes as `*`. */
 function linksOf({ objects, links }: AppsAnswer): readonly string[] {
   const nameOf = (key: string): string => {
     const object = objects.find((each) => each.key === key);
@@ -33,7 +33,7 @@ function linksOf({ objects, links }: AppsAnswer): readonly string[] {
   return links.map(({ from, to, type, state }) => `${nameOf(from)} ${type} ${nameOf(to)}${state === 'ok' ? '' : ` ${state}`}`);
 }
 
-test('a new cluster has nothing to show until system objects are asked for', () => {
+test("a new cluster's graph is empty unless system objects are included", () => {
   const cluster = new AppsCluster();
   expect(cluster.graph()).toEqual({ type: 'apps', namespaces: [], objects: [], links: [] });
   expect(find(cluster.graph(true), 'Service', 'kubernetes')).toBeDefined();

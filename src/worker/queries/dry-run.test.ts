@@ -24,15 +24,15 @@ const readOnlyQuery = (...args: readonly string[]): ReadOnlyAnswer =>
   host.handle({ type: 'query', query: { type: 'look', args, files: [POD] } }) as ReadOnlyAnswer;
 const play = (): Update => send({ type: 'advance', us: 5_000_000, maxMessages: 100_000 });
 
-it('says when a command that was tried out ended, which the world has yet to reach', () => {
+it('a dry run reports its end time, which is after the playhead', () => {
   const { nowUs } = play();
   const reply = host.handle({ type: 'query', query: { type: 'tryOut', args: ['get', 'nodes'], files: [] } });
   expect(reply).toMatchObject({ type: 'tryOut', exitCode: 0 });
   expect(Reflect.get(reply, 'endUs')).toBeGreaterThan(nowUs);
 });
 
-describe('looking', () => {
-  it('answers what only reads, and does not move the world', () => {
+describe('read-only queries', () => {
+  it('run a read-only command without advancing the simulation', () => {
     const { position } = play();
     expect(readOnlyQuery('get', 'nodes').output?.stdout).toMatch(/^NAME +STATUS.*\nnode-1 +Ready /);
     expect(readOnlyQuery('get', 'pod', 'absent').output).toMatchObject({
@@ -43,18 +43,33 @@ describe('looking', () => {
     expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('No resources found');
   });
 
-  it('leaves off what would write, but not a dry run', () => {
+<<<<<<< HEAD
+  it("abandon a command that would write, unless it is a dry run", () => {
     expect(readOnlyQuery('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
     expect(readOnlyQuery('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
-    // It asks nobody, and yet the next command must find what it changed.
+    // This sends no request, but the next command must see the changed kubeconfig.
     expect(readOnlyQuery('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
     expect(readOnlyQuery('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
   });
 });
 
-it('finds nobody at the very beginning of a world, where nothing can be given either', () => {
+it("find no API server at the very start, where inputs are rejected too", () => {
   send({ type: 'seek', to: { position: 0 } });
   expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('was refused');
+=======
+  it('abandon a command that would write, unless it is a dry run', () => {
+    expect(look('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
+    expect(look('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
+    // This sends no request, but the next command must see the changed kubeconfig.
+    expect(look('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
+    expect(look('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
+  });
+});
+
+it('find no API server at the very start, where inputs are rejected too', () => {
+  give({ type: 'seek', to: { position: 0 } });
+  expect(look('get', 'pods').output?.stderr).toContain('was refused');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(host.handle({ type: 'input', input: { type: 'kubectl', args: ['get', 'pods'], files: [] } })).toMatchObject({
     type: 'failure',
     what: 'notOpen',
@@ -63,8 +78,8 @@ it('finds nobody at the very beginning of a world, where nothing can be given ei
   expect(host.save().inputs).toEqual([]);
 });
 
-describe('outputs', () => {
-  it('are told when they change, and all of them after a jump', () => {
+describe('command outputs', () => {
+  it('are sent when they change, and in full after a jump', () => {
     kubectl(['apply', '-f', 'pod.yaml']);
     const said = play().outputs.find(({ exitCode }) => exitCode === 0);
     expect(said).toMatchObject({ inputIndex: 0, stdout: 'pod/web created\n' });
@@ -73,7 +88,7 @@ describe('outputs', () => {
     expect(send({ type: 'seek', to: { position: endPosition } }).outputs).toEqual([said]);
   });
 
-  it('of what only looks are nothing to undo', () => {
+  it('of read-only commands are not undo steps', () => {
     kubectl(['apply', '-f', 'pod.yaml']);
     play();
     kubectl(['get', 'pods'], { looks: true });

@@ -7,7 +7,7 @@ import type { ExplainAnswer, Marks, Update } from '../../protocol/index.ts';
 let host: WorldHost;
 let marks: readonly Marks[];
 
-/** The newest message with that label. */
+/** Returns the newest message with this label. */
 function messageOf(label: string, flags = 0): number {
   for (const each of marks.toReversed()) {
     for (let i = each.count - 1; i >= 0; i--)
@@ -36,7 +36,7 @@ beforeAll(() => {
   marks = replies.filter((reply): reply is Update => reply.type === 'update').map((reply) => reply.marks);
 });
 
-test('a request is followed into etcd, to everybody who watches, and back to its sender', () => {
+test('traces a request to etcd, to every watcher and back to its sender', () => {
   const { request } = explain(messageOf('POST pods'));
   const key = `/registry/pods/default/${request?.after?.metadata.name ?? ''}`;
   expect(request).toMatchObject({ verb: 'create', resource: 'pods', before: undefined, answer: { code: 201 } });
@@ -47,12 +47,12 @@ test('a request is followed into etcd, to everybody who watches, and back to its
   ]);
 });
 
-test('its answer tells the same story', () => {
+test('the response resolves to the same trace', () => {
   const { request } = explain(messageOf('POST pods'));
   expect(explain(request?.answer?.messageId ?? 0).request).toEqual(request);
 });
 
-test('so do its way into etcd, what etcd said, and what watchers were told', () => {
+test('the etcd transaction, its result and the watch events resolve to the same trace', () => {
   const story = explain(messageOf('POST pods'));
   const { request } = story;
   const steps = [request?.transactions[0]?.messageId ?? 0, ...(request?.told.map(({ messageId }) => messageId) ?? [])];
@@ -64,9 +64,9 @@ test('so do its way into etcd, what etcd said, and what watchers were told', () 
   }
 });
 
-test('who asked, which rule allowed it, and what each admission plugin changed', () => {
+test("reports the user, the RBAC rule that allowed the request, and each admission plugin's changes", () => {
   const id = messageOf('POST pods');
-  // Only who looks closely pays for it.
+  // Per-plugin steps are computed only for a detailed query.
   expect(stagesOf(explain(id)).some(({ steps }) => steps)).toBe(false);
   const stages = stagesOf(explain(id, true));
   const named = (name: string) => stages.find(({ stage }) => stage === name);
@@ -90,13 +90,13 @@ test('who asked, which rule allowed it, and what each admission plugin changed',
   expect(named('etcd')).toMatchObject({ code: 'committed', params: { revision: explain(id).request?.transactions[0]?.revision } });
 });
 
-test('a change has the object before and after; a call on a node belongs to no request', () => {
+test('an update includes the object before and after, and a node-local call has no request', () => {
   const { request } = explain(messageOf('PATCH pods/status'));
   expect([request?.before?.kind, request?.after?.kind, request?.sent]).toEqual(['Pod', 'Pod', undefined]);
   expect(explain(messageOf('RunPodSandbox')).request).toBeUndefined();
 });
 
-test('what a kubelet answers has its stages, too', () => {
+test('a request proxied to a kubelet also has stages', () => {
   const [, name = ''] = /(web-\S+)/.exec(explain(messageOf('POST pods')).request?.after?.metadata.name ?? '') ?? [];
   const replies = [
     host.handle({ type: 'input', input: { type: 'kubectl', args: ['logs', name], files: [] } }),

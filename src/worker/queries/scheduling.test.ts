@@ -19,7 +19,7 @@ let host: WorldHost;
 const ask = <T extends Answer['type']>(query: Query & { readonly type: T }): Extract<Answer, { readonly type: T }> => {
   const reply = host.handle({ type: 'query', query });
   if (reply.type !== query.type) throw new Error(`${query.type} was answered with ${reply.type}`);
-  // What crosses to the page has to survive the crossing.
+  // Replies to the page must survive structured cloning.
   return structuredClone(reply) as Extract<Answer, { readonly type: T }>;
 };
 const submitInput = (input: UserInput): void => {
@@ -47,7 +47,7 @@ beforeAll(() => {
   apply(pod('big', '16'));
 });
 
-test('an attempt decided again is the attempt that was made, and the playhead stays', () => {
+test('recomputing an attempt gives the original result without moving the playhead', () => {
   const before = state();
   const {
     attempts: [summary],
@@ -60,7 +60,7 @@ test('an attempt decided again is the attempt that was made, and the playhead st
   expect([after.position, after.nowUs, after.pods]).toEqual([before.position, before.nowUs, before.pods]);
 });
 
-test('what the pod asked for and what the nodes had free just before', () => {
+test("reports the pod's requests and each node's free resources before the attempt", () => {
   apply(
     pod(
       'choosy',
@@ -87,26 +87,26 @@ test('what the pod asked for and what the nodes had free just before', () => {
     taints: [],
     labels: { 'topology.kubernetes.io/zone': 'b', disk: '' },
   });
-  // The two pods that found a node before: of 3 cpus in all, and both of the kind that is spread.
+  // The two pods scheduled earlier request 3 CPUs in total, and both match the spread selector.
   expect(nodes.reduce((sum, { cpu }) => sum + cpu.all - cpu.free, 0)).toBe(3000);
   expect(nodes.reduce((sum, { counted }) => sum + (counted['app=web'] ?? 0), 0)).toBe(2);
   expect(nodes.map(({ counted }) => counted['app=db'])).toEqual([0, 0, 0]);
 });
 
-test('every attempt is listed with what brought the pod back', () => {
+test('lists every attempt with the reason why the pod was requeued', () => {
   const { attempts: list, place } = attempts('default/big');
   expect(list.at(-1)).toMatchObject({ attempts: 1, wokenBy: 'UnscheduledPodAdd', outcome: 'unschedulable', nodes: 3, feasible: 0 });
   expect(place).toMatchObject({ place: 'unschedulable', plugins: ['NodeResourcesFit'] });
 });
 
-describe('what if', () => {
-  test('a smaller request would fit, and nothing has happened', () => {
+describe('what-if edits', () => {
+  test('a smaller request fits, and the cluster is unchanged', () => {
     const id = newest('default/big');
     expect(whatIf(id, { pod: pod('big', '1') }).attempt).toMatchObject({ outcome: 'scheduled' });
     expect(table(id).attempt.outcome).toBe('unschedulable');
   });
 
-  test('a taint keeps the winner out', () => {
+  test('a taint excludes the winning node', () => {
     const id = newest('default/two');
     const winner = table(id).attempt.node ?? '';
     const text = `apiVersion: v1\nkind: Node\nmetadata: {name: ${winner}, labels: {topology.kubernetes.io/zone: a}}\nspec:\n  taints: [{key: team, value: a, effect: NoSchedule}]\n`;
@@ -115,7 +115,7 @@ describe('what if', () => {
     expect(attempt?.detail?.filter?.find((row) => row.node === winner)?.first).toMatchObject({ plugin: 'TaintToleration' });
   });
 
-  test('weights and plugins', () => {
+  test('weights and plugins can be changed', () => {
     const id = newest('default/two');
     const { attempt } = whatIf(id, { weights: { NodeResourcesFit: 10 }, disabled: ['ImageLocality'] });
     expect(attempt?.detail?.columns?.find(({ plugin }) => plugin === 'NodeResourcesFit')?.weight).toBe(10);
@@ -131,15 +131,15 @@ describe('what if', () => {
       { configuration: 'profiles: [{schedulerName: a, plugins: {score: {enabled: [{name: Nope}]}}}]' },
       'profiles[0].plugins.score.enabled[0].name',
     ],
-  ] as const)('a mistake in the %s is named', (where, edits, field) => {
+  ] as const)('an error in the %s is reported', (where, edits, field) => {
     const { problems, attempt } = whatIf(newest('default/big'), edits);
     expect(attempt).toBeUndefined();
     expect(problems[0]).toMatchObject({ where, field: expect.stringContaining(field) as string });
   });
 });
 
-describe('the configuration', () => {
-  test('an invalid one is refused with its field, and the running one is kept', () => {
+describe('the scheduler configuration', () => {
+  test('an invalid one is rejected with its field path, and the current one is kept', () => {
     const reply = host.handle({ type: 'input', input: { type: 'schedulerConfigure', yaml: 'percentageOfNodesToScore: 200' } });
     expect(reply).toEqual({
       type: 'failure',
@@ -156,8 +156,13 @@ describe('the configuration', () => {
     ]);
   });
 
-  test('a valid one works from the next attempt on, and the session keeps it', () => {
+<<<<<<< HEAD
+  test("a valid one applies from the next attempt, and is saved in the session", () => {
     submitInput({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
+=======
+  test('a valid one applies from the next attempt, and is saved in the session', () => {
+    give({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     apply(pod('later', '1'));
     expect(table(newest('default/later')).weights['NodeResourcesFit']).toBe(50);
     expect(table(newest('default/two')).weights['NodeResourcesFit']).toBe(1);

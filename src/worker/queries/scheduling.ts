@@ -1,4 +1,4 @@
-// Questions about scheduling attempts: which there were, the whole table of one, and what would have been decided if.
+// Queries about scheduling attempts: listing them, recomputing one in full, and recomputing one with what-if edits.
 import type { Json, Node, Pod } from '../../sim/api/generated/types.ts';
 import { documentOf } from '../../go/json.ts';
 import { decodeBody } from '../../sim/api/decode-body.ts';
@@ -33,9 +33,9 @@ import type {
   WhatIfEdits,
 } from '../../protocol/index.ts';
 
-// ---------------------------------------------------------------- which attempts there were
+// ---------------------------------------------------------------- attempt list
 
-/** The attempts of a pod (of all pods when `pod` is empty), the newest first. */
+/** Lists a pod's attempts, newest first. An empty `pod` selects all pods. */
 export function attemptsAnswer(session: Session, pod: string, limit: number): AttemptsAnswer {
   const found: { readonly id: MessageId; readonly explanation: AttemptExplanation }[] = [];
   const { trace } = session.kernel;
@@ -103,7 +103,7 @@ function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined 
 
 // ---------------------------------------------------------------- one attempt
 
-/** The whole table of one attempt, decided again from the moment before it. */
+/** Recomputes an attempt's full table from the scheduler's state just before it. */
 export function attemptAnswer(session: Session, messageId: MessageId): AttemptAnswer {
   const moment = attemptMoment(session, messageId);
   const decided = moment && decideAgain(moment, NO_EDITS);
@@ -131,14 +131,14 @@ export function attemptAnswer(session: Session, messageId: MessageId): AttemptAn
   };
 }
 
-/** A node as the scheduler knew it when it made that attempt. */
+/** Returns a node as the scheduler saw it during that attempt. */
 export function nodeObjectAnswer(session: Session, messageId: MessageId, node: string): NodeObjectAnswer {
   return { type: 'nodeObject', messageId, node, object: attemptMoment(session, messageId)?.state.cache.node(node)?.node };
 }
 
 // ---------------------------------------------------------------- what if
 
-/** Decides that attempt again with edits; the session does not notice. Problems of the edits come back instead. */
+/** Recomputes an attempt with edits, without changing the session. Returns the problems instead if the edits are invalid. */
 export function whatIfAnswer(session: Session, messageId: MessageId, wanted: WhatIfEdits): WhatIfAnswer {
   const moment = attemptMoment(session, messageId);
   if (!moment) return { type: 'whatIf', messageId, attempt: undefined, problems: [] };
@@ -166,8 +166,8 @@ function editsOf(moment: AttemptMoment, { pod, nodes, configuration, weights, di
 }
 
 /**
- * Reads an edited Pod or Node: YAML, strict fields, the API's own validation. Its name and identity stay those of
- * `original`; what a status leaves out is taken from it, because the text shows only what a person would change.
+ * Parses and validates an edited Pod or Node as the API server would. The identity and any omitted status fields come from `original`,
+ * because the text shows only the fields that a user would edit.
  */
 function readObject(
   where: 'pod' | 'node',
@@ -197,8 +197,13 @@ function readObject(
   return refusal ? problem(refusal.path, refusal.message, lineOfField(text, refusal.path)) : object;
 }
 
-/** Without what kubectl puts before it: the place is told beside it. */
+<<<<<<< HEAD
+/** Strips kubectl's prefix from a message, because the location is shown separately. */
 function withoutKubectlPrefix(message: string): string {
+=======
+/** Strips kubectl's prefix from a message, because the location is shown separately. */
+function bareMessage(message: string): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return message.replace(/^error: error parsing .*?: (?:error converting YAML to JSON: yaml: (?:line \d+: )?)?/, '');
 }
 
@@ -211,14 +216,14 @@ function withIdentity(edited: ApiObject, original: ApiObject | undefined): ApiOb
 
 // ---------------------------------------------------------------- configuration
 
-/** What is wrong with a KubeSchedulerConfiguration, field by field; nothing if it can be applied. */
+/** Validates a KubeSchedulerConfiguration and returns its problems by field. */
 export function configurationAnswer(yaml: string): ConfigurationAnswer {
   const problems: EditProblem[] = [];
   configurationOf(yaml, problems);
   return { type: 'configuration', problems };
 }
 
-/** Reads a KubeSchedulerConfiguration; an invalid one leaves its problems and is undefined. */
+/** Parses a KubeSchedulerConfiguration. If it is invalid, appends to `problems` and returns undefined. */
 export function configurationOf(yaml: string, problems: EditProblem[]): SchedulerConfiguration | undefined {
   const name = 'KubeSchedulerConfiguration';
   const {

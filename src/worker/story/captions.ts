@@ -1,4 +1,4 @@
-// Chooses the sentence for a step, as a code with parameters that the page words.
+// Chooses a step's caption, as a code with parameters that the page translates.
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Caption, CaptionCode, CaptionParams } from '../../protocol/index.ts';

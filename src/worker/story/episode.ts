@@ -12,7 +12,7 @@ import type { Scan } from './scan.ts';
 
 export interface PlannedStep {
   readonly step: StoryStep;
-  /** `outcome` and `progress` describe the cluster at the end of the step, so they are worded when the playhead is there. */
+  /** `outcome` and `progress` describe the cluster at the end of the step, so they are computed when the playhead is there. */
   readonly caption: Caption | 'outcome' | 'progress';
   readonly stages: readonly RailStage[];
   readonly failure: Rail['failure'];
@@ -20,7 +20,7 @@ export interface PlannedStep {
   readonly messageId: number;
 }
 
-/** The time from a user's action, or from the previous rest, until the cluster rests. */
+/** The period from a user's action, or from the last idle point, until the cluster is idle again. */
 export interface Episode {
   readonly scan: Scan;
   readonly steps: readonly PlannedStep[];
@@ -54,7 +54,7 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
     focus: [...new Set(members.map(({ key }) => key).filter(Boolean))].slice(0, MAX_FOCUS),
     view: BEST_VIEW[kind] ?? 'flow',
     caption: captionOf(group, milestones),
-    // A long wait of the control plane is at none of the stages.
+    // A long wait in the control plane belongs to no stage.
     stages: wait && !stages.includes('run') ? [] : stages,
     failure: failureOf(group),
     // The request, not its write to etcd, has the API server's stages.
@@ -62,7 +62,7 @@ function draftOf(kernel: Kernel, group: Group, milestones: readonly Milestone[])
   };
 }
 
-/** Tells the start of a large rollout step by step, and the bulk of it as one count. */
+/** Shows the start of a large rollout step by step, and the rest as a single count. */
 function bulkDrafts(
   kernel: Kernel,
   { milestones, fromPosition, toPosition, lastMessagePosition, ending }: Scan,

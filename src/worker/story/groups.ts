@@ -3,7 +3,7 @@ import type { Wait, WaitReason } from '../../protocol/index.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { splitPhases, splitRounds, unblocksController } from './phases.ts';
 
-/** Most groups are named after their milestones. `place` and `run` each stand for several stages that are told at once. */
+/** Most groups are named after their milestones. `place` and `run` each combine several stages in one step. */
 export type GroupKind = MilestoneType | 'controllers' | 'place' | 'run' | 'round' | 'wait' | 'repeat';
 
 export interface Group {
@@ -113,7 +113,7 @@ function groupBy<K>(milestones: readonly Milestone[], keyOf: (milestone: Milesto
   return groups;
 }
 
-/** Decides which step tells a milestone; undefined if another step already implies it. */
+/** Assigns a milestone to a kind of step, or to undefined if another step already implies it. */
 function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milestone: Milestone) => GroupKind | undefined {
   const keysOf = (...types: readonly MilestoneType[]): ReadonlySet<string> =>
     new Set(phase.filter(({ type }) => types.includes(type)).map(({ key }) => key));
@@ -145,7 +145,7 @@ function kindChooser(phase: readonly Milestone[], isCondensed: boolean): (milest
       case 'gone':
         return creates && !waitReasonOf(milestone) ? undefined : type;
       case 'endpoints':
-        // A Service is told once its pods have had a chance to start.
+        // A Service is shown only after its pods have had a chance to start.
         return isCondensed || milestone.position < firstStart ? undefined : type;
       default:
         return merges[type] ?? type;
@@ -161,7 +161,7 @@ function inPipelineOrder(byKind: ReadonlyMap<GroupKind, readonly Milestone[]>): 
     const end = byKind.get(kind)?.findLast(({ position }) => position < next)?.position;
     if (end !== undefined) ends.set(kind, (next = end));
   }
-  // Failures that only repeat are told when they first happen.
+  // A repeated failure is shown at its first occurrence.
   const endOf = (kind: GroupKind, members: readonly Milestone[]): number =>
     kind === 'warning' || kind === 'blocked' || kind === 'refused' ? (members[0]?.position ?? 0) : lastPosition(members);
   return [...byKind].map(([kind, members]) => ({ kind, members, toPosition: ends.get(kind) ?? endOf(kind, members) }));
@@ -172,7 +172,7 @@ function phaseGroups(phase: readonly Milestone[], isFirst: boolean): readonly Gr
   const removesPods = phase.some(
     ({ type, params }) => type === 'delete' || type === 'fault' || (type === 'store' && params['verb'] === 'terminate'),
   );
-  // The stages are told one by one when the user asks for new pods, and in short when pods are replaced.
+  // New pods are shown stage by stage, and replacement pods in condensed form.
   const isCondensed = !isFirst || removesPods;
   const groups = inPipelineOrder(groupBy([...head, ...gone], kindChooser(phase, isCondensed)));
   let total = 0;
@@ -203,7 +203,7 @@ export function groupMilestones(milestones: readonly Milestone[], fromPosition: 
     }
   }
   const sorted = groups.toSorted((a, b) => a.toPosition - b.toPosition);
-  // Where one message is two milestones, such as a start and an exit, the later one is told.
+  // If one message is two milestones, such as a start and an exit, keep the later one.
   const distinct = sorted.filter(({ toPosition }, index) => toPosition > fromPosition && toPosition !== sorted[index + 1]?.toPosition);
   return distinct.map((group, index) => withTrailingWrites(group, milestones, distinct[index + 1]?.toPosition ?? Infinity));
 }

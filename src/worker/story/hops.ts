@@ -10,7 +10,7 @@ import type { Group, GroupKind } from './groups.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
 import { isPodChange, unblocksController } from './phases.ts';
 
-/** A wave shows, for each milestone of one of these types, its nearest cause of one message type. */
+/** A wave draws one message per milestone of the types in `of`: its nearest cause of the given message type. */
 type Wave = readonly [of: readonly MilestoneType[] | 'all', message: string];
 
 const REQUEST: Wave = ['all', 'api-request'];
@@ -62,7 +62,7 @@ const FAILURES: ReadonlySet<GroupKind> = new Set([
   'notReady',
 ]);
 const MAX_HOPS = 12;
-/** Enough milestones to find that many different arrows. */
+/** The number of milestones sampled to find MAX_HOPS distinct arrows. */
 const MAX_SAMPLES = 60;
 
 function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean): Hop {
@@ -77,7 +77,7 @@ function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean
   };
 }
 
-/** Labels what travels: the kind of an object, or for a call on a node nothing, since its two ends say enough. */
+/** Labels an arrow with the object's kind. Node-local calls get no label, because their endpoints identify them. */
 function labelOf(kernel: Kernel, { type, params }: Milestone, entry: TraceEntry): string {
   const isOnNode = [entry.from, entry.to].every(
     (actor) => instanceOf(kernel.actorId(actor)) !== '' && kindOf(kernel.actorId(actor)) !== 'etcd',

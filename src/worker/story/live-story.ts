@@ -45,17 +45,17 @@ export class LiveStory {
     return { type: 'storyStep', frame: this.teller.move('stay'), position: this.session.position };
   }
 
-  /** The playhead is being moved by other means. */
+  /** Call when something other than the story moves the playhead. */
   interrupt(): void {
     this.isPlaying = false;
   }
 
-  /** The known future was discarded. */
+  /** Call when the history after the playhead is discarded. */
   reset(): void {
     this.teller.reset();
   }
 
-  /** Before a command, skips to where the earlier commands have taken effect. A fault strikes at the moment on screen. */
+  /** Before a command, skips ahead until the earlier commands have taken effect. A fault applies at the moment on screen. */
   catchUp(input: UserInput): void {
     if (this.isLive && (input.type === 'kubectl' || input.type === 'kubectlType')) this.session.skipTo(this.teller.presentPosition());
   }
@@ -68,7 +68,7 @@ export class LiveStory {
     return { type: 'look', ...session.lookAhead(() => runReadOnlyCommand(session.kernel, line), position), ahead: true };
   }
 
-  /** Returns a command's output at the playhead, or its preview while that says more. */
+  /** Returns a command's output at the playhead, or its preview if that is more complete. */
   output(given: SessionInput | undefined, actual: RunOutput | undefined): RunOutput | undefined {
     const preview = given && this.previews.get(given);
     if (!preview || actual?.exitCode !== undefined) return actual;

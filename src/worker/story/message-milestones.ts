@@ -16,7 +16,7 @@ import type { Finding } from './milestone.ts';
 import { podFinding } from './pod-milestones.ts';
 
 const READ_VERBS = new Set(['get', 'list', 'watch']);
-/** Created like an object, but nothing is stored. */
+/** These are POSTed like objects, but nothing is stored. */
 const UNSTORED = /^(?:exec|attach|portforward|proxy|token)$|reviews$/;
 const SCHEDULER = 'kube-scheduler';
 
@@ -98,7 +98,7 @@ export function stopFindings(kernel: Kernel, entry: TraceEntry): readonly Findin
 
 const hasError = ({ body }: TraceEntry): boolean => 'error' in body && body.error !== undefined;
 
-/** Inputs that are commands or requests; the messages that they cause tell their story. */
+/** Commands and requests need no milestone of their own, because the messages that they cause have them. */
 const COMMAND_INPUT = /^(?:kubectl|terminal)-/;
 
 /** Reads a fault or another change that the user made directly. */

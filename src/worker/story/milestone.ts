@@ -53,7 +53,7 @@ export interface Finding {
   readonly type: MilestoneType;
   /** The object concerned, such as `pods/default/web-1`; empty if there is none. */
   readonly key: string;
-  /** From `workloadOf`; empty if the message does not tell. */
+  /** From `workloadOf`; empty if the message does not identify a workload. */
   readonly workload: string;
   readonly params: CaptionParams;
 }

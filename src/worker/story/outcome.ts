@@ -128,7 +128,7 @@ function stuckPods(kernel: Kernel, pods: readonly Pod[], milestones: readonly Mi
   const troubled = pods.filter((pod) => {
     const { namespace, name, deletionTimestamp } = pod.metadata;
     if (deletionTimestamp || pod.status?.phase === 'Succeeded') return false;
-    // A failed pod that its controller has replaced is history.
+    // Ignore a failed pod that its controller has already replaced.
     if (pod.status?.phase === 'Failed') return !healthy.has(workloadOf(pod));
     return !isReady(pod) || looping.has(podKey(namespace, name));
   });

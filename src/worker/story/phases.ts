@@ -1,10 +1,10 @@
 // Splits the milestones of an episode where the same lifecycle begins again, so that each part can be grouped on its own.
 import type { Milestone, MilestoneType } from './milestone.ts';
 
-/** A component decides by itself to act, long after the user did. */
+/** Milestones at which a component acts on its own, long after the user's action. */
 const TRIGGERS: ReadonlySet<MilestoneType> = new Set(['nodeLost', 'evict', 'autoscale', 'cron']);
 const CREATIONS: ReadonlySet<MilestoneType> = new Set(['createObject', 'scale', 'create']);
-/** Failures are always told on their own. */
+/** Failures always get a step of their own. */
 const NEVER_FOLDED: ReadonlySet<MilestoneType> = new Set([
   'unschedulable',
   'pullFailed',
@@ -47,7 +47,7 @@ export function unblocksController({ type, params }: Milestone): boolean {
 export const isPodChange = ({ type }: Milestone): boolean => type === 'create' || type === 'delete';
 
 export interface Rounds {
-  /** The milestones that are told stage by stage. */
+  /** The milestones that are shown stage by stage. */
   readonly head: readonly Milestone[];
   /** The repetitions that follow, a few to a round. Each begins with a pod that unblocks its controller. */
   readonly rounds: readonly (readonly Milestone[])[];
@@ -84,11 +84,16 @@ export function splitRounds(phase: readonly Milestone[]): Rounds {
   return { head, rounds, gone: tail.filter(({ type }) => type === 'gone') };
 }
 
-/** Milestones with which an old problem or schedule comes round again. */
+/** Milestones that repeat because of an earlier problem or a schedule. */
 const RECURRING: ReadonlySet<MilestoneType> = new Set(['restart', 'crashAgain', 'pullFailed', 'pullFailedAgain', 'warning', 'cron']);
 
-/** Leaves out the workloads that merely go on failing or repeating while the user does something else. */
+<<<<<<< HEAD
+/** Drops the workloads that only keep failing or repeating and are unrelated to the user's action. */
 export function withoutUnrelatedWorkloads(milestones: readonly Milestone[]): readonly Milestone[] {
+=======
+/** Drops the workloads that only keep failing or repeating and are unrelated to the user's action. */
+export function withoutBystanders(milestones: readonly Milestone[]): readonly Milestone[] {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const first = new Map<string, Milestone>();
   const recovered = new Set<string>();
   const subjectOf = ({ workload, key }: Milestone): string => workload || key;

@@ -11,7 +11,7 @@ type Change = readonly [type: MilestoneType, params?: CaptionParams];
 
 export const PULL_FAILURES: ReadonlySet<string> = new Set(['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']);
 
-/** The scheduler's reasons that have a plain wording; the first that matches is told. */
+/** The scheduler's reasons that have a simplified caption. The first match is used. */
 const REJECTIONS: readonly (readonly [why: string, pattern: RegExp])[] = [
   ['claim', /persistentvolume|volume node affinity/i],
   ['cpu', /Insufficient cpu/],

@@ -1,4 +1,4 @@
-// Reads the trace from a position until the cluster rests, running the simulation where the trace ends.
+// Reads the trace from a position until the cluster is idle, running the simulation past the end of the trace.
 import { kindOf } from '../../base/actor-id.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
@@ -14,9 +14,9 @@ export interface ScanLimits {
   /** The position of the next input; Infinity if there is none. */
   readonly untilPosition: number;
   readonly fromUs: number;
-  /** Silence before this time is not yet rest, because a consequence may still come. */
+  /** The cluster does not count as idle before this time, because a delayed effect may still occur. */
   readonly patientUntilUs: number;
-  /** Silence of this length after a foreground message is rest. */
+  /** The cluster is idle after this long without a foreground message. */
   readonly quietUs: number;
   /** How long to wait for the first foreground message. */
   readonly firstMessageUs: number;
@@ -27,13 +27,13 @@ export interface Scan {
   readonly fromPosition: number;
   readonly toPosition: number;
   readonly toUs: number;
-  /** `rest`: nothing more happens. `input`: the user acted again first. `limit`: too much happens to read it all at once. */
+  /** `rest`: the cluster is idle. `input`: the user acted again first. `limit`: there are too many messages for one scan. */
   readonly ending: 'rest' | 'input' | 'limit';
   readonly milestones: readonly Milestone[];
-  /** The first few foreground messages, for actions that have no milestone, and where the last foreground message is. */
+  /** The first few foreground messages, for actions that have no milestone, and the position of the last one. */
   readonly firstMessages: readonly TraceEntry[];
   readonly lastMessagePosition: number;
-  /** The last delivery to kubectl; a command that ends has ended by then. */
+  /** The last delivery to kubectl, by which time any finite command has exited. */
   readonly lastKubectlPosition: number;
 }
 
@@ -41,14 +41,25 @@ const BURST_GAP_US = 50_000;
 const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
 const MAX_DELIVERIES = 300_000;
-/** A cluster that never rests, as under a CronJob, is left after this much more time. */
+<<<<<<< HEAD
+/** If the cluster never becomes idle, as with a CronJob, the scan ends after this much more time. */
 const NEVER_IDLE_LIMIT_US = 180_000_000;
 /** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
 const JOB_US = 125_000_000;
 const CRON_US = 610_000_000;
-/** The user may leave after so much silence and still be told the outcome. */
+/** If the next input comes after this long a silence, the episode still counts as complete and has an outcome. */
 const IDLE_US = 10_000_000;
-/** A command or a container that is still waiting after this long is left waiting. */
+/** The scan stops waiting for a command or a container after this long. */
+=======
+/** If the cluster never becomes idle, as with a CronJob, the scan ends after this much more time. */
+const RESTLESS_US = 180_000_000;
+/** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
+const JOB_US = 125_000_000;
+const CRON_US = 610_000_000;
+/** If the next input comes after this long a silence, the episode still counts as complete and has an outcome. */
+const RESTED_US = 10_000_000;
+/** The scan stops waiting for a command or a container after this long. */
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 const WAITING_US = 3_600_000_000;
 const WAITING_CHECK_US = 1_000_000;
 
@@ -161,7 +172,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
     const entry = trace.get(trace.idAt(position + 1));
     if (entry && entry.deliverUs > Math.max(scanner.restUs, waitingUntilUs)) return end('rest');
     position++;
-    // The trace may have forgotten an old message.
+    // Old messages may have been dropped from the trace.
     if (!entry) continue;
     nowUs = entry.deliverUs;
     scanner.read(entry, position);

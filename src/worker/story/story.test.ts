@@ -25,7 +25,7 @@ function withWeb(replicas: number) {
 }
 
 describe.each(LANGUAGES)('at default settings in %s', (language) => {
-  it('tells the first apply in at most 10 captions and 35 seconds', () => {
+  it('shows the first apply in at most 10 captions and 35 seconds', () => {
     const player = new StoryPlayer();
     const frames = player.playToOutcome(sample('firstDeployment'));
     expect(codes(frames)).toEqual([
@@ -48,7 +48,7 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
   it.each([
     ['without probes', ''],
     ['with a readiness probe', ',"readinessProbe":{"httpGet":{"port":80},"initialDelaySeconds":5}'],
-  ])('tells a rolling update of six replicas %s in at most 12 captions and 45 seconds', (_, probe) => {
+  ])('shows a rolling update of six replicas %s in at most 12 captions and 45 seconds', (_, probe) => {
     const player = withWeb(6);
     player.playToOutcome('expose deployment web --port=80');
     const frames = player.playToOutcome(
@@ -60,7 +60,7 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
     expect(last(frames).caption).toMatchObject({ code: 'doneUpdated', params: { count: 6, image: 'nginx:1.28' } });
   });
 
-  it('tells the loss of a node in at most 8 captions and 35 seconds, with both waits', () => {
+  it('shows the loss of a node in at most 8 captions and 35 seconds, with both waits', () => {
     const player = withWeb(3);
     const frames = player.playToOutcome({ type: 'nodeStop', node: 'node-2' });
     expect(frames.length).toBeLessThanOrEqual(8);
@@ -73,8 +73,13 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
   });
 });
 
-it.each(SAMPLES.map(({ id }) => id))('words every step of the sample %s in both languages', (id) => {
+<<<<<<< HEAD
+it.each(SAMPLES.map(({ id }) => id))("has a caption in both languages for every step of the sample %s", (id) => {
   const frames = new StoryPlayer().playToOutcome(sample(id));
+=======
+it.each(SAMPLES.map(({ id }) => id))('has a caption in both languages for every step of the sample %s', (id) => {
+  const frames = new StoryPlayer().tell(sample(id));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(codes(frames)[0]).toMatch(/^submit/);
   expect(last(frames).result).toBeDefined();
   const texts = LANGUAGES.flatMap((language) => frames.map((frame) => captionText(frame, language)));
@@ -155,13 +160,13 @@ describe('an outcome', () => {
   });
 });
 
-it('tells graceful termination as a wait', () => {
+it('shows graceful termination as a wait', () => {
   const player = new StoryPlayer();
   player.playToOutcome('run a --image=busybox -- sleep 9999');
   expect(waits(player.playToOutcome('delete pod a'))).toEqual([['termination', expect.closeTo(30, -0.7)]]);
 });
 
-it('tells a large rollout as counts', () => {
+it('summarizes a large rollout as counts', () => {
   const player = new StoryPlayer();
   const frames = player.playToOutcome('create deployment web --image=nginx --replicas=200');
   expect(codes(frames)).toEqual(expect.arrayContaining(['submit', 'store', 'progress', 'doneRunning']));
@@ -272,7 +277,7 @@ describe('for random actions', () => {
       fc.property(actions, (plan) => {
         const player = new StoryPlayer();
         const start = player.model.position;
-        // Some actions interrupt the story of the one before.
+        // Some actions interrupt the story of the previous action.
         for (const { input, steps } of plan) {
           player.submitInput(input);
           for (let step = 0; step < steps && !player.move('next', false).result; step++);

@@ -33,11 +33,16 @@ interface StepLocation {
   readonly index: number;
 }
 
-/** About 100 replicas. A larger rollout is told as counts, in windows that double in size. */
+/** About 100 replicas. A larger rollout is summarized as counts, in windows that double in size. */
 const MAX_MESSAGES = 8_000;
 const MAX_WINDOW = 128_000;
-/** At rest, playing on leaps this far to whatever happens next. */
+<<<<<<< HEAD
+/** Playing an idle cluster skips up to this far ahead to the next activity. */
 const IDLE_SKIP_US = 600_000_000;
+=======
+/** Playing an idle cluster skips up to this far ahead to the next activity. */
+const LEAP_US = 600_000_000;
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 /** A command that is typed during the story does not skip a wait of this length. */
 const LONG_WAIT_US = 45_000_000;
 
@@ -70,7 +75,7 @@ export class Storyteller {
     return place && this.frameOf(place);
   }
 
-  /** Returns what the newest command will have printed when the cluster rests. */
+  /** Returns what the newest command will have printed once the cluster is idle. */
   previewOutput(): RunOutput | undefined {
     this.validate();
     const segment = this.segment(this.source.inputs().length - 1);
@@ -122,9 +127,19 @@ export class Storyteller {
     }
   }
 
-  /** The last step of the running episode, or of the next one at rest. A large rollout stops after each window, so it can be interrupted. */
+<<<<<<< HEAD
+  /**
+   * The last step of the current episode, or of the next one if idle. A large rollout stops after each window, so it can be interrupted.
+   */
   private result(): StepLocation {
     const next = this.target('next') as StepLocation;
+=======
+  /**
+   * The last step of the current episode, or of the next one if idle. A large rollout stops after each window, so it can be interrupted.
+   */
+  private result(): Place {
+    const next = this.target('next') as Place;
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     return { ...next, index: next.episode.steps.length - 1 };
   }
 
@@ -172,8 +187,13 @@ export class Storyteller {
         maxMessages: Math.min(MAX_WINDOW, MAX_MESSAGES * 2 ** windows),
       });
       if (!previous) segment.output = this.source.outputOf(inputIndex);
-      // Playing on at rest is a request to see what recurs.
+<<<<<<< HEAD
+      // When the user plays an idle cluster, include the recurring milestones.
       const milestones = previous ? scanned.milestones : withoutUnrelatedWorkloads(scanned.milestones);
+=======
+      // When the user plays an idle cluster, include the recurring milestones.
+      const milestones = previous ? scanned.milestones : withoutBystanders(scanned.milestones);
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
       return episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
     });
     episodes.push(episode);

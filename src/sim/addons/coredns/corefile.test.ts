@@ -4,7 +4,7 @@ import { answerName, serverFor } from './answers.ts';
 import { readCorefile } from './corefile.ts';
 
 describe('a Corefile', () => {
-  it('has servers by zone, with their plugins', () => {
+  it('parses into server blocks by zone, each with its plugins', () => {
     expect(
       readCorefile(
         '# ours\n.:53 {\n  health { # here\n    lameduck 5s\n  }\n  cache 30\n}\nexample.org corp.:1053 {\n  whoami\n}\n',
@@ -35,10 +35,10 @@ describe('a Corefile', () => {
     ],
     ['.:53 {\n  health {\n    lameduck 5s\n', 'Corefile:3 - Error during parsing: Unexpected EOF'],
     ['.:53 {\n  errors\n', "Corefile:2 - Syntax error: Unexpected token 'errors', expecting '}'"],
-  ])('%j is refused', (text, message) => expect(readCorefile(text, 'Corefile')).toEqual({ ok: false, message }));
+  ])('rejects %j', (text, message) => expect(readCorefile(text, 'Corefile')).toEqual({ ok: false, message }));
 });
 
-describe('a question', () => {
+describe('a DNS query', () => {
   const names = { isSynced: true, service: () => undefined, slices: () => [], servicesAt: () => [] };
   function ask(plugins: string, name: string): Pick<NameAnswer, 'rcode' | 'name' | 'addresses'> {
     const corefile = readCorefile(`.:53 {\n${plugins}\n}\nstub.local {\n  hosts {\n    10.9.9.9 a.stub.local\n  }\n}\n`, 'Corefile');

@@ -31,7 +31,7 @@ spec:
   volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
 `;
 
-/** The bodies' types in the order in which they were sent to or from the storage and the node's driver. */
+/** Lists the types of the messages to and from the storage backend and the CSI node driver, in order. */
 function csiMessages({ session: { kernel } }: TestCluster): readonly string[] {
   const types: string[] = [];
   for (let id = 1; id <= kernel.trace.lastId; id++) {
@@ -49,8 +49,8 @@ const reasons = (cluster: TestCluster, kind: string): readonly string[] =>
     .map(({ reason = '' }) => reason);
 const volumesOf = (cluster: TestCluster): number => (cluster.session.kernel.stateOf(STORAGE_BACKEND) as BackendState).volumes.size;
 
-describe('storage of a cluster', () => {
-  it('brings a default class with it', () => {
+describe('cluster storage', () => {
+  it('installs a default StorageClass', () => {
     const [standard] = new TestCluster(1, 1).stored<StorageClass>('storageclasses');
     expect(standard).toMatchObject({
       metadata: { name: 'standard', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
@@ -59,7 +59,7 @@ describe('storage of a cluster', () => {
     });
   });
 
-  it('makes, attaches, mounts, and takes all of it away again', () => {
+  it('provisions, attaches and mounts a volume, then unmounts, detaches and deletes it', () => {
     const cluster = new TestCluster(1, 2);
     cluster.apply(CLAIM);
     expect(cluster.stored<PersistentVolumeClaim>('persistentvolumeclaims')[0]?.status?.phase).toBe('Pending');
@@ -104,7 +104,7 @@ describe('storage of a cluster', () => {
     expect(volumesOf(cluster)).toBe(0);
   });
 
-  it('takes a volume away from a dead node after six minutes, with all but the last that was written', () => {
+  it('force-detaches a volume from a dead node after six minutes, losing only the last writes', () => {
     const cluster = new TestCluster(2, 2);
     cluster.apply(CLAIM);
     cluster.apply(
@@ -128,8 +128,8 @@ describe('storage of a cluster', () => {
     expect(saved).toBeLessThan(90);
   });
 
-  describe('a claim that grows', () => {
-    /** Does not wait for anything. */
+  describe('claim expansion', () => {
+    /** Requests more storage without waiting for the resize. */
     const grown = (cluster: TestCluster, storage: string): void => {
       const command: RunCommand = {
         type: 'kubectl-run',
@@ -162,7 +162,7 @@ describe('storage of a cluster', () => {
         : undefined;
     };
 
-    it('gets a larger volume', () => {
+    it('enlarges the volume', () => {
       const cluster = started();
       const volume = cluster.stored<PersistentVolume>('persistentvolumes')[0]?.metadata.name ?? '';
       grown(cluster, '4500Mi');
@@ -187,7 +187,7 @@ describe('storage of a cluster', () => {
       ]);
     });
 
-    it('gets what it asks for last', () => {
+    it('ends at the most recently requested size', () => {
       const cluster = started();
       grown(cluster, '3Gi');
       cluster.run(0.5);
@@ -197,7 +197,7 @@ describe('storage of a cluster', () => {
       expect(sizes(cluster)).toEqual(['6Gi', '6Gi']);
     });
 
-    it('is tried again while the pool is full', () => {
+    it('is retried while the storage pool is full', () => {
       const cluster = started();
       grown(cluster, '100Ti');
       cluster.run(20);
@@ -207,7 +207,7 @@ describe('storage of a cluster', () => {
     });
   });
 
-  it('goes on from any moment as the straight run did', () => {
+  it('resumes from any checkpoint with the same result as an uninterrupted run', () => {
     const cluster = new TestCluster(3, 2);
     cluster.apply(CLAIM);
     cluster.apply(POD('node-1'));

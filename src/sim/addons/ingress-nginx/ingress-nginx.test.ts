@@ -1,4 +1,4 @@
-// ingress-nginx, installed as people do it, and asked from outside of the cluster.
+// ingress-nginx, installed from its manifest and requested from outside the cluster.
 import { describe, expect, it } from 'vitest';
 import { ingressNginx } from '../../../lessons/content/ingress-nginx.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
@@ -31,7 +31,7 @@ metadata: {name: ${name}, annotations: {${annotations}}}
 spec: {${more}, rules: [{host: "${host}", http: {paths: [${paths.join(', ')}]}}]}
 `;
 
-/** The first address that the cloud gives out. */
+/** The first load balancer IP that the cloud assigns. */
 const ADDRESS = '203.0.113.2';
 
 function clusterWithIngress(manifest: string): TestCluster {
@@ -42,8 +42,13 @@ function clusterWithIngress(manifest: string): TestCluster {
   return cluster;
 }
 
-/** Which app has answered, or with what status nginx has. */
+<<<<<<< HEAD
+/** Returns the name of the app that responded, or the status of nginx's own response. */
 function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+=======
+/** Returns the name of the app that responded, or the status of nginx's own response. */
+function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { host, pathname } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -60,7 +65,7 @@ spec:
       restartPolicy: OnFailure
       containers: [{name: ${task}, image: registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9, args: [${task}, --namespace=ingress-nginx, ${args}]}]
 `;
-/** What the project's own manifest installs besides: a webhook that looks at Ingresses before they are stored. */
+/** The upstream manifest also installs this admission webhook, which validates Ingresses. */
 const WEBHOOK = `---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -85,8 +90,13 @@ webhooks:
 `;
 
 describe('ingress-nginx', () => {
-  it('sends requests on by host and path', () => {
+<<<<<<< HEAD
+  it("routes requests by host and path", () => {
     const cluster = clusterWithIngress(
+=======
+  it('routes requests by host and path', () => {
+    const cluster = installed(
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
       ingress('web', 'example.com', [
         to('/', 'Prefix', 'shop'),
         to('/blog', 'Prefix', 'blog', 'number: 8080'),
@@ -119,7 +129,7 @@ describe('ingress-nginx', () => {
     );
   });
 
-  it('serves its own class, and says in the Ingress where it can be reached', () => {
+  it('serves only its own class, and publishes its address in the Ingress status', () => {
     const paths = [to('/', 'Prefix', 'shop')];
     const cluster = clusterWithIngress(
       ingress('web', 'web.example', paths) +
@@ -146,7 +156,7 @@ describe('ingress-nginx', () => {
     );
   });
 
-  it('rewrites paths, has a default backend, and sends to TLS who should use it', () => {
+  it('rewrites paths, uses the default backend and redirects TLS hosts to HTTPS', () => {
     const rewrite = '"nginx.ingress.kubernetes.io/rewrite-target": "/$2"';
     const cluster = clusterWithIngress(
       ingress('cut', 'cut.example', [to('/api(/|$)(.*)', 'ImplementationSpecific', 'shop')], 'ingressClassName: nginx', rewrite) +
@@ -170,7 +180,7 @@ describe('ingress-nginx', () => {
     expect(cluster.curl('-k', ...secure).stdout).toContain('X-Forwarded-Proto: https');
   });
 
-  it('answers its webhook as soon as it runs, for which two jobs make a certificate', () => {
+  it('serves its webhook once running, with a certificate created by two Jobs', () => {
     const cluster = new TestCluster(1, 3, undefined, ['cloud-controller-manager']);
     cluster.apply(ingressNginx.text + WEBHOOK);
     const web = ingress('web', 'web.example', [to('/', 'Prefix', 'shop')]);
@@ -182,9 +192,15 @@ describe('ingress-nginx', () => {
     expect(cluster.kubectl(trusted).stdout).toMatch(/^LS0t/);
   });
 
-  it('follows the pods, and starts again when it is killed', () => {
+<<<<<<< HEAD
+  it("tracks endpoint changes, and restarts after it is killed", () => {
     const cluster = clusterWithIngress(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
     expect(responderOf(cluster, 'http://web.example/')).toBe('503');
+=======
+  it('tracks endpoint changes, and restarts after it is killed', () => {
+    const cluster = installed(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
+    expect(asks(cluster, 'http://web.example/')).toBe('503');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.kubectl(['scale', 'deployment', 'gone', '--replicas=1']);
     cluster.run(10);
     expect(responderOf(cluster, 'http://web.example/')).toBe('gone');

@@ -1,4 +1,4 @@
-// The Gateway API with NGINX Gateway Fabric, installed as people do it, and asked from outside of the cluster.
+// The Gateway API with NGINX Gateway Fabric, installed from its manifest and requested from outside the cluster.
 import { describe, expect, it } from 'vitest';
 import { nginxGateway } from '../../../lessons/content/nginx-gateway.ts';
 import { TestCluster } from '../../../testing/clusters.ts';
@@ -49,7 +49,7 @@ const to = (name: string, weight = 1): { readonly name: string; readonly port: n
   weight,
 });
 
-/** The first address that the cloud gives out. */
+/** The first load balancer IP that the cloud assigns. */
 const ADDRESS = '203.0.113.2';
 
 function clusterWithGateway(manifest: string): TestCluster {
@@ -60,8 +60,13 @@ function clusterWithGateway(manifest: string): TestCluster {
   return cluster;
 }
 
-/** Which app has answered, or with what status nginx has. */
+<<<<<<< HEAD
+/** Returns the name of the app that responded, or the status of nginx's own response. */
 function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+=======
+/** Returns the name of the app that responded, or the status of nginx's own response. */
+function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { host, pathname, search } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}${search}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -70,8 +75,13 @@ function responderOf(cluster: TestCluster, url: string, ...args: readonly string
 const reasons = (conditions: readonly Condition[] = []): readonly string[] => conditions.map(({ type, reason }) => `${type} ${reason}`);
 
 describe('a Gateway', () => {
-  it('gets an nginx and a Service of its own, and says where it can be reached', () => {
+<<<<<<< HEAD
+  it("gets its own nginx and Service, and reports its address", () => {
     const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+=======
+  it('gets its own nginx and Service, and reports its address', () => {
+    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const [found] = cluster.stored<Gateway>('gateway.networking.k8s.io/gateways');
     expect(found?.status?.addresses).toEqual([{ type: 'IPAddress', value: ADDRESS }]);
     expect(reasons(found?.status?.conditions)).toEqual(['Accepted Accepted', 'Programmed Programmed']);
@@ -85,8 +95,13 @@ describe('a Gateway', () => {
     expect(cluster.stored<Service & ApiObject>('services/specs/default').map(({ metadata }) => metadata.name)).not.toContain('web-nginx');
   });
 
-  it('takes up a new port, and refuses listeners that it cannot serve', () => {
+<<<<<<< HEAD
+  it("serves a newly added port, and rejects unsupported listeners", () => {
     const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+=======
+  it('serves a newly added port, and rejects unsupported listeners', () => {
+    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.apply(
       gateway(
         `${HTTP}, {name: more, port: 8080, protocol: HTTP}, {name: raw, port: 9000, protocol: TCP}, {name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: none}]}}`,
@@ -104,8 +119,13 @@ describe('a Gateway', () => {
     ]);
   });
 
-  it('speaks TLS with a certificate from a Secret', () => {
+<<<<<<< HEAD
+  it("terminates TLS with a certificate from a Secret", () => {
     const cluster = clusterWithGateway('');
+=======
+  it('terminates TLS with a certificate from a Secret', () => {
+    const cluster = installed('');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.kubectl(['create', 'secret', 'generic', 'cert', '--from-literal=tls.crt=x', '--from-literal=tls.key=x']);
     const safe = '{name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: cert}]}}';
     cluster.apply(gateway(safe) + route('all', '', [{ backendRefs: [to('shop')] }]));
@@ -116,8 +136,13 @@ describe('a Gateway', () => {
 });
 
 describe('an HTTPRoute', () => {
-  it('sends requests on by host, path, method, header and parameter', () => {
+<<<<<<< HEAD
+  it("routes requests by host, path, method, header and query parameter", () => {
     const cluster = clusterWithGateway(
+=======
+  it('routes requests by host, path, method, header and query parameter', () => {
+    const cluster = installed(
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
       gateway() +
         route('site', 'example.com', [
           { backendRefs: [to('shop')] },
@@ -146,16 +171,22 @@ describe('an HTTPRoute', () => {
     expect(cluster.kubectl(['logs', 'deploy/web-nginx']).stdout).toMatch(/"GET \/blog\/old HTTP\/1.1" 503 \d+ "-" "curl\//);
   });
 
-  it('divides requests by weight', () => {
+<<<<<<< HEAD
+  it("splits traffic by weight", () => {
     const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
     const answers = Array.from({ length: 40 }, () => responderOf(cluster, 'http://example.com/'));
+=======
+  it('splits traffic by weight', () => {
+    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
+    const answers = Array.from({ length: 40 }, () => asks(cluster, 'http://example.com/'));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const blogs = answers.filter((name) => name === 'blog').length;
     expect(answers.every((name) => name === 'shop' || name === 'blog')).toBe(true);
     expect(blogs).toBeGreaterThan(3);
     expect(blogs).toBeLessThan(20);
   });
 
-  it('changes paths and headers, and sends elsewhere', () => {
+  it('rewrites paths, modifies headers and redirects', () => {
     const under = (value: string): Pick<RouteRule, 'matches'> => ({ matches: [{ path: { type: 'PathPrefix', value } }] });
     const cluster = clusterWithGateway(
       gateway() +
@@ -189,8 +220,13 @@ describe('an HTTPRoute', () => {
     );
   });
 
-  it('needs leave from other namespaces: of the Gateway for itself, and of a ReferenceGrant for its backends', () => {
+<<<<<<< HEAD
+  it("needs the Gateway's permission to attach across namespaces, and a ReferenceGrant for its backends", () => {
     const cluster = clusterWithGateway('');
+=======
+  it("needs the Gateway's permission to attach across namespaces, and a ReferenceGrant for its backends", () => {
+    const cluster = installed('');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.kubectl(['create', 'namespace', 'team']);
     cluster.apply(
       gateway() +
@@ -224,7 +260,7 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: def
 });
 
 describe('the controller', () => {
-  it('gives up without the definitions of the Gateway API, and begins when they are there', () => {
+  it('exits without the Gateway API CRDs, and starts once they are installed', () => {
     const cluster = new TestCluster(1, 2, undefined, ['cloud-controller-manager']);
     const at = nginxGateway.text.indexOf('apiVersion: v1\nkind: Namespace');
     cluster.apply(nginxGateway.text.slice(at));
@@ -236,8 +272,13 @@ describe('the controller', () => {
     expect(pods()).toMatch(/ 1\/1 +Running /);
   });
 
-  it('comes to the same in a world that was turned back', () => {
+<<<<<<< HEAD
+  it("reaches the same state after a rewind", () => {
     const { session } = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+=======
+  it('reaches the same state after a rewind', () => {
+    const { session } = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const untilUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     session.seek(Math.floor(session.position / 2));

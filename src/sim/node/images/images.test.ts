@@ -18,7 +18,7 @@ describe('image names', () => {
     expect(parseImage(name)).toMatchObject({ familiar });
   });
 
-  it('are refused as distribution/reference refuses them', () => {
+  it('are rejected with the errors of distribution/reference', () => {
     expect(parseImage('Nginx')).toBe('invalid reference format: repository name (library/Nginx) must be lowercase');
     expect(parseImage('nginx:')).toBe('invalid reference format');
     expect(parseImage('ng inx')).toBe('invalid reference format');
@@ -26,7 +26,7 @@ describe('image names', () => {
 });
 
 describe('the catalogue', () => {
-  it('has every image once, under its full name', () => {
+  it('lists every image once, under its full name', () => {
     const names = CATALOGUE.map(({ repository }) => repository);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(parseImage(name)).toMatchObject({ repository: name });
@@ -78,11 +78,11 @@ describe('the catalogue', () => {
     'quay.io/prometheus/alertmanager:v0.28.1',
     'weaveworksdemos/front-end:0.3.12',
     `registry.k8s.io/ingress-nginx/controller:v1.15.1@sha256:${'a'.repeat(64)}`,
-  ])('knows %s', (name) => {
+  ])('contains %s', (name) => {
     expect(resolveImage(name)).toHaveProperty('image');
   });
 
-  it('answers for what is not there in the words of registries', () => {
+  it("reports missing images with the registries' error messages", () => {
     expect(resolveImage('nginx:1.161')).toEqual({
       code: 'NotFound',
       message:
@@ -108,7 +108,7 @@ describe('the catalogue', () => {
 });
 
 describe('pulls', () => {
-  it('fail with ErrImagePull, then wait in ImagePullBackOff with growing pauses', () => {
+  it('fail with ErrImagePull, then wait in ImagePullBackOff with growing delays', () => {
     const world = new NodeWorld();
     world.addPod('typo', { containers: [{ name: 'c', image: 'ngnix:1.28' }] });
     world.run(5);
@@ -143,7 +143,7 @@ describe('pulls', () => {
     );
   });
 
-  it('come one after the other on a node, and say how long they waited', () => {
+  it('run serially on a node, and report the time spent waiting', () => {
     const world = new NodeWorld();
     world.addPod('one', { containers: [{ name: 'c', image: 'redis:7' }] });
     world.addPod('two', { containers: [{ name: 'c', image: 'nginx:1.28' }] });
@@ -153,7 +153,7 @@ describe('pulls', () => {
     expect(Number(waiting)).toBeGreaterThan(Number(own) + 1);
   });
 
-  it('are left out with policy Never, and done every time with Always', () => {
+  it('are skipped with policy Never, and always performed with Always', () => {
     const world = new NodeWorld();
     world.addPod('never', { containers: [{ name: 'c', image: 'nginx:1.28', imagePullPolicy: 'Never' }] });
     world.run(5);
@@ -166,7 +166,7 @@ describe('pulls', () => {
     expect(world.ready('b')).toBe(true);
   });
 
-  it('are not tried for a name that is no name', () => {
+  it('are not attempted for an invalid image name', () => {
     const world = new NodeWorld();
     world.addPod('bad', { containers: [{ name: 'c', image: 'Nginx' }] });
     world.run(5);
@@ -177,7 +177,7 @@ describe('pulls', () => {
     });
   });
 
-  it('show up in the status of the node within ten seconds', () => {
+  it('appear in the node status within ten seconds', () => {
     const world = new NodeWorld();
     world.addPod('web', { containers: [{ name: 'c', image: 'nginx:1.28' }] });
     world.run(15);

@@ -1,12 +1,12 @@
-// Programs of which the simulator knows little more than that they come with their image.
+// Programs that are not simulated but are known to be installed in their image.
 import { describe, expect, it } from 'vitest';
 import { TestCluster } from '../../../testing/clusters.ts';
 import { NodeWorld } from '../testing.ts';
 
 const CONTROLLER = 'quay.io/argoproj/workflow-controller:v3.7.0';
 
-describe('a program that its image brings', () => {
-  it('is a server, also behind a script that prepares something', () => {
+describe('a program installed in an image', () => {
+  it('runs as a server, even behind an entrypoint script', () => {
     const world = new NodeWorld();
     const image = 'apache/kafka:4.1.0';
     world.addPod('plain', { containers: [{ name: 'c', image: CONTROLLER, command: ['workflow-controller'] }] });
@@ -16,7 +16,7 @@ describe('a program that its image brings', () => {
     expect(['plain', 'script', 'fails'].map((name) => world.restarts(name) > 0)).toEqual([false, false, true]);
   });
 
-  it('ends where others wait for it', () => {
+  it('exits when it runs in an init container', () => {
     const world = new NodeWorld();
     const initContainers = [
       { name: 'command', image: CONTROLLER, command: ['workflow-controller', 'version'] },
@@ -27,7 +27,7 @@ describe('a program that its image brings', () => {
     expect(world.ready('web')).toBe(true);
   });
 
-  it('listens where its flags, its pod or its probes say, if nothing else is known', () => {
+  it('listens on the ports in its flags, pod spec or probes if it has no default port', () => {
     const world = new NodeWorld();
     const probed = (port: number) => ({ httpGet: { port, path: '/healthz' } });
     world.addPod('probed', { containers: [{ name: 'c', image: CONTROLLER, readinessProbe: probed(6060) }] });
@@ -40,7 +40,7 @@ describe('a program that its image brings', () => {
     expect(['probed', 'wrong', 'told', 'script'].map((name) => world.ready(name))).toEqual([true, false, true, true]);
   });
 
-  it('says what Bitnami wants to be told', () => {
+  it('reports the variable that a Bitnami image requires', () => {
     const world = new NodeWorld();
     const container = { name: 'c', image: 'bitnamilegacy/redis:7.4' };
     world.addPod('silent', { containers: [container] });
@@ -51,7 +51,7 @@ describe('a program that its image brings', () => {
   });
 });
 
-it('the webhook of an installed project takes what it is shown, once its pod is ready', () => {
+it("an installed project's webhook admits requests once its pod is ready", () => {
   const cluster = new TestCluster(1, 2);
   cluster.apply(`apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -75,7 +75,7 @@ spec: {selector: {app: guard}, ports: [{port: 443, targetPort: 10250}]}
   expect(create()).toBe('');
 });
 
-it('Argo CD makes the passwords that its parts and its users ask for', () => {
+it('Argo CD generates the password Secrets for its components and users', () => {
   const cluster = new TestCluster(1, 2);
   const pod = (name: string, spec: string): string => `---
 apiVersion: v1

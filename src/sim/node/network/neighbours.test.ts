@@ -1,4 +1,4 @@
-// Pods on one node have connections of their own: one that waits does not make the others wait.
+// Connections of pods on one node are independent: a blocked one does not delay the others.
 import { expect, it } from 'vitest';
 import { TestCluster } from '../../../testing/clusters.ts';
 
@@ -16,7 +16,7 @@ const SLOW_SERVER = pod('slow', 'image: registry.k8s.io/hpa-example, resources: 
 it.each([
   ['waits for a DNS server that it may not reach', asking('other', 'web') + NO_EGRESS],
   ['waits for an overloaded server', asking('other', 'slow') + SLOW_SERVER],
-])('a pod is answered every second while its neighbour %s', (_, neighbour) => {
+])('a pod gets a response every second while its neighbour %s', (_, neighbour) => {
   const cluster = new TestCluster(1, 1);
   expect(cluster.apply(pod('web', 'image: nginx') + service('web') + asking('box', 'web') + neighbour).exitCode).toBe(0);
   cluster.run(90);

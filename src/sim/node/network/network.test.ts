@@ -1,4 +1,4 @@
-// Processes that ask others, over two nodes: names, Services, policies, and what their programs say of it.
+// Connections between pods on two nodes: DNS names, Services, NetworkPolicies and the output of client programs.
 import { describe, expect, it } from 'vitest';
 import type { EndpointSlice, JsonObject, NetworkPolicy, PodSpec, Service } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -69,7 +69,7 @@ class Cluster {
     this.world.put(resource, object as ApiObject);
   }
 
-  /** What the script has printed after so many seconds. */
+  /** Runs the script for `seconds` and returns its output. */
   printed(script: string, seconds = 30, spec: Partial<PodSpec> = {}): string {
     this.world.addPod(
       'box',
@@ -94,13 +94,13 @@ class Cluster {
 }
 
 describe('a server', () => {
-  it('is at localhost for those on its machine, with the ports of Services', () => {
+  it('is reachable on its node port at localhost only from hostNetwork pods', () => {
     const script = 'wget -qO- 127.0.0.1:30020 | grep -c Welcome';
     expect(new Cluster().printed(script, 30, { hostNetwork: true })).toBe('2\n');
     expect(new Cluster().printed(script)).toContain('Connection refused');
   });
 
-  it('that is made for tests answers and ends as it is told', () => {
+  it('from a test image responds and exits as the request instructs', () => {
     const { world } = new Cluster();
     const server = { name: 'server', image: 'registry.k8s.io/e2e-test-images/agnhost:2.40', command: ['/agnhost', 'netexec'] };
     const livenessProbe = { httpGet: { path: '/echo?code=500', port: 8080 }, failureThreshold: 1 };
@@ -117,7 +117,7 @@ describe('a server', () => {
   });
 });
 
-describe('a process that asks others', () => {
+describe('a client process', () => {
   it.each([
     ['curl -sI http://web | head -1', 'HTTP/1.1 200 OK\r\n'],
     ['curl -s -o /dev/null -w "%{http_code}\\n" web.default.svc.cluster.local/nix', '404\n'],
@@ -133,9 +133,9 @@ describe('a process that asks others', () => {
       'ping -c 2 -W 1 web',
       'PING web (10.96.0.20): 56 data bytes\n\n--- web ping statistics ---\n2 packets transmitted, 0 packets received, 100% packet loss\n',
     ],
-    // Any node takes connections to the port.
+    // Every node accepts connections on a node port.
     ['wget -qO- 172.18.0.3:30020 | grep -c Welcome', '2\n'],
-    // busybox asks for every name that it could be, in both families; with a dot in it, for that one alone.
+    // busybox tries every search domain for both IP families, but queries a name with a dot only as written.
     [
       'nslookup web; echo $?',
       "Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.0.20\n\n** server can't find web.svc.cluster.local: NXDOMAIN\n\n** server can't find web.cluster.local: NXDOMAIN\n\n\n** server can't find web.svc.cluster.local: NXDOMAIN\n\n** server can't find web.cluster.local: NXDOMAIN\n\n1\n",
@@ -153,7 +153,7 @@ describe('a process that asks others', () => {
     ['grep -c nameserver /etc/resolv.conf; curl -s -o /dev/null -w "%{http_code}" $(hostname):80 || echo " $?"', '1\n000 7\n'],
   ])('%s', (script, output) => expect(new Cluster().printed(script)).toBe(output));
 
-  it('may be a probe', () => {
+  it('can run as an exec probe', () => {
     const { world } = new Cluster();
     const readinessProbe = {
       exec: { command: ['sh', '-c', 'nc -z web 80 && wget -qO /dev/null http://web'] },
@@ -170,7 +170,7 @@ describe('a process that asks others', () => {
     expect(world.ready('box')).toBe(false);
   });
 
-  it('goes on asking in a loop, and notices what changes', () => {
+  it('sees changes while it polls in a loop', () => {
     const cluster = new Cluster();
     const turns = cluster.printed('while true; do curl -s -o /dev/null web && echo up || echo down; sleep 1; done', 300);
     expect(turns).toMatch(/^(up\n){280,300}$/);
@@ -179,7 +179,7 @@ describe('a process that asks others', () => {
     expect(cluster.log().slice(turns.length)).toMatch(/^(up\n)?(down\n){55,60}$/);
   });
 
-  it('takes the processor of who answers, who may not use it all', () => {
+  it("uses the server's CPU, and is slowed by its CPU limit", () => {
     const cluster = new Cluster();
     cluster.world.addPod('php', {
       containers: [{ name: 'php', image: 'registry.k8s.io/hpa-example', resources: { limits: { cpu: '500m' } } }],
@@ -187,7 +187,7 @@ describe('a process that asks others', () => {
     cluster.world.run(60);
     const ip = cluster.world.pod('php')?.status?.podIP ?? '';
     const answers = cluster.printed(`while sleep 0.01; do wget -qO- http://${ip}; done`, 30).length / 'OK!'.length;
-    // 60 ms of work take 120 ms at half a core, and a little for the way.
+    // 60 ms of work takes 120 ms at half a core, plus network latency.
     expect(answers).toBeGreaterThan(190);
     expect(answers).toBeLessThan(30 / 0.13);
     const runtime = cluster.world.kernel.stateOf(runtimeId('node-1')) as RuntimeState;
@@ -195,7 +195,7 @@ describe('a process that asks others', () => {
     expect((php?.served.cpuNs ?? 0) / 60_000_000 - answers).toBeOneOf([0, 1]);
   });
 
-  it('is the same when the world goes on from a checkpoint', () => {
+  it('behaves the same after resuming from a checkpoint', () => {
     const { world } = new Cluster();
     world.addPod(
       'box',

@@ -23,8 +23,8 @@ function plan(image: string, config: Partial<ContainerConfig> = {}): ProcessPlan
   return planProcess(found, { ...CONFIG, ...config });
 }
 
-describe('the annotation', () => {
-  it('is read word by word; what is unknown changes nothing', () => {
+describe('the behavior annotation', () => {
+  it('is parsed keyword by keyword, ignoring unknown ones', () => {
     expect(parseBehavior('exit=1@5s')).toMatchObject({ exit: { code: 1, afterUs: 5_000_000 } });
     expect(parseBehavior('crash@2s, never-ready')).toMatchObject({ exit: { code: 139, afterUs: 2_000_000 }, neverReady: true });
     expect(parseBehavior('ready-after=1.5s | memory=100Mi | memory=+10Mi/s')).toMatchObject({
@@ -36,11 +36,16 @@ describe('the annotation', () => {
     expect(parseBehavior('exit=x ready-after=soon memory=much bogus')).toEqual(DEFAULT_BEHAVIOR);
   });
 
-  it('knows every word that it documents, by its example', () => {
+<<<<<<< HEAD
+  it("accepts the example of every documented keyword", () => {
     for (const { example } of BEHAVIOR_KEYWORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
+=======
+  it('accepts the example of every documented keyword', () => {
+    for (const { example } of BEHAVIOR_WORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   });
 
-  it('is for all containers but init containers, unless it names one', () => {
+  it('applies to all regular containers unless it names one', () => {
     const annotations = {
       'wheelhouse.dev/behavior': 'crash',
       'wheelhouse.dev/behavior.b': 'exit=0',
@@ -51,8 +56,8 @@ describe('the annotation', () => {
   });
 });
 
-describe('what a container does', () => {
-  it('a shell without a terminal ends at once, a server listens, hello-world says hello', () => {
+describe('container behaviour', () => {
+  it('a shell without a TTY exits at once, a server listens, and hello-world prints its greeting', () => {
     expect(plan('busybox').exit).toMatchObject({ exitCode: 0, reason: 'Completed' });
     expect(plan('busybox', { stdin: true }).exit).toBeUndefined();
     expect(plan('nginx')).toMatchObject({ exit: undefined, ports: [80] });
@@ -70,7 +75,7 @@ describe('what a container does', () => {
     [['sh', '-c', 'for i in 1 2 3; do sleep 2; done'], [], 6, 0],
     [['timeout', '5', 'sleep', '60'], [], 5, 143],
     [['sh', '-c', 'if [ -f /tmp/x ]; then exit 1; else exit 2; fi'], [], 0, 2],
-  ])('%j %j ends after %d s with %d', (command, args, seconds, exitCode) => {
+  ])('%j %j exits after %d s with %d', (command, args, seconds, exitCode) => {
     const { exit } = plan('busybox', { command, args });
     expect(exit?.exitCode).toBe(exitCode);
     expect(Math.round((exit?.atUs ?? -1) / 1_000_000)).toBe(seconds);
@@ -81,11 +86,11 @@ describe('what a container does', () => {
     [['tail', '-f', '/dev/null']],
     [['sh', '-c', 'while true; do echo hi; sleep 1; done']],
     [['sh', '-c', 'while sleep 5; do :; done']],
-  ])('%j runs for ever', (command) => {
+  ])('%j runs forever', (command) => {
     expect(plan('busybox', { command }).exit).toBeUndefined();
   });
 
-  it('loops end when their condition says so, or with break', () => {
+  it('loops end on their condition or on break', () => {
     expect(plan('busybox', { command: ['sh', '-c', 'until [ -f /tmp/go ]; do sleep 1; touch /tmp/go; done; exit 5'] }).exit?.exitCode).toBe(
       5,
     );
@@ -100,7 +105,7 @@ describe('what a container does', () => {
     expect(plan('nginx', { behavior: 'ignore-term' }).stop).toBeUndefined();
   });
 
-  it('answers on its ports when it listens, with 404 for what it does not serve', () => {
+  it('a server responds on its ports once listening, with 404 for unknown paths', () => {
     const nginx = plan('nginx', { containerPorts: [8080] });
     expect(portResponse(nginx, 10_000, 'httpGet', 80, '/')).toEqual({ outcome: 'refused' });
     expect(portResponse(nginx, 1_000_000, 'httpGet', 80, '/')).toEqual({ outcome: 'answered', statusCode: 200 });
@@ -122,7 +127,7 @@ describe('what a container does', () => {
     });
   });
 
-  it('listens where its program does, whatever the pod says of its ports', () => {
+  it("a server listens on its program's ports, regardless of containerPort", () => {
     const answers = (image: string, port: number, config: Partial<ContainerConfig> = {}): boolean =>
       portResponse(plan(image, { containerPorts: [8080], ...config }), 1_000_000, 'tcpSocket', port, '').outcome === 'answered';
     expect([answers('nginx', 80), answers('nginx', 8080)]).toEqual([true, false]);
@@ -132,7 +137,7 @@ describe('what a container does', () => {
     expect(answers('google-samples/hello-app', 9000, { env: [{ name: 'PORT', value: '9000' }] })).toBe(true);
   });
 
-  it('grows, and is killed above its limit', () => {
+  it('a process with growing memory is OOM-killed at its limit', () => {
     const leak = plan('nginx', { behavior: 'memory=+1Mi/s', memoryLimitBytes: 16 * 1024 * 1024 });
     expect(leak.exit).toEqual({ atUs: 10_000_000, exitCode: 137, reason: 'OOMKilled' });
     expect(memoryAt(leak, 2_000_000)).toBe(8 * 1024 * 1024);
@@ -152,13 +157,13 @@ describe('what a container does', () => {
     ['sleep 2; tail /dev/zero', 2],
     ['sleep 3; x=a; while true; do x=$x$x; done; sleep 100', 3],
     ['sleep 4; stress --vm 2 --vm-bytes 10M', 4],
-  ])('%j passes its limit after %d s, and is killed', (script, seconds) => {
+  ])('%j exceeds its limit after %d s and is OOM-killed', (script, seconds) => {
     const { exit } = plan('busybox', { command: ['sh', '-c', script], memoryLimitBytes: 20 * 1024 * 1024 });
     expect(exit).toMatchObject({ exitCode: 137, reason: 'OOMKilled' });
     expect(Math.floor((exit?.atUs ?? 0) / 1_000_000)).toBe(seconds);
   });
 
-  it('gives back the memory of what has ended', () => {
+  it('the memory of an exited command is freed', () => {
     const run = plan('busybox', { command: ['sh', '-c', 'sleep 2; timeout 5 stress --vm 1 --vm-bytes 10M; sleep 100'] });
     const heldMi = [1, 3, 8].map((seconds) => memoryAt(run, seconds * 1_000_000) / 1024 / 1024);
     expect(heldMi).toEqual([heldMi[0], (heldMi[0] ?? 0) + 10, heldMi[0]]);
@@ -183,7 +188,7 @@ describe('what a container does', () => {
     expect(Math.round((cpuTimeNs(process, 160_000_000) - cpuTimeNs(process, 60_000_000)) / 100_000_000)).toBe(milli);
   });
 
-  it('commands see the files that the process made', () => {
+  it('exec commands see the files that the main process wrote', () => {
     const exec = plan('busybox', { command: ['sh', '-c', 'touch /tmp/healthy; sleep 30; rm /tmp/healthy; sleep 600'] });
     const cat = (atSeconds: number): number | undefined =>
       execIn(exec, atSeconds * 1_000_000, ['cat', '/tmp/healthy'], true, { volumes: new Map([['', exec.files]]), by: 'probe' }).end
@@ -209,15 +214,15 @@ describe('the shell', () => {
     ['', 0],
     ['if', 2],
     ["echo 'open", 2],
-  ])('%s ends with %d', (script, code) => {
+  ])('%s exits with %d', (script, code) => {
     expect(run(script).end?.exitCode).toBe(code);
   });
 
-  it('prints what is echoed, not what is redirected', () => {
+  it('prints echoed text unless it is redirected', () => {
     expect(run('echo hello world; echo hidden > /tmp/out').output).toBe('hello world\n');
   });
 
-  it('lets programs in the background be', () => {
+  it('exits without waiting for background jobs', () => {
     expect(run('sleep 100 & exit 0').end).toMatchObject({ exitCode: 0 });
     expect(run('sleep 100 & exit 0').end?.atUs).toBeLessThan(1_000_000);
   });

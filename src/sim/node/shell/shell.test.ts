@@ -18,7 +18,7 @@ const printed = ({ parts }: ShellRun, stream: 'out' | 'err' = 'out'): string =>
     .filter(({ to }) => to === stream)
     .map(({ text }) => text)
     .join('');
-/** Text that came a second apart. */
+/** Builds input parts that arrive one second apart. */
 const typed = (...texts: readonly string[]): readonly InputPart[] => texts.map((text, i) => ({ atUs: (i + 1) * SECOND_US, text }));
 const given = (text: string): Partial<ShellHost> => ({ input: { parts: [{ atUs: 0, text }], endUs: 0 } });
 
@@ -89,26 +89,26 @@ describe('pipelines and files', () => {
     ['for i in 1 2 3 4; do [ $i = 2 ] && continue; [ $i = 4 ] && break; echo $i; done', '1\n3\n'],
     ["sh -c 'while [ $# -gt 0 ]; do echo $1; shift; done' x a b", 'a\nb\n'],
     ['sleep 5 &\nwait; date "+%s %T"', '5 00:00:05\n'],
-  ])('follows %s', (script, output) => expect(printed(run(script, { hostname: 'db-1' }))).toBe(output));
+  ])('evaluates %s', (script, output) => expect(printed(run(script, { hostname: 'db-1' }))).toBe(output));
 
-  it('keeps errors apart, unless told otherwise', () => {
+  it('keeps stderr separate unless it is redirected', () => {
     expect([printed(run('echo a; echo b >&2')), printed(run('echo a; echo b >&2'), 'err')]).toEqual(['a\n', 'b\n']);
     expect(printed(run('cat /tmp/none 2>&1 | wc -l'))).toBe('1\n');
     expect(printed(run('cat /tmp/none 2>/dev/null || echo none'))).toBe('none\n');
     expect(printed(run('cat /tmp/none 2>/dev/null'), 'err')).toBe('');
   });
 
-  it('finds what others made, when they made it', () => {
+  it("sees another process's files from the time they were written", () => {
     const after = { volumes: new Map([['', run('sleep 5; echo late > /tmp/f').files]]), by: 'another' };
     expect(printed(run('cat /tmp/f', { ...after, startUs: SECOND_US }), 'err')).toContain('No such file');
     expect(printed(run('cat /tmp/f', { ...after, startUs: 6 * SECOND_US }))).toBe('late\n');
   });
 });
 
-describe('what is read', () => {
-  it('ends where there is nothing to read', () => expect(run('cat; echo over').end).toMatchObject({ exitCode: 0 }));
+describe('standard input', () => {
+  it('returns EOF when there is no input', () => expect(run('cat; echo over').end).toMatchObject({ exitCode: 0 }));
 
-  it('is waited for', () => {
+  it('blocks until input arrives', () => {
     const waiting = run('cat', { input: OPEN_INPUT });
     expect(waiting.end).toBeUndefined();
     const more = run('cat', { input: { parts: typed('a\n', 'b\n'), endUs: undefined } });
@@ -119,12 +119,12 @@ describe('what is read', () => {
     expect(run('cat', { input: { parts: typed('a\n'), endUs: 3 * SECOND_US } }).end).toEqual({ atUs: 3 * SECOND_US, exitCode: 0 });
   });
 
-  it('goes through a pipeline as a whole', () => {
+  it('passes through a pipeline in one piece', () => {
     expect(printed(run('sort | head -1', given('c\na\nb\n')))).toBe('a\n');
     expect(run('sort | head -1', { input: { parts: typed('c\n'), endUs: undefined } }).end).toBeUndefined();
   });
 
-  it('tells a shell what to do, line by line', () => {
+  it('is executed line by line by an interactive shell', () => {
     const session = runCommand(['sh'], {
       startUs: 0,
       listening: () => false,
@@ -137,10 +137,10 @@ describe('what is read', () => {
     expect(session.end).toMatchObject({ exitCode: 3 });
   });
 
-  it('tells who runs a command in the container what there is not', () => {
+  it('reports an unknown command as not found in an exec session', () => {
     const watched = run('nonsense', { isWatched: true });
     expect([printed(watched, 'err'), watched.end?.exitCode]).toEqual(['sh: nonsense: not found\n', 127]);
-    // The container's own scripts and its probes may call what their image brings.
+    // The container's own scripts and probes may call programs that are assumed to be in the image.
     expect(run('nonsense').end?.exitCode).toBe(0);
   });
 
@@ -163,17 +163,17 @@ describe('what is read', () => {
   });
 });
 
-describe('archives', () => {
+describe('tar archives', () => {
   const entries = [
     { name: 'd', content: undefined },
     { name: 'd/舵.txt', content: 'Ruder ✓\n' },
     { name: `d/${'long/'.repeat(30)}f`, content: '\udcff\udc80bytes' },
   ];
 
-  it('come back as they were packed', () => expect(unpackTar(packTar(entries, 1_700_000_000))).toEqual(entries));
-  it('are not made of anything', () => expect(unpackTar('x'.repeat(2048))).toBeUndefined());
+  it('round-trips entries through pack and unpack', () => expect(unpackTar(packTar(entries, 1_700_000_000))).toEqual(entries));
+  it('rejects input that is not a tar archive', () => expect(unpackTar('x'.repeat(2048))).toBeUndefined());
 
-  it('are read and written by tar', () => {
+  it('reads and writes archives with the tar command', () => {
     const { files, parts } = run('tar xf - -C /tmp; tar cf - /tmp/d', given(packTar(entries.slice(0, 2), 0)));
     expect(files.map(({ path, is }) => `${path} ${is}`)).toEqual(['tmp/d folder', 'tmp/d/舵.txt file']);
     expect(unpackTar(parts.map(({ text }) => text).join(''))).toEqual([
@@ -186,7 +186,7 @@ describe('archives', () => {
 });
 
 describe('a terminal', () => {
-  it('edits a line until it is one, and shows it', () => {
+  it('buffers, edits and echoes a line until Enter', () => {
     expect(typeKeys('', 'lz\x7fs\r')).toEqual({ pending: '', echo: 'lz\b \bs\r\n', text: 'ls\n', interrupts: false, ends: false });
     expect(typeKeys('abc', '\x15x')).toMatchObject({ pending: 'x', echo: `${'\b \b'.repeat(3)}x`, text: '' });
     expect(typeKeys('abc', '\x03')).toMatchObject({ pending: '', echo: '^C\r\n', interrupts: true });
@@ -194,7 +194,7 @@ describe('a terminal', () => {
   });
 });
 
-describe('how a shell ends', () => {
+describe('shell exit', () => {
   it.each([
     ['set -e; false; echo x', '', 1],
     ['set -e; false || echo a; if false; then :; fi; ! true; echo b; grep -q x /tmp/none; echo c', 'a\nb\n', 2],
@@ -207,7 +207,7 @@ describe('how a shell ends', () => {
   });
 });
 
-it('knows when more lines belong to what has been typed', () => {
+it('detects incomplete input that needs more lines', () => {
   const open = [
     'cat > a <<EOF\nb\n',
     "echo 'a\n",

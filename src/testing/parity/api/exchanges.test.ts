@@ -5,11 +5,11 @@ import { loadScenarios } from './scenario.ts';
 const scenarios = loadScenarios();
 const further = loadScenarios(new URL('fixtures/further.ndjson.gz', import.meta.url));
 
-// One server for all: scenarios have their own names, and a real one is not made anew for each either.
+// All scenarios share one server, as they did when recorded. Each uses its own object names.
 const world = recordedServer();
 
 describe('exchanges recorded with a real API server', () => {
-  it('are all there', () => {
+  it('are all loaded', () => {
     expect(scenarios).toHaveLength(187);
   });
 

@@ -19,7 +19,7 @@ function placementOf(expected: Expectation['placement']): Recording['placement']
   );
 }
 
-/** The recording that one of the real runs may have made. */
+/** Builds a recording that one of the real runs could have produced. */
 function realRun({ expect: wanted, steps }: Scenario): Recording {
   const { trajectory, trajectoryVariants = {}, podGroups, podGroupVariants = {}, final, placement, invariants } = wanted;
   return {
@@ -50,7 +50,7 @@ function failing(scenario: Scenario, recording: Recording): readonly Section['na
 }
 
 describe('comparison with a recording', () => {
-  it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))('accepts what a real run of %s showed', (_id, scenario) => {
+  it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))('accepts a real run of %s', (_id, scenario) => {
     expect(compareScenario(scenario, realRun(scenario)).sections.filter(({ pass }) => !pass)).toEqual([]);
   });
 
@@ -88,18 +88,18 @@ describe('comparison with a recording', () => {
     ['a lost object', ['final'], { ...run, final: {} }],
     ['another spread', ['placement'], { ...run, placement: { 'ReplicaSet/web-<rs1>': { 'node-1': 5 } } }],
   ];
-  it.each(ALTERED)('finds %s', (_what, sections, recording) => {
+  it.each(ALTERED)('detects %s', (_what, sections, recording) => {
     expect(failing(scale, recording)).toEqual(sections);
   });
 
-  it('finds a broken invariant', () => {
+  it('detects a broken invariant', () => {
     const rolling = scenarioCalled('deployment-rolling-default-10');
     const good = realRun(rolling);
     const broken = good.invariants.map((invariant) => ({ ...invariant, holds: false }));
     expect(failing(rolling, { ...good, invariants: broken })).toEqual(['invariants']);
   });
 
-  it('says where two runs part', () => {
+  it('reports where two runs diverge', () => {
     const altered = {
       ...run,
       trajectory: { ...run.trajectory, 'Deployment/web': deployment.map((state) => ({ ...(state as object), ready: 7 })) },

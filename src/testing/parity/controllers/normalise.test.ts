@@ -83,7 +83,7 @@ const LOG = [
 describe('a recording', () => {
   const recording = record(LOG);
 
-  it('names objects by where they come from', () => {
+  it('names objects by their origin', () => {
     expect(Object.keys(recording.final)).toEqual(['Pod/web-<rs1>-<p>#1', 'ReplicaSet/web-<rs1>']);
     expect(recording.final['Pod/web-<rs1>-<p>#1']).toMatchObject({
       metadata: { name: 'web-<rs1>-<p>', ownerReferences: [{ name: 'web-<rs1>' }] },
@@ -92,7 +92,7 @@ describe('a recording', () => {
     expect(recording.final['ReplicaSet/web-<rs1>']).toMatchObject({ metadata: { labels: { 'pod-template-hash': '<rs1-hash>' } } });
   });
 
-  it('tells what became of every pod of an owner', () => {
+  it('records the states of every pod of an owner', () => {
     const owner = 'ReplicaSet/web-<rs1>';
     const pending = { phase: 'Pending', bound: true, conditions: ['Ready=False'], owner };
     const running = { ...pending, phase: 'Running', conditions: ['Ready=True'] };
@@ -102,7 +102,7 @@ describe('a recording', () => {
     expect(lives).toContainEqual({ n: 1, seq: [pending, running, { ...running, deleting: true }, 'deleted'] });
   });
 
-  it('has pods in the order in which they came and went', () => {
+  it('lists pod creations and deletions in order', () => {
     expect(recording.order).toEqual([
       ['create', 'web-<rs1>-<p1>'],
       ['create', 'web-<rs1>-<p2>'],
@@ -111,7 +111,7 @@ describe('a recording', () => {
     ]);
   });
 
-  it('adds up events with the same words', () => {
+  it('sums the counts of events with the same message', () => {
     expect(recording.events).toEqual([
       {
         kind: 'ReplicaSet',
@@ -125,11 +125,11 @@ describe('a recording', () => {
     ]);
   });
 
-  it('says where the pods that are left are', () => {
+  it('records the placement of the remaining pods', () => {
     expect(recording.placement).toEqual({ 'ReplicaSet/web-<rs1>': { 'node-1': 1 } });
   });
 
-  it('is the same whatever the names were', () => {
+  it('is independent of generated names', () => {
     const other = JSON.parse(JSON.stringify(LOG).replaceAll(HASH, '7c9f4d8b55').replaceAll('aaaaa', 'xxxxx')) as readonly LogEntry[];
     expect(record(other)).toEqual(recording);
   });
@@ -145,7 +145,7 @@ it.each([
   expect(record(LOG, [invariant]).invariants).toEqual([{ ...invariant, observedMin, observedMax, holds }]);
 });
 
-it('an object that comes back goes on with its story', () => {
+it("a recreated object continues its predecessor's trajectory", () => {
   const config = (type: LogEntry['type'], uid: string): LogEntry =>
     entry('configmaps', type, 'ConfigMap', { name: 'c', uid }, { data: { key: uid } });
   const { trajectory } = record([config('ADDED', 'a'), config('DELETED', 'a'), config('ADDED', 'b')]);

@@ -32,12 +32,12 @@ describe('a recorded request', () => {
     expect(requestSpec({ method: 'PATCH', path: '/api/v1/namespaces/x/pods/p', body: {}, contentType }).patchType).toBe(patchType);
   });
 
-  it('takes the options of a deletion from the query', () => {
+  it('reads DeleteOptions from the query', () => {
     const { body } = requestSpec({ method: 'DELETE', path: '/api/v1/namespaces/x/pods/p?gracePeriodSeconds=0&propagationPolicy=Orphan' });
     expect(body).toEqual({ apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 0, propagationPolicy: 'Orphan' });
   });
 
-  it('refuses a method that no verb stands for', () => {
+  it('rejects a method that maps to no verb', () => {
     expect(() => requestSpec({ method: 'TRACE', path: '/api/v1/pods' })).toThrow('TRACE');
   });
 });

@@ -44,7 +44,7 @@ const cases = (include: (id: string) => boolean): (readonly [string, string, Sce
   scenarios.filter(({ id }) => include(id)).map((scenario) => [scenario.id, scenario.slug, scenario]);
 
 describe('scenarios recorded with real controllers', () => {
-  it('are all there', () => {
+  it('are all loaded', () => {
     expect(scenarios).toHaveLength(172 + 84);
     expect(
       [...Object.keys(KNOWN_DIFFERENCES), ...Object.keys(SEED_DEPENDENT)].filter((id) => !scenarios.some((scenario) => scenario.id === id)),

@@ -1,5 +1,4 @@
-// What real kubectl v1.36 printed against a real cluster, command by command, and what the page's kubectl prints for the
-// same objects.
+// Compares the page's kubectl with the recorded output of real kubectl v1.36 for the same objects.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -12,9 +11,9 @@ import structures from './fixtures/explain-structure.json';
 
 interface Recording extends KubectlInvocation {
   readonly id: string;
-  /** Rules for what differs from run to run. */
+  /** Rules that normalize values which vary between runs. */
   readonly normalize?: readonly Rule[];
-  /** Compare no more than this. */
+  /** Limits the comparison to this part. */
   readonly only?: 'exitCode' | 'firstLine';
   /** For `explain`, whose output is Kubernetes' prose: the SHA-256 of stdout. Its structure is in explain-structure.json. */
   readonly digest?: string;
@@ -23,7 +22,7 @@ interface Recording extends KubectlInvocation {
   readonly stderr?: string;
 }
 
-/** What differs from run to run, or where Go walks a map in any order. */
+/** Normalizes values that vary between runs, and output in Go's random map order. */
 const RULES = {
   klog: (text) => text.replace(/^([EWIF])\d{4} \d\d:\d\d:\d\d\.\d+\s+\d+ (\S+?):\d+\] /gm, '$1 KLOG $2] '),
   difftmp: (text) => text.replace(/\/\S*\/(LIVE|MERGED)-\d+/g, '/TMP/$1').replace(/^((?:---|\+\+\+) \S+)\t.*$/gm, '$1'),
@@ -95,7 +94,7 @@ test('each of the sixteen explain cases fails if the command prints nothing', ()
   }
 });
 
-// The commands that change something come last, and begin with the state that all others saw.
+// Mutating commands run last, because all commands were recorded against the same initial state.
 const reading = recordings.filter(({ mutates }) => mutates === false);
 const changing = recordings.filter(({ mutates }) => mutates !== false);
 

@@ -1,4 +1,4 @@
-// The rules that the real kube-proxy 1.36 made of small clusters, seen from one node; and connections end where these rules lead.
+// Compares one node's rules with those that real kube-proxy 1.36 wrote for small clusters, and checks that connections follow them.
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
@@ -24,8 +24,8 @@ it.each(cases.map(named))('rules of %s', (_name, { expect: wanted, ...each }) =>
   expect(answerCase(each)).toEqual(wanted);
 });
 
-/** No recorded case has clients that stay with their endpoint; the rules are those that kube-proxy's own tests expect. */
-it('leads clients back to their endpoint where a Service has session affinity', () => {
+/** No recorded case uses session affinity. The expected rules are those in kube-proxy's own tests. */
+it('sends a client to the same endpoint if the Service has session affinity', () => {
   const [base] = cases.filter(({ id }) => id === 'clusterip-1');
   if (!base) throw new Error('the case is gone');
   const sticky = (timeoutSeconds: number): ProxyCase['services'] =>
@@ -37,14 +37,14 @@ it('leads clients back to their endpoint where a Service has session affinity', 
   expect(ipvs.virtualServers[0]).toMatchObject({ flags: 1, timeout: 60 });
   expect(iptables.nat).toMatch(/^-A KUBE-SVC-\w+ .* -m recent --name (KUBE-SEP-\w+) --rcheck --seconds 60 --reap -j \1$/m);
   expect(iptables.nat).toMatch(/^-A (KUBE-SEP-\w+) .* -m recent --name \1 --set -m tcp -p tcp -j DNAT /m);
-  // A set that is there already keeps its settings.
+  // An existing set keeps its settings.
   expect(nftables).toMatch(
     /^add set ip kube-proxy affinity-\S+__10.244.2.12\/8080 \{ type ipv4_addr ; flags dynamic,timeout ; timeout 90s ; \}$/m,
   );
   expect(nftables).toMatch(/^add rule ip kube-proxy service-\S+ ip saddr @affinity-(\S+) goto endpoint-\1$/m);
 });
 
-/** More than any of these Services has endpoints. */
+/** More than the number of endpoints of any of these Services. */
 const TRIES = 12;
 
 function sourceOf({ nodeName, nodeLabels, services, endpointSlices }: ProxyCase): NetworkSource {
@@ -88,7 +88,7 @@ function endsOf(target: string, rules: readonly string[]): readonly string[] {
 
 const TO_SERVICE = /^-A KUBE-SERVICES .*(?:cluster IP|external IP|endpoints)" -m tcp -p tcp -d (\S+) --dport (\d+) -j (\S+)$/;
 
-/** Traffic policy Local is for the address inside the cluster alone; no recorded case has both kinds. */
+/** The internal traffic policy Local applies only to the cluster IP. No recorded case combines it with external addresses. */
 const withExternal = cases
   .filter(({ id }) => id === 'itp-local-none-here')
   .map((each) => ({

@@ -9,7 +9,7 @@ describe('scenarios recorded on a real node', () => {
     const found = differences(readRecording(name), await play(new SimulatedCluster(scenario), scenario));
     const parts: readonly string[] = scenario.differs?.parts ?? [];
     expect(found.filter(({ part }) => !parts.includes(part))).toEqual([]);
-    // What has become equal is no exception any more.
+    // A known difference that has disappeared must be removed from the list.
     expect(found.map(({ part }) => part)).toEqual(expect.arrayContaining([...parts]));
   });
 });

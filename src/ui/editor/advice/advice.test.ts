@@ -56,8 +56,13 @@ beforeAll(async () => {
   setSchema(editorSchema(schemas, {}));
 });
 
-/** What is said of a problem at `place`, and the text that it was made of, unless that does not come out again. */
+<<<<<<< HEAD
+/** Returns the advice for a problem at `place`, and the fixed text too if it differs from `meant`. */
 function adviceFor(text: string, place: string, meant: string): string {
+=======
+/** Returns the advice for a problem at `place`, and the fixed text too if it differs from `meant`. */
+function told(text: string, place: string, meant: string): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const at = text.indexOf(place);
   const advice = adviceAt(text, rangeOf(text, [at, at + place.length]), '', '');
   const mended = advice?.mended?.();
@@ -82,7 +87,7 @@ test.each([
   expect(adviceFor(text, wrong.trim(), meant)).toBe(sentence);
 });
 
-describe('a field in another place', () => {
+describe('a misplaced field', () => {
   const lines = (text: string, from: string, to: string): string => {
     const start = text.indexOf(from);
     return text.slice(start, to === '' ? undefined : text.indexOf(to, start));
@@ -96,20 +101,20 @@ describe('a field in another place', () => {
     expect(adviceFor(text, place, DEPLOYMENT)).toBe(sentence);
   });
 
-  test('goes into the only entry of a list that lacks it', () => {
+  test('is moved into the only list item that lacks it', () => {
     const ports = lines(POD, '      ports:', '      env:');
     const text = POD.replace(ports, '') + ports.replaceAll(/^ {4}/gm, '');
     const meant = POD.replace(ports, '').replace('  restart', `${ports}  restart`);
     expect(adviceFor(text, 'ports', meant)).toBe('ports belongs under spec.containers.');
   });
 
-  test('takes along the name that is missing above it', () => {
+  test('is moved together with its missing parent key', () => {
     const spec = lines(DEPLOYMENT, '    spec:', '  replicas');
     const text = DEPLOYMENT.replace(spec, spec.replace('    spec:\n', '').replaceAll(/^ {2}/gm, ''));
     expect(adviceFor(text, 'containers', DEPLOYMENT)).toBe('containers belongs under spec.template.spec.');
   });
 
-  test('is the one that is missing elsewhere', () => {
+  test('explains an error about the same field missing elsewhere', () => {
     const text = POD.replace('  name: web\n', 'name: web\n').replace('  labels:\n    app: web\n', '');
     const at = text.indexOf('metadata');
     const advice = adviceAt(text, rangeOf(text, [at, at + 8]), 'resource name may not be empty', 'metadata.name');
@@ -118,31 +123,37 @@ describe('a field in another place', () => {
   });
 });
 
-test('fields without dashes become the entry of their list', () => {
+test('fields without a dash become an item of their list', () => {
   const text = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    name: web\n    image: nginx\n';
   const meant = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n    - name: web\n      image: nginx\n';
   expect(adviceFor(text, 'name: web', meant)).toBe('containers is a list: each item starts with a dash.');
 });
 
-test('where nothing is near, or nothing is wrong, nothing is guessed', () => {
+<<<<<<< HEAD
+test("gives no advice if there is no close match or no error", () => {
   expect(adviceFor(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
   expect(adviceFor(POD, 'image', '')).toBe('nothing\nfor the author');
+=======
+test('gives no advice if there is no close match or no error', () => {
+  expect(told(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
+  expect(told(POD, 'image', '')).toBe('nothing\nfor the author');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 });
 
-test('each document and each object of a List is read by itself', () => {
+test('checks each document and each List item separately', () => {
   const list = `kind: List\napiVersion: v1\nitems:\n${POD.replaceAll(/^/gm, '    ').replace('    api', '  - api').trimEnd()}\n`;
   const all = `${DEPLOYMENT}---\n${list}`;
   expect(adviceFor(all.replace('protocol', 'protocl'), 'protocl', all)).toBe('Did you mean protocol instead of protocl?');
 });
 
-test('a missing apiVersion is told where only one has the kind', () => {
+test('suggests the missing apiVersion if only one serves the kind', () => {
   const text = `kind: List\napiVersion: v1\nitems:\n  - apiVersion: apps/v1\n    kind: Deployment\n`;
   expect(adviceFor(text.replace('apiVersion: apps/v1\n    ', ''), 'Deployment', text)).toBe(
     'Deployment needs the line apiVersion: apps/v1',
   );
 });
 
-test('fields of custom kinds are known as their definition has them', () => {
+test("checks custom resources against their CRD's schema", () => {
   const spec = { type: 'object', properties: { seats: { type: 'integer' }, level: { type: 'string', enum: ['beginner', 'advanced'] } } };
   const openAPIV3Schema = { type: 'object', properties: { spec } };
   const versions = [{ name: 'v1', served: true, schema: { openAPIV3Schema } }];

@@ -40,7 +40,7 @@ test.each([
   expect(explained.meant ? `${explained.meant.apiVersion} ${explained.meant.kind}` : '').toBe(expected);
 });
 
-test('is told in Chinese too', async () => {
+test('is translated into Chinese', async () => {
   await setLanguage('zh-CN');
   expect(explainKind({ apiVersion: 'example.com/v1', kind: 'Widget' }, SERVED).sentence).toContain('集群在 example.com/v1 中没有 Widget');
   await setLanguage('en');

@@ -18,6 +18,6 @@ test.each([
   expect(remedyFor(said)).toMatch(remedy);
 });
 
-test('what says itself what to do needs nothing more', () => {
+test('adds no remedy to a message that already has one', () => {
   expect(remedyFor('Required value: valid values: "OnFailure", "Never"')).toBeUndefined();
 });

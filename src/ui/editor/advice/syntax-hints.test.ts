@@ -14,8 +14,13 @@ spec:
       targetPort: 80
 `;
 
-/** The slip that is told of where kubectl cannot read the text: its kind and place, and whether it is a Service again without it. */
+<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
+/** Returns the kind and location of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
 function hintFor(text: string): string {
+=======
+/** Returns the kind and location of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
+function told(text: string): string {
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
   const [problem] = parseManifest({ name: 'web.yaml', text }).problems;
   const slip = findSyntaxHint(text.split('\n'), problem?.line ?? 4, problem?.message ?? 'cannot unmarshal string');
   if (!slip) return 'nothing';
@@ -24,7 +29,7 @@ function hintFor(text: string): string {
   return `${slip.kind} ${slip.line} ${slip.found}: ${mended}`;
 }
 
-describe('the usual slips are found where kubectl stumbles, and put right', () => {
+describe("common syntax mistakes are found at kubectl's error line and fixed", () => {
   test.each([
     ['a tab', '  name: web', '\tname: web', 'tab 4 : mended'],
     ['spaces of a web page', '  name: web', '\u00a0\u00a0name: web', 'space 4 : mended'],
@@ -40,9 +45,15 @@ describe('the usual slips are found where kubectl stumbles, and put right', () =
     expect(hintFor(SERVICE.replace(right, wrong))).toBe(expected);
   });
 
-  test('what came along from a page', () => {
+<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
+  test("removes code fences, prompts and line numbers copied from a web page", () => {
     expect(hintFor(`\`\`\`yaml\n${SERVICE}\`\`\`\n`)).toBe('copied 1 ```: mended');
     expect(hintFor(`$ kubectl apply -f - <<EOF\n${SERVICE}EOF\n`)).toBe('copied 1 $ : mended');
+=======
+  test('removes code fences, prompts and line numbers copied from a web page', () => {
+    expect(told(`\`\`\`yaml\n${SERVICE}\`\`\`\n`)).toBe('copied 1 ```: mended');
+    expect(told(`$ kubectl apply -f - <<EOF\n${SERVICE}EOF\n`)).toBe('copied 1 $ : mended');
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
     const numbered = SERVICE.trimEnd().replaceAll(/^/gm, '1 ');
     expect(hintFor(`${numbered}\n`)).toBe('copied 4 1: mended');
   });
@@ -57,18 +68,23 @@ describe('the usual slips are found where kubectl stumbles, and put right', () =
   });
 });
 
-test('where the text could be read, only signs that look right count, and only in the line itself', () => {
+test("for text that parses, reports only lookalike characters on the error's own line", () => {
   const refused = 'Invalid value: "“web”"';
   expect(findSyntaxHint(['app: “web”'], 1, refused)?.mended?.()).toBe('app: "web"');
   expect(findSyntaxHint(['app: “web”', 'image: nginx'], 2, refused)).toBeUndefined();
   expect(findSyntaxHint(['args:', '  - key:value'], 2, refused)).toBeUndefined();
 });
 
-test('a text in other words has nothing to mend', () => {
+<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
+test("gives no hint for an unrecognized error", () => {
   expect(findSyntaxHint(SERVICE.split('\n'), 4, 'error: yaml: line 4: something else')).toBeUndefined();
+=======
+test('gives no hint for an unrecognized error', () => {
+  expect(slipNear(SERVICE.split('\n'), 4, 'error: yaml: line 4: something else')).toBeUndefined();
+>>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
 });
 
-test('the long lines of machines are passed over', () => {
+test('skips very long lines', () => {
   const lines = ['-', ' ', 'a', '[', '： '].map((part) => part.repeat(100_000 / part.length));
   for (const line of lines) expect(findSyntaxHint(['a: b', line], 2, 'yaml: x')).toBeUndefined();
 });

@@ -11,7 +11,7 @@ import { sampleText } from './sample.ts';
 const { schemas } = JSON.parse(readFileSync(new URL('../../../sim/api/generated/schemas.json', import.meta.url), 'utf8')) as {
   schemas: Record<string, ApiSchema>;
 };
-/** The kinds that a text may use: the built-in ones, those that it defines itself, and those of the Gateway API. */
+/** Lists the kinds that a sample may use: built-in ones, those of its own CRDs, and the Gateway API's. */
 function knownIn(text: string): readonly string[] {
   const custom = readDefinitions(definitionTexts(`${text}\n---\n${GATEWAY_API}`))?.flatMap(customKinds);
   return kindsOf(editorSchema(schemas, {}, custom)).map(({ apiVersion, kind }) => `${apiVersion} ${kind}`);
@@ -32,12 +32,12 @@ describe.each(SAMPLES.map((sample) => [sample.id, sample] as const))('%s', (_id,
     expect(text).not.toMatch(/#\d+$/m);
     for (const comment of sample.comments[language]) expect(text).toContain(`# ${comment}`);
   });
-  test('says the same in both languages, apart from its comments', () => {
+  test('is identical in both languages except for its comments', () => {
     const [first, ...others] = LANGUAGES.map((language) => sampleText(sample, language).replace(/# .*$/gm, '#'));
     for (const other of others) expect(other).toBe(first);
   });
 });
 
-test('names of files differ', () => {
+test('file names are unique', () => {
   expect(new Set(SAMPLES.map(({ fileName }) => fileName)).size).toBe(SAMPLES.length);
 });

@@ -91,7 +91,7 @@ describe('diagnosis', () => {
     expect(problemsOf(key)).toMatchObject(problems);
   });
 
-  it('keeps the same diagnosis through the turns of a restart loop, and drops a problem once it is fixed', () => {
+  it('stays the same throughout a restart loop, and drops a problem once it is fixed', () => {
     cluster.apply([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } }], 0);
     for (let i = 0; i < 40; i++) {
       cluster.play(2);
@@ -126,7 +126,7 @@ describe('logs', () => {
     expect(previous.lines).not.toEqual(current.lines);
   });
 
-  it('follow the playhead back', () => {
+  it('end at the playhead after a seek back', () => {
     const cluster = started();
     const { nowUs } = cluster.host.save();
     const { lines } = cluster.query(query);
