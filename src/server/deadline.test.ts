@@ -96,13 +96,8 @@ describe('the timeout parameter', () => {
     expect([...(world.kernel.stateOf(API_SERVER) as Server).flowControl.levels.values()].every((level) => level.isIdle)).toBe(true);
   });
 
-<<<<<<< HEAD
-  it("applies while the server is starting", () => {
-    const world = new World().slowEtcd().submitInput({ type: 'component-start', component: API_SERVER });
-=======
   it('applies while the server is starting', () => {
-    const world = new World().slowEtcd().give({ type: 'component-start', component: API_SERVER });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const world = new World().slowEtcd().submitInput({ type: 'component-start', component: API_SERVER });
     expect(world.ask('GET', `${MAPS}?timeout=3s`)).toMatchObject({ status: 504, seconds: 3 });
   });
 

@@ -8,13 +8,8 @@ import { Kubectl, startServe } from './testing/kubectl.ts';
 const path = findKubectl();
 if (!path) console.warn('There is no real kubectl here and none can be had: its commands are not tested. KUBECTL_PATH may name one.');
 
-<<<<<<< HEAD
 /** Returns `wanted` if the text matches it, or else the text, so that a failure shows the difference. */
 function matchOrActual(text: string, wanted: string | RegExp): string {
-=======
-/** Returns `wanted` if the text matches it, or else the text, so that a failure shows the difference. */
-function asWanted(text: string, wanted: string | RegExp): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return (typeof wanted === 'string' ? text === wanted : wanted.test(text)) ? String(wanted) : text;
 }
 

@@ -31,13 +31,8 @@ class ThreeMembers extends TestCluster {
     return [at, ...MEMBERS.filter((member) => member !== at)] as unknown as [string, string, string];
   }
 
-<<<<<<< HEAD
   /** Returns a command's output and its duration in seconds. */
   timedKubectl(...args: readonly string[]): readonly [string, number] {
-=======
-  /** Returns a command's output and its duration in seconds. */
-  says(...args: readonly string[]): readonly [string, number] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const { kernel } = this.session;
     this.session.input(KUBECTL, { type: 'kubectl-run', args, files: [] } as never);
     const id = kernel.lastId;
@@ -53,13 +48,8 @@ class ThreeMembers extends TestCluster {
   }
 }
 
-<<<<<<< HEAD
 /** Lists the objects that differ between the API server's cache and etcd, or exist in only one of them. */
 function staleCacheEntries(cluster: ThreeMembers): readonly string[] {
-=======
-/** Lists the objects that differ between the API server's cache and etcd, or exist in only one of them. */
-function wrongCaches(cluster: ThreeMembers): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { caches } = cluster.session.kernel.stateOf('kube-apiserver') as Server;
   return [...caches].flatMap(([prefix, cache]) => {
     const stored = cluster.stored(prefix.slice('/registry/'.length, -1)).map(({ metadata }) => metadata);
@@ -117,15 +107,9 @@ describe('a cluster with three etcd members', () => {
     expect(cluster.stored<Pod>('pods').map(({ status }) => status?.phase)).toEqual(['Running', 'Running']);
     cluster.start(others[0] ?? '');
     cluster.run(40);
-<<<<<<< HEAD
     expect(cluster.timedKubectl('create', 'configmap', 'b')[0]).toBe('configmap/b created');
     expect(cluster.timedKubectl('get', '--raw', '/readyz')[0]).toBe('ok');
     // No lease could be renewed, so each has a new holder.
-=======
-    expect(cluster.says('create', 'configmap', 'b')[0]).toBe('configmap/b created');
-    expect(cluster.says('get', '--raw', '/readyz')[0]).toBe('ok');
-    // No lease could be renewed, so each has a new holder.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     expect(cluster.leaseholders.filter((holder) => holders.includes(holder))).toEqual([]);
     expect(cluster.leaseholders.map((holder) => holder.slice(-2))).toEqual([' 1', ' 1']);
     const ready = cluster.stored<Node>('minions').map(({ status }) => findCondition(status?.conditions, 'Ready')?.status);

@@ -20,25 +20,14 @@ function runLifecycle(seed: number): TestCluster {
   return cluster;
 }
 
-<<<<<<< HEAD
-describe("the simulation", () => {
-  it("is identical for the same seed and inputs, and differs for another seed", () => {
+describe('the simulation', () => {
+  it('is identical for the same seed and inputs, and differs for another seed', () => {
     expect(hashOf(runLifecycle(1))).toBe(hashOf(runLifecycle(1)));
     expect(hashOf(runLifecycle(1))).not.toBe(hashOf(runLifecycle(2)));
   });
 
-  it("resumes from any checkpoint with the same result as an uninterrupted run", () => {
-    const { session } = runLifecycle(3);
-=======
-describe('the simulation', () => {
-  it('is identical for the same seed and inputs, and differs for another seed', () => {
-    expect(hashOf(life(1))).toBe(hashOf(life(1)));
-    expect(hashOf(life(1))).not.toBe(hashOf(life(2)));
-  });
-
   it('resumes from any checkpoint with the same result as an uninterrupted run', () => {
-    const { session } = life(3);
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const { session } = runLifecycle(3);
     const endUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     const random = Prng.stream(3, 'moments');
@@ -72,13 +61,8 @@ describe('the simulation', () => {
     expect(all?.rules).toEqual([{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]);
   });
 
-<<<<<<< HEAD
-  it("traces every message back to exactly one input", () => {
-    const { kernel, log } = runLifecycle(4).session;
-=======
   it('traces every message back to exactly one input', () => {
-    const { kernel, log } = life(4).session;
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const { kernel, log } = runLifecycle(4).session;
     const rootOf = new Map<number, number>();
     for (let id = 1; id <= kernel.lastId; id++) {
       const cause = kernel.trace.get(id)?.cause ?? -1;
@@ -113,13 +97,8 @@ describe('the simulation', () => {
   });
 });
 
-<<<<<<< HEAD
 /** Lists the invariants that are violated in an idle cluster with all nodes on and all links up. */
 function invariantViolations(cluster: TestCluster, wanted: number): readonly string[] {
-=======
-/** Lists the invariants that are violated in an idle cluster with all nodes on and all links up. */
-function brokenRules(cluster: TestCluster, wanted: number): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const nodes = new Map(cluster.stored<Node>('minions').map((node) => [node.metadata.name ?? '', node]));
   const pods = cluster
     .stored<Pod>('pods')
@@ -139,13 +118,8 @@ function brokenRules(cluster: TestCluster, wanted: number): readonly string[] {
   return broken;
 }
 
-<<<<<<< HEAD
 /** Injects or repairs one random fault. */
 function injectRandomFault(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
-=======
-/** Injects or repairs one random fault. */
-function mishap(cluster: TestCluster, random: Prng, stopped: Set<string>): void {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const node = `node-${1 + random.below(3)}`;
   const [pod] = cluster.stored<Pod>('pods').slice(random.below(3));
   switch (random.below(5)) {

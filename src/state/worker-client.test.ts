@@ -57,26 +57,16 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-<<<<<<< HEAD
-test("detects a silently terminated worker by its lock, and rejects its pending commands", async () => {
-  current().emit({ type: 'alive', lock: 'a' });
-=======
 test('detects a silently terminated worker by its lock, and rejects its pending commands', async () => {
-  current().say({ type: 'alive', lock: 'a' });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  current().emit({ type: 'alive', lock: 'a' });
   const asked = client.save();
   end('a');
   await expect(asked).rejects.toThrow('the worker ended');
   expect(reports).toEqual(['died: ']);
 });
 
-<<<<<<< HEAD
-test("reports a worker that threw once, with its error", async () => {
-  current().emit({ type: 'alive', lock: 'a' });
-=======
 test('reports a worker that threw once, with its error', async () => {
-  current().say({ type: 'alive', lock: 'a' });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  current().emit({ type: 'alive', lock: 'a' });
   current().onerror?.({ message: 'out of memory' });
   end('a');
   await vi.advanceTimersByTimeAsync(0);
@@ -88,13 +78,8 @@ test('reports a long computation as slow, not as dead', async () => {
   await vi.advanceTimersByTimeAsync(SLOW_MS);
   expect(reports).toEqual(['slow']);
   current().answer();
-<<<<<<< HEAD
   expect(reports).toEqual(['slow', 'answers']);
   // The second command was queued behind the first.
-=======
-  expect(told).toEqual(['slow', 'answers']);
-  // The second command was queued behind the first.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   await vi.advanceTimersByTimeAsync(SLOW_MS - 1);
   current().answer();
   await expect(Promise.all(asked)).resolves.toHaveLength(2);
@@ -102,13 +87,8 @@ test('reports a long computation as slow, not as dead', async () => {
   expect(reports).toEqual(['slow', 'answers']);
 });
 
-<<<<<<< HEAD
-test("ignores the old worker after a restart", async () => {
-  current().emit({ type: 'alive', lock: 'a' });
-=======
 test('ignores the old worker after a restart', async () => {
-  current().say({ type: 'alive', lock: 'a' });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  current().emit({ type: 'alive', lock: 'a' });
   const [old, asked] = [current(), client.save()];
   client.restart();
   await expect(asked).rejects.toThrow('the worker was replaced');

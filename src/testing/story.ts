@@ -63,15 +63,9 @@ export class StoryPlayer {
     return story;
   }
 
-<<<<<<< HEAD
   /** Submits an input and plays until its outcome. */
   playToOutcome(input: UserInput | string): readonly StoryFrame[] {
     this.submitInput(input);
-=======
-  /** Submits an input and plays until its outcome. */
-  tell(input: UserInput | string): readonly StoryFrame[] {
-    this.give(input);
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const frames = [this.move('next')];
     while (!frames.at(-1)?.result && frames.length < MAX_STEPS) frames.push(this.move('next'));
     return frames;

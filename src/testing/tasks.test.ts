@@ -16,13 +16,8 @@ class Learner {
   private readonly state = new ShellState();
   private into: readonly string[] = [];
 
-<<<<<<< HEAD
   /** Runs a line and returns its output. The `into` lines are typed in turn into the shell that it opens. */
   async typeLine(line: string, ...into: readonly string[]): Promise<string> {
-=======
-  /** Runs a line and returns its output. The `into` lines are typed in turn into the shell that it opens. */
-  async types(line: string, ...into: readonly string[]): Promise<string> {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     this.into = into;
     const parsed = parseLine(line);
     if (parsed.kind !== 'script') throw new Error(`${parsed.kind}: ${line}`);

@@ -36,24 +36,14 @@ test('runs immediately if the session is ready', () => {
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-<<<<<<< HEAD:src/ui/defer.test.ts
-test("times out if the cluster never starts", () => {
-  whenClusterIsReady(run);
-=======
 test('times out if the cluster never starts', () => {
-  whenWorldIsUp(run);
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/when.test.ts
+  whenClusterIsReady(run);
   vi.advanceTimersByTime(60_000);
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-<<<<<<< HEAD:src/ui/defer.test.ts
-test("can be cancelled", () => {
-  whenClusterIsReady(run)();
-=======
 test('can be cancelled', () => {
-  whenWorldIsUp(run)();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/when.test.ts
+  whenClusterIsReady(run)();
   connectPorts({ editor });
   vi.advanceTimersByTime(60_000);
   expect(run).not.toHaveBeenCalled();

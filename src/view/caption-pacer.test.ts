@@ -4,14 +4,14 @@ import { CaptionPacer } from './caption-pacer.ts';
 
 const narration = (code: string, params: Narration['params'] = {}): Narration => ({ messageId: 1, code, params });
 
-test('a sentence is told the first time, whatever it is about', () => {
+test('shows a caption the first time that its code occurs', () => {
   const telling = new CaptionPacer();
   expect(telling.weigh(narration('request', { kind: 'Pod', name: 'web-1' })).isTold).toBe(true);
   expect(telling.weigh(narration('request', { kind: 'Pod', name: 'web-2' })).isTold).toBe(false);
   expect(telling.weigh(narration('request', { kind: 'ReplicaSet', name: 'web' })).isTold).toBe(true);
 });
 
-test('where nothing new happens, now and then something is told all the same, but no mere answer', () => {
+test('occasionally shows a repeated caption, but never a repeated response', () => {
   const telling = new CaptionPacer();
   telling.weigh(narration('bind'));
   telling.weigh(narration('answered'));
@@ -21,7 +21,7 @@ test('where nothing new happens, now and then something is told all the same, bu
   expect(Array.from({ length: 100 }, () => telling.weigh(narration('answered')).isTold)).not.toContain(true);
 });
 
-test('who gives the cluster something new to do is told everything again', () => {
+test('shows all captions again after a new input', () => {
   const telling = new CaptionPacer();
   telling.weigh(narration('answered'));
   telling.restart();

@@ -15,13 +15,8 @@ class Viewer {
     return this.host.handle({ type: 'step', granularity, background: false, horizonUs: 60_000_000 }) as Update;
   }
 
-<<<<<<< HEAD
   /** Returns the caption codes of the next `steps` steps, without consecutive duplicates. */
   captionCodes(steps: number): readonly string[] {
-=======
-  /** Returns the caption codes of the next `steps` steps, without consecutive duplicates. */
-  told(steps: number): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const codes = Array.from({ length: steps }, () => this.step().narration?.code ?? '');
     return codes.filter((code, i) => code !== codes[i - 1]);
   }
@@ -67,13 +62,8 @@ describe('etcd member captions', () => {
 
   it('omit repeated vote requests', () => {
     const viewer = new Viewer();
-<<<<<<< HEAD
     // This member loses the leader, but the third member still has it and ignores the vote requests.
     viewer.submitInput({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
-=======
-    // This member loses the leader, but the third member still has it and ignores the vote requests.
-    viewer.give({ type: 'link', a: 'etcd/etcd-0', b: 'etcd/etcd-2', cut: true, factor: 1, extraUs: 0 });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     viewer.step('quiet');
     const { beatCount, quiet, facts, narration } = viewer.step();
     expect([beatCount, quiet, narration?.code]).toEqual([0, true, 'raftPreVote']);

@@ -5,13 +5,8 @@ import narrator from '../i18n/en/narrator.ts';
 import { TestCluster } from '../testing/clusters.ts';
 import { describe as tell, narrate } from './presenters/index.ts';
 
-<<<<<<< HEAD
 /** Returns the captions of the network messages while a command runs in the pod `box`. */
 function captionsFor(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
-=======
-/** Returns the captions of the network messages while a command runs in the pod `box`. */
-function shown(cluster: TestCluster, ...command: readonly string[]): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { kernel } = cluster.session;
   const first = kernel.lastId + 1;
   cluster.kubectl(['exec', 'box', '--', ...command]);

@@ -49,13 +49,8 @@ test('each step back to quiet returns to the previous idle point', () => {
   const second = back('quiet');
   expect(second.pods).toEqual([]);
   expect(second.position).toBeLessThanOrEqual(rest);
-<<<<<<< HEAD
   // The end of the session is unchanged and still idle.
   expect(send({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
-=======
-  // The end of the session is unchanged and still idle.
-  expect(give({ type: 'seek', to: { position: second.endPosition } })).toMatchObject({ quiet: true, position: second.endPosition });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 });
 
 test('steps back through messages that were dropped from the trace', () => {
@@ -173,13 +168,8 @@ test('captions the provisioning of a load balancer, and each hop of an external 
   expect(told().filter((code) => code?.includes('balancer'))).toEqual(['ensure_load_balancer', 'ensure_load_balancer_done']);
   send({ type: 'input', input: { type: 'kubectl', args: ['label', 'pod', 'one', 'a=b'], files: [] } });
   step('quiet');
-<<<<<<< HEAD
   send({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
   // The first caption is the input itself.
-=======
-  give({ type: 'input', input: { type: 'kubectl', program: 'curl', args: ['203.0.113.2'], files: [], looks: true } });
-  // The first caption is the input itself.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(told().slice(1)).toEqual(['reachesBalancer', 'balanced', 'net_connect_asked', 'net_connect_answered', 'outside_answered']);
 });
 

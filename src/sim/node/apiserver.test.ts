@@ -28,13 +28,8 @@ function podObject(name: string, spec: object): object {
 
 const podOf = (world: TestWorld, name: string): Pod => world.ask(getRequest(PODS, 'default', name)).body as unknown as Pod;
 
-<<<<<<< HEAD
 /** Lists the kubelet's requests that the API server rejected, except the first GET of the lease. */
 function rejectedRequests(world: TestWorld): readonly string[] {
-=======
-/** Lists the kubelet's requests that the API server rejected, except the first GET of the lease. */
-function refusals(world: TestWorld): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const found: string[] = [];
   const requests = new Map<number, ApiRequest>();
   for (let id = 1; id <= world.kernel.lastId; id++) {

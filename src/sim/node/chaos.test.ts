@@ -33,13 +33,8 @@ const SPECS: readonly Spec[] = [
   { hostNetwork: true, containers: [{ name: 'a', image: 'nginx:1.28', livenessProbe: { tcpSocket: { port: 80 } } }] },
 ];
 
-<<<<<<< HEAD
 /** Performs one random action. */
 function applyRandomAction(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
-=======
-/** Performs one random action. */
-function disturb(world: NodeWorld, random: Prng, alive: Set<string>, off: Set<string>, serial: number): void {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const node = NODES[random.below(2)] as string;
   const names = [...alive];
   const victim = names[random.below(Math.max(1, names.length))];
@@ -92,13 +87,8 @@ function restoreNodes(world: NodeWorld, off: Set<string>): void {
   world.run(1800);
 }
 
-<<<<<<< HEAD
 /** Lists the invariants that are violated after half an hour without disturbance. */
 function invariantViolations(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
-=======
-/** Lists the invariants that are violated after half an hour without disturbance. */
-function problems(world: NodeWorld, alive: ReadonlySet<string>): readonly string[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const found: string[] = [];
   const nodes = NODES.map((node) => inspectNode(node, (id) => world.kernel.stateOf(id), EPOCH_US + world.kernel.nowUs));
   for (const name of alive) if (!world.ready(name)) found.push(`${name} is not ready: ${world.status(name)}`);

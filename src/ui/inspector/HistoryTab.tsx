@@ -10,13 +10,8 @@ import { MessageLink } from './links.tsx';
 import { useAnswer } from './useAnswer.ts';
 import styles from './Inspector.module.css';
 
-<<<<<<< HEAD
 /** Scrolls to the newest revision, which is last in the list and selected initially. */
 const scrollToEnd = (list: HTMLOListElement | null): void => {
-=======
-/** Scrolls to the newest revision, which is last in the list and selected initially. */
-const toEnd = (list: HTMLOListElement | null): void => {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   if (list) list.scrollTop = list.scrollHeight;
 };
 
@@ -104,13 +99,8 @@ function versionYaml(version: ObjectVersion | undefined): string {
 }
 
 const CONTEXT_LINES = 2;
-<<<<<<< HEAD
 /** Collapses long unchanged runs to their first and last lines. */
 function foldUnchanged(text: string): string {
-=======
-/** Collapses long unchanged runs to their first and last lines. */
-function shortened(text: string): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const lines = text.split('\n');
   if (lines.length <= CONTEXT_LINES * 2 + 2) return text;
   return [...lines.slice(0, CONTEXT_LINES), '  ⋯', ...lines.slice(-CONTEXT_LINES - 1)].join('\n');

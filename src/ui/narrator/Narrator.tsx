@@ -29,13 +29,8 @@ function useCaptionState(): CaptionState {
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
   if (isFresh(state)) return { text: t(taught ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
-<<<<<<< HEAD
   const rest = idleOutcomeOf(state, taught);
   // A rejected request keeps its message, so that "Why?" can show the reason.
-=======
-  const rest = restOf(state, taught);
-  // A rejected request keeps its message, so that "Why?" can show the reason.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   if (rest)
     return { text: t(rest.text, rest), ...(rest.text === 'failed' && model.narration?.code === 'refused' && { message: model.narration }) };
   if (told) return { text: sentence(told), message: told };
@@ -132,19 +127,11 @@ type IdleOutcome =
   | { readonly text: 'partStopped'; readonly part: string }
   | { readonly text: 'failed' | 'noLeader' };
 
-<<<<<<< HEAD
 /**
  * Summarizes the result once the cluster is idle: a failed command, or how many pods are healthy or stuck. Returns undefined before that,
  * or if there are no pods.
  */
 function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean): IdleOutcome | undefined {
-=======
-/**
- * Summarizes the result once the cluster is idle: a failed command, or how many pods are healthy or stuck. Returns undefined before that,
- * or if there are no pods.
- */
-function restOf({ model, flight, playing }: WorldState, taught: boolean): Rest | undefined {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   if (playing || flight || !model.quiet || model.inputs.length === 0 || model.position !== model.endPosition) return undefined;
   const last = model.outputs.at(-1);
   // A non-zero exit code without stderr is not a failure, as with `systemctl status` of a stopped service.

@@ -22,25 +22,15 @@ afterEach(() => {
 const press = (name: string): Promise<void> =>
   act(async () => [...place.querySelectorAll('button')].find((button) => button.textContent === name)?.click());
 
-<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
-test("a component that fails to load shows an error in place, and offers a reload", async () => {
-  const Part = lazyComponent(() => Promise.reject(new TypeError('Failed to fetch')));
-=======
 test('a component that fails to load shows an error in place, and offers a reload', async () => {
-  const Part = later(() => Promise.reject(new TypeError('Failed to fetch')));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
+  const Part = lazyComponent(() => Promise.reject(new TypeError('Failed to fetch')));
   await act(async () => root.render(<Part />));
   expect(place.textContent).toContain('could not be loaded');
   expect([...place.querySelectorAll('button')].map((button) => button.textContent)).toEqual(['Reload']);
 });
 
-<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
-test("a dialog that fails to load can be closed", async () => {
-  const Part = lazyComponent<{ readonly onClose: () => void }>(() => Promise.reject(new TypeError('Failed to fetch')));
-=======
 test('a dialog that fails to load can be closed', async () => {
-  const Part = later<{ readonly onClose: () => void }>(() => Promise.reject(new TypeError('Failed to fetch')));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
+  const Part = lazyComponent<{ readonly onClose: () => void }>(() => Promise.reject(new TypeError('Failed to fetch')));
   let closed = false;
   await act(async () =>
     root.render(
@@ -55,15 +45,9 @@ test('a dialog that fails to load can be closed', async () => {
   expect(closed).toBe(true);
 });
 
-<<<<<<< HEAD:src/ui/shared/lazy.test.tsx
-test("a preloaded component renders immediately", async () => {
+test('a preloaded component renders immediately', async () => {
   const Part = lazyComponent(async () => () => <p>there</p>);
   await preloadLazyModules();
-=======
-test('a preloaded component renders immediately', async () => {
-  const Part = later(async () => () => <p>there</p>);
-  await loadTheRest();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/shared/later.test.tsx
   act(() => root.render(<Part />));
   expect(place.textContent).toBe('there');
 });

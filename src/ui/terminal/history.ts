@@ -22,13 +22,8 @@ export function addToHistory(line: string): void {
   writeStored(HISTORY, JSON.stringify(lines));
 }
 
-<<<<<<< HEAD
 /** Returns the line typed `ago` lines earlier, where 1 is the latest. */
 export function historyEntry(ago: number): string | undefined {
-=======
-/** Returns the line typed `ago` lines earlier, where 1 is the latest. */
-export function remembered(ago: number): string | undefined {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return ago > 0 ? lines.at(-ago) : undefined;
 }
 

@@ -15,13 +15,8 @@ import { interrupt, start, submit } from './session.ts';
 startTranslations();
 await import('./texts.ts');
 
-<<<<<<< HEAD
 /** Runs the real worker host on the test's thread. */
 class InlineWorker extends EventTarget {
-=======
-/** Runs the real worker host on the test's thread. */
-class WorkerHere extends EventTarget {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   onmessage: ((event: { readonly data: { readonly id: number; readonly reply: Reply } }) => void) | null = null;
   onerror: (() => void) | null = null;
   private host: WorldHost | undefined;
@@ -124,13 +119,8 @@ it('sends input to a container shell until it exits', async () => {
 it('logs in to a node and logs out', async () => {
   submit('ssh node-1');
   const session = (): Entry | undefined => entries().find(({ typed }) => typed === 'ssh node-1');
-<<<<<<< HEAD
   await vi.waitFor(() => expect(entryText(session())).toMatch(/# $/), { timeout: 20_000 });
   // A clicked command runs locally, not in the SSH session.
-=======
-  await vi.waitFor(() => expect(textOf(session())).toMatch(/# $/), { timeout: 20_000 });
-  // A clicked command runs locally, not in the SSH session.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   start('kubectl get nodes -o name');
   await vi.waitFor(() => expect(entryText(entries().at(-1))).toBe('node/node-1\n'), { timeout: 20_000 });
   submit('systemctl is-active kubelet');
@@ -141,13 +131,8 @@ it('logs in to a node and logs out', async () => {
   expect(await type('echo noted | ssh node-1 "cat > /tmp/note; cat /tmp/note"')).toBe('noted\n');
 }, 90_000);
 
-<<<<<<< HEAD
-it("completes kubectl arguments and object names", async () => {
-  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await completionSources())).choices;
-=======
 it('completes kubectl arguments and object names', async () => {
-  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await knownNow())).choices;
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  const choices = async (text: string): Promise<readonly string[]> => (await complete(text, await completionSources())).choices;
   expect(await choices('kubectl get no')).toEqual(['nodes']);
   expect(await choices('kubectl describe node ')).toEqual(['node-1']);
   expect(await choices('kubectl rollout st')).toEqual(['status']);

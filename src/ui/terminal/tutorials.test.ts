@@ -147,13 +147,8 @@ it('StatefulSet Basics: names, volumes and order are stable, and a concurrent wa
   await learner.type('kubectl set image sts/web nginx=registry.k8s.io/nginx-slim:0.24; kubectl rollout status sts/web');
   const image = `kubectl get pod "web-$p" --template '{{range $i, $c := .spec.containers}}{{$c.image}}{{end}}'; echo`;
   expect(await learner.type(`for p in 0 1; do ${image}; done`)).toBe('registry.k8s.io/nginx-slim:0.21\nregistry.k8s.io/nginx-slim:0.24\n');
-<<<<<<< HEAD
   const seen = learner.outputOf(watch).stdout;
   // Each pod ran initially and again after its deletion. web-1 ran a third time after the update.
-=======
-  const seen = learner.said(watch).stdout;
-  // Each pod ran initially and again after its deletion. web-1 ran a third time after the update.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(['web-0', 'web-1'].map((name) => seen.match(new RegExp(`^${name} +1/1 +Running`, 'gm'))?.length)).toEqual([2, 3]);
 });
 

@@ -88,13 +88,8 @@ function useFrame({ nodesLabel, scale, scrolled, hovered, width, height }: View)
   };
 }
 
-<<<<<<< HEAD
 /** The tooltip of a hovered mark. */
 function MarkTooltip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
-=======
-/** The tooltip of a hovered mark. */
-function Tip({ mark, frame: { axis, scale, scroll, width } }: { readonly mark: Mark; readonly frame: Frame }): React.JSX.Element {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { t } = useTranslation('timeline');
   return (
     <span className={styles['tip']} style={tooltipPosition(axis.xOf(mark.index) * scale - scroll, width)}>
@@ -175,13 +170,8 @@ interface ScrollInputs {
   readonly beginX: number;
 }
 
-<<<<<<< HEAD
 /** Follows the playhead, overriding manual scrolling whenever it moves. Scrolls a message selected elsewhere into view. */
 function useScroll({ position, selected, selectedX, playheadX, width, beginX }: ScrollInputs, scrolled: Scrolled | undefined): number {
-=======
-/** Follows the playhead, overriding manual scrolling whenever it moves. Scrolls a message selected elsewhere into view. */
-function useScroll({ position, selected, selectedX, playheadX, width, beginX }: Looked, scrolled: Scrolled | undefined): number {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const [since, setSince] = useState({ selected, position });
   if (since.selected !== selected) setSince({ selected, position });
   if (scrolled?.position === position && scrolled.selected === selected) return scrolled.at;
@@ -245,13 +235,8 @@ function Track({ label, canvas, frame, onHover, onScale, onScroll }: TrackProps)
   );
 }
 
-<<<<<<< HEAD
 /** Aligns the tooltip so that it is not clipped at the left or right edge. */
 function tooltipPosition(x: number, width: number): React.CSSProperties {
-=======
-/** Aligns the tooltip so that it is not clipped at the left or right edge. */
-function tipPlace(x: number, width: number): React.CSSProperties {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const share = Math.min(1, Math.max(0, x / Math.max(1, width)));
   return { left: `${share * 100}%`, transform: `translateX(${-share * 100}%)` };
 }

@@ -96,13 +96,8 @@ function drawBackground(context: CanvasRenderingContext2D, frame: Frame, ink: Ti
   context.stroke();
 }
 
-<<<<<<< HEAD
 /** Draws time labels where they fit. The axis is not linear, so each label shows its own mark's time. */
 function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
-=======
-/** Draws time labels where they fit. The axis is not linear, so each label shows its own mark's time. */
-function drawRuler(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   context.font = `${ink.size}px ${ink.font}`;
   context.fillStyle = ink.faint;
   context.textBaseline = 'middle';
@@ -176,13 +171,8 @@ function drawPlayhead(context: CanvasRenderingContext2D, frame: Frame, ink: Time
   context.fill();
 }
 
-<<<<<<< HEAD
 /** Draws a causal chain as one line, which follows each receiver's lane until it sends the next message. */
 function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelinePalette, first: number, last: number): void {
-=======
-/** Draws a causal chain as one line, which follows each receiver's lane until it sends the next message. */
-function drawChain(context: CanvasRenderingContext2D, frame: Frame, ink: TimelineInk, first: number, last: number): void {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const chain = new Set(frame.chain);
   let before: { readonly x: number; readonly lane: number } | undefined;
   for (

@@ -43,8 +43,7 @@ describe('read-only queries', () => {
     expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('No resources found');
   });
 
-<<<<<<< HEAD
-  it("abandon a command that would write, unless it is a dry run", () => {
+  it('abandon a command that would write, unless it is a dry run', () => {
     expect(readOnlyQuery('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
     expect(readOnlyQuery('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
     // This sends no request, but the next command must see the changed kubeconfig.
@@ -53,23 +52,9 @@ describe('read-only queries', () => {
   });
 });
 
-it("find no API server at the very start, where inputs are rejected too", () => {
+it('find no API server at the very start, where inputs are rejected too', () => {
   send({ type: 'seek', to: { position: 0 } });
   expect(readOnlyQuery('get', 'pods').output?.stderr).toContain('was refused');
-=======
-  it('abandon a command that would write, unless it is a dry run', () => {
-    expect(look('apply', '-f', 'pod.yaml')).toEqual({ type: 'look', output: undefined, follows: false, changes: true });
-    expect(look('get', 'pods', '-w')).toEqual({ type: 'look', output: undefined, follows: true, changes: false });
-    // This sends no request, but the next command must see the changed kubeconfig.
-    expect(look('config', 'set-context', '--current', '--namespace=shop').output).toBeUndefined();
-    expect(look('apply', '--dry-run=server', '-f', 'pod.yaml').output?.stdout).toBe('pod/web created (server dry run)\n');
-  });
-});
-
-it('find no API server at the very start, where inputs are rejected too', () => {
-  give({ type: 'seek', to: { position: 0 } });
-  expect(look('get', 'pods').output?.stderr).toContain('was refused');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   expect(host.handle({ type: 'input', input: { type: 'kubectl', args: ['get', 'pods'], files: [] } })).toMatchObject({
     type: 'failure',
     what: 'notOpen',

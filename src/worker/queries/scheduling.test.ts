@@ -156,13 +156,8 @@ describe('the scheduler configuration', () => {
     ]);
   });
 
-<<<<<<< HEAD
-  test("a valid one applies from the next attempt, and is saved in the session", () => {
-    submitInput({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
-=======
   test('a valid one applies from the next attempt, and is saved in the session', () => {
-    give({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    submitInput({ type: 'schedulerConfigure', yaml: 'profiles: [{plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 50}]}}}]' });
     apply(pod('later', '1'));
     expect(table(newest('default/later')).weights['NodeResourcesFit']).toBe(50);
     expect(table(newest('default/two')).weights['NodeResourcesFit']).toBe(1);

@@ -197,13 +197,8 @@ function readObject(
   return refusal ? problem(refusal.path, refusal.message, lineOfField(text, refusal.path)) : object;
 }
 
-<<<<<<< HEAD
 /** Strips kubectl's prefix from a message, because the location is shown separately. */
 function withoutKubectlPrefix(message: string): string {
-=======
-/** Strips kubectl's prefix from a message, because the location is shown separately. */
-function bareMessage(message: string): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   return message.replace(/^error: error parsing .*?: (?:error converting YAML to JSON: yaml: (?:line \d+: )?)?/, '');
 }
 

@@ -87,13 +87,8 @@ export function splitRounds(phase: readonly Milestone[]): Rounds {
 /** Milestones that repeat because of an earlier problem or a schedule. */
 const RECURRING: ReadonlySet<MilestoneType> = new Set(['restart', 'crashAgain', 'pullFailed', 'pullFailedAgain', 'warning', 'cron']);
 
-<<<<<<< HEAD
 /** Drops the workloads that only keep failing or repeating and are unrelated to the user's action. */
 export function withoutUnrelatedWorkloads(milestones: readonly Milestone[]): readonly Milestone[] {
-=======
-/** Drops the workloads that only keep failing or repeating and are unrelated to the user's action. */
-export function withoutBystanders(milestones: readonly Milestone[]): readonly Milestone[] {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const first = new Map<string, Milestone>();
   const recovered = new Set<string>();
   const subjectOf = ({ workload, key }: Milestone): string => workload || key;

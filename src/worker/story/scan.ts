@@ -41,7 +41,6 @@ const BURST_GAP_US = 50_000;
 const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
 const MAX_DELIVERIES = 300_000;
-<<<<<<< HEAD
 /** If the cluster never becomes idle, as with a CronJob, the scan ends after this much more time. */
 const NEVER_IDLE_LIMIT_US = 180_000_000;
 /** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
@@ -50,16 +49,6 @@ const CRON_US = 610_000_000;
 /** If the next input comes after this long a silence, the episode still counts as complete and has an outcome. */
 const IDLE_US = 10_000_000;
 /** The scan stops waiting for a command or a container after this long. */
-=======
-/** If the cluster never becomes idle, as with a CronJob, the scan ends after this much more time. */
-const RESTLESS_US = 180_000_000;
-/** How long to wait for a Job's pod to finish, and for a new CronJob's first run. */
-const JOB_US = 125_000_000;
-const CRON_US = 610_000_000;
-/** If the next input comes after this long a silence, the episode still counts as complete and has an outcome. */
-const RESTED_US = 10_000_000;
-/** The scan stops waiting for a command or a container after this long. */
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 const WAITING_US = 3_600_000_000;
 const WAITING_CHECK_US = 1_000_000;
 

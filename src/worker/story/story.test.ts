@@ -73,13 +73,8 @@ describe.each(LANGUAGES)('at default settings in %s', (language) => {
   });
 });
 
-<<<<<<< HEAD
-it.each(SAMPLES.map(({ id }) => id))("has a caption in both languages for every step of the sample %s", (id) => {
-  const frames = new StoryPlayer().playToOutcome(sample(id));
-=======
 it.each(SAMPLES.map(({ id }) => id))('has a caption in both languages for every step of the sample %s', (id) => {
-  const frames = new StoryPlayer().tell(sample(id));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  const frames = new StoryPlayer().playToOutcome(sample(id));
   expect(codes(frames)[0]).toMatch(/^submit/);
   expect(last(frames).result).toBeDefined();
   const texts = LANGUAGES.flatMap((language) => frames.map((frame) => captionText(frame, language)));

@@ -36,13 +36,8 @@ interface StepLocation {
 /** About 100 replicas. A larger rollout is summarized as counts, in windows that double in size. */
 const MAX_MESSAGES = 8_000;
 const MAX_WINDOW = 128_000;
-<<<<<<< HEAD
 /** Playing an idle cluster skips up to this far ahead to the next activity. */
 const IDLE_SKIP_US = 600_000_000;
-=======
-/** Playing an idle cluster skips up to this far ahead to the next activity. */
-const LEAP_US = 600_000_000;
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 /** A command that is typed during the story does not skip a wait of this length. */
 const LONG_WAIT_US = 45_000_000;
 
@@ -127,19 +122,11 @@ export class Storyteller {
     }
   }
 
-<<<<<<< HEAD
   /**
    * The last step of the current episode, or of the next one if idle. A large rollout stops after each window, so it can be interrupted.
    */
   private result(): StepLocation {
     const next = this.target('next') as StepLocation;
-=======
-  /**
-   * The last step of the current episode, or of the next one if idle. A large rollout stops after each window, so it can be interrupted.
-   */
-  private result(): Place {
-    const next = this.target('next') as Place;
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     return { ...next, index: next.episode.steps.length - 1 };
   }
 
@@ -187,13 +174,8 @@ export class Storyteller {
         maxMessages: Math.min(MAX_WINDOW, MAX_MESSAGES * 2 ** windows),
       });
       if (!previous) segment.output = this.source.outputOf(inputIndex);
-<<<<<<< HEAD
       // When the user plays an idle cluster, include the recurring milestones.
       const milestones = previous ? scanned.milestones : withoutUnrelatedWorkloads(scanned.milestones);
-=======
-      // When the user plays an idle cluster, include the recurring milestones.
-      const milestones = previous ? scanned.milestones : withoutBystanders(scanned.milestones);
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
       return episodeOf(session.kernel, { ...scanned, milestones }, windows > 0);
     });
     episodes.push(episode);

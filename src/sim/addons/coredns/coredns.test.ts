@@ -15,13 +15,8 @@ const DNS_PODS = ['-n', 'kube-system', '-l', 'k8s-app=kube-dns'];
 const SILENT = ';; connection timed out; no servers could be reached\n\n';
 const FOUND = 'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.0.20\n\n\n';
 
-<<<<<<< HEAD
 /** Creates a cluster with a web server and CoreDNS. `corefile` adds lines to the Corefile. */
 function clusterWithCoreDns(corefile = '', more = ''): TestCluster {
-=======
-/** Creates a cluster with a web server and CoreDNS. `corefile` adds lines to the Corefile. */
-function installed(corefile = '', more = ''): TestCluster {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const cluster = new TestCluster(1, 3);
   cluster.apply(withCorefile(corefile) + more);
   cluster.apply(WEB);
@@ -31,13 +26,8 @@ function installed(corefile = '', more = ''): TestCluster {
 
 const withCorefile = (lines: string): string => COREDNS_MANIFEST.text.replace('        ready\n', `        ready\n${lines}`);
 
-<<<<<<< HEAD
 /** Runs a script in a new pod and returns its output. */
 function scriptOutput(cluster: TestCluster, script: string, { seconds = 15, spec = '' } = {}): string {
-=======
-/** Runs a script in a new pod and returns its output. */
-function printed(cluster: TestCluster, script: string, { seconds = 15, spec = '' } = {}): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   cluster.apply(`apiVersion: v1
 kind: Pod
 metadata: {name: box}
@@ -57,13 +47,8 @@ describe('CoreDNS', () => {
     expect(scriptOutput(clusterWithCoreDns(), script)).toBe(without);
   });
 
-<<<<<<< HEAD
-  it("receives queries through its Service, one search domain at a time", () => {
-    const cluster = clusterWithCoreDns('        log\n');
-=======
   it('receives queries through its Service, one search domain at a time', () => {
-    const cluster = installed('        log\n');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns('        log\n');
     expect(cluster.kubectl(['cluster-info']).stdout).toContain(
       'CoreDNS is running at https://wheelhouse:6443/api/v1/namespaces/kube-system/services/kube-dns:dns/proxy',
     );
@@ -83,13 +68,8 @@ describe('CoreDNS', () => {
     expect(log).toMatch(/\[INFO\] 10\.244\.\S+ - \d+ "A IN web\.default\.default\.svc\.cluster\.local\. udp \d+ false 512" NXDOMAIN /);
   });
 
-<<<<<<< HEAD
-  it("answers the reverse lookups of busybox 1.28 nslookup", () => {
-    const cluster = clusterWithCoreDns();
-=======
   it('answers the reverse lookups of busybox 1.28 nslookup', () => {
-    const cluster = installed();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns();
     cluster.kubectl(['run', 'dnsutils', '--image=busybox:1.28', '--restart=Never', '--', 'nslookup', 'kubernetes.default']);
     cluster.run(10);
     expect(cluster.kubectl(['logs', 'dnsutils']).stdout).toBe(
@@ -97,13 +77,8 @@ describe('CoreDNS', () => {
     );
   });
 
-<<<<<<< HEAD
-  it("causes lookups to fail when it has no pods", () => {
-    const cluster = clusterWithCoreDns();
-=======
   it('causes lookups to fail when it has no pods', () => {
-    const cluster = installed();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns();
     cluster.kubectl(['scale', 'deployment', 'coredns', '-n', 'kube-system', '--replicas=0']);
     cluster.run(20);
     const script =
@@ -114,25 +89,15 @@ describe('CoreDNS', () => {
     expect(rest).toBe("wget: bad address 'web'\ncurl: (6) Could not resolve host: web\n2\n");
   });
 
-<<<<<<< HEAD
-  it("is retried when one of its pods does not respond", () => {
-    const cluster = clusterWithCoreDns();
-=======
   it('is retried when one of its pods does not respond', () => {
-    const cluster = installed();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns();
     const nodes = cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', 'jsonpath={.items[*].spec.nodeName}']).stdout.split(' ');
     const [dead = '', alive] = nodes;
     cluster.do({ type: 'node-stop', node: dead });
     const script =
       'while sleep 1; do a=$(date +%s); n=$(nslookup web.default.svc.cluster.local | grep -c 10.96.0.20); b=$(date +%s); echo $((b - a)) $n; done';
-<<<<<<< HEAD
     const output = scriptOutput(cluster, script, { seconds: 35, spec: `nodeName: ${alive},` });
     // Until the node is marked NotReady, half of the queries go to the powered-off node.
-=======
-    const output = printed(cluster, script, { seconds: 35, spec: `nodeName: ${alive},` });
-    // Until the node is marked NotReady, half of the queries go to the powered-off node.
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     expect([...new Set(output.split('\n'))]).toEqual(expect.arrayContaining(['0 1', '5 1']));
   });
 
@@ -149,13 +114,8 @@ spec: {podSelector: {matchLabels: {k8s-app: kube-dns}}, ingress: [{ports: [${por
     expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local')).toBe(FOUND);
   });
 
-<<<<<<< HEAD
-  it("is queried only by pods whose resolv.conf lists it", () => {
-    const cluster = clusterWithCoreDns();
-=======
   it('is queried only by pods whose resolv.conf lists it', () => {
-    const cluster = installed();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns();
     const spec = 'dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [default.svc.cluster.local]},';
     expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local', { spec })).toBe(FOUND);
     const name = 'web.default.svc.cluster.local';
@@ -167,13 +127,8 @@ spec: {podSelector: {matchLabels: {k8s-app: kube-dns}}, ingress: [{ports: [${por
 });
 
 describe('the Corefile', () => {
-<<<<<<< HEAD
-  it("is reloaded on change unless it is invalid", () => {
-    const cluster = clusterWithCoreDns();
-=======
   it('is reloaded on change unless it is invalid', () => {
-    const cluster = installed();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns();
     cluster.apply(withCorefile('        rewrite name shop.example web.default.svc.cluster.local\n'));
     cluster.run(130);
     expect(scriptOutput(cluster, 'nslookup shop.example')).toBe(FOUND.replace('web.default.svc.cluster.local', 'shop.example'));
@@ -185,13 +140,8 @@ describe('the Corefile', () => {
     expect(scriptOutput(cluster, 'nslookup shop.example')).toContain('10.96.0.20');
   });
 
-<<<<<<< HEAD
-  it("crashes new CoreDNS pods when it is invalid", () => {
-    const cluster = clusterWithCoreDns('        raedy\n');
-=======
   it('crashes new CoreDNS pods when it is invalid', () => {
-    const cluster = installed('        raedy\n');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithCoreDns('        raedy\n');
     const ended = 'jsonpath={.items[*].status.containerStatuses[0].lastState.terminated.exitCode}';
     expect(cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', ended]).stdout).toBe('1 1');
     expect(cluster.kubectl(['logs', ...DNS_PODS]).stdout).toMatch(
@@ -219,15 +169,9 @@ it('keeps CoreDNS unready while it lacks permission to watch the cluster', () =>
   expect(cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', ready]).stdout).toBe('true true');
 });
 
-<<<<<<< HEAD
-it("a cluster with CoreDNS replays deterministically", () => {
+it('a cluster with CoreDNS replays deterministically', () => {
   const cluster = clusterWithCoreDns();
   scriptOutput(cluster, 'while sleep 1; do wget -qO- web; done');
-=======
-it('a cluster with CoreDNS replays deterministically', () => {
-  const cluster = installed();
-  printed(cluster, 'while sleep 1; do wget -qO- web; done');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { session } = cluster;
   const untilUs = session.kernel.nowUs;
   const want = hashWorld(session.kernel.checkpoint());

@@ -42,13 +42,8 @@ function clusterWithIngress(manifest: string): TestCluster {
   return cluster;
 }
 
-<<<<<<< HEAD
 /** Returns the name of the app that responded, or the status of nginx's own response. */
 function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
-=======
-/** Returns the name of the app that responded, or the status of nginx's own response. */
-function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { host, pathname } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -90,13 +85,8 @@ webhooks:
 `;
 
 describe('ingress-nginx', () => {
-<<<<<<< HEAD
-  it("routes requests by host and path", () => {
-    const cluster = clusterWithIngress(
-=======
   it('routes requests by host and path', () => {
-    const cluster = installed(
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithIngress(
       ingress('web', 'example.com', [
         to('/', 'Prefix', 'shop'),
         to('/blog', 'Prefix', 'blog', 'number: 8080'),
@@ -192,15 +182,9 @@ describe('ingress-nginx', () => {
     expect(cluster.kubectl(trusted).stdout).toMatch(/^LS0t/);
   });
 
-<<<<<<< HEAD
-  it("tracks endpoint changes, and restarts after it is killed", () => {
+  it('tracks endpoint changes, and restarts after it is killed', () => {
     const cluster = clusterWithIngress(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
     expect(responderOf(cluster, 'http://web.example/')).toBe('503');
-=======
-  it('tracks endpoint changes, and restarts after it is killed', () => {
-    const cluster = installed(ingress('web', 'web.example', [to('/', 'Prefix', 'gone')]));
-    expect(asks(cluster, 'http://web.example/')).toBe('503');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.kubectl(['scale', 'deployment', 'gone', '--replicas=1']);
     cluster.run(10);
     expect(responderOf(cluster, 'http://web.example/')).toBe('gone');

@@ -26,13 +26,8 @@ const kubectlOutput = (cluster: TestCluster, ...args: readonly string[]): string
 };
 
 describe('metrics-server', () => {
-<<<<<<< HEAD
-  it("reports a pod only after two scrapes", () => {
-    const cluster = clusterWithMetrics();
-=======
   it('reports a pod only after two scrapes', () => {
-    const cluster = measured();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithMetrics();
     cluster.apply(IDLE);
     expect(kubectlOutput(cluster, 'top', 'pods')).toBe('error: metrics not available yet');
     expect(kubectlOutput(cluster, 'top', 'pod', 'idle')).toBe(
@@ -57,45 +52,28 @@ describe('metrics-server', () => {
     expect(kubectlOutput(cluster, 'get', 'pods.metrics.k8s.io').split('\n')[0]).toMatch(/^NAME +CPU +MEMORY +WINDOW$/);
   });
 
-<<<<<<< HEAD
-  it("drops a node that stops responding", () => {
-    const cluster = clusterWithMetrics();
-=======
   it('drops a node that stops responding', () => {
-    const cluster = measured();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithMetrics();
     cluster.run(30);
     cluster.do({ type: 'node-stop', node: 'node-2' });
     cluster.run(30);
     expect(kubectlOutput(cluster, 'top', 'nodes')).toMatch(/node-1 .*\nnode-3 .*\nnode-2 +<unknown> +<unknown> +<unknown> +<unknown>$/);
   });
 
-<<<<<<< HEAD
-  it("provides the metrics API, which is absent without it", () => {
+  it('provides the metrics API, which is absent without it', () => {
     const [with_, without] = [clusterWithMetrics(), new TestCluster(1)];
     expect(kubectlOutput(with_, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toMatch(
       /^nodes .*NodeMetrics\npods .*PodMetrics$/,
     );
     expect(kubectlOutput(with_, 'get', 'apiservice', 'v1beta1.metrics.k8s.io', '--no-headers')).toMatch(
-=======
-  it('provides the metrics API, which is absent without it', () => {
-    const [with_, without] = [measured(), new TestCluster(1)];
-    expect(said(with_, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toMatch(/^nodes .*NodeMetrics\npods .*PodMetrics$/);
-    expect(said(with_, 'get', 'apiservice', 'v1beta1.metrics.k8s.io', '--no-headers')).toMatch(
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
       /^v1beta1.metrics.k8s.io +kube-system\/metrics-server +True /,
     );
     expect(kubectlOutput(without, 'api-resources', '--api-group=metrics.k8s.io', '--no-headers')).toBe('');
     expect(kubectlOutput(without, 'top', 'nodes')).toBe('error: Metrics API not available');
   });
 
-<<<<<<< HEAD
-  it("resumes from a checkpoint in the middle of a scrape round", () => {
-    const { session } = clusterWithMetrics();
-=======
   it('resumes from a checkpoint in the middle of a scrape round', () => {
-    const { session } = measured();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const { session } = clusterWithMetrics();
     session.runUntil(60_000_000);
     const [position, want] = [session.position, hashWorld(session.kernel.checkpoint())];
     const asked = Array.from({ length: position }, (_, i) => session.kernel.trace.get(session.kernel.trace.idAt(i + 1))).findLast(
@@ -109,13 +87,8 @@ describe('metrics-server', () => {
   });
 });
 
-<<<<<<< HEAD
-it("a HorizontalPodAutoscaler scales on the measured usage", () => {
-  const cluster = clusterWithMetrics();
-=======
 it('a HorizontalPodAutoscaler scales on the measured usage', () => {
-  const cluster = measured();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+  const cluster = clusterWithMetrics();
   cluster.apply(WEB);
   cluster.run(30);
   cluster.kubectl(['autoscale', 'deployment', 'web', '--cpu=50%', '--max=6']);

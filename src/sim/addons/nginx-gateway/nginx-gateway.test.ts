@@ -60,13 +60,8 @@ function clusterWithGateway(manifest: string): TestCluster {
   return cluster;
 }
 
-<<<<<<< HEAD
 /** Returns the name of the app that responded, or the status of nginx's own response. */
 function responderOf(cluster: TestCluster, url: string, ...args: readonly string[]): string {
-=======
-/** Returns the name of the app that responded, or the status of nginx's own response. */
-function asks(cluster: TestCluster, url: string, ...args: readonly string[]): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const { host, pathname, search } = new URL(url);
   const { stdout } = cluster.curl(`http://${ADDRESS}${pathname}${search}`, '-H', `Host: ${host}`, '-w', '%{http_code}', ...args);
   return /^Hostname: (\w+)-/.exec(stdout)?.[1] ?? stdout.slice(-3);
@@ -75,13 +70,8 @@ function asks(cluster: TestCluster, url: string, ...args: readonly string[]): st
 const reasons = (conditions: readonly Condition[] = []): readonly string[] => conditions.map(({ type, reason }) => `${type} ${reason}`);
 
 describe('a Gateway', () => {
-<<<<<<< HEAD
-  it("gets its own nginx and Service, and reports its address", () => {
-    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
-=======
   it('gets its own nginx and Service, and reports its address', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     const [found] = cluster.stored<Gateway>('gateway.networking.k8s.io/gateways');
     expect(found?.status?.addresses).toEqual([{ type: 'IPAddress', value: ADDRESS }]);
     expect(reasons(found?.status?.conditions)).toEqual(['Accepted Accepted', 'Programmed Programmed']);
@@ -95,13 +85,8 @@ describe('a Gateway', () => {
     expect(cluster.stored<Service & ApiObject>('services/specs/default').map(({ metadata }) => metadata.name)).not.toContain('web-nginx');
   });
 
-<<<<<<< HEAD
-  it("serves a newly added port, and rejects unsupported listeners", () => {
-    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
-=======
   it('serves a newly added port, and rejects unsupported listeners', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     cluster.apply(
       gateway(
         `${HTTP}, {name: more, port: 8080, protocol: HTTP}, {name: raw, port: 9000, protocol: TCP}, {name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: none}]}}`,
@@ -119,13 +104,8 @@ describe('a Gateway', () => {
     ]);
   });
 
-<<<<<<< HEAD
-  it("terminates TLS with a certificate from a Secret", () => {
-    const cluster = clusterWithGateway('');
-=======
   it('terminates TLS with a certificate from a Secret', () => {
-    const cluster = installed('');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithGateway('');
     cluster.kubectl(['create', 'secret', 'generic', 'cert', '--from-literal=tls.crt=x', '--from-literal=tls.key=x']);
     const safe = '{name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: cert}]}}';
     cluster.apply(gateway(safe) + route('all', '', [{ backendRefs: [to('shop')] }]));
@@ -136,13 +116,8 @@ describe('a Gateway', () => {
 });
 
 describe('an HTTPRoute', () => {
-<<<<<<< HEAD
-  it("routes requests by host, path, method, header and query parameter", () => {
-    const cluster = clusterWithGateway(
-=======
   it('routes requests by host, path, method, header and query parameter', () => {
-    const cluster = installed(
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const cluster = clusterWithGateway(
       gateway() +
         route('site', 'example.com', [
           { backendRefs: [to('shop')] },
@@ -171,15 +146,9 @@ describe('an HTTPRoute', () => {
     expect(cluster.kubectl(['logs', 'deploy/web-nginx']).stdout).toMatch(/"GET \/blog\/old HTTP\/1.1" 503 \d+ "-" "curl\//);
   });
 
-<<<<<<< HEAD
-  it("splits traffic by weight", () => {
+  it('splits traffic by weight', () => {
     const cluster = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
     const answers = Array.from({ length: 40 }, () => responderOf(cluster, 'http://example.com/'));
-=======
-  it('splits traffic by weight', () => {
-    const cluster = installed(gateway() + route('all', '', [{ backendRefs: [to('shop', 3), to('blog', 1), to('gone', 0)] }]));
-    const answers = Array.from({ length: 40 }, () => asks(cluster, 'http://example.com/'));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     const blogs = answers.filter((name) => name === 'blog').length;
     expect(answers.every((name) => name === 'shop' || name === 'blog')).toBe(true);
     expect(blogs).toBeGreaterThan(3);
@@ -220,13 +189,8 @@ describe('an HTTPRoute', () => {
     );
   });
 
-<<<<<<< HEAD
   it("needs the Gateway's permission to attach across namespaces, and a ReferenceGrant for its backends", () => {
     const cluster = clusterWithGateway('');
-=======
-  it("needs the Gateway's permission to attach across namespaces, and a ReferenceGrant for its backends", () => {
-    const cluster = installed('');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
     cluster.kubectl(['create', 'namespace', 'team']);
     cluster.apply(
       gateway() +
@@ -272,13 +236,8 @@ describe('the controller', () => {
     expect(pods()).toMatch(/ 1\/1 +Running /);
   });
 
-<<<<<<< HEAD
-  it("reaches the same state after a rewind", () => {
-    const { session } = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
-=======
   it('reaches the same state after a rewind', () => {
-    const { session } = installed(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    const { session } = clusterWithGateway(gateway() + route('all', '', [{ backendRefs: [to('shop')] }]));
     const untilUs = session.kernel.nowUs;
     const want = hashWorld(session.kernel.checkpoint());
     session.seek(Math.floor(session.position / 2));

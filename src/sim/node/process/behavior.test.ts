@@ -36,13 +36,8 @@ describe('the behavior annotation', () => {
     expect(parseBehavior('exit=x ready-after=soon memory=much bogus')).toEqual(DEFAULT_BEHAVIOR);
   });
 
-<<<<<<< HEAD
-  it("accepts the example of every documented keyword", () => {
-    for (const { example } of BEHAVIOR_KEYWORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
-=======
   it('accepts the example of every documented keyword', () => {
-    for (const { example } of BEHAVIOR_WORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
+    for (const { example } of BEHAVIOR_KEYWORDS) expect(parseBehavior(example)).not.toEqual(DEFAULT_BEHAVIOR);
   });
 
   it('applies to all regular containers unless it names one', () => {

@@ -56,13 +56,8 @@ beforeAll(async () => {
   setSchema(editorSchema(schemas, {}));
 });
 
-<<<<<<< HEAD
 /** Returns the advice for a problem at `place`, and the fixed text too if it differs from `meant`. */
 function adviceFor(text: string, place: string, meant: string): string {
-=======
-/** Returns the advice for a problem at `place`, and the fixed text too if it differs from `meant`. */
-function told(text: string, place: string, meant: string): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
   const at = text.indexOf(place);
   const advice = adviceAt(text, rangeOf(text, [at, at + place.length]), '', '');
   const mended = advice?.mended?.();
@@ -129,15 +124,9 @@ test('fields without a dash become an item of their list', () => {
   expect(adviceFor(text, 'name: web', meant)).toBe('containers is a list: each item starts with a dash.');
 });
 
-<<<<<<< HEAD
-test("gives no advice if there is no close match or no error", () => {
+test('gives no advice if there is no close match or no error', () => {
   expect(adviceFor(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
   expect(adviceFor(POD, 'image', '')).toBe('nothing\nfor the author');
-=======
-test('gives no advice if there is no close match or no error', () => {
-  expect(told(POD.replace('image: nginx', 'colour: red'), 'colour', '')).toBe('nothing\nfor the author');
-  expect(told(POD, 'image', '')).toBe('nothing\nfor the author');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English)
 });
 
 test('checks each document and each List item separately', () => {

@@ -12,19 +12,19 @@ beforeAll(async () => {
   await import('./texts.ts');
 });
 
-test('a slip is told before the words of the parser, which are those of kubectl', () => {
+test("shows a syntax hint before the parser's error, which uses kubectl's wording", () => {
   expect(translatedMessage('Implicit keys need to be on a single line', 'kind：Pod\na: b', 1, 'YAML')).toBe(
     "Line 1 has a full-width “：”. YAML requires the ASCII character, followed by a space.\nyaml: could not find expected ':'",
   );
   expect(translatedMessage('Unresolved alias', 'a: b', 1, 'YAML')).toBe('yaml: Unresolved alias');
 });
 
-test('a value of another type may be a slip too', () => {
+test('a type error can also get a syntax hint', () => {
   expect(translatedMessage('Incorrect type. Expected "metadata".', 'metadata:\n  name:web', 2)).toBe('Line 2 needs a space after the “:”.');
   expect(translatedMessage('Incorrect type. Expected "string".', 'name: 1')).toBe('Expected here: string');
 });
 
-test('what fields do not take is told in both languages', async () => {
+test('translates schema errors into both languages', async () => {
   expect(translatedMessage('Property nmae is not allowed.', 'nmae: 1')).toBe('There is no field nmae here.');
   await setLanguage('zh-CN');
   expect(translatedMessage('Missing property "name".', 'a: 1')).toBe('缺少字段 name。');

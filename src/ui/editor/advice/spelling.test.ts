@@ -17,17 +17,9 @@ test.each([
   expect(nearest(written, FIELDS)).toBe(meant);
 });
 
-<<<<<<< HEAD:src/ui/editor/advice/spelling.test.ts
-test("matches a word with added or missing parts if there is only one candidate", () => {
+test('matches a word with added or missing parts if there is only one candidate', () => {
   expect(findByWordParts('name', ['claimName', 'readOnly'])).toBe('claimName');
   expect(findByWordParts('configMapName', ['items', 'name'])).toBe('name');
   expect(findByWordParts('meta', ['metadata', 'spec'])).toBe('metadata');
   expect(findByWordParts('name', ['nodeName', 'schedulerName'])).toBeUndefined();
-=======
-test('matches a word with added or missing parts if there is only one candidate', () => {
-  expect(sameInOtherWords('name', ['claimName', 'readOnly'])).toBe('claimName');
-  expect(sameInOtherWords('configMapName', ['items', 'name'])).toBe('name');
-  expect(sameInOtherWords('meta', ['metadata', 'spec'])).toBe('metadata');
-  expect(sameInOtherWords('name', ['nodeName', 'schedulerName'])).toBeUndefined();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/near.test.ts
 });

@@ -14,13 +14,8 @@ spec:
       targetPort: 80
 `;
 
-<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
 /** Returns the kind and location of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
 function hintFor(text: string): string {
-=======
-/** Returns the kind and location of the syntax hint at kubectl's parse error, and whether its fix restores the Service. */
-function told(text: string): string {
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
   const [problem] = parseManifest({ name: 'web.yaml', text }).problems;
   const slip = findSyntaxHint(text.split('\n'), problem?.line ?? 4, problem?.message ?? 'cannot unmarshal string');
   if (!slip) return 'nothing';
@@ -45,15 +40,9 @@ describe("common syntax mistakes are found at kubectl's error line and fixed", (
     expect(hintFor(SERVICE.replace(right, wrong))).toBe(expected);
   });
 
-<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
-  test("removes code fences, prompts and line numbers copied from a web page", () => {
+  test('removes code fences, prompts and line numbers copied from a web page', () => {
     expect(hintFor(`\`\`\`yaml\n${SERVICE}\`\`\`\n`)).toBe('copied 1 ```: mended');
     expect(hintFor(`$ kubectl apply -f - <<EOF\n${SERVICE}EOF\n`)).toBe('copied 1 $ : mended');
-=======
-  test('removes code fences, prompts and line numbers copied from a web page', () => {
-    expect(told(`\`\`\`yaml\n${SERVICE}\`\`\`\n`)).toBe('copied 1 ```: mended');
-    expect(told(`$ kubectl apply -f - <<EOF\n${SERVICE}EOF\n`)).toBe('copied 1 $ : mended');
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
     const numbered = SERVICE.trimEnd().replaceAll(/^/gm, '1 ');
     expect(hintFor(`${numbered}\n`)).toBe('copied 4 1: mended');
   });
@@ -75,13 +64,8 @@ test("for text that parses, reports only lookalike characters on the error's own
   expect(findSyntaxHint(['args:', '  - key:value'], 2, refused)).toBeUndefined();
 });
 
-<<<<<<< HEAD:src/ui/editor/advice/syntax-hints.test.ts
-test("gives no hint for an unrecognized error", () => {
-  expect(findSyntaxHint(SERVICE.split('\n'), 4, 'error: yaml: line 4: something else')).toBeUndefined();
-=======
 test('gives no hint for an unrecognized error', () => {
-  expect(slipNear(SERVICE.split('\n'), 4, 'error: yaml: line 4: something else')).toBeUndefined();
->>>>>>> 7d8f62c6 (Reword test titles and comments in plain technical English):src/ui/editor/advice/slips.test.ts
+  expect(findSyntaxHint(SERVICE.split('\n'), 4, 'error: yaml: line 4: something else')).toBeUndefined();
 });
 
 test('skips very long lines', () => {
