@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from './tools/find-browser.mjs';
+import { findBrowser, preferHeadlessShell } from './tools/find-browser.mjs';
 
 /** A port of our own, so that a development server on Vite's usual ones is not taken for the build under test. */
 const PORT = Number(process.env['E2E_PORT'] ?? 4719);
@@ -9,7 +9,22 @@ const baseURL = `http://127.0.0.1:${PORT}/`;
 const developmentURL = `http://127.0.0.1:${PORT + 1}/`;
 
 /** The runner finds the browser once; its workers get the answer from the environment. */
-process.env['CHROMIUM_PATH'] = await findBrowser();
+const executablePath = await findBrowser();
+process.env['CHROMIUM_PATH'] = executablePath;
+
+const launchOptions = {
+  executablePath,
+  // Chromium's sandbox works neither for root nor in most containers, and the page under test is our own.
+  chromiumSandbox: false,
+  args: [
+    '--disable-gpu',
+    '--disable-quic',
+    '--no-first-run',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+  ],
+};
 
 export default defineConfig({
   testDir: 'e2e',
@@ -33,23 +48,13 @@ export default defineConfig({
     // Recording slows every test down. Rerun a failed one with `--trace on`.
     trace: 'off',
     actionTimeout: 60_000,
-    launchOptions: {
-      executablePath: process.env['CHROMIUM_PATH'],
-      // Chromium's sandbox works neither for root nor in most containers, and the page under test is our own.
-      chromiumSandbox: false,
-      args: [
-        '--disable-gpu',
-        '--disable-quic',
-        '--no-first-run',
-        '--disable-background-networking',
-        '--disable-component-update',
-        '--disable-sync',
-      ],
-    },
+    launchOptions: { ...launchOptions, executablePath: preferHeadlessShell(executablePath) },
   },
   projects: [
-    { name: 'bridge', testMatch: /bridge/, use: { baseURL: developmentURL } },
-    { name: 'page', testIgnore: /bridge/ },
+    { name: 'bridge', testMatch: /bridge\.spec/, use: { baseURL: developmentURL } },
+    // Only the full browser can tell whether the page is installable.
+    { name: 'hosting', testMatch: /hosting\.spec/, use: { launchOptions } },
+    { name: 'page', testIgnore: /(bridge|hosting)\.spec/ },
   ],
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${PORT} --strictPort`,

@@ -40,8 +40,10 @@ export async function openPage(page: Page, query = ''): Promise<void> {
 
 /** Expects that axe finds nothing wrong on the page, or in the part that `within` selects. */
 export async function expectAccessible(page: Page, within?: string): Promise<void> {
+  // Loading axe again would take as long as a small check.
+  const axeSource = (await page.evaluate(() => 'axe' in window)) ? '/* loaded */' : undefined;
   // The page has no frames, so axe needs no second tab to merge results in. Details of passed rules are slow to collect.
-  const builder = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
+  const builder = new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ['violations'] });
   const { violations } = await (within ? builder.include(within) : builder).analyze();
   const lines = violations.map((v) => `${v.id}: ${v.help} — ${v.nodes.map((n) => n.target.join(' ')).join('; ')}`);
   expect(lines).toEqual([]);

@@ -2,3 +2,4 @@
 export function findBrowser(): Promise<string>;
 export function browserCandidates(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): string[];
 export function isUsableBrowser(path: string | undefined, platform: NodeJS.Platform): boolean;
+export function preferHeadlessShell(browser: string): string;

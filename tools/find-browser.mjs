@@ -16,7 +16,7 @@ const WINDOWS_PROGRAMS = [
   'Microsoft/Edge/Application/msedge.exe',
 ];
 const LINUX_COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'];
-const DEBIAN_PACKAGES = ['chromium', 'fonts-liberation', 'fonts-noto-cjk'];
+const DEBIAN_PACKAGES = ['chromium', 'chromium-headless-shell', 'fonts-liberation', 'fonts-noto-cjk'];
 
 const say = (text) => process.stderr.write(`find-browser: ${text}\n`);
 
@@ -88,6 +88,12 @@ export async function findBrowser() {
   throw new Error(
     'No Chromium found and none could be installed. Install Chromium or Chrome, or set CHROMIUM_PATH to its executable, and run the command again.',
   );
+}
+
+/** Returns Debian's headless shell if it is installed beside the browser, or else the browser. The shell needs less CPU time. */
+export function preferHeadlessShell(browser) {
+  const shell = `${browser}-headless-shell`;
+  return existsSync(shell) ? shell : browser;
 }
 
 // Compare by name: when this file is bundled, import.meta.url is the bundle's.
