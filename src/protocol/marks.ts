@@ -1,11 +1,11 @@
 // Delivered messages in the column format that the timeline reads.
 
-/** How a message is drawn. Refused messages and lost ones carry a flag beside it. */
+/** The style in which a message is drawn. Rejected and lost messages also carry a flag. */
 export type MessageKind = 'write' | 'read' | 'watch' | 'node';
 
 /**
- * Messages that were delivered, as columns, in delivery order. Only foreground ones unless background was asked for.
- * `from` and `to` index Update.actors; `label` indexes `labels`.
+ * Delivered messages as columns, in delivery order. Background messages are included only on request. `from` and `to` index Update.actors;
+ * `label` indexes `labels`.
  */
 export interface Marks {
   readonly count: number;

@@ -43,7 +43,7 @@ export type Query =
   /** Whether a KubeSchedulerConfiguration could be applied. */
   | { readonly type: 'configuration'; readonly yaml: string };
 
-/** `messageId`: how the API server learned of the revision from etcd; `requestId`: the request that wrote it. 0 where the trace no longer has them. */
+/** `messageId` is the etcd watch event for the revision, and `requestId` the request that wrote it. Each is 0 if no longer in the trace. */
 export interface ObjectVersion {
   readonly revision: number;
   readonly atUs: number;
@@ -111,10 +111,10 @@ export interface ProxyChain {
 }
 export interface ProxyRulesAnswer {
   readonly type: 'proxyRules';
-  /** All there are, the newest first. */
+  /** All Services, newest first. */
   readonly services: readonly string[];
   readonly service: string;
-  /** As the tools of Linux print it. */
+  /** The rules as the Linux tools print them. */
   readonly text: string;
   /** The chains that a connection to the Service passes, in order. */
   readonly chains: readonly ProxyChain[];
@@ -125,16 +125,16 @@ export interface FindAnswer {
 }
 export interface DryRunAnswer extends RunOutput {
   readonly type: 'tryOut';
-  /** When the command ended in its copy of the world: what it says may be ahead of the visitor's. */
+  /** The time at which the command ended in its copy of the cluster, which may be after the playhead. */
   readonly endUs: number;
 }
 export interface ReadOnlyAnswer {
   readonly type: 'look';
-  /** undefined for a command that does more than ask and be answered. */
+  /** Undefined if the command is not a simple read. */
   readonly output: RunOutput | undefined;
-  /** It waits for what happens, perhaps for ever. */
+  /** The command watches or waits, possibly indefinitely. */
   readonly follows: boolean;
-  /** It does, or may do, something to the cluster or to the kubeconfig. */
+  /** The command may change the cluster or the kubeconfig. */
   readonly changes: boolean;
   /** It was answered from a later moment than the playhead, because the story is still playing. */
   readonly ahead?: true;

@@ -1,20 +1,20 @@
-// What the page can ask about the scheduler's decisions, and what it can change in them to see what would have been.
+// Answers to queries about the scheduler's decisions, and the what-if edits that can be applied to them.
 import type { Node, Pod } from '../sim/api/generated/types.ts';
 import type { Attempt } from '../sim/scheduler/framework/attempt.ts';
 import type { Backoff } from '../sim/scheduler/queue.ts';
 import type { Narration } from './update.ts';
 
-/** One attempt in a line. `later`: it lies after the playhead. */
+/** A one-line summary of an attempt. `later` means that it is after the playhead. */
 export interface AttemptSummary {
   readonly messageId: number;
   readonly atUs: number;
   readonly later: boolean;
   readonly pod: string;
-  /** Which attempt of the pod it is, from 1. */
+  /** The pod's attempt number, starting at 1. */
   readonly attempts: number;
   /** The name of the event that brought the pod into the queue, as the scheduler's metrics call it. */
   readonly wokenBy: string;
-  /** Whether it then waited for its backoff to end, or was taken before that because nothing else waited. */
+  /** Whether the pod then waited out its backoff, or was popped early because the active queue was empty. */
   readonly backoff: Backoff;
   readonly causedBy: number;
   readonly cause: Narration | undefined;
@@ -26,7 +26,7 @@ export interface AttemptSummary {
   readonly nominated: string;
   readonly victims: readonly string[];
 }
-/** Where a pod waits now; `endUs` is when its backoff ends. */
+/** The queue that a pod is in now. `endUs` is when its backoff ends. */
 export interface QueuePlace {
   readonly place: 'active' | 'backoff' | 'unschedulable' | 'gated';
   readonly attempts: number;
@@ -41,7 +41,7 @@ export interface AttemptsAnswer {
   readonly place: QueuePlace | undefined;
 }
 
-/** Of a resource: how much pods may request in all, and how much of it was free; thousandths of a cpu, or bytes. */
+/** The allocatable and free amounts of a resource, in millicores or bytes. */
 export interface NodeResourceUsage {
   readonly free: number;
   readonly all: number;
@@ -52,10 +52,13 @@ interface ResidentPod {
   readonly cpu: number;
   readonly memory: number;
   readonly priority?: number;
-  /** Whether the pod being scheduled seeks this one, avoids it, or counts it for its first spread constraint. */
+  /** Whether the pod being scheduled has affinity or anti-affinity to this one, or counts it for its first spread constraint. */
   readonly relations?: readonly ('near' | 'away' | 'spread')[];
 }
-/** A node as it was just before the attempt. Taints as kubectl writes them; of the labels those that the pod speaks of, empty where it has none. */
+/**
+ * A node just before the attempt. Taints use kubectl's notation. Only the labels that the pod refers to are included, as empty if the node
+ * lacks them.
+ */
 export interface AttemptNode {
   readonly name: string;
   readonly zone: string;
@@ -73,12 +76,12 @@ export interface AttemptNode {
   /** Pods there that count for the pod's spreading or affinity, by selector. */
   readonly counted: Readonly<Record<string, number>>;
 }
-/** What a pod asks of its node besides resources, in kubectl's notation. */
+/** A placement constraint of a pod other than resources, in kubectl's notation. */
 export interface PodConstraint {
   readonly kind: 'selects' | 'prefers' | 'tolerates' | 'spreads' | 'near' | 'away' | 'ratherNear' | 'ratherAway';
   readonly texts: readonly string[];
 }
-/** An attempt with its whole table, and what it looked at. */
+/** An attempt with its full table and its inputs. */
 export interface FoundAttempt {
   readonly atUs: number;
   readonly pod: Pod;
@@ -86,10 +89,10 @@ export interface FoundAttempt {
   readonly attempts: number;
   readonly wokenBy: string;
   readonly backoff: Backoff;
-  /** What the pod requests (thousandths of a cpu, bytes) and asks for. */
+  /** The pod's requests in millicores and bytes, and its constraints. */
   readonly requests: { readonly cpu: number; readonly memory: number };
   readonly asks: readonly PodConstraint[];
-  /** All nodes in the order in which they are looked at. */
+  /** All nodes in evaluation order. */
   readonly nodes: readonly AttemptNode[];
   /** The profile that served the pod: its Filter plugins in order, and the weights of its scores. */
   readonly profile: string;
@@ -108,17 +111,17 @@ export interface NodeObjectAnswer {
   readonly object: Node | undefined;
 }
 
-/** What would be different. Texts are whole objects in YAML; a status that they leave out stays as it was. */
+/** The changes for a what-if attempt. Texts are whole objects in YAML, and an omitted status is left unchanged. */
 export interface WhatIfEdits {
   readonly pod: string | undefined;
   readonly nodes: readonly { readonly name: string; readonly text: string }[];
   readonly configuration: string | undefined;
   /** Weights of Score plugins; 0 leaves the score out. */
   readonly weights: Readonly<Record<string, number>>;
-  /** Plugins that take no part at all. */
+  /** Plugins that are disabled entirely. */
   readonly disabled: readonly string[];
 }
-/** What is wrong with an edit: the field's path (empty: the text as a whole) and the line, 0 if unknown. */
+/** An error in an edit, with the field path (empty for the whole text) and the line (0 if unknown). */
 export interface EditProblem {
   readonly where: 'pod' | 'node' | 'configuration';
   readonly name: string;

@@ -49,8 +49,8 @@ export interface SavedSession {
 
 /** A replay differed from the session as it was saved. */
 export interface Divergence {
-  /** How many inputs could no longer be given. */
+  /** The number of inputs that no longer applied. */
   readonly skipped: number;
-  /** How many commands ran but missed their target; absent if none did. */
+  /** The number of commands that failed only in the replay; absent if none did. */
   readonly missed?: number;
 }

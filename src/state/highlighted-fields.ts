@@ -1,4 +1,4 @@
-// The fields of an object that a view blames for what it shows. The editor highlights them.
+// The fields of an object that caused what a view shows. The editor highlights them.
 import { create } from 'zustand';
 
 export const useHighlightedFields = create<{ readonly key: string; readonly paths: readonly string[] }>(() => ({ key: '', paths: [] }));

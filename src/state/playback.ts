@@ -69,7 +69,7 @@ export const player = new Player(
     },
     onPlaying(playing, stopped) {
       if (playing) return useWorld.setState({ playing, held: false });
-      // Where playing stops, the playhead's own message is narrated and a countdown stands still.
+      // When playback stops, caption the message at the playhead and freeze any countdown.
       useWorld.setState(({ passing, flight, model, story }) => ({
         playing,
         stopped,

@@ -1,8 +1,8 @@
 import { create } from 'zustand';
 
 /**
- * What the scheduling view shows: an attempt by its message, or the pod's attempt of that number; without both the
- * pod's latest, and without a pod the latest of all.
+ * Selects the attempt in the scheduling view, by message id or by the pod's attempt number. Defaults to the pod's latest attempt or,
+ * without a pod, the latest overall.
  */
 export interface SchedulingPlace {
   readonly pod: string;
@@ -14,10 +14,10 @@ export type SchedulingTab = 'picture' | 'steps' | 'pending' | 'whatIf' | 'histor
 
 interface SchedulingState {
   readonly open: boolean;
-  /** Beside the stage and not in its place. */
+  /** Shown beside the stage instead of replacing it. */
   readonly beside: boolean;
   readonly place: SchedulingPlace;
-  /** The step of the attempt on screen, or at which the first one shall begin; -1: where its decision is known. */
+  /** The attempt's current or initial step; -1 for the step at which the decision is known. */
   readonly step: number;
 }
 

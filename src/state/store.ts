@@ -31,7 +31,7 @@ export const world = {
   async reset(config?: WorldConfig): Promise<void> {
     await createCluster(withCurrentDefaults(config ?? world.config));
   },
-  /** Replays the session as it was last saved in a new worker: after the worker died, or to stop what takes too long. */
+  /** Replays the last saved session in a new worker, after the worker died or to abort a long computation. */
   async restart(): Promise<void> {
     await restartCluster();
   },

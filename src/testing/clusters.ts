@@ -70,7 +70,7 @@ export class TestCluster {
     return this.kubectl(['apply', '-f', 'file.yaml'], text);
   }
 
-  /** What etcd holds below `/registry/<prefix>/`. */
+  /** Lists the objects in etcd below `/registry/<prefix>/`. */
   stored<T extends ApiObject>(prefix: string): readonly T[] {
     const { store } = etcdIn(this.session.kernel) as EtcdState;
     return store.range(`/registry/${prefix}/`, `/registry/${prefix}0`, 0, 0).kvs.map((kv) => kv.value as T);

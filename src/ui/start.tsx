@@ -16,7 +16,7 @@ import { ReloadBanner } from './frame/ReloadBanner.tsx';
 import { notify, reasonOf } from './shared/notices.ts';
 import { startPreferences, usePreferences } from './shared/preferences.ts';
 
-/** Resolves once the page can show something, in the visitor's language. */
+/** Resolves once the page can render in the user's language. */
 export async function startPage(root: HTMLElement): Promise<void> {
   await startPreferences();
   void startPersistence(() => ({ name: firstDeployment.fileName, text: sampleText(firstDeployment, usePreferences.getState().language) }));

@@ -1,5 +1,5 @@
-// Inputs may hold message ids and resource versions, which shift when a release adds a message or an object. A recorded input
-// notes what those numbers meant, and a replay puts in the numbers of its own world.
+// Inputs may hold message ids and resource versions, which shift when a release adds a message or an object. A recorded input notes what
+// those numbers referred to, and a replay substitutes its own numbers.
 import { etcdIn } from '../sim/etcd/members.ts';
 import type { MessageId } from '../sim/kernel/actor.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';

@@ -6,7 +6,7 @@ import { nextPod } from '../sim/scheduler/what-if.ts';
 import type { Moment } from '../sim/scheduler/what-if.ts';
 import type { LoggedInput, Session } from '../sim/session.ts';
 
-/** An attempt of the past, and the scheduler as it was just before it. */
+/** A past scheduling attempt, and the scheduler's state just before it. */
 export interface AttemptMoment extends Moment {
   readonly messageId: MessageId;
   readonly atUs: number;
@@ -18,10 +18,10 @@ interface CachedMoment {
   readonly inputs: readonly LoggedInput[];
   readonly moment: AttemptMoment;
 }
-/** One is enough: a viewer asks many questions about the same attempt. */
+/** One cached entry is enough, because consecutive queries concern the same attempt. */
 let cachedMoment: CachedMoment | undefined;
 
-/** The scheduler just before it received that message; undefined if the message was no attempt. The playhead stays. */
+/** Returns the scheduler's state just before a message, or undefined if it did not start an attempt. Does not move the playhead. */
 export function attemptMoment(session: Session, messageId: MessageId): AttemptMoment | undefined {
   if (cachedMoment?.moment.messageId === messageId && cachedMoment.session === session && sameInputs(cachedMoment.inputs, session.log))
     return cachedMoment.moment;
@@ -30,7 +30,7 @@ export function attemptMoment(session: Session, messageId: MessageId): AttemptMo
   return moment;
 }
 
-/** A past is known by its inputs: they are immutable, so the same ones are the same objects. */
+/** Compares two histories by their inputs, which are immutable and so can be compared by identity. */
 function sameInputs(past: readonly LoggedInput[], log: readonly LoggedInput[]): boolean {
   return past.every((input, i) => log[i] === input);
 }

@@ -1,4 +1,4 @@
-// One line about an object that is neither a pod nor a node.
+// Summarizes objects other than pods and nodes in one line.
 import { isSystemNamespace, workloadOf } from '../base/workload.ts';
 import type { ObjectSummary } from '../protocol/index.ts';
 import type { ControllerRevision, DaemonSet, Deployment } from '../sim/api/generated/types.ts';

@@ -10,7 +10,7 @@ import type { EtcdState } from '../sim/etcd/state.ts';
 type Store = Pick<EtcdState['store'], 'get'>;
 type Table = Pick<Kind, 'columns' | 'row'>;
 
-/** What the picture needs of a kind. */
+/** The fields of a kind that the picture needs. */
 export type PictureKind = Pick<Kind, 'group' | 'plural' | 'kind'> & Table;
 
 const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions/';

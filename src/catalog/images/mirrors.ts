@@ -25,7 +25,7 @@ const KUBERNETES_COPY = /\/(?:(?:mirror)?google[-_]?containers|k8s-?gcr|k8sxio)\
 const ARCHITECTURE = /^docker\.io\/(?:amd64|arm64v8|arm32v[567]|i386|ppc64le|s390x|riscv64)\/([^/]+)$/;
 /** Cloud registries in which users keep copies of public images under their own namespace. */
 const COPY_HOST = /\.(?:aliyuncs|myhuaweicloud|tencentyun|volces|baidubce)\.com$|(?:^|\.)daocloud\.io$/;
-/** Official names that are also common names for somebody's own image. */
+/** Official image names that users also commonly give to their own images. */
 const AMBIGUOUS = /^(?:node|python|golang|ruby|perl|php|registry|hello-world)$/;
 
 const KUBERNETES = 'registry.k8s.io/';

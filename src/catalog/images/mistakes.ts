@@ -6,7 +6,7 @@ const NONEXISTENT_NAME = /(?:does-?n[o']?t|not|non|in)[-_.]?exist|no[-_.]?such|n
 const PLACEHOLDER =
   /(?:^|\/)(?:missing|fake|bogus|nope|none|wrong|typo|unknown)(?:$|\/)|(?:missing|fake|bogus|wrong|bad|unknown)[-_.]?(?:image|name|repo|registry|tag|version)/i;
 
-/** Reports whether a repository or tag says of itself that it does not exist. */
+/** Reports whether a repository or tag is deliberately named as nonexistent. */
 export function isNonexistentName(text: string): boolean {
   return NONEXISTENT_NAME.test(text) || PLACEHOLDER.test(text);
 }

@@ -10,7 +10,7 @@ export interface Access {
   readonly agent: string;
 }
 
-/** As nginx's format `main`, or as httpd's common log format. */
+/** Formats a line in nginx's `main` format or httpd's common log format. */
 export function accessLine(kind: 'nginx' | 'apache', { unixUs, client, request, status, agent }: Access, bytes: number): string {
   const { day, month, year, time } = dateParts(unixUs);
   const common = `${client} - - [${day}/${month}/${year}:${time} +0000] "${request}" ${status} ${bytes}`;

@@ -7,7 +7,7 @@ export interface Target {
   readonly port: number;
   readonly node: string;
 }
-/** Where the connection begins. */
+/** The origin of a connection. */
 export interface TrafficOrigin {
   readonly node: string;
   readonly zone: string;
@@ -17,7 +17,7 @@ export interface UsableEndpoints {
   readonly all: readonly Target[];
   /** Endpoints for traffic policy Cluster, after applying topology hints. */
   readonly cluster: readonly Target[];
-  /** Those on this node, for traffic policy Local. */
+  /** The endpoints on this node, for traffic policy Local. */
   readonly local: readonly Target[];
   /** Whether any node has a usable endpoint. */
   readonly exists: boolean;
@@ -56,7 +56,7 @@ export function readyNodes(slices: readonly EndpointSlice[]): readonly string[] 
   return [...new Set(ready.map(({ nodeName = '' }) => nodeName))];
 }
 
-/** How many endpoints on a node take connections. */
+/** Counts the ready endpoints on a node. */
 export function countReadyOnNode(slices: readonly EndpointSlice[], node: string): number {
   const there = slices
     .flatMap(({ endpoints }) => endpoints ?? [])

@@ -23,7 +23,7 @@ export const isAddress = (host: string): boolean => ADDRESS.test(host);
 /** Returns the reverse-lookup (PTR) name of an address. */
 export const reverseName = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 
-/** The address that such a name asks for; undefined for other names. */
+/** Returns the address of a reverse-lookup name, or undefined for any other name. */
 function addressOfReverseName(name: string): string | undefined {
   return REVERSE.exec(name)?.slice(1).reverse().join('.');
 }

@@ -6,7 +6,7 @@ import type { ProxyConfiguration } from '../wire/nginx.ts';
 
 export interface ProxyRequest {
   readonly asked: HttpAsked;
-  /** The address that it comes from. */
+  /** The client's address. */
   readonly client: string;
   readonly port: number;
   /** Whether the client speaks TLS. */

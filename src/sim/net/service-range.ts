@@ -20,7 +20,7 @@ const SHORTEST_MASK = 12;
 const FLAG = '--service-cluster-ip-range';
 export const DEFAULT_SERVICE_RANGE = '10.96.0.0/16';
 
-/** Throws OptionError for what is not an IPv4 network of a size that kube-apiserver takes. */
+/** Parses a Service CIDR. Throws OptionError unless it is an IPv4 network of a size that kube-apiserver accepts. */
 export function serviceRange(text: string): ServiceRange {
   const range = parseCidr(text);
   if (!range || !isIpv4(range.ip))

@@ -25,7 +25,7 @@ export interface CniState {
   range: Range | undefined;
   /** The last allocated address. The search continues after it, so that addresses are not reused immediately. */
   lastReserved: number;
-  /** What was set up, by sandbox. */
+  /** The results of ADD, by sandbox. */
   readonly results: LazyMap<string, CniResult>;
   /** Address → sandbox. */
   readonly reserved: LazyMap<number, string>;

@@ -7,7 +7,7 @@ const FIRST_NAMESPACE = 4026532200;
 /** The namespaces of the host itself, shared by pods with hostNetwork. */
 export const HOST_NETWORK_NAMESPACE = 'net:[4026531840]';
 
-/** What `unshare` gives a new sandbox; `serial` counts the sandboxes of this machine. */
+/** Creates the Linux namespaces of a new sandbox. `serial` counts this node's sandboxes. */
 export function newNamespaces(serial: number, hostNetwork: boolean): SandboxNamespaces {
   const first = FIRST_NAMESPACE + serial * 4;
   return {

@@ -1,5 +1,5 @@
-// A small world for tests: nodes and an API server that only stores. It keeps to what kubelets need of the real one:
-// lists, watches with field selectors, status patches, graceful deletion.
+// A test fixture of nodes and a storage-only API server. It implements only what kubelets need: lists, watches with field selectors, status
+// patches and graceful deletion.
 import { formatTime } from '../../base/time.ts';
 import { storageBackend } from '../addons/csi-controller/storage-backend.ts';
 import type { Event, JsonObject, Node, Pod } from '../api/generated/types.ts';
@@ -41,7 +41,7 @@ type FakeMessage = ToApiServer | StartMessage | Put | Remove | ApiPing;
 const LATENCY_US = 1_000;
 const keyOf = (resource: string, namespace: string, name: string): string => `${resource}/${namespace}/${name}`;
 
-/** The selectors of kubelets that an object fulfils. */
+/** Lists the kubelet field selectors that an object matches. */
 function selectorsOf(object: ApiObject): readonly string[] {
   return ['', `metadata.name=${object.metadata.name}`, `spec.nodeName=${(object as Pod).spec?.nodeName}`];
 }
@@ -264,7 +264,7 @@ const power: Actor<{ readonly nodes: Set<string> }, SwitchNode | AddNode | Start
 
 export const EPOCH_US = 1_767_225_600_000_000;
 
-/** Nodes over the storing API server, driven from outside. */
+/** Drives nodes against the storage-only API server. */
 export class NodeWorld {
   readonly kernel: Kernel;
 
@@ -359,7 +359,7 @@ export class NodeWorld {
     return this.pod(name)?.status?.containerStatuses?.[0]?.restartCount ?? 0;
   }
 
-  /** What a container's own process has printed. */
+  /** Returns the output of a container's main process. */
   log(pod: string, container: string, node = 'node-1'): string {
     return this.ask(node, {
       type: 'kubelet-logs',
@@ -371,7 +371,7 @@ export class NodeWorld {
     });
   }
 
-  /** What a script prints that is run in a container. */
+  /** Runs a script in a container and returns its output. */
   exec(pod: string, container: string, script: string, node = 'node-1'): string {
     return this.ask(node, {
       type: 'kubelet-exec',

@@ -190,7 +190,7 @@ export class ClusterLibrary {
       });
     for (const cluster of this.inMemory(id)) this.pending.delete(cluster);
     if (this.unsaved().length === 0) this.events.onProblem(undefined);
-    // There may be room now for what could not be stored.
+    // Storage may now have room for the changes that could not be saved.
     await this.flush();
   }
 
@@ -249,7 +249,7 @@ export class ClusterLibrary {
     }
   }
 
-  /** Takes over what the database assigned. The cluster may have changed again meanwhile. */
+  /** Applies the fields that the database assigned. The cluster may have changed again in the meantime. */
   private acknowledge(cluster: Cluster, stored: ClusterInfo): void {
     const { id, lesson, summary } = cluster.info;
     cluster.info = { ...stored, summary, ...(lesson && { lesson }) };

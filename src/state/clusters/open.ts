@@ -20,7 +20,7 @@ const SUMMARY_WORKLOADS = 4;
 let current: Cluster | undefined;
 /** The cluster on screen, which lags behind `current` during a replay. */
 let displayed: Cluster | undefined;
-/** Counts requests to open a cluster; only the latest one goes on. */
+/** Counts requests to open a cluster, so that only the latest one proceeds. */
 let openGeneration = 0;
 let replays = 0;
 

@@ -28,7 +28,7 @@ type Fault = readonly [cause: ClusterInput, repair: ClusterInput];
 
 export class Chaos {
   readonly cluster: TestCluster;
-  /** What was done and when, to be read when a seed fails. */
+  /** A timestamped log of the actions, for debugging a failing seed. */
   readonly log: string[] = [];
   private readonly random: Prng;
   private readonly options: Boot['options'];

@@ -78,7 +78,7 @@ function useDiff(): Shown {
   return shown;
 }
 
-/** What applying the active file would change in the cluster. Mounted when it is opened. */
+/** Shows the changes that applying the active file would make. Mounted when opened. */
 export function DiffDialog({ name, onClose }: { readonly name: string; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation('editor');
   const shown = useDiff();

@@ -23,7 +23,7 @@ export interface ShownAnswer {
 
 interface AnswersState {
   readonly pending: 'apply' | 'dryRun' | undefined;
-  /** How far the pending command has come with the file's objects. */
+  /** The pending command's progress through the file's objects. */
   readonly progress: Progress | undefined;
   readonly answer: ShownAnswer | undefined;
   /** Counts commands, so that an answer to an earlier one is not shown over a later one's. */

@@ -13,7 +13,7 @@ export interface ApplyRequest {
 }
 
 export interface ApplyAnswer {
-  /** What kubectl printed, line by line. A problem's line may repeat one of `problems`. */
+  /** kubectl's output, line by line. An error line may repeat one of `problems`. */
   readonly lines: readonly { readonly text: string; readonly problem: boolean }[];
   /** The errors and their positions in the file. If the line is 0, `document` and `field` give the position. */
   readonly problems: readonly FieldProblem[];

@@ -9,7 +9,7 @@ import { notify, reasonOf } from '../shared/notices.ts';
 import type { FramePort } from './contract.ts';
 import styles from './SessionBanner.module.css';
 
-/** Shows the progress of a long replay with a way to stop it, and afterwards what became of the session. */
+/** Shows the progress of a long replay with a stop button, and then any problem with the session. */
 function ReplayBanner(): React.JSX.Element | null {
   const { t } = useTranslation(['work', 'shell']);
   const replay = useCluster((state) => state.replay);

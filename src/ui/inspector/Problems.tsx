@@ -5,7 +5,7 @@ import { ObjectLink } from './links.tsx';
 import styles from './Diagnosis.module.css';
 import common from './Inspector.module.css';
 
-/** States that resolve by themselves, or that somebody has asked for, are not drawn in red. */
+/** States that resolve by themselves, or that the user requested, are not drawn in red. */
 const WAITS: ReadonlySet<Problem['code']> = new Set(['claimWaitsForPod', 'gated', 'finalizers', 'noReadyPods']);
 
 /** Shows what is wrong with an object: one sentence, then what to do, then the evidence. */

@@ -12,7 +12,7 @@ import styles from './Inspector.module.css';
 type StageCode = keyof typeof en.stageCode;
 const isCode = (code: string): code is StageCode => code in en.stageCode;
 
-/** One request through its stages: what each decided, and the object before and after where one changed it. */
+/** Shows a request's stages, each with its decision and any change that it made to the object. */
 export function StagesView({
   explanation,
   story,

@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { useWorld } from '../../state/store.ts';
 import type { CommandOutput, UserInput } from '../../protocol/index.ts';
 
-/** Waits for the input at `index` to finish, calling `hear` on new output. Rejects if an undo or a fork removes the input. */
+/** Waits for the input at `index` to finish, calling `onOutput` on new output. Rejects if an undo or a fork removes the input. */
 export function waitForExit(index: number, input: UserInput, onOutput?: (output: CommandOutput) => void): Promise<CommandOutput> {
   return new Promise((resolve, reject) => {
     let heard: CommandOutput | undefined;

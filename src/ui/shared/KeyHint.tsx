@@ -7,7 +7,7 @@ const MAC: Readonly<Record<string, string>> = { Mod: '⌘', Shift: '⇧', Alt: '
 const OTHER: Readonly<Record<string, string>> = { Mod: 'Ctrl', Enter: '↵' };
 const ARROWS: Readonly<Record<string, string>> = { Left: '←', Right: '→', Up: '↑', Down: '↓' };
 
-/** The name a key has on this visitor's keyboard; `Mod` is Command on a Mac and Ctrl elsewhere. */
+/** Returns a key's name on the user's keyboard. `Mod` is Command on a Mac and Ctrl elsewhere. */
 export function keyName(key: string): string {
   return (isMac ? MAC : OTHER)[key] ?? ARROWS[key] ?? key;
 }

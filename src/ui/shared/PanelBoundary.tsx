@@ -8,7 +8,7 @@ import { reasonOf } from './notices.ts';
 import styles from './PanelBoundary.module.css';
 
 interface BoundaryProps {
-  /** The panel's name as the visitor reads it. */
+  /** The panel's display name. */
   readonly name: string;
   readonly children: ReactNode;
 }

@@ -1,4 +1,4 @@
-// What the page reads from the session: a value that changes over time. A zustand store is one already.
+// A subscribable value that the page reads from the session. A zustand store satisfies this interface.
 import { useSyncExternalStore } from 'react';
 
 export interface Live<T> {

@@ -26,7 +26,7 @@ export function notify(text: string, { kind = 'done', action }: Partial<Pick<Not
   setTimeout(() => dismissNotice(notice), kind === 'problem' || action ? SHOWN_LONG_MS : SHOWN_MS);
 }
 
-/** Shows a message until it is dismissed or another one comes: for what must be read even if the tab was opened in the background. */
+/** Shows a message until it is dismissed or replaced, so that it is seen even if the tab was opened in the background. */
 export function notifyUntilRead(notice: Notice): void {
   useNotices.setState({ notice });
 }

@@ -8,7 +8,7 @@ export interface CompletionSources {
   /** Names of a kind's objects, by its plural; '' as namespace means all. */
   names(resource: string, namespace: string): readonly string[];
   readonly files: readonly string[];
-  /** What `kubectl WORDS --help` lists. */
+  /** Returns the subcommands and flags that `kubectl WORDS --help` lists. */
   help(words: readonly string[]): Promise<Help>;
 }
 export interface Help {
@@ -17,12 +17,12 @@ export interface Help {
 }
 
 export interface Completion {
-  /** Where the word begins that is completed. */
+  /** The offset at which the completed word starts. */
   readonly from: number;
   readonly choices: readonly string[];
 }
 
-/** After these a name can stand without its kind. */
+/** After these verbs, a name can be given without its kind. */
 const POD_NAME_VERBS: Readonly<Record<string, string>> = {
   attach: 'pods',
   cordon: 'nodes',
@@ -59,7 +59,7 @@ const FORMATS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns=']
 const PROGRAMS = ['kubectl', 'cat', 'clear', 'curl', 'echo', 'grep', 'head', 'help', 'ls', 'sort', 'ssh', 'tail', 'vi', 'watch', 'wc'];
 const READERS = new Set(['cat', 'vi', 'vim', 'nano', 'code', 'grep', 'head', 'tail', 'sort', 'wc']);
 
-/** The words of the command in which a text ends; the last one is being typed. */
+/** Splits the last command of a text into words. The last word is the one being typed. */
 function wordsBefore(text: string): readonly string[] {
   const words = (/[^|;&(\n]*$/.exec(text)?.[0] ?? '').replace(/^\s*(?:watch\s+)?/, '').split(/\s+/);
   return words[0] === 'kubectl' || words[0] === 'k'

@@ -1,7 +1,7 @@
-// jq itself, compiled for browsers. It is large, and loaded when somebody first uses it.
+// jq compiled for browsers. It is large, so it loads on first use.
 import type { ProgramResult } from './output.ts';
 
-/** How many words an option takes with it. */
+/** The number of arguments that each option takes. */
 const OPTION_ARITY: Readonly<Record<string, number>> = { '--arg': 2, '--argjson': 2, '--indent': 1 };
 
 interface JqArguments {
@@ -23,7 +23,7 @@ export function readJq(args: readonly string[]): JqArguments {
   return { filter, flags, paths };
 }
 
-/** Its exit codes follow from what it complains about. */
+/** Derives jq's exit code from its error message. */
 function exitCodeOf(problem: string): number {
   return problem.includes('compile error') ? 3 : problem.includes('parse error') ? 2 : 5;
 }

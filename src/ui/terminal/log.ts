@@ -9,7 +9,7 @@ export interface Entry {
   readonly said: readonly ProgramOutput[];
   /** `waiting`: typed while the one before it still ran. */
   readonly state: 'waiting' | 'running' | 'ended';
-  /** It has changed the cluster, and that has been undone. */
+  /** The command changed the cluster, and the change was undone. */
   readonly undone: boolean;
 }
 

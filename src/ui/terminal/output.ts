@@ -1,6 +1,6 @@
 // The output types of terminal commands.
 
-/** What a command has printed so far, and how it ended; exitCode is undefined while it runs. */
+/** A command's output so far. `exitCode` is undefined while it runs. */
 export interface ProgramOutput {
   readonly stdout: string;
   readonly stderr: string;

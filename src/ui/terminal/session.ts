@@ -31,7 +31,7 @@ const t = (
   values: Readonly<Record<string, string>> = {},
 ): string => i18next.t(key, { ns: 'terminal', ...values });
 
-/** Programs that are not here, and the text that says what to do instead. */
+/** Programs that this terminal lacks, each with a text that suggests an alternative. */
 const UNAVAILABLE_PROGRAMS = [
   [/^(?:wget|nc|telnet|ping)$/, 'fromPod'],
   [/^(?:nslookup|dig|host)$/, 'names'],

@@ -1,4 +1,4 @@
-// What a pod asked for and what each node offered when an attempt began, before any plugin had said anything.
+// The pod's constraints and each node's resources at the start of a scheduling attempt, before any plugin has run.
 import { workloadOf } from '../../base/workload.ts';
 import type {
   LabelSelector,
@@ -27,11 +27,11 @@ function termText({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm)
 const podsText = ({ labelSelector, topologyKey }: PodAffinityTerm): string => `${formatLabelSelector(labelSelector)} (${topologyKey})`;
 const weightedTermText = ({ weight, podAffinityTerm }: WeightedPodAffinityTerm): string => `${podsText(podAffinityTerm)}: weight ${weight}`;
 
-/** Everything by which the pod chooses its node, in the notation of kubectl; what it does not ask for is left out. */
+/** Lists the pod's placement constraints in kubectl's notation, omitting unset ones. */
 export function placementConstraints({ spec }: Pod): readonly PodConstraint[] {
   const { nodeAffinity, podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   const required = nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  // Those with a limit in time are about eviction: every pod gets them.
+  // Skip tolerations with tolerationSeconds: they concern eviction, and every pod gets them.
   const tolerations = (spec?.tolerations ?? []).filter(({ tolerationSeconds }) => tolerationSeconds === undefined);
   const asks: readonly PodConstraint[] = [
     {
@@ -62,7 +62,7 @@ export function placementConstraints({ spec }: Pod): readonly PodConstraint[] {
   return asks.filter(({ texts }) => texts.length > 0);
 }
 
-/** Labels of nodes that the pod speaks of. */
+/** Lists the node label keys that the pod refers to. */
 function labelKeysOf({ spec }: Pod): readonly string[] {
   const { requiredDuringSchedulingIgnoredDuringExecution: required, preferredDuringSchedulingIgnoredDuringExecution: preferred = [] } =
     spec?.affinity?.nodeAffinity ?? {};
@@ -75,7 +75,7 @@ function labelKeysOf({ spec }: Pod): readonly string[] {
   ];
 }
 
-/** Selectors, by their text, of the pods that count where this one is spread, or kept near to or away from others. */
+/** Returns the selectors of the pod's spread constraints and pod (anti-)affinity terms, keyed by their text. */
 function spreadSelectors({ spec }: Pod): ReadonlyMap<string, LabelSelector | undefined> {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   const terms = [podAffinity, podAntiAffinity].flatMap((each) => [
@@ -122,7 +122,7 @@ function resourceUsageOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
   return { free: all - info.requested(resource), all };
 }
 
-/** All nodes in the order in which that attempt looked at them. */
+/** Lists all nodes in the order in which the attempt evaluated them. */
 export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): readonly AttemptNode[] {
   const keys = labelKeysOf(pod);
   const waiting = podInfoOf(pod);

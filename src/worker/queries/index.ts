@@ -42,7 +42,7 @@ import type {
 const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
 
-/** Answers a question about the world at the playhead; never moves it (except for whole attempt tables, see explain). */
+/** Answers a query about the cluster at the playhead. Only `explain` moves the playhead, temporarily, to recompute details. */
 export function answer(session: Session, picture: Picture, query: Exclude<Query, { readonly type: 'look' | 'storyStep' }>): Answer {
   const etcd = etcdIn(session.kernel);
   switch (query.type) {
@@ -115,7 +115,7 @@ function ownersOf(etcd: EtcdState, picture: Picture, object: ApiObject): ObjectA
   return owners;
 }
 
-/** A custom resource's plural stands in no reference: such an owner is found by its uid. */
+/** An owner reference has no plural, so a custom resource owner is looked up by UID. */
 function keyOfOwner(
   etcd: EtcdState,
   picture: Picture,
@@ -164,7 +164,7 @@ function relatedEvent(event: Event): RelatedEvent {
   };
 }
 
-/** Every version of an object that etcd still has, with the message that told of it. */
+/** Lists every version of an object that etcd still has, each with the watch event that announced it. */
 function historyAnswer(kernel: Kernel, etcd: EtcdState | undefined, picture: Picture, key: string): HistoryAnswer {
   const etcdKey = picture.etcdKeyOf(key) ?? '';
   const events = etcd?.store.history(etcdKey) ?? [];
@@ -183,7 +183,7 @@ function historyAnswer(kernel: Kernel, etcd: EtcdState | undefined, picture: Pic
   return { type: 'objectHistory', key, versions, compacted: (etcd?.store.compactRevision ?? 0) > (versions[0]?.revision ?? 0) };
 }
 
-/** The etcd watch events that announced these revisions, by one walk back through the trace. */
+/** Finds the etcd watch events for these revisions in one backward pass over the trace. */
 function messagesByRevision(kernel: Kernel, wanted: ReadonlySet<number>): ReadonlyMap<number, TraceEntry> {
   const found = new Map<number, TraceEntry>();
   for (let id = kernel.lastId; id >= kernel.trace.firstId && found.size < wanted.size; id--) {
@@ -230,7 +230,7 @@ function explain(session: Session, messageId: MessageId, detail: boolean): Expla
   };
 }
 
-/** The whole way of a connection is known when it ends: the network plugin may have to look at the cluster before, and to ask for a name. */
+/** A connection's route is complete only at its end, because the network plugin may first sync its caches and resolve a name. */
 function routeFor(kernel: Kernel, { id, body, explanations }: TraceEntry): readonly Explanation[] {
   if (body.type !== 'net-dial') return [];
   let route = explanations;
@@ -244,11 +244,11 @@ function routeFor(kernel: Kernel, { id, body, explanations }: TraceEntry): reado
   return route;
 }
 
-/** What its sender was handling when it decided on this message; else the nearest cause that was explained. */
+/** Finds the message that the sender was handling when it decided to send this one, or else the nearest cause with an explanation. */
 function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefined {
   const decides = (each: TraceEntry | undefined): boolean => each?.explanations.some(({ about }) => about !== 'request') ?? false;
   let handled = messageBeingHandled(kernel, entry);
-  // What takes several requests goes on with each answer: it was decided before the first of them.
+  // A multi-request operation continues on each response, so its decision precedes the first request.
   while (handled?.body.type === 'api-response' && !decides(handled))
     handled = messageBeingHandled(kernel, findCausingRequest(kernel, handled, 'api-request'));
   if (decides(handled)) return handled;
@@ -262,14 +262,14 @@ function decisionBehind(kernel: Kernel, entry: TraceEntry): TraceEntry | undefin
 }
 
 /**
- * Large explanations (attempt tables) are not kept: the world is taken back to just before the message, which is
- * received again with details on, and then put back where it was.
+ * Large explanations, such as attempt tables, are not stored. This rewinds to just before the message, redelivers it with details enabled,
+ * and restores the playhead.
  */
 function detailedExplanation(session: Session, entry: TraceEntry): readonly Explanation[] {
   return entry.explanations.some((each) => each.about === 'attempt') ? replayMessage(session, entry) : entry.explanations;
 }
 
-/** The stages as they stood when etcd had answered; in detail with what each admission plugin made of the object. */
+/** Adds the stage outcomes as of etcd's response. With `detail`, includes each admission plugin's changes. */
 function withFinalStages(session: Session, entry: TraceEntry, detail: boolean): readonly Explanation[] {
   const mutated = (each: Explanation): boolean =>
     each.about === 'request' && (each as RequestExplanation).stages.some(({ code, steps }) => code === 'mutated' && !steps);
@@ -280,7 +280,7 @@ function withFinalStages(session: Session, entry: TraceEntry, detail: boolean): 
   );
 }
 
-/** Stages up to the request's leave for etcd in detail, those after as they ended. */
+/** Takes the stages before the etcd request from `detailed`, and the later ones from `final`. */
 function mergeStages(detailed: readonly StageOutcome[], final: readonly StageOutcome[]): readonly StageOutcome[] {
   return final.length === 0
     ? detailed

@@ -59,7 +59,7 @@ function formatRules(mode: ProxyMode, ports: readonly ProxyPort[], place: ProxyN
 
 const PROTOCOLS: Readonly<Record<string, string>> = { TCP: '-t', UDP: '-u', SCTP: '--sctp-service' };
 
-/** As `ipvsadm --save`, `ipset save` and iptables-save print them. */
+/** Formats the rules as `ipvsadm --save`, `ipset save` and iptables-save do. */
 function ipvsText({ virtualServers, ipsets, nat, filter }: IpvsRules): string {
   const servers = virtualServers.flatMap(({ address, scheduler, timeout, realServers }) => {
     const [at = '', protocol = ''] = address.split('/');

@@ -46,7 +46,7 @@ export function readCorefile(text: string, file: string): Corefile {
 
 class CorefileError extends Error {}
 
-/** Words and quoted texts; what follows a `#` is a comment. */
+/** Splits a Corefile into words and quoted strings, skipping `#` comments. */
 function tokenize(text: string): readonly Token[] {
   return text
     .split('\n')

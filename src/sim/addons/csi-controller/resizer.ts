@@ -19,7 +19,7 @@ function isLess(a: string | number, b: string | number): boolean {
   return compareQuantities(parseQuantity(a), parseQuantity(b)) < 0;
 }
 
-/** A claim that is seen for the first time, or that asks for more than before. */
+/** Whether a claim is new, or requests more storage than before. */
 export function requestsMoreStorage(claim: PersistentVolumeClaim, old: PersistentVolumeClaim | undefined): boolean {
   return !old || isLess(requestedStorage(old), requestedStorage(claim));
 }

@@ -26,7 +26,7 @@ const ATTACH_JITTER_US = 900_000;
 const DETACH_US = 700_000;
 const EXPAND_US = 600_000;
 const GIB = 2 ** 30;
-/** One pool of storage, as large as a small data centre's. */
+/** The capacity of the backend's single storage pool. */
 const POOL_BYTES = 64 * 1024 * GIB;
 
 /** Immutable. */

@@ -5,7 +5,7 @@ import type { EndpointSlice, HTTPIngressPath, Ingress, IngressClass, IngressServ
 import { readyAddresses } from '../../net/endpoints.ts';
 import type { Location, NginxConfiguration, NginxServer } from '../../wire/nginx.ts';
 
-/** What the controller's caches hold. */
+/** Read access to the controller's informer caches. */
 export interface IngressSource {
   readonly ingresses: readonly Ingress[];
   readonly classOf: (name: string) => IngressClass | undefined;

@@ -157,7 +157,7 @@ function filterRules(sets: Entries, ports: readonly ProxyPort[], node: ProxyNode
   table.add('KUBE-IPVS-OUT-FILTER', ...ports.flatMap((port) => sourceDropRules(port, node)).sort());
   table.add('KUBE-FORWARD', ...forwardRules());
   table.add('KUBE-NODE-PORT', `${setComment('KUBE-HEALTH-CHECK-NODE-PORT')} -j ACCEPT`);
-  // Whatever else listens on this node must not be reached through the addresses of Services.
+  // Other listeners on this node must not be reachable through Service addresses.
   for (const set of [
     'KUBE-LOAD-BALANCER',
     'KUBE-CLUSTER-IP',

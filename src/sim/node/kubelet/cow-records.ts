@@ -18,7 +18,7 @@ export class CowRecords<T extends Owned> {
   private owner: RecordOwner = { owner: true };
   private readonly copy: (record: T) => T;
 
-  /** `copy` makes an independent copy: what is immutable inside may be shared. */
+  /** `copy` returns an independent copy of a record, which may share its immutable parts. */
   constructor(copy: (record: T) => T) {
     this.copy = copy;
   }

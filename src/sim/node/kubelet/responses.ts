@@ -215,7 +215,7 @@ function onList(state: KubeletState, message: ListResponse, ctx: Context): void 
   scheduleRegistration(state, ctx);
 }
 
-/** Until the API server has said which pods belong here, nothing in the runtime is an orphan (SourcesReady). */
+/** Models SourcesReady: until the pod informer has synced, nothing in the runtime counts as an orphan. */
 const arePodsSynced = ({ client }: KubeletState): boolean => client.informers.get('pods')?.synced ?? false;
 
 /** Records the latest state of a sandbox or container whose pod is not known yet. */

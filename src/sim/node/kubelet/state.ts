@@ -177,7 +177,7 @@ export interface PodWorker extends Owned {
     | {
         readonly reason: string;
         readonly message: string;
-        /** Not its own fault: the node was short of something. */ readonly isDisruption?: boolean;
+        /** The pod was evicted because of node pressure, not for exceeding its own limits. */ readonly isDisruption?: boolean;
       }
     | undefined;
   /** The status manager's cached status, to be written to the API. */

@@ -1,4 +1,4 @@
-// The strategic merge patches that the kubelet sends: only what differs, lists with merge keys element by element.
+// Builds the kubelet's strategic merge patches: only changed fields, and lists with merge keys element by element.
 import { mapped } from '../../../base/mapped.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Json, JsonObject, NodeCondition, NodeStatus, PodCondition, PodStatus } from '../../api/generated/types.ts';

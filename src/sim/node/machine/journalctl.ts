@@ -93,7 +93,7 @@ export function journalctl(given: readonly string[], process: ProgramProcess): n
   return 0;
 }
 
-/** New lines are shown as they come, until Control-C. */
+/** Prints new lines as they are logged, until Control-C. */
 function follow(first: string, wanted: JournalFilter, process: ProgramProcess): number {
   process.emit(first);
   for (;;) {

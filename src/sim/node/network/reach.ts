@@ -1,4 +1,4 @@
-// How a process in a container reaches others.
+// Opens connections from a process in a container.
 import type { Connections, ToolProcess } from '../shell/process.ts';
 import type { Dial, Dialled } from '../../wire/network.ts';
 export type ClientProcess = ToolProcess & Connections;

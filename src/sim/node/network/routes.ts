@@ -1,4 +1,4 @@
-// Where a connection goes (models the rules of kube-proxy and the routes between nodes).
+// Routes a connection to its destination (models the rules of kube-proxy and the routes between nodes).
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
 import { containsAddress, parseAddress } from '../../net/addresses.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';

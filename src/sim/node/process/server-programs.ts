@@ -11,7 +11,7 @@ import { flagValue } from './server-ports.ts';
 import { absolute } from '../shell/files.ts';
 import type { Files } from '../shell/files.ts';
 
-/** Where a server runs, and what it serves. */
+/** A server's environment and content. */
 export interface ServerContext {
   readonly image: CatalogueImage;
   readonly config: ContainerConfig;
@@ -19,7 +19,7 @@ export interface ServerContext {
   readonly root: string | undefined;
   /** The pod's IP. */
   readonly ip: string;
-  /** The address that the request comes from. */
+  /** The client's address. */
   readonly client: string;
   readonly files: Files;
   /** Time of the request, relative to the server's start. */

@@ -1,7 +1,7 @@
 import type { ContainerConfig } from '../../wire/cri.ts';
 import { ROOT_USER } from '../shell/access.ts';
 
-/** A container without anything of its own, for tests to add to. */
+/** A minimal container configuration for tests to extend. */
 export const CONFIG: ContainerConfig = {
   name: 'c',
   attempt: 0,

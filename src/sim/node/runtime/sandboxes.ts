@@ -174,7 +174,7 @@ export function discardContainer(state: RuntimeState, containerId: string): void
   state.volumes.delete(containerId);
 }
 
-/** Forgets a sandbox and all its containers; what was not stopped is stopped first. */
+/** Removes a sandbox and its containers, stopping any that still run. */
 export function removePodSandbox(state: RuntimeState, { requestId, sandboxId }: RemovePodSandboxRequest, ctx: Context): void {
   if (state.networks.delete(sandboxId)) deleteNetwork(state, sandboxId, 0, ctx);
   const podUid = state.sandboxes.get(sandboxId)?.podUid;

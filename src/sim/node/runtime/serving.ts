@@ -1,4 +1,4 @@
-// How a container responds on its ports.
+// Computes a container's responses on its ports.
 import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';

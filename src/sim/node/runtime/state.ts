@@ -36,7 +36,7 @@ export interface RequestLoad {
 }
 export const NO_REQUEST_LOAD: RequestLoad = { cpuNs: 0, busyUnixUs: 0 };
 
-/** A container with what the runtime knows of its process. Immutable: a change makes a new record. */
+/** A container and the state of its process. Immutable: a change creates a new record. */
 export interface ContainerRecord {
   readonly container: RuntimeContainer;
   readonly config: ContainerConfig;
@@ -150,7 +150,7 @@ export interface RuntimeState {
    */
   readonly volumes: LazyMap<string, readonly FileEvent[]>;
   readonly devices: LazyMap<string, Device>;
-  /** What CNI set up, by sandbox. */
+  /** The CNI results, by sandbox. */
   readonly networks: LazyMap<string, CniResult>;
   readonly containers: LazyMap<string, ContainerRecord>;
   readonly cniCalls: LazyMap<number, CniCall>;
@@ -183,7 +183,7 @@ interface ContainerStream {
   readonly containerId: string;
   readonly timer: TimerId;
 }
-/** A log that is followed. What was printed until `sentUs` after the start has been sent. */
+/** A followed log. Output up to `sentUs` after the process started has been sent. */
 export interface LogStream extends ContainerStream {
   readonly kind: 'log';
   readonly options: LogOptions;

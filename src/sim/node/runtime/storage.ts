@@ -55,7 +55,7 @@ interface StorageLocation {
   readonly key: string;
 }
 
-/** Where the files of a pod are: its volumes, and the layers of its running containers. */
+/** Lists the locations of a pod's files: its volumes, and the writable layers of its running containers. */
 function storageLocations(state: RuntimeState, podUid: string): readonly StorageLocation[] {
   const volumes = [...state.volumes.keys()].filter((key) => key.startsWith(`${podUid}/`));
   const containers = [...state.containers.values()].map((record) => record.container);

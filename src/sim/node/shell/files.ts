@@ -15,7 +15,7 @@ export function fileFromStart(path: string, content: string | undefined): FileEv
 /** The volume key of the node's own filesystem, part of which hostPath exposes. */
 export const HOST = '/';
 
-/** How a process sees files. */
+/** A process's view of the filesystem. */
 export interface FileView {
   readonly mounts: readonly Mount[];
   readonly volumes: { get(volume: string): readonly FileEvent[] | undefined };

@@ -32,7 +32,7 @@ export interface ShellHost {
   readonly from?: ShellCheckpoint | undefined;
   /** The current time. Checkpoints are recorded up to it, and only the first output part after it is reported. */
   readonly nowUs?: number;
-  /** When the container's process started, in microseconds since 1970; what `date` prints follows from it. */
+  /** The start of the container's process in Unix microseconds, which `date` is based on. */
   readonly startedUnixUs?: number;
   /** Records all output up to this time, for a log or a waiting client. */
   readonly record?: { readonly untilUs: number };
@@ -83,7 +83,7 @@ export interface ShellRun {
   readonly serving: RunningServer | undefined;
   readonly memory: readonly MemoryStep[];
   readonly busy: readonly BusySpan[];
-  /** When it told the container's process to end (`nginx -s quit`, `kill 1`). */
+  /** The time at which the command signalled the main process to stop (`nginx -s quit`, `kill 1`). */
   readonly stopsMainUs: number | undefined;
   /** With `record`: the commands that were under way at its end. */
   readonly doing: readonly (readonly string[])[];

@@ -10,7 +10,7 @@ export interface InputPart {
   readonly text: string;
   readonly key?: 'interrupt' | 'end';
 }
-/** `endUs` undefined: more may come. */
+/** A process's stdin. `endUs` is undefined while it is still open. */
 export interface ProcessInput {
   readonly parts: readonly InputPart[];
   readonly endUs: number | undefined;

@@ -101,7 +101,7 @@ export interface Connections {
 /** A service's state. For a stopped service, `pid` is its last PID. */
 export interface ServiceState {
   readonly isActive: boolean;
-  /** It starts with the machine. */
+  /** The service starts at boot. */
   readonly isEnabled: boolean;
   readonly sinceUnixUs: number;
   readonly pid: number;

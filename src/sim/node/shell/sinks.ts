@@ -14,7 +14,7 @@ export interface Sink {
   readonly isLost?: boolean;
 }
 
-/** Where a part of a pipeline reads and writes. */
+/** The input and outputs of one pipeline stage. */
 export interface StageStreams {
   readonly input: InputReader;
   readonly output: Sink | undefined;

@@ -35,7 +35,7 @@ export abstract class StreamedProcess extends HostedProcess {
   protected wanted: PendingDial | undefined;
   /** The next future output is known, so simulation can stop. */
   protected told = false;
-  /** When `timeout` ends what is running. */
+  /** The time at which `timeout` kills the running command. */
   protected limitUs = Infinity;
 
   constructor(host: ShellHost, files?: Files) {

@@ -97,7 +97,7 @@ function printVariables(process: ToolProcess, names: readonly string[]): number 
 
 // ---- archives ----
 
-/** `tar cf - PATH…` and `tar xf - [-C FOLDER]`: what kubectl cp runs. */
+/** Supports `tar cf - PATH…` and `tar xf - [-C FOLDER]`, which kubectl cp runs. */
 function tar(args: readonly string[], process: ToolProcess): number {
   if (!process.hasTar) {
     process.emit('sh: tar: not found\n', 'err');

@@ -1,4 +1,4 @@
-// A world for one scenario: the control plane with the recorded flags, the fake kubelet and the recorder.
+// The cluster for one scenario: the control plane with the recorded flags, the fake kubelet and the recorder.
 import type { ApiResponse } from '../../../sim/wire/api.ts';
 import { kubectlActor } from '../../../kubectl/actor.ts';
 import type { Boot } from '../../../sim/cluster.ts';

@@ -5,8 +5,8 @@ import { equal, canonicalJson } from './json.ts';
 import type { Expectation, ExpectedEvent, PodGroup, PodOperation, RecordedEvent, Recording, Scenario, Sequence } from './scenario.ts';
 
 /**
- * `exact`: equal to what all real runs showed. `variant`: equal to one of them. `within`: equal to none, but with everything
- * that they have in common and with no state that none of them showed.
+ * `exact`: matches what all real runs agree on. `variant`: matches one run. `within`: matches no run, but has every state common to all of
+ * them and none that no run had.
  */
 type MatchKind = 'exact' | 'variant' | 'within';
 const MATCH_KINDS: readonly MatchKind[] = ['exact', 'variant', 'within'];

@@ -1,4 +1,4 @@
-// How a pod tells the recorded fake kubelet to behave: annotations `kubelet.golden/…`.
+// Reads the `kubelet.golden/…` annotations that control the fake kubelet's handling of a pod.
 import type { Pod } from '../../../sim/api/generated/types.ts';
 
 export const annotation = (pod: Pod, name: string): string | undefined => pod.metadata.annotations?.[`kubelet.golden/${name}`];

@@ -1,4 +1,4 @@
-// What the recorded fake kubelet writes: Node objects and the status of pods.
+// Builds the Node objects and pod statuses that the recorded fake kubelet writes.
 import { formatTime } from '../../../base/time.ts';
 import type { Pod } from '../../../sim/api/generated/types.ts';
 import type { Plain } from './json.ts';

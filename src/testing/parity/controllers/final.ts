@@ -1,4 +1,4 @@
-// The objects that are left at the end, without what differs from run to run.
+// The final objects, without the fields that vary between runs.
 import { isObject } from '../../../base/is-object.ts';
 import { by } from '../../../base/order.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';

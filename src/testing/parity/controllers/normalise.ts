@@ -78,7 +78,7 @@ class ObjectTracker {
   readonly trajectories = new Map<string, unknown[]>();
   readonly groups = new Map<string, unknown[][]>();
   readonly order: PodOperation[] = [];
-  /** The last state of what still exists, by id. */
+  /** The last state of each object that still exists, by id. */
   readonly left = new Map<string, LogEntry>();
   private readonly lives = new Map<string, ObjectHistory>();
   private readonly story: RunData;
@@ -239,7 +239,7 @@ function placement(story: RunData, left: Iterable<LogEntry>): Record<string, Rec
   return sorted(result) as Record<string, Record<string, number>>;
 }
 
-/** What one pod contributes to an invariant. */
+/** Returns a pod's contribution to an invariant. */
 function weight({ what, selector }: Invariant, pod: Pod): number {
   if (!Object.entries(selector).every(([key, value]) => pod.metadata.labels?.[key] === value)) return 0;
   if (what === 'allPods') return 1;

@@ -19,7 +19,7 @@ export type RecorderInput =
 
 export interface RecorderState {
   client: ApiClient<number>;
-  /** Every watch event since the world began, in the order in which they came. */
+  /** Every watch event since the start, in order. */
   log: LogEntry[];
   answers: Map<number, ApiResponse>;
   /** The highest resourceVersion seen, by plural. */

@@ -61,7 +61,7 @@ function optionsOf(query: URLSearchParams): RequestOptions {
   };
 }
 
-/** Options of a DELETE may stand in the query instead of the body. */
+/** DeleteOptions may be in the query instead of the body. */
 function deleteOptions(query: URLSearchParams): object | undefined {
   const grace = query.get('gracePeriodSeconds');
   const propagationPolicy = query.get('propagationPolicy');

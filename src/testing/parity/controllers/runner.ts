@@ -45,11 +45,11 @@ class Player {
   private readonly marks = new Map<string, number>();
   private readonly marksRv: Record<string, number> = {};
   private readonly timing: Record<string, number> = {};
-  /** What `${name}` in later steps stands for. */
+  /** The values of `${name}` in later steps. */
   private readonly names = new Map<string, string>();
   /** The number of log entries from before the first step. */
   private before = 0;
-  /** How far `lastChangeUs` has looked into the log. */
+  /** The number of log entries already scanned for `lastChangeUs`. */
   private looked = 0;
   private lastChangeUs = 0;
   private previousMs = 0;
@@ -92,7 +92,7 @@ class Player {
     };
   }
 
-  /** Nodes first, Ready and untainted, then the namespace with what its controllers put into it. */
+  /** Waits for the nodes to be Ready and untainted, then creates the namespace and waits for its default objects. */
   private setUp(): void {
     const {
       cluster: { nodes, kubelet },
@@ -135,7 +135,7 @@ class Player {
     this.steps.push(response ? { ...played, response } : played);
   }
 
-  /** Does what a step says; a request's answer is recorded. */
+  /** Performs a step, and returns the response if it is a request. */
   private perform(step: Step): Step['response'] {
     const { request, wait, ref, node, kubelet, watch } = step;
     if (request) return this.request(step);
@@ -224,7 +224,7 @@ class Player {
     return all ? candidates.length > 0 && matching === candidates.length : matching > 0;
   }
 
-  /** Until nothing that belongs to the scenario (Events aside) changed for `quietMs`. */
+  /** Runs until no object of the scenario, other than Events, has changed for `quietMs`. */
   private settle(quietMs: number, maxMs: number): void {
     const limitUs = this.cluster.nowUs + maxMs * MS;
     this.lookForChanges();

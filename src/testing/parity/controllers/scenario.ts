@@ -1,4 +1,4 @@
-// The format of recorded scenarios: what was done to a real cluster, and what was seen of it through watches.
+// The format of recorded scenarios: the steps run on a real cluster, and the results observed through watches.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -136,7 +136,7 @@ export type PodOperation = readonly [string, string];
 export type Counts = Readonly<Record<string, number>>;
 type ByName<T> = Readonly<Record<string, T>>;
 
-/** What one run showed, with names, hashes, addresses and times replaced by placeholders. */
+/** The result of one run, with names, hashes, addresses and times replaced by placeholders. */
 export interface Recording {
   readonly events: readonly RecordedEvent[];
   readonly trajectory: ByName<Sequence>;
@@ -149,7 +149,7 @@ export interface Recording {
   readonly steps: readonly Step[];
 }
 
-/** What all real runs agree on, and where they differ the variants. */
+/** The results common to all real runs, with variants where they differ. */
 export interface Expectation {
   readonly events: readonly ExpectedEvent[];
   readonly eventsSometimes?: readonly ExpectedEvent[];
@@ -202,7 +202,7 @@ export interface LogEntry {
   readonly initial?: boolean;
 }
 
-/** One JSON line a scenario; docs/decisions/0007-controllers-parity.md says how each file was recorded. */
+/** One JSON line per scenario. docs/decisions/0007-controllers-parity.md describes how each file was recorded. */
 const FIXTURES = ['fixtures/scenarios.ndjson.gz', 'fixtures/further.ndjson.gz'];
 
 function unpack(fixture: string): readonly Scenario[] {
@@ -212,7 +212,7 @@ function unpack(fixture: string): readonly Scenario[] {
   return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Scenario);
 }
 
-/** The scenarios that the project carries, or those of a folder with one JSON file each. */
+/** Loads the bundled scenarios, or those in a directory with one JSON file each. */
 export function loadScenarios(directory?: string): readonly Scenario[] {
   if (directory === undefined) return FIXTURES.flatMap(unpack);
   const files = readdirSync(directory)

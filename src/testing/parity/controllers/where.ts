@@ -21,7 +21,7 @@ export function valueAt(object: unknown, path: string): unknown {
 const number = (value: unknown): number => Number(value ?? 0);
 const isSet = (value: unknown): boolean => value !== undefined && value !== null;
 
-/** What each condition asks of the value (and of the object that it is in). */
+/** The predicate of each condition, given the value and its containing object. */
 const CONDITIONS: Readonly<Record<string, (value: unknown, operand: unknown, object: unknown) => boolean>> = {
   gte: (value, operand) => number(value) >= number(operand),
   lte: (value, operand) => number(value) <= number(operand),

@@ -6,7 +6,7 @@ import type { Output, Recording } from './scenario.ts';
 export interface Difference {
   /** `kubectl logs app`, `events Pod/app`, `pods app` */
   readonly part: string;
-  /** What only the real cluster showed begins with `-`, what only the simulated one showed with `+`. */
+  /** Lines only in the real cluster's result start with `-`, and lines only in the simulated one with `+`. */
   readonly patch: string;
 }
 
@@ -33,7 +33,7 @@ function shown({ command, code, stdout, stderr }: Output): string {
 const lines = (entries: Recording['pods' | 'events'][string] = []): string =>
   entries.map((entry) => (typeof entry === 'string' ? `${entry}\n` : `${entry.join('\n  ')}\n`)).join('');
 
-/** Empty if a simulated run shows what the real one did. */
+/** Lists the differences between a real and a simulated run. */
 export function differences(real: Recording, simulated: Recording): readonly Difference[] {
   return [
     ...real.outputs.flatMap((output, i) => {

@@ -1,4 +1,4 @@
-// Plays a scenario against a cluster, a real one or the simulated one, and writes down what was seen.
+// Plays a scenario against a real or simulated cluster and records the observations.
 import { isObject } from '../../../base/is-object.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { fulfils } from '../controllers/where.ts';
@@ -17,7 +17,7 @@ export interface Driver {
   /** Takes a machine's name and `on` or `off`. */
   power(args: readonly string[]): Promise<void>;
   sleep(seconds: number): Promise<void>;
-  /** Waits until `isReached` holds for what was seen, at most `seconds`; false if it does not. */
+  /** Waits up to `seconds` for `isReached` to hold. Returns false on timeout. */
   until(isReached: () => boolean, seconds: number): Promise<boolean>;
   /** Waits for the watches to catch up. */
   settle?(): Promise<void>;

@@ -9,7 +9,7 @@ export interface Step {
   readonly apply?: string;
   /** A command line without `kubectl`; single quotes hold words together. Its output is compared. */
   readonly kubectl?: string;
-  /** What that command reads, with `-i`. */
+  /** The command's stdin, for `-i`. */
   readonly stdin?: string;
   /** Waits until a pod meets the conditions or, if none are given, until it is gone. */
   readonly until?: { readonly pod: string } & Where;

@@ -37,7 +37,7 @@ const booted = new Map<number, Kernel>();
 export class SimulatedCluster implements Driver {
   readonly kernel: Kernel;
   private readonly namespace: string;
-  /** What was seen of the second node before the scenario began. */
+  /** The number of events observed for the second node before the scenario began. */
   private readonly seenBefore: number;
 
   constructor({ name: namespace, hasSecondNode }: Scenario) {

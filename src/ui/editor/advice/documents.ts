@@ -113,7 +113,7 @@ function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaE
 
 /** A suggested fix for an error. */
 export interface Advice {
-  /** In the visitor's language. */
+  /** In the user's language. */
   readonly sentence: string;
   /** The range of the incorrect text. */
   readonly range: TextRange;

@@ -19,7 +19,7 @@ const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(0, 
 /** Kubernetes' own groups; those that a CustomResourceDefinition adds have a domain. */
 const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group.endsWith('.k8s.io');
 
-/** What is wrong with a kind that is not among the served ones. */
+/** Explains why a kind is not served. */
 export function explainKind({ apiVersion, kind }: KnownKind, served: readonly KnownKind[]): ExplainedKind {
   const group = groupOf(apiVersion);
   const say = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone', all: readonly string[] = []): string =>

@@ -42,7 +42,7 @@ const OPTIONS: monaco.editor.IStandaloneEditorConstructionOptions = {
   smoothScrolling: false,
   cursorBlinking: 'solid',
   fontLigatures: false,
-  // The browser's own menu cuts, copies and pastes in the visitor's language.
+  // The browser's own menu offers cut, copy and paste in the user's language.
   contextmenu: false,
   renderFinalNewline: 'on',
   largeFileOptimizations: true,

@@ -49,7 +49,7 @@ function createYamlWorker<T extends object>(options: ForeignWorkerOptions): mona
   });
 }
 
-/** The link to the schema's file says nothing to a reader. */
+/** The link to the schema file is of no use to the user. */
 const SOURCE_LINE = /\n*Source: \[[^\]]*\]\([^)]*\)\s*$/;
 
 const ONLY_TITLE = /^#### [^\n]*$/;

@@ -27,7 +27,7 @@ const STOPPED = {
 } as const;
 const canStop = (kind: string): kind is keyof typeof STOPPED => kind in STOPPED;
 
-/** The frame of a component: its name, its purpose and its contents. A stopped one says what follows from that. */
+/** The frame of a component: its name, purpose and contents. A stopped component shows the consequence of stopping it. */
 export function Card({ actor, title, hint, purpose, aside, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
   const stopped = useWorld(({ model }) => model.facts.parts.some((part) => part.id === actor && part.stopped));
