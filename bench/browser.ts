@@ -9,10 +9,10 @@ import { findBrowser } from '../tools/find-browser.mjs';
 import { median, percentile } from './lib.ts';
 
 const OUT_DIR = '.cache/bench/page';
-const VIEWPORT = { width: 1440, height: 900 };
+export const VIEWPORT = { width: 1440, height: 900 };
 const VISITS = 5;
 const FRAMES_MS = 10_000;
-const PATIENCE_MS = 240_000;
+export const PATIENCE_MS = 240_000;
 const FLAGS = [
   '--disable-gpu',
   '--disable-quic',
@@ -23,7 +23,7 @@ const FLAGS = [
 ];
 
 /** Builds and serves the page, opens a browser, and gives both to `work`. */
-async function withBrowser(work: (browser: Browser, url: string) => Promise<number>): Promise<number> {
+export async function withBrowser(work: (browser: Browser, url: string) => Promise<number>): Promise<number> {
   await build({ logLevel: 'error', build: { outDir: OUT_DIR } });
   const server = await preview({ logLevel: 'error', build: { outDir: OUT_DIR }, preview: { host: '127.0.0.1', port: 0 } });
   const browser = await chromium.launch({ executablePath: await findBrowser(), chromiumSandbox: false, args: FLAGS });
@@ -39,7 +39,7 @@ const fact = (page: Page, name: string, text: string): Locator =>
   page.getByTestId(`fact-${name}`).locator('dd').getByText(text, { exact: true });
 
 /** Waits until all nodes are Ready. */
-const usable = (page: Page, nodes = 3): Promise<void> => fact(page, 'nodes', String(nodes)).waitFor({ timeout: PATIENCE_MS });
+export const usable = (page: Page, nodes = 3): Promise<void> => fact(page, 'nodes', String(nodes)).waitFor({ timeout: PATIENCE_MS });
 
 /** Runs in the page and records when its three nodes are Ready. Polling from outside would be delayed by the editor loading. */
 function noteWhenUsable(): void {
@@ -93,7 +93,7 @@ export function pageScriptKiB(): Promise<number> {
 }
 
 /** Records the time between frames, in ms, for `durationMs`. */
-function frameTimes(page: Page, durationMs: number): Promise<readonly number[]> {
+export function frameTimes(page: Page, durationMs: number): Promise<readonly number[]> {
   return page.evaluate(
     (forMs) =>
       new Promise<number[]>((resolve) => {

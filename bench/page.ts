@@ -44,4 +44,18 @@ export const benchmarks: readonly Benchmark[] = [
     better: 'lower',
     run: async () => (await import('./browser.ts')).busySceneMs('apps'),
   },
+  {
+    name: 'decision: p95 what-if redraw, 100 nodes',
+    unit: 'ms',
+    limit: 100,
+    better: 'lower',
+    run: async () => (await import('./decision.ts')).whatIfRedrawMs(),
+  },
+  {
+    name: 'decision: p95 frame while stepping, 1,000 nodes',
+    unit: 'ms',
+    limit: 33,
+    better: 'lower',
+    run: async () => (await import('./decision.ts')).steppingFrameMs(),
+  },
 ];

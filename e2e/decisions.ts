@@ -1,9 +1,9 @@
-/** Objects to be scheduled, and the way to the decision about one of them. */
+// Builds objects to schedule, and opens the decision about one of them.
 import type { Page } from '@playwright/test';
 import { expect } from './support.ts';
 import { writeFile } from './world.ts';
 
-/** Applies objects as lines of JSON: the editor indents nothing in them. */
+/** Applies objects as single lines of JSON, which the editor does not re-indent. */
 export async function apply(page: Page, objects: readonly object[], answer: string): Promise<void> {
   await writeFile(page, objects.map((object) => JSON.stringify(object)).join('\n---\n'));
   await page.getByTestId('apply').click();

@@ -69,6 +69,8 @@ export interface AttemptNode {
   readonly region?: string | undefined;
   /** The host ports that the pod wants and that are in use here. */
   readonly ports?: readonly number[];
+  /** The pod's claims whose volumes are tied to some nodes, including this one. */
+  readonly claims?: readonly string[];
   readonly cpu: NodeResourceUsage;
   readonly memory: NodeResourceUsage;
   readonly taints: readonly string[];

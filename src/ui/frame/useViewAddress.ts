@@ -1,5 +1,6 @@
 // Keeps `?view=` in step with the open view. The Scheduling view adds `pod=ns/name`, and in a share link also `tab` and `step`.
 import { useEffect } from 'react';
+import { useDecisionPlayer } from '../../state/decision-player.ts';
 import { openScheduling, useScheduling } from '../../state/scheduling.ts';
 import type { SchedulingTab } from '../../state/scheduling.ts';
 import { showView, useViews } from '../../state/views.ts';
@@ -13,7 +14,8 @@ export function addStepParameters({ searchParams }: URL): void {
   const { open, place, step } = useScheduling.getState();
   if (!open) return;
   searchParams.set('tab', place.tab);
-  if (place.tab !== 'picture') searchParams.set('step', String(step + 1));
+  const shown = place.tab === 'picture' ? (useDecisionPlayer.getState().controls?.step ?? 0) : step;
+  searchParams.set('step', String(shown + 1));
 }
 
 function write(): void {
@@ -41,7 +43,9 @@ export function useViewAddress(): void {
     const stops = [useScheduling.subscribe(write), useViews.subscribe(write)];
     const view = VIEW_IDS.find((id) => id === searchParams.get('view'));
     if (view === VIEW) {
-      useScheduling.setState({ step: Number(searchParams.get('step') ?? 0) - 1 });
+      const step = Number(searchParams.get('step') ?? 0) - 1;
+      if (searchParams.get('tab') !== 'picture') useScheduling.setState({ step });
+      else if (Number.isInteger(step) && step > 0) useDecisionPlayer.setState({ firstStep: step });
       openScheduling({
         pod: searchParams.get('pod') ?? '',
         tab: TABS.find((tab) => tab === searchParams.get('tab')) ?? (searchParams.has('step') ? 'steps' : 'picture'),

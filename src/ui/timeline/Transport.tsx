@@ -12,6 +12,7 @@ import { formatVirtualTime } from '../frame/virtualTime.ts';
 import { ChapterBar } from '../story/ChapterBar.tsx';
 import { LevelSwitch } from '../story/LevelSwitch.tsx';
 import { PaceMenu } from './PaceMenu.tsx';
+import { useMoves } from './useMoves.ts';
 import styles from './Timeline.module.css';
 
 /** Below this width, the step and speed fields collapse into one menu. */
@@ -96,59 +97,29 @@ export function Transport({ asList, onList }: { readonly asList: boolean; readon
 
 function StepButtons({ tight }: { readonly tight: boolean }): React.JSX.Element {
   const { t } = useTranslation('timeline');
-  const ready = useWorld((state) => state.status === 'ready');
-  const past = useWorld((state) => state.model.position < state.model.endPosition);
+  const { playing, toStart, back, toggle, next, toEnd } = useMoves();
+  const props = (testId: string, onClick: (() => void) | undefined): object => ({
+    unavailable: !onClick,
+    onClick,
+    'data-testid': testId,
+    'data-moves': '',
+  });
+  const label = playing ? t('pause') : t('play');
+  const play = { look: 'primary', icon: playing ? 'pause' : 'play', ...props('play', toggle) } as const;
   return (
     <>
-      {!tight && (
-        <IconButton
-          icon="toStart"
-          label={t('start')}
-          unavailable={!ready}
-          onClick={() => void world.seek({ position: 0 })}
-          data-testid="to-start"
-        />
+      {!tight && <IconButton icon="toStart" label={t('start')} {...props('to-start', toStart)} />}
+      <IconButton icon="stepBack" label={t('stepBack')} {...props('step-back', back)} />
+      {tight ? (
+        <IconButton {...play} label={label} />
+      ) : (
+        <Button {...play} className={styles['play']}>
+          {label}
+        </Button>
       )}
-      <IconButton
-        icon="stepBack"
-        label={t('stepBack')}
-        unavailable={!ready}
-        onClick={() => void world.stepBack()}
-        data-testid="step-back"
-      />
-      <Play tight={tight} />
-      <IconButton icon="step" label={t('step')} unavailable={!ready} onClick={() => void world.step()} data-testid="step" />
-      {!tight && (
-        <IconButton
-          icon="toEnd"
-          label={t('end')}
-          unavailable={!past}
-          onClick={() => void world.seek({ position: useWorld.getState().model.endPosition })}
-          data-testid="to-end"
-        />
-      )}
+      <IconButton icon="step" label={t('step')} {...props('step', next)} />
+      {!tight && <IconButton icon="toEnd" label={t('end')} {...props('to-end', toEnd)} />}
     </>
-  );
-}
-
-function Play({ tight }: { readonly tight: boolean }): React.JSX.Element {
-  const { t } = useTranslation('timeline');
-  const playing = useWorld((state) => state.playing);
-  const ready = useWorld((state) => state.status === 'ready');
-  const label = playing ? t('pause') : t('play');
-  const common = {
-    look: 'primary',
-    icon: playing ? 'pause' : 'play',
-    unavailable: !ready,
-    onClick: () => world.toggle(),
-    'data-testid': 'play',
-  } as const;
-  return tight ? (
-    <IconButton {...common} label={label} />
-  ) : (
-    <Button {...common} className={styles['play']}>
-      {label}
-    </Button>
   );
 }
 

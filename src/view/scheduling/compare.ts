@@ -1,7 +1,7 @@
 // Two decisions about one pod from the same moment, side by side.
 import type { Attempt } from '../../sim/scheduler/framework/attempt.ts';
 
-/** What became of a node: its total, or who refused it and why; `chosen` if it won. */
+/** A node's result: its total score, or the plugin and reason that rejected it. */
 export interface Side {
   readonly total: number | undefined;
   readonly refusedBy: string;

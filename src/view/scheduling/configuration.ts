@@ -1,6 +1,6 @@
 import type { SessionInput } from '../../protocol/index.ts';
 
-/** What kube-scheduler runs with when it is given nothing, written out. */
+/** kube-scheduler's default configuration. */
 export const DEFAULT_CONFIGURATION = `apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 percentageOfNodesToScore: 0   # 0: adapts to the size of the cluster
@@ -59,10 +59,10 @@ profiles:
           shape: [{utilization: 0, score: 0}, {utilization: 80, score: 10}, {utilization: 100, score: 5}]
 `;
 
-/** Starting points, by the code of their name. */
+/** Configuration templates, by translation key. */
 export const TEMPLATES = { default: DEFAULT_CONFIGURATION, packing: MOST_ALLOCATED, twoProfiles: TWO_PROFILES } as const;
 
-/** The configuration that decided at a moment; what was given at that very moment comes after it. */
+/** The configuration in force at a time. One applied at exactly that time is not yet in force. */
 export function configurationAt(inputs: readonly SessionInput[], atUs: number): string {
   const given = inputs.findLast((each) => each.input.type === 'schedulerConfigure' && each.atUs < atUs)?.input;
   return given?.type === 'schedulerConfigure' ? given.yaml : DEFAULT_CONFIGURATION;

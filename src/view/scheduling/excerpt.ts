@@ -26,7 +26,7 @@ function yamlOf(value: unknown): readonly string[] {
   return yamlText(value).trimEnd().split('\n');
 }
 
-/** What tells an item of a list apart from the others: its name or key, shown above the field. */
+/** The name or key that identifies a list item, shown above the field. */
 function identity(item: unknown, next: Key | undefined): readonly string[] {
   if (!isObject(item)) return [];
   return ['name', 'topologyKey', 'key']
@@ -46,7 +46,7 @@ function scalarNeighbours(parent: unknown, key: Key): { readonly before: readonl
     : { before: show(keys.slice(Math.max(0, at - NEIGHBOURS), at)), after: show(keys.slice(at + 1, at + 1 + NEIGHBOURS)) };
 }
 
-/** The excerpt around `path`; a field that the object does not have stands there as absent. */
+/** The excerpt around `path`. A missing field is marked as absent. */
 export function excerpt(object: unknown, path: string): readonly ExcerptLine[] {
   const keys = parsePath(path);
   const lines: ExcerptLine[] = [];
@@ -114,7 +114,7 @@ interface Tolerating {
 }
 const GIVEN: readonly unknown[] = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'];
 
-/** The pod without the tolerations that DefaultTolerationSeconds gives to nearly every pod, and how many those are: they say when it is evicted. */
+/** Removes the tolerations added by DefaultTolerationSeconds, which only affect eviction, and counts them. */
 export function ownTolerations(pod: object): { readonly pod: object; readonly given: number } {
   const { spec } = pod as Tolerating;
   const all = spec?.tolerations ?? [];

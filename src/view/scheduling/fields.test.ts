@@ -19,7 +19,7 @@ metadata:
 spec: {}
 `;
 
-test('requests of every container, read and changed; the rest of the text stays', () => {
+test('container requests are read and changed without touching other fields', () => {
   expect(requestFields(POD).map(({ container, resource, value }) => `${container} ${resource} ${value}`)).toEqual([
     'main cpu 500m',
     'main memory ',
@@ -35,7 +35,7 @@ test('requests of every container, read and changed; the rest of the text stays'
   expect(requestFields('spec: [')).toEqual([]);
 });
 
-test('labels and taints as kubectl takes them', () => {
+test('labels and taints use kubectl notation', () => {
   const tainted = withTag(NODE, 'taints', 'team=a:NoSchedule') ?? '';
   expect(tagsOf(tainted, 'taints')).toEqual(['team=a:NoSchedule']);
   expect(tagsOf(withTag(tainted, 'taints', 'old:PreferNoSchedule') ?? '', 'taints')).toEqual(['team=a:NoSchedule', 'old:PreferNoSchedule']);

@@ -1,4 +1,4 @@
-// What could be changed so that a node takes a pod: as data, and carried out on the objects.
+// Changes to a pod or node that would resolve a rejection, and functions that apply them.
 import type { Node, Pod, Taint } from '../../sim/api/generated/types.ts';
 import type { Collision } from '../../sim/scheduler/framework/attempt.ts';
 import { parsePath } from './excerpt.ts';
@@ -22,7 +22,7 @@ const amount = ({ params }: Collision, name: string): number => Number(params[na
 /** The taint that a cordoned node has. */
 export const CORDONED = 'node.kubernetes.io/unschedulable';
 
-/** Changes of the pod or of that node that would settle a collision; none for what neither can help. */
+/** Returns the changes to the pod or node that would resolve a collision, if any. */
 export function fixesFor(collision: Collision, node: string): readonly Fix[] {
   const key = text(collision, 'key');
   switch (collision.code) {
@@ -66,7 +66,7 @@ export function fixesFor(collision: Collision, node: string): readonly Fix[] {
 
 const relaxed = ({ pod: path = '' }: Collision): Fix => ({ kind: 'relax', index: Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0) });
 
-/** What the node's label would have to be for one requirement; nothing where the node's name is meant. */
+/** The label change that satisfies one requirement; none if the requirement is on the node name. */
 function relabelled(collision: Collision, node: string): readonly Fix[] {
   const [key, value] = [text(collision, 'key'), text(collision, 'values').split(', ')[0] ?? ''];
   const label = (wanted: string): readonly Fix[] => [{ kind: 'label', node, key, value: wanted }];
@@ -105,7 +105,7 @@ export function changesPod(fix: Fix): boolean {
   return fix.kind === 'tolerate' || fix.kind === 'drop' || fix.kind === 'request' || fix.kind === 'relax';
 }
 
-/** The same value without what stands at the path. */
+/** Returns a copy without the field at the path. */
 function without(value: unknown, [key, ...rest]: ReturnType<typeof parsePath>): unknown {
   const next = (inner: unknown): readonly unknown[] => (rest.length === 0 ? [] : [without(inner, rest)]);
   if (Array.isArray(value)) return value.flatMap((inner: unknown, i) => (i === key ? next(inner) : [inner]));
@@ -173,12 +173,12 @@ export function fixedNode(node: Node, fix: Fix): Node {
   }
 }
 
-/** What a person would edit of a pod: no status, no fields that the server manages. */
+/** The editable part of a pod, without status and server-managed fields. */
 export function editablePod({ apiVersion, kind, metadata: { name, namespace, labels }, spec }: Pod): Pod {
   return { apiVersion, kind, metadata: { name, namespace, ...(labels && { labels }) }, ...(spec && { spec }) };
 }
 
-/** What a person would edit of a node: labels, taints, cordon, and how much of everything there is. */
+/** The editable part of a node: labels, taints, cordon and allocatable resources. */
 export function editableNode({ apiVersion, kind, metadata: { name, labels }, spec, status }: Node): Node {
   const { taints, unschedulable } = spec ?? {};
   return {

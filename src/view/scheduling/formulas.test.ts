@@ -22,7 +22,7 @@ function isTrue(text: string): boolean {
   return String(evaluate(left.replaceAll('×', '*'))) === right;
 }
 
-test('every formula shown for the recorded decisions comes to the recorded number', () => {
+test('every formula shown for the recorded decisions evaluates to the recorded score', () => {
   const wrong: string[] = [];
   let shown = 0;
   for (const { id, cluster, pod, expect: recorded } of cases) {

@@ -1,8 +1,8 @@
-// Where the numbers of a score come from, as arithmetic with its own values: the same in every language.
+// Formulas that show how a score was calculated. They are the same in every language.
 import type { Attempt, Normalization, ScoreTerm } from '../../sim/scheduler/framework/attempt.ts';
 
 export interface ScoreFormula {
-  /** The parts of the raw score; codes that are no arithmetic come as `code` with `params` for words. */
+  /** The terms of the raw score. Terms that need words have a `code` and `params`. */
   readonly terms: readonly { readonly text: string; readonly code: string; readonly params: ScoreTerm['params'] }[];
   readonly raw: string;
   readonly normalised: string;
@@ -61,7 +61,7 @@ function termText(plugin: string, { code, params }: ScoreTerm): string {
       const place = `${String(params['topologyKey'] ?? '')}=${String(params['domain'] ?? '')}`;
       if (plugin === 'InterPodAffinity') return `${place}: ${signed(number(params, 'sum'))}`;
       const [count, factor, maxSkew] = [number(params, 'count'), number(params, 'factor'), number(params, 'maxSkew')];
-      // The factor is the logarithm of the number of places and two more.
+      // The factor is log(number of domains + 2).
       return `${place}: ${count} × ln(${Math.round(Math.exp(factor)) - 2} + 2) + (${maxSkew} − 1) = ${round(count * factor + maxSkew - 1)}`;
     }
     case 'image': {
@@ -132,7 +132,7 @@ function normalisedText(how: Normalization, raw: number, normalised: number, all
   }
 }
 
-/** How one node's score of one plugin comes about; undefined where there is none. */
+/** The calculation of one plugin's score for one node; undefined if it has no score. */
 export function formulaOf({ detail }: Attempt, node: number, column: number): ScoreFormula | undefined {
   const row = detail?.score?.[node];
   const head = detail?.columns?.[column];

@@ -5,7 +5,7 @@ import type { Model } from '../model.ts';
 
 /** A name, a zone and a size for one more node: large enough for the pod, where the fewest nodes are. */
 export function nodeToAdd({ nodes: known, inputs }: Pick<Model, 'nodes' | 'inputs'>, found: FoundAttempt | undefined): MachineSpec {
-  // One that was added and has not registered yet has taken its name too.
+  // A node that was added but has not registered yet still reserves its name.
   const coming = inputs.flatMap(({ input }) => (input.type === 'nodeAdd' && !known.has(input.node.name) ? [input.node] : []));
   const nodes = [...known.values(), ...coming];
   let number = nodes.length + 1;

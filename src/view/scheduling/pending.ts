@@ -1,10 +1,10 @@
-// Why a pod waits: node by node, what would have to change.
+// Explains why a pod is pending, and what would have to change on each node.
 import type { Attempt, AttemptDetail, Collision, FilterRow } from '../../sim/scheduler/framework/attempt.ts';
 import { CORDONED, fixesFor } from './fixes.ts';
 import type { Fix } from './fixes.ts';
 import { refusalBy } from './steps.ts';
 
-/** One thing in the way: who says so, in the plugin's own words and as a collision where it names fields. */
+/** One obstacle: the plugin, its message, and the conflicting fields if known. */
 export interface Obstacle {
   readonly plugin: string;
   readonly reasons: readonly string[];
@@ -22,12 +22,12 @@ export interface PendingGroup {
 
 export interface Pending {
   /**
-   * noNodes: there is none. never: as the pod and the nodes are, no node takes it even when empty. waits: some node
+   * noNodes: the cluster has no nodes. never: no node would accept the pod even if empty. waits: some node
    * would, once pods leave it. whole: refused before any node was looked at.
    */
   readonly kind: 'noNodes' | 'never' | 'waits' | 'whole';
   readonly message: string;
-  /** Who refused the pod as a whole, in its own words. */
+  /** The plugin that rejected the pod in PreFilter, and its message. */
   readonly refusal?: { readonly plugin: string; readonly message: string } | undefined;
   readonly groups: readonly PendingGroup[];
 }
@@ -71,7 +71,7 @@ function hasMoreRoom(obstacles: readonly Obstacle[], others: readonly Obstacle[]
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** The plugin that refused the pod before any node, or that left only nodes to look at that are not there. */
+/** The plugin that rejected the pod in PreFilter, or restricted it to nodes that do not exist. */
 function refusalOfAll({ plugin, message = '', plugins = [] }: Partial<AttemptDetail['preFilter']> = {}): Pending['refusal'] {
   if (plugin !== undefined) return { plugin, message };
   const narrowing = plugins.find(({ nodes }) => nodes !== undefined);
@@ -96,7 +96,7 @@ export function pendingOf({ outcome, message = '', detail }: Attempt): Pending |
     groups.set(key, { ...best, nodes: [...(known?.nodes ?? []), row.node] });
   }
   const kind = rows.every(isPermanent) ? 'never' : 'waits';
-  // The fewest obstacles first: the shortest way to a node.
+  // Groups with the fewest obstacles come first.
   return {
     kind,
     message,

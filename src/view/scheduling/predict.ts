@@ -14,12 +14,12 @@ export interface Question {
   readonly right: readonly string[];
 }
 
-/** The choice that says that nobody refuses, or that no node is helped. */
+/** The answer for "no plugin rejects it" or "no node qualifies". */
 export const NOBODY = '';
 const REFUSALS_MAX = 3;
 const CHOICES_MAX = 5;
 
-/** At most `max` of them, the wanted ones among them, in their own order. */
+/** Picks at most `max` items, including the wanted ones, in their original order. */
 function some(all: readonly string[], wanted: readonly string[], max: number): readonly string[] {
   const chosen = new Set(wanted.slice(0, max));
   for (const each of all) if (chosen.size < max) chosen.add(each);
@@ -48,7 +48,7 @@ function refusalQuestions(attempt: Attempt, steps: readonly Step[]): readonly Qu
 }
 
 function winnerQuestion({ detail, outcome }: Attempt, steps: readonly Step[]): readonly Question[] {
-  // Where all are equal the draw decides, which nobody can foresee.
+  // A tie among all nodes is broken at random, so it cannot be predicted.
   if (outcome !== 'scheduled' || !detail || detail.feasible.length <= detail.best.length) return [];
   const before = steps.findIndex((step) => step.station === 'preScore' || step.station === 'score');
   return [
@@ -71,7 +71,7 @@ export function questionsOf(attempt: Attempt, steps: readonly Step[]): readonly 
     .sort((a, b) => a.before - b.before);
 }
 
-/** How far one may go towards `wanted` before a question has to be answered, and which. */
+/** The furthest step towards `wanted` before an unanswered question, and that question. */
 export function upTo(
   questions: readonly Question[],
   answered: ReadonlyMap<string, string>,

@@ -13,7 +13,7 @@ export function quantity(resource: string, value: number): string {
 }
 
 /** The inverse of `quantity`, for a value that the API server has accepted. */
-function amountOf(resource: string, text: string | number = 0): number {
+export function amountOf(resource: string, text: string | number = 0): number {
   const [, digits, suffix = '', binary] = /^(.*?)(?:([numkKMGTPE])(i)?)?$/.exec(String(text)) ?? [];
   const power = suffix === '' ? 0 : 'num kMGTPE'.indexOf(suffix.replace('K', 'k')) - 3;
   return Math.round(Number(digits) * (binary ? 1024 : 1000) ** power * (resource === 'cpu' ? 1000 : 1));

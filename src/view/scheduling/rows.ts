@@ -14,7 +14,7 @@ export interface NodeRow {
   readonly total: number | undefined;
 }
 
-/** Every node that the attempt looked at, in that order; those that it did not look at last. */
+/** The evaluated nodes in order, followed by those that were not evaluated. */
 export function rowsOf({ detail }: Attempt, nodes: readonly AttemptNode[]): readonly NodeRow[] {
   const zones = new Map(nodes.map(({ name, zone }) => [name, zone]));
   const scores = new Map((detail?.score ?? []).map((row, i) => [row.node, i]));

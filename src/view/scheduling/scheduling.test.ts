@@ -97,7 +97,7 @@ const nodes = ['a', 'b', 'c', 'd', 'e'].map((name, i) => ({
   residents: [],
 }));
 
-test('a refusal that only counts because of nominated pods is a refusal, and an obstacle', () => {
+test('a rejection caused only by nominated pods counts as an obstacle', () => {
   const crowded: FilterRow = {
     ...full('b'),
     plugins: { TaintToleration: 'passed', NodeResourcesFit: 'passed' },
@@ -107,9 +107,9 @@ test('a refusal that only counts because of nominated pods is a refusal, and an 
   expect(pendingOf(unplaced([crowded]))?.groups[0]?.obstacles).toMatchObject([{ plugin: 'NodeResourcesFit', collision: cpu }]);
 });
 
-describe('the road', () => {
+describe('steps', () => {
   const steps = stepsOf(attempt);
-  test('a node is asked plugin by plugin, up to its first refusal', () => {
+  test('a node is filtered plugin by plugin until its first rejection', () => {
     expect(steps.map(({ station, node, plugin }) => `${station} ${node} ${plugin}`)).toEqual([
       'queue -1 -1',
       'preFilter -1 0',
@@ -134,7 +134,7 @@ describe('the road', () => {
     ]);
     expect([...skippedStations(steps)]).toEqual(['postFilter']);
   });
-  test('nothing is known before its step', () => {
+  test('no result is revealed before its step', () => {
     const at = stepOf(steps, 'filter', 1, 0);
     expect([
       isKnown(steps, at, 'filter', 0, 0),
@@ -144,7 +144,7 @@ describe('the road', () => {
     ]).toEqual([true, true, false, false]);
     expect(isKnown(steps, steps.length - 1, 'score', 1, 1)).toBe(true);
   });
-  test('by node and by station, both ways', () => {
+  test('stepping by node and by stage works in both directions', () => {
     expect([toNode(steps, 3, 1), toNode(steps, 5, -1), toNode(steps, 6, -1), toNode(steps, 0, -1)]).toEqual([5, 3, 5, 0]);
     expect([toStation(steps, 3, 1), toStation(steps, 4, -1), toStation(steps, 2, -1), toStation(steps, 19, 1)]).toEqual([9, 2, 1, 19]);
   });
@@ -156,7 +156,7 @@ describe('the road', () => {
 
 describe('excerpts', () => {
   const pod = { spec: { containers: [{ name: 'main', image: 'x', resources: { requests: { cpu: '3', memory: '1Gi' } } }], priority: 0 } };
-  test('paths', () =>
+  test('field paths are parsed', () =>
     expect(parsePath('spec.containers[0].resources.requests["nvidia.com/gpu"]')).toEqual([
       'spec',
       'containers',
@@ -165,7 +165,7 @@ describe('excerpts', () => {
       'requests',
       'nvidia.com/gpu',
     ]));
-  test('the field stands among its neighbours and is marked', () => {
+  test('the field is highlighted among its siblings', () => {
     expect(excerpt(pod, 'spec.containers[0].resources.requests["cpu"]').map(({ text, marked }) => (marked ? `>${text}` : text))).toEqual([
       'spec:',
       '  containers:',
@@ -176,7 +176,7 @@ describe('excerpts', () => {
       '        memory: 1Gi',
     ]);
   });
-  test('a missing field says so', () => {
+  test('a missing field is marked as absent', () => {
     expect(excerpt(pod, 'spec.tolerations').at(-1)).toEqual({ text: '  tolerations:', marked: true, absent: true });
     expect(excerpt({}, 'metadata.labels["disk"]')).toEqual([{ text: 'metadata.labels.disk:', marked: true, absent: true }]);
   });
@@ -188,7 +188,7 @@ describe('excerpts', () => {
 });
 
 describe('formulas', () => {
-  test('every number of a score', () => {
+  test('every term of a score is shown', () => {
     expect(formulaOf(attempt, 0, 0)).toMatchObject({
       terms: [{ text: 'cpu: (4000 − 1500) × 100 / 4000 = 62' }, { text: 'memory: (8 − 2) × 100 / 8 = 75' }],
       raw: '(62 + 75) / 2 = 68',
@@ -197,7 +197,7 @@ describe('formulas', () => {
     });
     expect(formulaOf(attempt, 1, 1)).toMatchObject({ raw: '1', normalised: '100 − 1 × 100 / 1 = 0', weighted: '0 × 3 = 0' });
   });
-  test('what made the difference', () => {
+  test('the scores that decided the winner are listed', () => {
     expect(differences(attempt, 'c', 'd')).toEqual([
       { plugin: 'TaintToleration', by: 300 },
       { plugin: 'NodeResourcesFit', by: 13 },
@@ -206,7 +206,7 @@ describe('formulas', () => {
 });
 
 describe('why pending', () => {
-  test('never: emptying nodes helps nowhere; waits: it does somewhere', () => {
+  test('a pod waits if emptying a node would help, and otherwise never fits', () => {
     expect(pendingOf(unplaced([tainted('a'), tainted('b')]))).toMatchObject({
       kind: 'never',
       groups: [{ nodes: ['a', 'b'], permanent: true }],
@@ -246,7 +246,7 @@ describe('why pending', () => {
     expect(fixedPod(pod, request).spec?.containers[0]?.resources?.requests).toEqual({ cpu: '1750m' });
     expect(fixedNode(node, grow).status?.allocatable).toEqual({ cpu: '5250m' });
   });
-  test("a node's name is no label, and other labels may have to go", () => {
+  test('a node name requirement gets no label fix, and conflicting labels are removed', () => {
     const wish = (params: object, node = 'metadata.labels["disk"]'): Collision => ({
       code: 'nodeAffinity',
       pod: 'spec',
@@ -263,7 +263,7 @@ describe('why pending', () => {
       'unlabel',
     ]);
   });
-  test('refused before any node: who says so, and which nodes are missing', () => {
+  test('a PreFilter rejection names the plugin and the missing nodes', () => {
     const refused = (preFilter: AttemptDetail['preFilter']): Attempt => ({
       ...placeless,
       outcome: 'unschedulable',
@@ -287,7 +287,7 @@ describe('why pending', () => {
     };
     expect(pendingOf(unplaced([row]))?.groups[0]?.obstacles.map(({ plugin }) => plugin)).toEqual(['NodeUnschedulable']);
   });
-  test('quantities', () =>
+  test('quantities are formatted', () =>
     expect([
       quantity('cpu', 1500),
       quantity('cpu', 2000),
@@ -295,7 +295,7 @@ describe('why pending', () => {
       quantity('memory', 3 * 2 ** 20),
       quantity('pods', 5),
     ]).toEqual(['1500m', '2', '1Gi', '3Mi', '5']));
-  test('a node to add has a free name, room enough, and stands where there are fewest', () => {
+  test('a new node gets an unused name, enough room and the zone with the fewest nodes', () => {
     const nodes = new Map(
       [
         ['node-2', 'x'],
@@ -305,7 +305,7 @@ describe('why pending', () => {
     );
     const spec = nodeToAdd({ nodes, inputs: [] }, undefined);
     expect(spec).toMatchObject({ name: 'node-4', zone: 'y', cpu: '4', memory: '8Gi' });
-    // One that has not registered yet has taken its name and its place.
+    // A node that has not registered yet still counts for names and zones.
     expect(nodeToAdd({ nodes, inputs: [{ position: 0, atUs: 0, input: { type: 'nodeAdd', node: spec } }] }, undefined)).toMatchObject({
       name: 'node-5',
       zone: 'x',
@@ -338,7 +338,7 @@ describe('why pending', () => {
 describe('predictions', () => {
   const steps = stepsOf(attempt);
   const questions = questionsOf(attempt, steps);
-  test('refusals and the winner are asked for, each before it is shown', () => {
+  test('rejections and the winner are asked before they are shown', () => {
     expect(questions.map(({ kind, node, before, right }) => [kind, node, steps[before]?.station, right])).toEqual([
       ['refusal', 'a', 'filter', ['TaintToleration']],
       ['refusal', 'b', 'filter', ['NodeResourcesFit']],
@@ -347,11 +347,11 @@ describe('predictions', () => {
     expect(questions[0]?.choices).toEqual(['TaintToleration', 'NodeResourcesFit', NOBODY]);
     expect(questions[2]?.choices).toEqual(['c', 'd']);
   });
-  test('nobody is asked to foresee a draw among all', () => {
+  test('a tie among all nodes is not asked', () => {
     const tied = questionsOf({ ...attempt, detail: attempt.detail && { ...attempt.detail, best: ['c', 'd'] } }, steps);
     expect(tied.map(({ kind }) => kind)).toEqual(['refusal', 'refusal']);
   });
-  test('one does not get past an open question', () => {
+  test('an unanswered question blocks later steps', () => {
     expect(upTo(questions, new Map(), 19)).toMatchObject({ index: 1, question: { node: 'a' } });
     expect(upTo(questions, new Map(questions.map(({ id }) => [id, ''])), 19)).toEqual({ index: 19, question: undefined });
   });
@@ -359,7 +359,7 @@ describe('predictions', () => {
 
 describe('many nodes', () => {
   const rows = rowsOf(attempt, nodes);
-  test('rows know their reason, their total, and that they were not looked at', () => {
+  test('rows carry their rejection reason, total and whether they were evaluated', () => {
     expect(rows.map(({ node, refusedBy, total, filter }) => [node, refusedBy, total, filter])).toEqual([
       ['a', 'TaintToleration', undefined, 0],
       ['b', 'NodeResourcesFit', undefined, 1],
@@ -368,7 +368,7 @@ describe('many nodes', () => {
       ['e', '', undefined, -1],
     ]);
   });
-  test('groups, search, order, and the edges of a long list', () => {
+  test('rows can be grouped, searched, sorted and truncated', () => {
     expect(byReason(rows).map(({ key, rows: members }) => [key, members.length])).toEqual([
       ['', 2],
       ['untolerated taint', 1],
@@ -385,7 +385,7 @@ describe('many nodes', () => {
   });
 });
 
-test('two decisions side by side: the winners, then what changed', () => {
+test('a comparison lists the winners first, then the changed nodes', () => {
   const rows = compare(unplaced([tainted('a'), full('b'), full('c'), tainted('d')]), attempt);
   expect(rows.map(({ node, changed }) => [node, changed])).toEqual([
     ['c', true],
@@ -396,7 +396,7 @@ test('two decisions side by side: the winners, then what changed', () => {
   expect(rows[0]).toMatchObject({ before: { refusedBy: 'NodeResourcesFit', chosen: false }, after: { total: 368, chosen: true } });
 });
 
-test('the configuration that runs is the last one given before the playhead', () => {
+test('the running configuration is the last one applied before the playhead', () => {
   const inputs: readonly SessionInput[] = [
     { position: 5, atUs: 0, input: { type: 'schedulerConfigure', yaml: 'one' } },
     { position: 9, atUs: 0, input: { type: 'schedulerConfigure', yaml: 'two' } },

@@ -1,4 +1,4 @@
-// One attempt as a road that can be walked: which plugin looks at which node, in the order of the real cycle.
+// Splits an attempt into steps of one plugin and one node, in the order of the scheduling cycle.
 import type { Attempt, FilterRow, Refusal } from '../../sim/scheduler/framework/attempt.ts';
 
 export const STATIONS = [
@@ -37,7 +37,7 @@ export function filterColumns({ detail }: Attempt): readonly string[] {
   return Object.keys(detail?.filter?.[0]?.plugins ?? {});
 }
 
-/** A plugin's refusal of a node: its own, or the one that ended it for the node, which counts nominated pods in. */
+/** A plugin's rejection of a node, including one caused only by nominated pods. */
 export function refusalBy({ first, plugins }: FilterRow, plugin: string): Pick<Refusal, 'code' | 'reasons'> | undefined {
   const verdict = plugins[plugin];
   return first?.plugin === plugin ? first : verdict === 'passed' ? undefined : verdict;
@@ -93,13 +93,13 @@ export function stepsOf(attempt: Attempt): readonly Step[] {
   return [...looked, ...scoreSteps(attempt), step('reserve'), step('permit'), step('bind')];
 }
 
-/** Stations that this attempt does not come to. */
+/** The stages that this attempt does not reach. */
 export function skippedStations(steps: readonly Step[]): ReadonlySet<Station> {
   const visited = new Set(steps.map((each) => each.station));
   return new Set(STATIONS.filter((station) => !visited.has(station)));
 }
 
-/** The first step of the next station (+1), or of this one, and if it is there already of the one before (-1). */
+/** The first step of the next stage (+1), or of the current or previous stage (-1). */
 export function toStation(steps: readonly Step[], index: number, direction: 1 | -1): number {
   const here = steps[index]?.station;
   if (direction === 1) {
@@ -137,7 +137,7 @@ export function stepOf(steps: readonly Step[], station: Station, node: number, p
   );
 }
 
-/** What is known after a step: whether a cell of a station has been decided. Before, nothing of it may be shown. */
+/** Whether a cell has been evaluated by a given step. Until then it must stay hidden. */
 export function isKnown(steps: readonly Step[], index: number, station: Station, node: number, plugin: number): boolean {
   const at = STATIONS.indexOf(station);
   const here = steps[index];

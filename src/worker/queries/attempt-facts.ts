@@ -9,7 +9,7 @@ import type {
   Toleration,
   WeightedPodAffinityTerm,
 } from '../../sim/api/generated/types.ts';
-import { formatLabelSelector, formatSelector, matchesLabelSelector, selectorOf } from '../../sim/api/selectors.ts';
+import { formatLabelSelector, formatSelector, matchesLabelSelector, matchesNodeSelector, selectorOf } from '../../sim/api/selectors.ts';
 import type { NodeInfo } from '../../sim/scheduler/node-info.ts';
 import { type PodInfo, podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import type { SchedulerState } from '../../sim/scheduler/state.ts';
@@ -123,11 +123,19 @@ function resourceUsageOn(info: NodeInfo, resource: string): AttemptNode['cpu'] {
 }
 
 /** Lists all nodes in the order in which the attempt evaluated them. */
-export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): readonly AttemptNode[] {
+export function nodesOf(
+  { cache, listers }: Pick<SchedulerState, 'cache'> & Partial<Pick<SchedulerState, 'listers'>>,
+  pod: Pod,
+): readonly AttemptNode[] {
   const keys = labelKeysOf(pod);
   const waiting = podInfoOf(pod);
   const regionKey = regionKeyOf(waiting);
   const selectors = [...spreadSelectors(pod)];
+  const volumes = waiting.claimKeys.flatMap((key) => {
+    const claim = listers?.get('persistentvolumeclaims', key);
+    const selector = listers?.get('persistentvolumes', claim?.spec?.volumeName ?? '')?.spec?.nodeAffinity?.required;
+    return selector ? { claim: claim?.metadata.name ?? '', selector } : [];
+  });
   const count = (pods: readonly PodInfo[], selector: LabelSelector | undefined): number =>
     pods.filter((each) => each.namespace === pod.metadata.namespace && matchesLabelSelector(selector, each.labels)).length;
   return [...cache.order()].map((slot) => {
@@ -143,6 +151,7 @@ export function nodesOf({ cache }: Pick<SchedulerState, 'cache'>, pod: Pod): rea
           pods.some(({ hostPorts }) => hostPorts.some((used) => used.port === port && used.protocol === protocol)),
         )
         .map(({ port }) => port),
+      claims: volumes.filter(({ selector }) => node && matchesNodeSelector(selector, node)).map(({ claim }) => claim),
       residents: pods.map((resident) => ({
         key: resident.key,
         workload: workloadOf(resident.pod),

@@ -6,7 +6,7 @@ import { Button } from '../../shared/Button.tsx';
 import { notify } from '../../shared/notices.ts';
 import { takeFailure } from '../../session/failures.ts';
 
-/** One more node, large enough for the pod, in the zone that has the fewest. */
+/** Adds a node large enough for the pod, in the zone with the fewest nodes. */
 export function AddNode({ found }: { readonly found: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const nodes = useWorld((state) => state.model.nodes);

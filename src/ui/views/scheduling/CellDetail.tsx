@@ -23,7 +23,7 @@ interface CellDetailProps extends DetailProps {
   readonly station: Cell['station'];
 }
 
-/** The cell that is pointed at, else the one of this step, or that which made the winner win. */
+/** The hovered cell, else the current step's cell, else the score that decided the winner. */
 function useCell({ attempt }: FoundAttempt): Cell | undefined {
   return useWalk(({ pointed, pinned, steps, index }) => {
     const step = steps[index];
@@ -47,7 +47,7 @@ function lastCell(station: Cell['station'], node: number, plugin: number): Cell 
   return last;
 }
 
-/** What one cell rests on: in Filter the two fields that collide, in Score the arithmetic. */
+/** Explains one cell: the conflicting fields of a filter, or the arithmetic of a score. */
 export function CellDetail({ found, messageId, station }: CellDetailProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const cell = useCell(found);
@@ -148,7 +148,7 @@ function Fields({
   );
 }
 
-/** Scrolls as far as the marked lines need to be seen. */
+/** Scrolls the highlighted lines into view. */
 function showMarked(pre: HTMLElement | null): void {
   const marked = pre?.querySelectorAll('[data-marked]');
   const [first, last] = [marked?.item(0), marked?.item(marked.length - 1)];
@@ -157,7 +157,7 @@ function showMarked(pre: HTMLElement | null): void {
   pre.scrollTop += Math.max(0, Math.min(last.getBoundingClientRect().bottom - seen.bottom, first.getBoundingClientRect().top - seen.top));
 }
 
-/** Lines of an object's YAML, with those marked that matter. */
+/** An excerpt of an object's YAML with the relevant lines highlighted. */
 export function Excerpt({
   title,
   lines,

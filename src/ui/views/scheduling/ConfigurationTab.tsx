@@ -13,7 +13,7 @@ import { beginEdits, edit } from './edits.ts';
 import { Problems } from './Problems.tsx';
 import styles from './Scheduling.module.css';
 
-/** What is being written stays while the view is closed. */
+/** The draft survives closing the view. */
 const useDraft = create<{ readonly draft: string | undefined }>(() => ({ draft: undefined }));
 const setDraft = (draft: string | undefined): void => useDraft.setState({ draft });
 

@@ -4,14 +4,14 @@ import styles from './Scheduling.module.css';
 
 interface EditProps {
   readonly title: string;
-  /** What of it is changed; empty if nothing is. */
+  /** A summary of the changes; empty if there are none. */
   readonly edited: string;
   readonly open?: boolean;
   readonly testId: string;
   readonly children: ReactNode;
 }
 
-/** A part of the what-if that folds. It begins open where something is changed; from then on only the visitor folds it, so that nothing moves while one types. */
+/** A collapsible section of the what-if. It starts open if it has changes, and then only the user toggles it. */
 export function Edit({ title, edited, open = edited !== '', testId, children }: EditProps): React.JSX.Element {
   const [begins] = useState(open);
   return (

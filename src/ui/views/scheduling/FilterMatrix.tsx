@@ -14,7 +14,7 @@ import styles from './Scheduling.module.css';
 
 type Verdict = 'passed' | 'refused' | 'wouldRefuse' | 'notAsked' | 'hidden';
 
-/** What may be shown of a cell at this step. After the first refusal the cycle asks nobody else about the node. */
+/** The visible state of a cell at this step. Filtering of a node stops at its first rejection. */
 function verdictOf(row: FilterRow, plugin: string, column: number, first: number, known: boolean): Verdict {
   if (!known) return 'hidden';
   const passed = refusalBy(row, plugin) === undefined;
@@ -26,7 +26,7 @@ interface PodWithNomination {
   readonly status?: { readonly nominatedNodeName?: string };
 }
 
-/** Nodes × Filter plugins, as far as the cycle has come. */
+/** The table of nodes and Filter plugins, up to the current step. */
 export function FilterMatrix({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { attempt, nodes } = found;
@@ -115,7 +115,7 @@ function MatrixRow({
   const record = found.attempt.detail?.filter?.[row.filter];
   if (!record) return null;
   const first = columns.indexOf(record.first?.plugin ?? '');
-  // A refused node is over with its first refusal: what the others would say is known from then on.
+  // After a node's first rejection, the results of the remaining plugins are shown too.
   const knownFrom = (column: number): boolean =>
     isKnown(steps, index, 'filter', row.filter, first !== -1 && column > first ? first : column);
   const refused = first !== -1 && knownFrom(first);

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { closeScheduling, openScheduling, showBeside, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
 import type { AttemptSummary } from '../../../protocol/index.ts';
+import { preemptionStory } from '../../../view/scheduling/scene.ts';
 import { Button, IconButton } from '../../shared/Button.tsx';
 import { closeInspector, foldEditor, foldTimeline, focusStage, hasRoomBeside, makeRoomBeside, useLayout } from '../../frame/layout.ts';
 import { formatVirtualTime } from '../../frame/virtualTime.ts';
@@ -37,19 +38,24 @@ interface HeaderProps {
   readonly children: React.ReactNode;
 }
 
-/** Which pod and which of its attempts; what came of it; and the ways back. */
+/** Selects the pod and the attempt, and shows the outcome and the view's buttons. */
 export function Header({ pod, attempts, shown, children }: HeaderProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const keys = usePodKeys(pod);
   const told = useWalk(isTold);
   const outcome = useOutcome();
   const details = useScheduling((state) => state.place.tab !== 'picture');
-  const newer = shown && attempts.find((each) => !each.later && each.messageId > shown.messageId);
+  // The picture draws all attempts of a preemption as one, and must not reveal where the pod lands.
+  const storyOf = ({ messageId }: AttemptSummary): number =>
+    (details ? undefined : preemptionStory(attempts, messageId)?.first) ?? messageId;
+  const newer = shown && attempts.find((each) => !each.later && storyOf(each) > storyOf(shown));
   const name = (each: AttemptSummary): string =>
     t(each.later ? 'attemptLater' : 'attemptName', { number: each.attempts, time: formatVirtualTime(each.atUs) });
   return (
     <header className={styles['head']}>
-      <h2 className={styles['title']}>{t('title')}</h2>
+      <h2 className={styles['title']} data-picture={!details || undefined}>
+        {t('title')}
+      </h2>
       {keys.length > 0 && (
         <select
           className={styles['select']}
@@ -66,7 +72,7 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
           ))}
         </select>
       )}
-      {attempts.length > 1 && (
+      {new Set(attempts.map(storyOf)).size > 1 && (
         <select
           className={styles['select']}
           aria-label={t('attempt')}
@@ -89,7 +95,7 @@ export function Header({ pod, attempts, shown, children }: HeaderProps): React.J
       )}
       {newer && (
         <p className={styles['newer']} data-testid="scheduling-newer">
-          {t('newer', { number: newer.attempts, outcome: outcome(newer) })}
+          {details ? t('newer', { number: newer.attempts, outcome: outcome(newer) }) : t('picture.newer')}
           <Button small look="outlined" onClick={() => openScheduling({ pod, messageId: newer.messageId })}>
             {t('show')}
           </Button>

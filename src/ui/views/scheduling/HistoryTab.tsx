@@ -8,7 +8,7 @@ import { formatVirtualTime } from '../../frame/virtualTime.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** Every attempt to place the pod: when, what brought it back, what came of it. */
+/** Lists the pod's attempts with their time, requeueing event and outcome. */
 export function HistoryTab({
   pod,
   shown,

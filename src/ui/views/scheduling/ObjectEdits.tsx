@@ -15,7 +15,7 @@ interface EditProps {
   readonly edits: WhatIfEdits;
 }
 
-/** The pod's requests as fields, and all of it as text. */
+/** Edits the pod's requests in fields, or the whole pod as YAML. */
 export function PodEdit({ found, edits }: EditProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const original = podText(found);
@@ -71,7 +71,7 @@ function useNodeText(messageId: number, node: string): string {
   return original.node === node ? original.text : '';
 }
 
-/** A node's taints and labels, one by one, and all of it as text. */
+/** Edits a node's taints and labels individually, or the whole node as YAML. */
 export function NodeEdit({ found, messageId, edits }: EditProps & { readonly messageId: number }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const chosen = useEdits((state) => state.node) || found.nodes[0]?.name || '';
@@ -109,7 +109,7 @@ export function NodeEdit({ found, messageId, edits }: EditProps & { readonly mes
   );
 }
 
-/** Labels that every node has and no pod chooses by. */
+/** Standard labels that every node has and pods rarely select. */
 const EVERYWHERE = /^(beta\.)?kubernetes\.io\/(arch|os)=/;
 
 interface TagsProps {

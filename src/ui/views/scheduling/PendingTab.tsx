@@ -35,7 +35,7 @@ function useRemedies(pending: Pending | undefined, found: FoundAttempt, messageI
   return tried?.pending === pending ? tried?.remedies : undefined;
 }
 
-/** Why the pod has no node: group by group what is in the way, what would have to change, and a way to try it. */
+/** Explains why the pod is pending, with the obstacles and remedies of each group of nodes. */
 export function PendingTab({
   found,
   messageId,
@@ -78,7 +78,7 @@ export function PendingTab({
   );
 }
 
-/** Refused before any node was looked at: who says so, and what it needs. */
+/** Explains a rejection in PreFilter, before any node was evaluated. */
 function Whole({ plugin, message }: NonNullable<Pending['refusal']>): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const needs = useWords().needs(plugin);

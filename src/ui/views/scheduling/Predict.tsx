@@ -34,7 +34,7 @@ export function PredictSwitch(): React.JSX.Element {
   );
 }
 
-/** Why the right answer is right, from the attempt's own record. */
+/** Explains the correct answer from the attempt's record. */
 function useReason({ attempt }: FoundAttempt): (question: Question) => string {
   const { t } = useTranslation('scheduling');
   const words = useWords();
@@ -55,7 +55,7 @@ function useReason({ attempt }: FoundAttempt): (question: Question) => string {
   };
 }
 
-/** One question, all that is needed to answer it, and whether the guess was right and why. */
+/** A question with the facts needed to answer it, then feedback on the answer. */
 export function QuestionCard({ found, question }: { readonly found: FoundAttempt; readonly question: Question }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { answered } = useWalk();

@@ -8,7 +8,7 @@ import styles from './Scheduling.module.css';
 const RULES: readonly PreemptionRule[] = ['pdbViolations', 'highestPriority', 'sumOfPriorities', 'numberOfVictims', 'latestStartTime'];
 const SHOWN = 30;
 
-/** Preemption as it is weighed: who would have to leave where, who may stay, and rule by rule who is left. */
+/** Shows preemption: each candidate node's victims, and the tie-breaking rules that select one node. */
 export function PreemptionPanel({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { preemption } = found.attempt;
@@ -39,7 +39,7 @@ function KnownCandidates({ detail, nominated }: { readonly detail: PreemptionDet
   return <Candidates candidates={known} winner={told ? nominated : ''} />;
 }
 
-/** Nodes on which eviction would make room: who would have to leave, and who may stay. */
+/** Nodes on which preemption would make room, with their victims and reprieved pods. */
 export function Candidates({
   candidates,
   winner,
@@ -89,7 +89,7 @@ function Rules({ detail }: { readonly detail: PreemptionDetail }): React.JSX.Ele
       <ol className={styles['rules']}>
         {RULES.map((name, i) => {
           const rule = detail.rules[i];
-          // That the rules before sufficed is known with the last of them.
+          // Skipped rules are revealed together with the last rule that ran.
           const skipped = !rule && reached >= detail.rules.length - 1;
           return (
             <li key={name} data-now={(step?.part === 'rule' && step.plugin === i) || undefined} data-skipped={skipped || undefined}>
@@ -117,13 +117,13 @@ function Rules({ detail }: { readonly detail: PreemptionDetail }): React.JSX.Ele
 /** Added to each priority in the sum, so that several victims of negative priority are not better than one. */
 const PRIORITY_SHIFT = 2 ** 31;
 
-/** Values are kept so that higher is better; they are told as what they count. */
+/** Values are stored so that higher is better. This converts them back for display. */
 function ruleValue(rule: PreemptionRule, value: number, victims: number): string {
   if (rule === 'sumOfPriorities') return `${-value - victims * PRIORITY_SHIFT} + ${victims} × 2³¹`;
   return rule === 'latestStartTime' ? new Date(value / 1000).toISOString().slice(11, 19) : String(-value);
 }
 
-/** Nodes that would refuse the pod without their pods too, and those where eviction was tried in vain. */
+/** Nodes on which preemption cannot help. */
 function NotHelped({ attempt: { detail, preemption } }: { readonly attempt: Attempt }): React.JSX.Element | null {
   const { t } = useTranslation('scheduling');
   const untried = (detail?.filter ?? []).flatMap(({ node, first }) =>

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { EditProblem } from '../../../protocol/index.ts';
 import styles from './Scheduling.module.css';
 
-/** What is wrong with a text: the object, the field, the line, and the API's own words. */
+/** Lists validation errors with their object, field and line. */
 export function Problems({ title, problems }: { readonly title: string; readonly problems: readonly EditProblem[] }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   return (

@@ -5,7 +5,7 @@ import type { FoundAttempt } from '../../../protocol/index.ts';
 import { goToStation, isTold, useWalk } from './walk.ts';
 import styles from './Scheduling.module.css';
 
-/** What a station came to, once it is behind. */
+/** The result of a completed stage. */
 function useDone(found: FoundAttempt): (station: Station) => string {
   const { t } = useTranslation('scheduling');
   const { attempt, attempts } = found;
@@ -35,7 +35,7 @@ function useDone(found: FoundAttempt): (station: Station) => string {
   };
 }
 
-/** The ten stations in a row. Each leads to its last step; stations that are not needed are passed by. */
+/** The ten stages of an attempt. Clicking one goes to its last step; unused stages are skipped. */
 export function Road({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { steps, index } = useWalk();

@@ -6,7 +6,7 @@ import { Button } from '../../shared/Button.tsx';
 import styles from './Scheduling.module.css';
 
 export type Listing = 'nodes' | 'reason' | 'zone';
-/** Up to here all nodes are simply there. */
+/** Up to this many nodes are listed in full. */
 const FEW = 12;
 const TOP = 20;
 const MORE = 100;
@@ -24,14 +24,14 @@ export interface Rows {
 /** Keeps many nodes readable: the first and last of the list, a search, and groups. */
 export function useRows(all: readonly NodeRow[], listings: readonly Listing[], current: string): Rows {
   const { t } = useTranslation('scheduling');
-  // Who is refused is told by its reasons; who wins stands at the top.
+  // Rejected nodes are grouped by reason, and the winner is listed first.
   const [listing, setListing] = useState<Listing>(all.length > TOP * 2 && listings.includes('reason') ? 'reason' : 'nodes');
   const [text, setText] = useState('');
   const [extra, setExtra] = useState(0);
   const shown = text === '' ? listing : 'nodes';
   const matching = findRows(all, text);
   const { top, hidden, bottom } = edges(matching, TOP + extra, TOP);
-  // The node whose turn it is stays in sight wherever it stands in the list.
+  // The current node stays visible wherever it is in the list.
   const missing = [...top, ...bottom].some(({ node }) => node === current) ? undefined : matching.find(({ node }) => node === current);
   const tools =
     all.length <= FEW ? null : (
@@ -74,7 +74,7 @@ export function useRows(all: readonly NodeRow[], listings: readonly Listing[], c
   };
 }
 
-/** Keeps a row in sight whose turn it is. */
+/** Scrolls the current row into view. */
 export function useInSight(wanted: boolean): React.RefObject<HTMLTableRowElement | null> {
   const row = useRef<HTMLTableRowElement>(null);
   useEffect(() => {
@@ -83,7 +83,7 @@ export function useInSight(wanted: boolean): React.RefObject<HTMLTableRowElement
   return row;
 }
 
-/** The line for nodes in the middle of a long list. */
+/** The row that stands for the hidden middle of a long list. */
 export function HiddenRow({
   count,
   columns,
@@ -115,7 +115,7 @@ const SIDE = 6;
 const squares = (places: readonly number[]): string =>
   places.map((place) => `M${(place % ACROSS) * PITCH + 1} ${Math.floor(place / ACROSS) * PITCH + 1}h${SIDE}v${SIDE}h-${SIDE}z`).join('');
 
-/** A square for every node: full where the pod fits, hollow where it does not, and the one whose turn it is. */
+/** One square per node: filled if feasible, hollow if rejected, and outlined if current. */
 function NodeField({ rows, current }: { readonly rows: readonly NodeRow[]; readonly current: string }): React.JSX.Element {
   const places = (wanted: (row: NodeRow) => boolean): readonly number[] =>
     rows.flatMap((row, place) => (row.node !== current && wanted(row) ? [place] : []));
@@ -136,7 +136,7 @@ function NodeField({ rows, current }: { readonly rows: readonly NodeRow[]; reado
 
 interface GroupsProps {
   readonly groups: readonly RowGroup[];
-  /** The node whose turn it is, or that was chosen. */
+  /** The current or chosen node. */
   readonly current: string;
   readonly nameOf: (group: RowGroup) => string;
   readonly onPick: (row: NodeRow) => void;

@@ -2,6 +2,7 @@ import './texts.ts';
 import { useEffect, useState } from 'react';
 import { Tabs } from 'radix-ui';
 import { useTranslation } from 'react-i18next';
+import { playDecision } from '../../../state/decision-player.ts';
 import { openScheduling, showSchedulingTab, useScheduling } from '../../../state/scheduling.ts';
 import type { SchedulingTab } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -25,7 +26,7 @@ import { isTold, takeUp, useWalk } from './walk.ts';
 import { WhatIfTab } from './WhatIfTab.tsx';
 import styles from './Scheduling.module.css';
 
-/** A scheduling attempt, step by step: why this node, why none, and what if. */
+/** Shows one scheduling attempt as a picture or in detail. */
 export function SchedulingView(): React.JSX.Element {
   const { pod, messageId, number } = useScheduling((state) => state.place);
   const answer = useAttempts(pod);
@@ -34,13 +35,13 @@ export function SchedulingView(): React.JSX.Element {
   useEffect(() => {
     // Once found, the attempt stays on screen although others follow.
     const { place } = useScheduling.getState();
-    // Somebody may have chosen another pod since this was drawn.
+    // The user may have selected another pod since this render.
     if (place.messageId === 0 && place.pod === pod && newest) openScheduling({ ...place, pod: newest.pod, messageId: newest.messageId });
   }, [pod, messageId, newest]);
   const shown = answer?.attempts.find((each) => each.messageId === messageId);
   useEffect(makeRoom, []);
   const presenter = usePreferences((state) => state.presenter);
-  // Larger letters want more room.
+  // Presenter mode's larger text needs more room.
   useEffect(makeRoomAcross, [presenter]);
   const [game, setGame] = useState<'closed' | 'open' | 'left'>('closed');
   if (game === 'open')
@@ -94,7 +95,10 @@ function Decision({
   useEffect(() => {
     if (found && found !== 'gone') takeUp(messageId, found);
   }, [messageId, found]);
-  if (found === 'gone') {
+  // Playback outlives one pod's picture, but not the view.
+  const gone = found === 'gone';
+  useEffect(() => () => playDecision(false), [picture, gone]);
+  if (gone) {
     return (
       <EmptyState
         title={t('gone')}

@@ -13,11 +13,11 @@ import { goToCell, useWalk } from './walk.ts';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** What all rows of the table share: its columns, and the total that a full bar stands for. */
+/** The table's columns, and the total that fills a bar. */
 interface Scale {
   readonly columns: readonly ScoreColumnHead[];
   readonly highest: number;
-  /** Plugins that gave every node the same: they decide nothing. */
+  /** Plugins that gave every node the same score. */
   readonly equal: ReadonlySet<string>;
   readonly chosen: boolean;
 }
@@ -43,7 +43,7 @@ export function ScoreMatrix({ found }: { readonly found: FoundAttempt }): React.
   const scale = useMemo(() => scaleOf(attempt, chosen), [attempt, chosen]);
   const all = useMemo(() => {
     const rows = rowsOf(attempt, nodes).filter(({ score }) => score >= 0);
-    // The winner before the others that have as much.
+    // The winner precedes the nodes tied with it.
     return chosen ? byTotal(rows).toSorted((a, b) => Number(b.node === attempt.node) - Number(a.node === attempt.node)) : rows;
   }, [attempt, nodes, chosen]);
   const current = chosen ? (attempt.node ?? '') : (attempt.detail?.score?.[steps[index]?.node ?? -1]?.node ?? '');
@@ -156,7 +156,7 @@ interface CellProps {
   readonly keys: RowKeys;
 }
 
-/** Points of one plugin for one node: raw at first, then what they count, with the way there below. */
+/** One plugin's score for one node: first raw, then weighted with its calculation. */
 function ScoreCell({ found, row, head, column, equal, now, keys }: CellProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const words = useWords();

@@ -4,7 +4,7 @@ import type { AttemptNode, FoundAttempt, NodeResourceUsage } from '../../../prot
 import { lastPart } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** Up to here all nodes are listed; of more the first ones stand for all. */
+/** At most this many nodes are listed. */
 const NODES_SHOWN = 12;
 
 interface SituationProps {
@@ -15,7 +15,7 @@ interface SituationProps {
   readonly about?: string;
 }
 
-/** What the pod asks for and what each node offers: everything that the plugins are about to look at. */
+/** The pod's requirements and each node's resources before filtering. */
 export function Situation({ found, only, about = '' }: SituationProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { requests, asks, nodes } = found;

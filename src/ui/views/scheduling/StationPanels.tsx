@@ -8,7 +8,7 @@ import { Situation } from './Situation.tsx';
 import { useWords } from './words.ts';
 import styles from './Scheduling.module.css';
 
-/** The pod as it comes out of the queue, and the nodes as it finds them. */
+/** The pod and the nodes at the start of the attempt. */
 export function QueuePanel({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const words = useWords();
@@ -36,7 +36,7 @@ export function QueuePanel({ found }: { readonly found: FoundAttempt }): React.J
   );
 }
 
-/** What PreFilter or PreScore plugins said, up to this step. */
+/** The results of the PreFilter or PreScore plugins up to this step. */
 export function RecordPanel({
   rows,
   upTo,
@@ -76,7 +76,7 @@ function roomAfter({ cpu, memory }: AttemptNode, requests: FoundAttempt['request
   };
 }
 
-/** The end of the road: room taken, nothing holding it back, and what is written. */
+/** The final stages: Reserve, Permit and Bind. */
 export function ResultPanel({
   found,
   station,

@@ -14,7 +14,7 @@ interface StepButton {
   readonly go: () => void;
 }
 
-/** Back, forward, play; and what this step does, in one sentence. */
+/** The step buttons and a sentence about the current step. */
 export function StepBar({ found }: { readonly found: FoundAttempt }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { steps, index, playing } = useWalk();

@@ -25,7 +25,7 @@ listShortcuts([
   { group: 'decision', keys: ['Space'], text: 'walkPlay' },
 ]);
 
-/** The attempt as a road: its stations, the step that is on, and the table as far as it has been decided. */
+/** Steps through the attempt's stages, showing its tables up to the current step. */
 export function StepsTab({ found, messageId }: { readonly found: FoundAttempt; readonly messageId: number }): React.JSX.Element | null {
   const pane = useRef<HTMLDivElement>(null);
   const ready = useWalk((state) => state.found === found);
@@ -88,14 +88,14 @@ function Scene({ found, messageId }: { readonly found: FoundAttempt; readonly me
   );
 }
 
-/** While the view is open the arrow keys walk through the attempt and not through the session. */
+/** The arrow keys step through the attempt instead of the session. */
 function useStepKeys(): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || isElsewhere(event)) return;
       if (act(event)) event.preventDefault();
     };
-    // Before the keys of the page's playback.
+    // The capture phase runs before the page's playback shortcuts.
     addEventListener('keydown', onKeyDown, { capture: true });
     return () => removeEventListener('keydown', onKeyDown, { capture: true });
   }, []);

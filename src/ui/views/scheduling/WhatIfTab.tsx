@@ -13,7 +13,7 @@ import { NodeEdit, PodEdit } from './ObjectEdits.tsx';
 import { Problems } from './Problems.tsx';
 import styles from './Scheduling.module.css';
 
-/** Typing stops for this long before the decision is made again. */
+/** The debounce delay for re-running the decision. */
 const PAUSE_MS = 350;
 const ROWS_SHOWN = 24;
 const WEIGHT_MAX = 100;
@@ -41,7 +41,7 @@ function useWhatIf(messageId: number, edits: WhatIfEdits): WhatIfAnswer | undefi
   return edits === NO_EDITS ? undefined : answered?.answer;
 }
 
-/** The same moment with something changed: edits on the left, both decisions on the right. */
+/** Re-runs the attempt with edits, and compares both decisions. */
 export function WhatIfTab({ found, messageId }: { readonly found: FoundAttempt; readonly messageId: number }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   useEffect(() => beginEdits(messageId), [messageId]);

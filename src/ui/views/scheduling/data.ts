@@ -10,7 +10,7 @@ export function useAttempts(pod: string): AttemptsAnswer | undefined {
   return useAnswer({ type: 'attempts', pod, limit: pod === '' ? 1 : ATTEMPTS_MAX });
 }
 
-/** Inputs decide the past: with other inputs a message of the same number is another one. */
+/** Message ids are only meaningful for one sequence of inputs. */
 function useInputsKey(): string {
   return useWorld((state) => state.model.inputs.map((input) => input.position).join());
 }
@@ -20,7 +20,7 @@ interface Loaded {
   readonly found: FoundAttempt | undefined;
 }
 
-/** The whole table of an attempt: undefined while it is being decided again, `gone` if there is no such attempt. */
+/** The full results of an attempt: undefined while loading, `gone` if there is no such attempt. */
 export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined {
   const key = `${messageId} ${useInputsKey()}`;
   const [loaded, setLoaded] = useState<Loaded>();
@@ -39,7 +39,7 @@ export function useAttempt(messageId: number): FoundAttempt | 'gone' | undefined
       current = false;
     };
   }, [key, messageId]);
-  // While another past is being read, the attempt that is on screen stays.
+  // The current attempt stays on screen while it reloads after an input.
   if (loaded?.key !== key) return loaded?.key.startsWith(`${messageId} `) ? loaded.found : undefined;
   return loaded.found ?? 'gone';
 }

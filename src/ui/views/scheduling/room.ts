@@ -2,11 +2,11 @@ import { useScheduling } from '../../../state/scheduling.ts';
 import { useWorld } from '../../../state/store.ts';
 import { makeRoomBeside, makeRoomForDecision, PANEL_IDS, useLayout } from '../../frame/layout.ts';
 
-/** A decision in the stage's place shows its table and what a cell rests on in this height; one over many nodes wants more rows. */
+/** The stage height that Details needs, for small and large clusters. */
 const [HEIGHT_REM, TALL_REM] = [36, 48] as const;
 const FEW_NODES = 12;
 
-/** Folds the timeline where a decision would be cut short, and returns what gives its place back. */
+/** Folds the timeline if the decision would be cut off. Returns a function that restores it. */
 export function makeRoom(): () => void {
   const height = document.getElementById(PANEL_IDS.stage)?.clientHeight ?? 0;
   const letter = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
@@ -16,7 +16,7 @@ export function makeRoom(): () => void {
   return () => useLayout.setState({ timelineFolded: false });
 }
 
-/** The same for the editor, once the letters have their size and the inspector has given back what it had borrowed. */
+/** Folds the editor if necessary, one frame later so that the text size and the inspector have settled. */
 export function makeRoomAcross(): () => void {
   const frame = requestAnimationFrame(makeRoomForDecision);
   return () => {

@@ -3,7 +3,7 @@ import type { KeyboardEvent } from 'react';
 import { goToCell, point } from './walk.ts';
 import type { Cell } from './walk.ts';
 
-/** Moves the focus to the cell above or below; rows without cells (those that stand for many) are passed over. */
+/** Moves the focus to the cell above or below, skipping summary rows. */
 function moveRow(event: KeyboardEvent): boolean {
   const down = event.key === 'ArrowDown';
   if ((!down && event.key !== 'ArrowUp') || !(event.target instanceof HTMLElement)) return false;
@@ -25,7 +25,7 @@ export interface RowKeys {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** What the button of a cell does: a click goes there, and it is pointed at where something is known of it already. */
+/** A cell button's handlers: a click goes to its step, and hovering explains it if it is already revealed. */
 export function cellButton(cell: Cell, isKnown: boolean, node: string, keys: RowKeys): React.ComponentProps<'button'> {
   const show = (): void => {
     if (isKnown) point(cell);

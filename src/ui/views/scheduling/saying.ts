@@ -3,7 +3,7 @@ import { filterColumns } from '../../../view/scheduling/steps.ts';
 import type { Step } from '../../../view/scheduling/steps.ts';
 import type { FoundAttempt } from '../../../protocol/index.ts';
 
-/** What a step does, in one sentence made of the attempt's own record. */
+/** Describes a step in one sentence. */
 export function useSaying(found: FoundAttempt): (step: Step) => string {
   const { t } = useTranslation('scheduling');
   const filter = useFilterSaying(found);

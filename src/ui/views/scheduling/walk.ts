@@ -1,4 +1,4 @@
-// Where a visitor is in the attempt on screen, what was predicted, and the tally over all attempts.
+// The state of Details: the current step, the user's predictions and their running score.
 import { create } from 'zustand';
 import { questionsOf, upTo } from '../../../view/scheduling/predict.ts';
 import type { Question } from '../../../view/scheduling/predict.ts';
@@ -8,7 +8,7 @@ import type { FoundAttempt } from '../../../protocol/index.ts';
 import { useScheduling } from '../../../state/scheduling.ts';
 import { readStored, writeStored } from '../../../state/storage.ts';
 
-/** A cell that is pointed at, which may be another than the one of the step. */
+/** A hovered cell, which may differ from the current step's cell. */
 export interface Cell {
   readonly station: 'filter' | 'score';
   readonly node: number;
@@ -63,19 +63,19 @@ useWalk.subscribe(({ found, index }) => {
 function tellingStep(steps: readonly Step[]): number {
   const at = steps.findIndex((step) => step.part === 'choose' || step.part === 'only');
   if (at !== -1) return at;
-  // Where evicting is of no use, the last refusal is what tells.
+  // If preemption cannot help, the last rejection reveals the result.
   const weighed = steps.some((step) => step.part === 'candidate');
   return weighed ? steps.length - 1 : steps.findLastIndex((step) => step.station !== 'postFilter');
 }
 
-/** Takes up an attempt: where its decision is known, or at its beginning when predictions are wanted. */
+/** Opens an attempt at the step that reveals its result, or at its first step when predicting. */
 export function takeUp(messageId: number, found: FoundAttempt): void {
   const before = useWalk.getState();
   if (before.messageId === messageId && before.found === found) return;
   const steps = stepsOf(found.attempt);
   const same = before.messageId === messageId && before.steps.length === steps.length;
   const questions = questionsOf(found.attempt, steps);
-  // Who comes by a link begins at the step that it names.
+  // A link opens at the step that it names.
   const { step } = useScheduling.getState();
   const begin = before.found === undefined && step in steps ? step : tellingStep(steps);
   useWalk.setState({
@@ -115,7 +115,7 @@ export function goToStation(station: Station): void {
   if (last !== -1) goTo(last);
 }
 
-/** Goes to where a cell is decided; one that never is only gets pointed at. */
+/** Goes to the step that evaluates a cell, and pins the cell. */
 export function goToCell(cell: Cell): void {
   const { steps, index } = useWalk.getState();
   const station =
@@ -166,7 +166,7 @@ export function answerQuestion(choice: string): void {
   keepTally(right + Number(question.right.includes(choice)), asked + 1);
 }
 
-/** After the answer, or without one: on to what was wanted. */
+/** Closes the question, answered or not, and continues to the requested step. */
 export function leaveQuestion(): void {
   const { question, answered, wanted } = useWalk.getState();
   if (!question) return;
@@ -174,7 +174,7 @@ export function leaveQuestion(): void {
   goTo(wanted);
 }
 
-/** Whether the decision may be told: always, except before it is reached while predicting. */
+/** Whether the result may be shown. While predicting, it is hidden until its step. */
 export function isTold({ predicting, index, steps }: Pick<Walk, 'predicting' | 'index' | 'steps'>): boolean {
   return !predicting || index >= tellingStep(steps);
 }

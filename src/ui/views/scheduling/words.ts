@@ -10,7 +10,7 @@ import type { ScoreFormula } from '../../../view/scheduling/formulas.ts';
 const isKey = <T extends object>(table: T, key: PropertyKey): key is keyof T => Object.hasOwn(table, key);
 type Params = Collision['params'];
 
-/** Amounts as quantities, and what a sentence needs besides what was compared. */
+/** Formats a collision's parameters for use in a sentence. */
 function spoken(params: Params): Record<string, string | number> {
   const text = (name: string): string => String(params[name] ?? '');
   const resource = text('resource');
@@ -37,23 +37,23 @@ export function lastPart(key: string): string {
 }
 
 export interface Words {
-  /** Why a pod and a node collide, as a sentence; empty if the code has no words. */
+  /** Describes a collision in a sentence; empty if its code has no translation. */
   collision(collision: Collision): string;
-  /** The same in a word or two, for a cell. */
+  /** Describes a collision in a word or two, for a cell. */
   short(collision: Collision | undefined): string;
   /** The question that a plugin answers in Filter. */
   checks(plugin: string): string;
   /** The question that it answers in Score. */
   rates(plugin: string): string;
-  /** What brought a pod into the queue, and how its backoff went. */
+  /** Describes the event that requeued a pod, and its backoff. */
   woken(event: string, backoff: Backoff): string;
   fix(fix: Fix): string;
-  /** What has to be there before a plugin lets a pod look at nodes at all; '' where its own words say all. */
+  /** Describes the precondition of a PreFilter plugin; empty if the plugin's message suffices. */
   needs(plugin: string): string;
   term(term: ScoreFormula['terms'][number]): string;
 }
 
-/** Codes of the scheduler in the visitor's language. */
+/** Translates the scheduler's codes. */
 export function useWords(): Words {
   const { t } = useTranslation('scheduling');
   return useMemo(
@@ -65,7 +65,7 @@ export function useWords(): Words {
       },
       short(collision) {
         const { code = '', params = {} } = collision ?? {};
-        // A label that is not there has no value to name.
+        // A missing label has no value to show.
         const known =
           code === 'nodeSelector' || code === 'nodeAffinity' ? (params['actual'] === undefined ? 'missingLabel' : 'label') : code;
         return t(`short.${isKey(en.short, known) ? known : 'other'}`, {

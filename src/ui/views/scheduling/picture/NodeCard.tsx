@@ -1,53 +1,12 @@
 import { useTranslation } from 'react-i18next';
-import { identityOf } from '../../../../state/identity.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
-import { amountText, type Resource, useLabel } from './labels.ts';
+import { Columns, type Ghost } from './Columns.tsx';
+import { amountText, taintText, useLabel } from './labels.ts';
 import styles from './Picture.module.css';
 
 interface Props {
   readonly scene: SceneNode;
-  /** The pod to be placed, drawn as a ghost block. */
-  readonly ghost: { readonly workload: string; readonly cpu: number; readonly memory: number; readonly priority?: number };
-}
-
-function Column({ scene, ghost, resource }: Props & { readonly resource: Resource }): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const { all, free } = scene.node[resource];
-  const block = (workload: string, amount: number, state: string, key: string, priority = 0): React.ReactNode =>
-    amount > 0 && (
-      <span
-        key={key}
-        className={styles['block']}
-        data-state={state}
-        data-incoming={key === '' || undefined}
-        data-identity={identityOf(workload)}
-        style={{ height: `${Math.min(120, (100 * amount) / (all || 1))}%` }}
-      >
-        <span>{workload.split('/')[1]}</span>
-        {!!ghost.priority && resource === 'cpu' && <small>{t('picture.priority', { priority })}</small>}
-      </span>
-    );
-  const overflows = scene.rejection?.plugin === 'NodeResourcesFit' && ghost[resource] > free;
-  return (
-    <div className={styles['column']}>
-      <div className={styles['clip']}>
-        <div className={styles['tank']}>
-          {scene.node.residents.map((pod) =>
-            block(pod.workload, pod[resource], scene.victims.includes(pod.key) ? 'victim' : 'placed', pod.key, pod.priority),
-          )}
-          {(!scene.rejection || scene.rejection.plugin === 'NodeResourcesFit') &&
-            block(
-              ghost.workload,
-              ghost[resource],
-              overflows ? 'overflow' : scene.verdict === 'chosen' ? 'placed' : 'ghost',
-              '',
-              ghost.priority,
-            )}
-        </div>
-      </div>
-      {amountText(resource, all)}
-    </div>
-  );
+  readonly ghost: Ghost;
 }
 
 const MAX_NAMED = 2;
@@ -56,13 +15,14 @@ function Tags({ scene: { node, rejection } }: Pick<Props, 'scene'>): React.React
   const { t } = useTranslation('scheduling');
   const { plugin, collision } = rejection ?? {};
   const tags = [
-    ...node.taints.map((taint, i) => ({ text: `taint ${taint}`, blamed: collision?.node === `spec.taints[${i}]` })),
+    ...node.taints.map((taint, i) => ({ text: taintText(taint), blamed: collision?.node === `spec.taints[${i}]` })),
     ...Object.entries(node.labels)
       .filter(([, value]) => value !== '')
       .map(([key, value]) => ({
         text: `${key.split('/').at(-1)}=${value}`,
         blamed: plugin === 'NodeAffinity' && !!collision?.node?.includes(`"${key}"`),
       })),
+    ...(node.claims ?? []).map((claim) => ({ text: t('picture.hasVolume', { claim }), blamed: false })),
     ...(node.ports ?? []).map((port) => ({ text: t('picture.portTaken', { port }), blamed: plugin === 'NodePorts' })),
   ];
   return tags.map(({ text, blamed }) => (
@@ -83,10 +43,11 @@ function Related({ scene, relation }: Pick<Props, 'scene'> & { readonly relation
 interface CardProps extends Props {
   /** Replaces the taints and labels. */
   readonly tags?: React.ReactNode;
+  readonly unmetered?: boolean;
   readonly children?: React.ReactNode;
 }
 
-export function NodeCard({ scene, ghost, tags, children }: CardProps): React.JSX.Element {
+export function NodeCard({ scene, ghost, tags, unmetered = false, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const { node, verdict, rejection, scores } = scene;
@@ -102,10 +63,7 @@ export function NodeCard({ scene, ghost, tags, children }: CardProps): React.JSX
         <Related scene={scene} relation="near" />
         <Related scene={scene} relation="away" />
       </div>
-      <div className={styles['columns']}>
-        <Column scene={scene} ghost={ghost} resource="cpu" />
-        <Column scene={scene} ghost={ghost} resource="memory" />
-      </div>
+      <Columns scene={scene} ghost={ghost} unmetered={unmetered} />
       <div className={styles['foot']}>
         {rejection && (
           <p className={styles['stamp']}>

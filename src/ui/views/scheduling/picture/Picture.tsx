@@ -1,37 +1,23 @@
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '../../../../protocol/index.ts';
+import { playDecision, useDecisionPlayer } from '../../../../state/decision-player.ts';
 import { highlightFields } from '../../../../state/highlighted-fields.ts';
 import { preemptionStory, sceneOf, type SceneNode, type SceneStep, sceneSteps } from '../../../../view/scheduling/scene.ts';
-import { Button, IconButton } from '../../../shared/Button.tsx';
+import { Button } from '../../../shared/Button.tsx';
 import { useAttempt, useAttempts } from '../data.ts';
-import { isElsewhere } from '../StepsTab.tsx';
+import { ApplyChanges } from './ApplyChanges.tsx';
 import { useCaption } from './caption.ts';
 import { useLabel } from './labels.ts';
-import { MAX_CARDS, Nodes } from './Nodes.tsx';
+import { Nodes } from './Nodes.tsx';
 import { PodCard } from './PodCard.tsx';
-import { Queue } from './Queue.tsx';
+import { Queue, useQueue } from './Queue.tsx';
+import { Sliders } from './Sliders.tsx';
 import { Toggles } from './Toggles.tsx';
-import { WhatIf } from './WhatIf.tsx';
+import { usePlayback } from './usePlayback.ts';
+import { useWhatIf } from './useWhatIf.ts';
 import { Wires } from './Wires.tsx';
 import styles from './Picture.module.css';
-
-/** The arrow keys step through the decision instead of the session. */
-function useStep(last: number): readonly [number, (index: number) => void] {
-  const [index, setIndex] = useState(0);
-  useEffect(() => {
-    const moves: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1, Home: -last, End: last };
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const move = moves[event.key];
-      if (move === undefined || event.defaultPrevented || event.ctrlKey || event.metaKey || isElsewhere(event)) return;
-      event.preventDefault();
-      setIndex((before) => Math.max(0, Math.min(last, before + move)));
-    };
-    addEventListener('keydown', onKeyDown, { capture: true });
-    return () => removeEventListener('keydown', onKeyDown, { capture: true });
-  }, [last]);
-  return [Math.min(index, last), setIndex];
-}
 
 interface RailProps {
   readonly steps: readonly SceneStep[];
@@ -53,24 +39,10 @@ function Rail({ steps, index, goTo }: RailProps): React.JSX.Element {
   );
 }
 
-function StepButtons({ steps, index, goTo }: RailProps): React.JSX.Element {
-  const { t } = useTranslation('scheduling');
-  const last = steps.length - 1;
-  return (
-    <>
-      {' '}
-      <IconButton icon="chevronLeft" label={t('picture.back')} unavailable={index === 0} onClick={() => goTo(Math.max(0, index - 1))} />
-      <IconButton
-        icon="chevronRight"
-        label={t('picture.next')}
-        unavailable={index === last}
-        onClick={() => goTo(Math.min(last, index + 1))}
-      />
-    </>
-  );
+/** Takes the focus for the arrow keys, unless the queue is playing while the user does something else. */
+function focusOnMount(element: HTMLElement | null): void {
+  if (!useDecisionPlayer.getState().playing || document.activeElement === document.body) element?.focus({ preventScroll: true });
 }
-
-const focusOnMount = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
 interface Props {
   readonly found: FoundAttempt;
@@ -98,72 +70,106 @@ function frameOf(
   return { shown: landing, scene: sceneOf(landing.attempt, landing.nodes, done.at(-1)?.kind === 'retry' ? steps.slice(0, -1) : steps) };
 }
 
+function stepsOf({ attempt, filters }: FoundAttempt, landing: FoundAttempt | undefined): readonly SceneStep[] {
+  const steps = sceneSteps(attempt, filters);
+  return landing ? steps.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : steps;
+}
+
+interface Prediction {
+  /** Undefined while not predicting, and empty until a node is picked. */
+  readonly guess: string | undefined;
+  readonly predict: (node: string | undefined) => void;
+}
+
+function usePrediction(goTo: (step: number) => void): Prediction {
+  const [guess, setGuess] = useState<string>();
+  const predict = useCallback(
+    (node: string | undefined) => {
+      setGuess(node);
+      goTo(node ? 1 : 0);
+    },
+    [goTo],
+  );
+  return { guess, predict };
+}
+
+function Modes({
+  whatIf,
+  onWhatIf,
+  guess,
+  predict,
+}: Prediction & { readonly whatIf: boolean; readonly onWhatIf: () => void }): React.JSX.Element {
+  const { t } = useTranslation('scheduling');
+  const toggleWhatIf = (): void => {
+    playDecision(false);
+    onWhatIf();
+  };
+  return (
+    <>
+      {!whatIf && (
+        <Button
+          look="outlined"
+          aria-pressed={guess !== undefined}
+          data-testid="decision-predict"
+          onClick={() => predict(guess === undefined ? '' : undefined)}
+        >
+          {t('picture.predict')}
+        </Button>
+      )}
+      <Button look="outlined" aria-pressed={whatIf} data-testid="decision-what-if" onClick={toggleWhatIf}>
+        {t('tabs.whatIf')}
+      </Button>
+    </>
+  );
+}
+
 function Story({ found: actual, messageId, landing }: Props & { readonly landing: FoundAttempt | undefined }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
-  const [whatIf, setWhatIf] = useState<FoundAttempt>();
-  const [nodes, setNodes] = useState(actual.nodes);
-  const found = whatIf ?? actual;
-  const own = sceneSteps(found.attempt, found.filters);
-  const steps = landing && !whatIf ? own.toSpliced(-1, 0, { kind: 'retry', plugin: '' }) : own;
+  const [whatIf, toggleWhatIf] = useWhatIf(actual, messageId);
+  const [found, then] = whatIf ? [whatIf.result, undefined] : [actual, landing];
+  const steps = useMemo(() => stepsOf(found, then), [found, then]);
   const last = steps.length - 1;
-  const [step, goTo] = useStep(last);
+  const queue = useQueue(actual.pod);
+  const place = queue.indexOf(actual.attempt.pod);
+  const [step, goTo] = usePlayback({ last, nextPod: place === -1 ? undefined : queue[place + 1], enabled: !whatIf });
   const index = whatIf ? last : step;
-  // Undefined while not predicting, and empty until a node is picked.
-  const [guess, setGuess] = useState<string>();
-  const predict = (node: string | undefined): void => {
-    setGuess(node);
-    goTo(node ? 1 : 0);
-  };
-  const toggleWhatIf = (): void => {
-    setNodes(actual.nodes);
-    setWhatIf(whatIf ? undefined : actual);
-  };
+  const { guess, predict } = usePrediction(goTo);
   const asking = guess === '' && index === 0 && !whatIf;
-  const { shown, scene } = frameOf(found, landing, steps.slice(0, index + 1));
+  const { shown, scene } = useMemo(() => frameOf(found, then, steps.slice(0, index + 1)), [found, then, steps, index]);
   const caption = useCaption(shown, steps[index], scene, found.attempt.preemption?.nominated);
   useBlame(actual.attempt.pod, scene, steps[index]);
   const right = guess === shown.attempt.node || shown.attempt.detail?.best.includes(guess ?? '');
-  const extras = (name: string): React.ReactNode =>
-    asking ? (
-      <button type="button" className={styles['pick']} aria-label={name} onClick={() => predict(name)} />
-    ) : (
-      guess === name && <em>{t('picture.guess')}</em>
-    );
-  const toggles = (name: string): React.ReactNode => whatIf && <Toggles found={actual} name={name} nodes={nodes} onChange={setNodes} />;
+  const toggles = (name: string, keep: () => void): React.ReactNode =>
+    whatIf && <Toggles found={actual} name={name} whatIf={whatIf} onToggle={keep} />;
   return (
-    <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision">
-      {whatIf ? (
-        <WhatIf found={actual} messageId={messageId} nodes={nodes} onResult={setWhatIf} />
-      ) : (
-        <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />
-      )}
-      <div className={styles['stage']}>
+    <div ref={focusOnMount} tabIndex={-1} className={styles['picture']} data-testid="decision" data-what-if={whatIf && ''}>
+      {whatIf ? <Sliders found={actual} whatIf={whatIf} /> : <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
+      <div className={styles['stage']} role="region" aria-label={t('picture.stage')} tabIndex={0}>
         <div className={styles['waiting']}>
           <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
-          <Queue pod={actual.pod} />
+          {!whatIf && <Queue pod={actual.pod} keys={queue} current={place} onRestart={() => goTo(0)} />}
         </div>
-        <Nodes found={shown} scene={scene} showSkew={index > 0} extras={extras} tags={toggles} />
+        <Nodes
+          found={shown}
+          scene={scene}
+          step={steps[index]}
+          nodes={actual.nodes}
+          guess={guess}
+          onGuess={asking ? predict : undefined}
+          onResize={whatIf?.resize}
+          tags={toggles}
+        />
         <Wires pod={actual.pod} scene={scene} />
       </div>
       <div className={styles['caption']}>
-        {!whatIf && <StepButtons steps={steps} index={index} goTo={goTo} />}
-        <p aria-live="polite" data-testid="decision-caption">
-          {asking ? t('picture.ask') : caption}{' '}
-          {guess && !whatIf && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
-        </p>
-        <Button look="outlined" aria-pressed={!!whatIf} data-testid="decision-what-if" onClick={toggleWhatIf}>
-          {t('tabs.whatIf')}
-        </Button>
-        {scene.length <= MAX_CARDS && !whatIf && (
-          <Button
-            look="outlined"
-            aria-pressed={guess !== undefined}
-            data-testid="decision-predict"
-            onClick={() => predict(guess === undefined ? '' : undefined)}
-          >
-            {t('picture.predict')}
-          </Button>
-        )}
+        <div>
+          <p aria-live="polite" data-testid="decision-caption">
+            {asking ? t('picture.ask') : caption}{' '}
+            {guess && !whatIf && index === last && (right ? t('picture.right') : t('picture.wrong', { node: guess }))}
+          </p>
+          {whatIf && <ApplyChanges found={actual} whatIf={whatIf} />}
+        </div>
+        <Modes whatIf={!!whatIf} onWhatIf={toggleWhatIf} guess={guess} predict={predict} />
       </div>
     </div>
   );

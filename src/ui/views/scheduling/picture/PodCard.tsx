@@ -11,6 +11,7 @@ export function PodCard({ pod, requests, asks }: Pick<FoundAttempt, 'pod' | 'req
   const { priority, containers = [], volumes = [] } = pod.spec ?? {};
   const tags = [
     ...(['cpu', 'memory'] as const).flatMap((resource) => (requests[resource] > 0 ? amountText(resource, requests[resource]) : [])),
+    ...(requests.cpu + requests.memory === 0 ? [t('picture.noRequests')] : []),
     ...asks.flatMap(({ kind, texts }) =>
       texts.map((text) => t(`picture.asks.${kind}`, { text: text.replaceAll(/(topology\.)?kubernetes\.io\//g, '') })),
     ),

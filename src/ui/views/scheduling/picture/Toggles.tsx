@@ -1,5 +1,7 @@
-import type { AttemptNode, FoundAttempt } from '../../../../protocol/index.ts';
+import type { FoundAttempt } from '../../../../protocol/index.ts';
 import { tagsOn, toggled } from '../../../../view/scheduling/scene-edits.ts';
+import { taintText } from './labels.ts';
+import type { WhatIf } from './useWhatIf.ts';
 import styles from './Picture.module.css';
 
 /** Offered when no node has a taint. */
@@ -9,12 +11,13 @@ const MAX_OFFERED = 3;
 interface Props {
   readonly found: FoundAttempt;
   readonly name: string;
-  readonly nodes: readonly AttemptNode[];
-  readonly onChange: (nodes: readonly AttemptNode[]) => void;
+  readonly whatIf: WhatIf;
+  readonly onToggle: () => void;
 }
 
 /** Switches for a node's own taints and labels, and for a few that other nodes have or the pod selects. */
-export function Toggles({ found, name, nodes, onChange }: Props): React.ReactNode {
+export function Toggles({ found, name, whatIf, onToggle }: Props): React.ReactNode {
+  const { nodes } = whatIf.values;
   const [original, node] = [found.nodes, nodes].map((list) => list.find((each) => each.name === name));
   if (!original || !node) return undefined;
   const selected = Object.entries(found.pod.spec?.nodeSelector ?? {}).flatMap(([key, value]) => (value === '' ? [] : `${key}=${value}`));
@@ -26,10 +29,14 @@ export function Toggles({ found, name, nodes, onChange }: Props): React.ReactNod
         key={tag + text}
         type="button"
         className={styles['toggle']}
+        title={text}
         aria-pressed={tagsOn(node, tag).includes(text)}
-        onClick={() => onChange(nodes.map((each) => (each === node ? toggled(node, tag, text) : each)))}
+        onClick={() => {
+          onToggle();
+          whatIf.change({ nodes: nodes.map((each) => (each === node ? toggled(node, tag, text) : each)) });
+        }}
       >
-        {tag === 'taints' ? `taint ${text}` : text.split('/').at(-1)}
+        {tag === 'taints' ? taintText(text) : text.split('/').at(-1)}
       </button>
     ));
   });

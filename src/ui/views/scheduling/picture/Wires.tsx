@@ -21,7 +21,9 @@ function measure(overlay: HTMLElement): Paths {
       return { x: left + width / 2 - origin.left, top: top - origin.top, bottom: bottom - origin.top };
     });
   const [pod] = boxes('[data-testid=decision-pod]');
-  const [winner] = boxes('[data-verdict=chosen]');
+  // The arrow ends above the region's heading instead of crossing it.
+  const [region] = boxes('[data-regions] > :has([data-verdict=chosen])');
+  const [winner] = boxes('[data-verdict=chosen]').map((card) => ({ ...card, top: (region ?? card).top }));
   const [block] = boxes('[data-verdict=chosen] [data-incoming]');
   const curve = ({ x, top }: { x: number; top: number }): string =>
     pod ? `M${pod.x} ${pod.bottom}C${pod.x} ${pod.bottom + 16} ${x} ${pod.bottom} ${x} ${top}` : '';

@@ -32,12 +32,15 @@ export function useCaption(
   const strategy = attempt.detail?.score?.[0]?.how?.[best]?.[0]?.code ?? '';
   const result = gone && node === victims?.node ? 'landed' : resultOf(attempt);
   const names = evicted.slice(0, MAX_NAMED).map(({ name }) => name);
-  return t(`picture.says.${kind === 'result' ? result : kind === 'retry' && gone ? 'terminated' : kind}`, {
+  const sampled = kind === 'score' && scene.some(({ verdict }) => verdict === 'pending');
+  const variant = sampled ? 'sampled' : kind === 'retry' && gone ? 'terminated' : kind;
+  return t(`picture.says.${variant === 'result' ? result : variant}`, {
     pod: pod.metadata.name ?? '',
     node,
     nominated: victims?.node ?? '',
     victims: names.join(', ') + (evicted.length > MAX_NAMED ? ` +${evicted.length - MAX_NAMED}` : ''),
-    plugin,
+    reason: label('rulesOut', plugin) ?? plugin,
+    feasible: attempt.feasibleNodes,
     tied,
     all: scene.length,
     rejected: scene.filter(({ rejection }) => rejection?.plugin === plugin).length,

@@ -1,0 +1,83 @@
+// Re-runs the attempt with other requests, score weights, taints or labels. The cluster does not change.
+import { useEffect, useRef, useState } from 'react';
+import type { FoundAttempt, WhatIfAnswer } from '../../../../protocol/index.ts';
+import { world } from '../../../../state/store.ts';
+import { hasSingleRequest, manifestWithRequests } from '../../../../view/scheduling/apply.ts';
+import { SIZES } from '../../../../view/scheduling/fixes.ts';
+import { changesOf, editedText } from '../../../../view/scheduling/scene-edits.ts';
+import { reasonOf } from '../../../shared/notices.ts';
+import { NO_EDITS, nodeText } from '../edits.ts';
+import type { Resource } from './labels.ts';
+
+export type Values = Pick<FoundAttempt, 'requests' | 'weights' | 'nodes'>;
+
+export interface WhatIf {
+  readonly values: Values;
+  /** The attempt as decided with the latest values that have an answer. */
+  readonly result: FoundAttempt;
+  readonly problem: string;
+  readonly change: (values: Partial<Values>) => void;
+  /** Undefined if the pod's request is not a single field. */
+  readonly resize: ((resource: Resource, amount: number) => void) | undefined;
+}
+
+export const REQUEST_STEPS = { cpu: 100, memory: SIZES.memory / 4 } as const;
+
+/** Somewhat more than the largest node has. */
+export function maxRequest({ requests, nodes }: FoundAttempt, resource: Resource): number {
+  return Math.max(requests[resource], ...nodes.map((node) => node[resource].all)) + SIZES[resource];
+}
+
+async function decide(found: FoundAttempt, messageId: number, { requests, weights, nodes }: Values): Promise<WhatIfAnswer> {
+  const changes = changesOf(found.nodes, nodes);
+  const edited = await Promise.all(
+    [...new Set(changes.map(({ node }) => node))].map(async (name) => ({
+      name,
+      text: editedText(
+        await nodeText(messageId, name),
+        changes.filter(({ node }) => node === name),
+      ),
+    })),
+  );
+  return world.query({
+    type: 'whatIf',
+    messageId,
+    edits: { ...NO_EDITS, pod: manifestWithRequests(found, requests), nodes: edited, weights },
+  });
+}
+
+/** Returns the what-if, undefined while it is off, and a function that switches it on or off. */
+export function useWhatIf(found: FoundAttempt, messageId: number): readonly [WhatIf | undefined, () => void] {
+  const [values, setValues] = useState<Values>();
+  const [result, setResult] = useState(found);
+  const [problem, setProblem] = useState('');
+  const turn = useRef(Promise.resolve());
+  useEffect(() => {
+    if (!values) return undefined;
+    // One query runs at a time, and values that a drag has passed meanwhile are skipped.
+    let current = true;
+    const run = async (): Promise<void> => {
+      if (!current) return;
+      const { attempt, problems } = await decide(found, messageId, values);
+      setProblem(problems.map(({ field, message }) => `${field}: ${message}`).join(' '));
+      if (attempt) setResult({ ...found, ...values, attempt });
+    };
+    turn.current = turn.current.then(run).catch((error: unknown) => setProblem(reasonOf(error)));
+    return () => {
+      current = false;
+    };
+  }, [found, messageId, values]);
+  const toggle = (): void => {
+    setResult(found);
+    setValues(values ? undefined : { requests: found.requests, weights: found.weights, nodes: found.nodes });
+  };
+  const change = (changed: Partial<Values>): void => setValues((before) => before && { ...before, ...changed });
+  const resize = (resource: Resource, wanted: number): void => {
+    const step = REQUEST_STEPS[resource];
+    const amount = Math.round(Math.max(0, Math.min(wanted, maxRequest(found, resource))) / step) * step;
+    setValues((before) =>
+      !before || before.requests[resource] === amount ? before : { ...before, requests: { ...before.requests, [resource]: amount } },
+    );
+  };
+  return [values && { values, result, problem, change, resize: hasSingleRequest(found.pod) ? resize : undefined }, toggle];
+}
