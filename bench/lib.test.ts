@@ -6,21 +6,21 @@ const fast: Benchmark = { name: 'fast', unit: 's', limit: 2, better: 'lower', ru
 const many: Benchmark = { name: 'many', unit: '/s', limit: 1000, better: 'higher', run: () => 1 };
 const free: Benchmark = { name: 'free', unit: 's', better: 'lower', run: () => 1 };
 
-describe('a result', () => {
-  it('is judged by which way is better', () => {
+describe('benchmark results', () => {
+  it('compares with the limit in the direction that is better', () => {
     expect([judge(fast, 2).ok, judge(fast, 2.1).ok, judge(many, 1000).ok, judge(many, 999).ok]).toEqual([true, false, true, false]);
   });
-  it('is always good without a limit', () => {
+  it('passes when there is no limit', () => {
     expect(judge(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
   });
-  it('has a row for memory where that is limited', () => {
+  it('adds a memory row when memory is limited', () => {
     const rows = rowsOf({ ...fast, memoryLimitMiB: 100 }, { value: 1, peakMiB: 101 });
     expect(rows.map(({ name, value, ok }) => [name, value, ok])).toEqual([
       ['fast', 1, true],
       ['fast, peak memory', 101, false],
     ]);
   });
-  it('is derived only from what was measured', () => {
+  it('derives a figure only from measured inputs', () => {
     const ratio: Derived = { name: 'ratio', unit: '×', better: 'higher', from: ['fast', 'free'], compute: (a = NaN, b = NaN) => a / b };
     expect(deriveRow(ratio, [judge(fast, 4), judge(free, 2)])?.value).toBe(2);
     expect(deriveRow(ratio, [judge(fast, 4)])).toBeUndefined();

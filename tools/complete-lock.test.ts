@@ -4,11 +4,11 @@ import { missingOptional } from './complete-lock.mjs';
 
 const lock: unknown = JSON.parse(readFileSync(new URL('../package-lock.json', import.meta.url), 'utf8'));
 
-it('the lock file is one that npm ci accepts: it knows the packages of every platform (else: node tools/complete-lock.mjs)', () => {
+it("the lock file lists every platform's packages, as npm ci requires (fix: node tools/complete-lock.mjs)", () => {
   expect(missingOptional(lock)).toEqual([]);
 });
 
-it('a package that is missing is found', () => {
+it('detects a missing package', () => {
   const packages = {
     '': {},
     'node_modules/a': { optionalDependencies: { 'a-linux-x64': '1.0.0', 'a-darwin-arm64': '1.0.0' }, dev: true },

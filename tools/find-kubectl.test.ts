@@ -44,7 +44,7 @@ describe('find-kubectl', () => {
     expect(kubectlCandidates('darwin', { PATH: '/usr/bin' }).slice(0, 2)).toEqual(['/usr/bin/kubectl', '/opt/homebrew/bin/kubectl']);
   });
 
-  it('takes no other program for kubectl', () => {
+  it('rejects programs that are not kubectl', () => {
     expect(versionOf('/no/such/file')).toBeUndefined();
     expect(versionOf(process.execPath)).toBeUndefined();
   });

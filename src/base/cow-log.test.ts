@@ -41,7 +41,7 @@ function check({ log, model, start }: World): void {
 }
 
 describe('CowLog', () => {
-  it('behaves as an array that forgets its front, and clones do not see each other', () => {
+  it('behaves like an array trimmed from the front, with independent clones', () => {
     const step = fc.oneof(
       fc.record({ do: fc.constant('push' as const), many: fc.integer({ min: 1, max: 300 }) }),
       fc.record({ do: fc.constant('trim' as const), many: fc.integer({ min: 0, max: 400 }) }),
@@ -61,7 +61,7 @@ describe('CowLog', () => {
     );
   });
 
-  it('refuses to read what it forgot', () => {
+  it('throws when reading a trimmed entry', () => {
     const log = new CowLog<string>();
     log.push('a');
     log.push('b');

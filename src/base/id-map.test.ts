@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { IdMap } from './id-map.ts';
 import { Prng } from './prng.ts';
 
-test('an IdMap holds what a Map holds, whatever is set and deleted', () => {
+test('IdMap matches Map under random sets and deletes', () => {
   const random = Prng.stream(1, 'id-map');
   const map = new IdMap();
   const model = new Map<number, number>();
   const mismatches: string[] = [];
   for (let round = 0; round < 200_000; round++) {
-    // Few low bits in common with the capacity, so that places are fought over, and up to 31 bits.
+    // Keys of up to 31 bits, chosen to cause hash collisions.
     const id = 1 + random.below(5000) * (random.below(2) ? 256 : 2 ** 18);
     if (random.below(2)) {
       map.set(id, round);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LazyMap } from './lazy-map.ts';
 
 describe('LazyMap', () => {
-  it('clones share nothing that is written', () => {
+  it('isolates writes between clones', () => {
     const a = new LazyMap<string, number>();
     a.set('x', 1);
     const b = a.clone();
@@ -20,7 +20,7 @@ describe('LazyMap', () => {
     ]);
   });
 
-  it('keeps the order of insertion and knows what it has', () => {
+  it('preserves insertion order and reports membership', () => {
     const map = new LazyMap<number, string>();
     for (const key of [3, 1, 2]) map.set(key, String(key));
     const copy = map.clone();

@@ -28,7 +28,7 @@ spec:
       volumes:
 `;
 
-/** What would be underlined. */
+/** Returns the text that would be underlined. */
 function marked(path: string, document = 1, text = FILE): string {
   const range = locateField(text, document, path);
   if (range === undefined) return 'nothing';
@@ -36,7 +36,7 @@ function marked(path: string, document = 1, text = FILE): string {
   return `${range.startLine}: ${line.slice(range.startColumn - 1, range.endColumn - 1)}${range.exact ? '' : ' (parent)'}`;
 }
 
-describe('a field that is there', () => {
+describe('an existing field', () => {
   test.each([
     ['spec.replicas', '15: -1'],
     ['spec.template.spec.containers[0].image', '20: nginx:1.27'],
@@ -49,16 +49,16 @@ describe('a field that is there', () => {
     ['.spec.template.spec.containers[name="log"].image', "22: ''"],
     ['spec.template.spec.containers[name=web].image', '20: nginx:1.27'],
   ])('%s', (path, expected) => expect(marked(path)).toBe(expected));
-  test('a block is marked by its key', () => expect(marked('spec.template.spec.containers')).toBe('18: containers'));
-  test('a key without a value too', () => expect(marked('spec.template.spec.volumes')).toBe('23: volumes'));
-  test('an entry of a list by its first line', () => expect(marked('spec.template.spec.containers[0]')).toBe('19: name: web'));
-  test('a name that is wrong itself, instead of its value', () => {
+  test('marks a block by its key', () => expect(marked('spec.template.spec.containers')).toBe('18: containers'));
+  test('marks a key that has no value', () => expect(marked('spec.template.spec.volumes')).toBe('23: volumes'));
+  test('marks a list item by its first line', () => expect(marked('spec.template.spec.containers[0]')).toBe('19: name: web'));
+  test('marks the key instead of the value when the key is invalid', () => {
     expect(locateField(FILE, 1, 'spec.replicas', true)).toMatchObject({ startLine: 15, startColumn: 3, endColumn: 11 });
   });
-  test('in the first document', () => expect(marked('metadata.name', 0)).toBe('5: settings'));
+  test('locates a field in the first document', () => expect(marked('metadata.name', 0)).toBe('5: settings'));
 });
 
-describe('a field that is missing', () => {
+describe('a missing field', () => {
   test.each([
     ['spec.template.spec.containers[0].resources.limits[memory]', '19: name: web (parent)'],
     ['spec.selector', '14: spec (parent)'],
@@ -67,16 +67,16 @@ describe('a field that is missing', () => {
     ['spec.replicas.deeper', '15: -1 (parent)'],
     ['nothing.at.all', '7: apiVersion: apps/v1 (parent)'],
   ])('%s marks the nearest parent', (path, expected) => expect(marked(path)).toBe(expected));
-  test('no path marks the first line of the document', () => expect(marked('')).toBe('7: apiVersion: apps/v1'));
-  test('no such document', () => expect(locateField(FILE, 2, 'spec')).toBeUndefined());
+  test('marks the first line of the document for an empty path', () => expect(marked('')).toBe('7: apiVersion: apps/v1'));
+  test('handles a document index that is out of range', () => expect(locateField(FILE, 2, 'spec')).toBeUndefined());
 });
 
-describe('unusual texts', () => {
-  test('an alias is followed no further than its name', () => {
+describe('unusual input', () => {
+  test('stops at an alias instead of following it', () => {
     expect(marked('b.x', 0, 'a: &one {x: 1}\nb: *one\n')).toBe('2: *one (parent)');
   });
   test('JSON', () => expect(marked('spec.replicas', 0, '{"kind": "Deployment",\n "spec": {"replicas": "three"}}')).toBe('2: "three"'));
-  test('a text that does not parse still gets a place', () => {
+  test('returns a location for text that does not parse', () => {
     expect(marked('metadata.name', 0, 'kind: Pod\nmetadata: {name: [\n')).toContain('2:');
   });
   test('Windows line ends', () => expect(marked('a.b', 0, 'a:\r\n  b: value\r\n')).toBe('2: value'));
@@ -107,7 +107,7 @@ describe('documents are counted as the yaml library counts them', () => {
   });
 });
 
-test('steps of a path', () => {
+test('splits a path into steps', () => {
   expect(parseFieldPath('spec.ports[port=80,protocol="TCP"].name')).toEqual([
     { kind: 'key', key: 'spec' },
     { kind: 'key', key: 'ports' },
@@ -117,6 +117,6 @@ test('steps of a path', () => {
   expect(parseFieldPath('data[a].b]c["x]y"]')).toContainEqual({ kind: 'key', key: 'x]y' });
 });
 
-test('a path of nothing but quotes is read at once', () => {
+test('parses a path of only quotes without backtracking', () => {
   expect(parseFieldPath(`data[${'"\\"'.repeat(60)}`)).toContainEqual({ kind: 'key', key: 'data' });
 });

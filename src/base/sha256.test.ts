@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sha256Hex } from './sha256.ts';
 
-it('digests as the standard does', () => {
+it('matches the standard SHA-256 digests', () => {
   expect(sha256Hex('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
   expect(sha256Hex('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');
   expect(sha256Hex('abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq')).toBe(

@@ -21,7 +21,7 @@ const widget = (name: string, size: number, kind = 'Widget'): string =>
 const noMatch = (name: string, kind: string): string =>
   `resource mapping not found for name: "${name}" namespace: "" from "file.yaml": no matches for kind "${kind}" in version "example.org/v1"\nensure CRDs are installed first\n`;
 
-/** The requests of kubectl since a message. */
+/** Lists the requests that kubectl sent after a given message. */
 function requestsSince(cluster: TestCluster, first: number): readonly string[] {
   const { kernel } = cluster.session;
   const found: string[] = [];
@@ -40,7 +40,7 @@ describe('custom resources', () => {
     cluster = new TestCluster(1, 1);
   });
 
-  test('an object beside its new definition is not mapped, the rest of the file is applied', () => {
+  test('fails to map an object in the same file as its new CRD, and applies the rest', () => {
     const since = cluster.session.kernel.lastId;
     expect(cluster.apply(`${DEFINITION}---\n${widget('a', 1)}`)).toMatchObject({
       stdout: 'customresourcedefinition.apiextensions.k8s.io/widgets.example.org created\n',
@@ -51,7 +51,7 @@ describe('custom resources', () => {
     expect(requestsSince(cluster, since).slice(0, 2)).toEqual(['get /apis', 'get customresourcedefinitions widgets.example.org']);
   });
 
-  test('once defined, it is created, changed by a merge patch, and left alone', () => {
+  test('creates a custom resource, merge-patches it, then reports it unchanged', () => {
     expect(cluster.apply(widget('a', 1))).toMatchObject({ stdout: 'widget.example.org/a created\n', stderr: '', exitCode: 0 });
     const since = cluster.session.kernel.lastId;
     expect(cluster.apply(widget('a', 2))).toMatchObject({ stdout: 'widget.example.org/a configured\n', exitCode: 0 });
@@ -62,7 +62,7 @@ describe('custom resources', () => {
     ]);
   });
 
-  test('several kinds that do not exist are told together', () => {
+  test('reports several unknown kinds together', () => {
     expect(cluster.apply(`${widget('b', 1)}---\n${widget('c', 1, 'Gadget')}---\n${widget('d', 1, 'Gizmo')}`)).toMatchObject({
       stdout: 'widget.example.org/b created\n',
       stderr: noMatch('c', 'Gadget') + noMatch('d', 'Gizmo'),
@@ -70,7 +70,7 @@ describe('custom resources', () => {
     });
   });
 
-  test('is deleted by any of its names', () => {
+  test('deletes a custom resource by any of its names', () => {
     expect(cluster.kubectl(['delete', 'wd', 'a'])).toMatchObject({
       stdout: 'widget.example.org "a" deleted from default namespace\n',
       exitCode: 0,
@@ -83,7 +83,7 @@ describe('custom resources', () => {
     });
   });
 
-  test('a world of built-in kinds is not asked what it serves', () => {
+  test('skips discovery for built-in kinds', () => {
     const since = cluster.session.kernel.lastId;
     cluster.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\n');
     expect(requestsSince(cluster, since)).toEqual(['get configmaps c', 'create configmaps']);

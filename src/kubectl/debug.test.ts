@@ -12,7 +12,7 @@ beforeEach(() => {
   cluster.run(10);
 });
 
-it('looks into a running pod from a container that is added to it, and never started again', () => {
+it('adds an ephemeral container to a running pod and never restarts it', () => {
   const { stdout } = cluster.kubectl(['debug', 'web', '--image=busybox', '-i', '-c', 'look', '--', 'echo', 'seen']);
   expect(stdout).toBe('seen\n');
   cluster.run(600);
@@ -34,7 +34,7 @@ it('looks into a running pod from a container that is added to it, and never sta
   expect(cluster.kubectl(['exec', 'web', '-c', 'stay', '--', 'wget', '-qO-', 'localhost']).stdout).toContain('Welcome to nginx!');
 });
 
-it('says why the container does not come up, and the pod does not mind', () => {
+it('reports why the debug container fails to start, without affecting the pod', () => {
   cluster.kubectl(['debug', 'web', '--image=nosuch.example/x', '-c', 'look']);
   cluster.run(60);
   expect(pod('web')?.status).toMatchObject({
@@ -43,7 +43,7 @@ it('says why the container does not come up, and the pod does not mind', () => {
   });
 });
 
-it('looks at a copy that no service takes for the first, and at a node', () => {
+it('debugs a pod copy that no Service selects, and a node', () => {
   cluster.kubectl(['debug', 'web', '--image=busybox', '--copy-to=copy', '-c', 'look', '--set-image=*=nginx:1.28']);
   expect(pod('copy')).toMatchObject({
     spec: {

@@ -54,8 +54,8 @@ const refusalOf = (cluster: TestCluster, name: string): string | undefined =>
     .find(({ metadata }) => metadata.name === name)
     ?.status?.conditions?.find(({ type }) => type === 'PodScheduled')?.message;
 
-describe('a cluster with devices', () => {
-  it('gives one to a pod, and to the next when the first has ended', () => {
+describe('dynamic resource allocation', () => {
+  it('allocates a device to one pod, then to the next after the first ends', () => {
     const cluster = new TestCluster(1);
     cluster.apply(deviceClass + template() + slice('node-2', 'a100') + pod('first', fromTemplate, 'sleep 30'));
     cluster.apply(pod('second', fromTemplate));
@@ -69,7 +69,7 @@ describe('a cluster with devices', () => {
     expect(claimsIn(cluster).map(({ metadata }) => metadata.ownerReferences?.[0]?.name)).toEqual(['second']);
   });
 
-  it('has the driver prepare devices before the sandbox is made, and take them back before the pod is said to have ended', () => {
+  it('prepares devices before sandbox creation and unprepares them before the pod is reported terminated', () => {
     const cluster = new TestCluster(6);
     const { kernel } = cluster.session;
     const before = kernel.lastId;
@@ -86,7 +86,7 @@ describe('a cluster with devices', () => {
     expect(claimsIn(cluster)).toEqual([]);
   });
 
-  it('does not let a pod have a claim that is not reserved for it', () => {
+  it('does not run a pod whose claim is not reserved for it', () => {
     const cluster = new TestCluster(7);
     cluster.apply(
       deviceClass +
@@ -140,7 +140,7 @@ spec:
     expect(cluster.kubectl(['events', '--types', 'Warning']).stdout).not.toContain('PreBind');
   });
 
-  it('looks for other devices when a claim that nobody uses has some that are out of reach', () => {
+  it('reallocates an unused claim whose devices are unreachable', () => {
     const cluster = new TestCluster(10);
     cluster.apply(deviceClass + slice('node-1', 'a100') + slice('node-2', 'a100') + shared);
     const results = [{ request: 'gpu', driver: 'gpu.example.com', pool: 'node-1', device: 'gpu-0' }];
@@ -158,7 +158,7 @@ spec:
     expect(claimsIn(cluster).map(devicesOf)).toEqual([['node-2/gpu-0']]);
   });
 
-  it('gives only what the selectors of a claim accept', () => {
+  it("allocates only devices that match the claim's selectors", () => {
     const cluster = new TestCluster(3);
     const wants = (model: string): string =>
       template(`, selectors: [{cel: {expression: 'device.attributes["gpu.example.com"].model == "${model}"'}}]`);
@@ -170,7 +170,7 @@ spec:
     expect(claimsIn(cluster).map(devicesOf)).toEqual([['node-3/gpu-1']]);
   });
 
-  it('prefers nodes with what a claim names first', () => {
+  it("prefers nodes that satisfy the claim's first alternative", () => {
     const cluster = new TestCluster(8);
     const wants = (name: string): string =>
       `{name: ${name}, deviceClassName: gpu.example.com, selectors: [{cel: {expression: 'device.attributes["gpu.example.com"].model == "${name}"'}}]}`;
@@ -187,7 +187,7 @@ spec:
     expect(claimsIn(cluster)[0]?.status?.allocation?.devices?.results?.[0]?.request).toBe('gpu/h100');
   });
 
-  it('says what is missing, and goes on when it comes', () => {
+  it('reports what is missing and proceeds once it exists', () => {
     const cluster = new TestCluster(4);
     cluster.apply(slice('node-1', 'a100') + pod('early', fromTemplate));
     expect(cluster.kubectl(['events', '--for', 'pod/early']).stdout).toContain(
@@ -203,7 +203,7 @@ spec:
     expect(whereIs(cluster)).toEqual({ early: 'Running node-1' });
   });
 
-  it('keeps a claim until its pod is gone, and takes those from templates with it', () => {
+  it('keeps a claim until its pod is deleted, and deletes generated claims with the pod', () => {
     const cluster = new TestCluster(5);
     cluster.apply(
       deviceClass +

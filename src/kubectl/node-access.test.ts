@@ -13,7 +13,7 @@ const raw = (path: string, node = 'node-1', ...flags: readonly string[]): string
   return stdout + stderr;
 };
 
-it('a kubelet says how it is, and what runs on its node', () => {
+it('the kubelet serves its health and its pod list', () => {
   expect(raw('/healthz?verbose')).toBe('[+]ping ok\n[+]log ok\n[+]syncloop ok\nhealthz check passed\n');
   expect(raw('/healthz/syncloop', 'https:node-1:10250')).toBe('ok');
   const pods = JSON.parse(raw('/pods')) as { readonly items: readonly object[] };
@@ -27,13 +27,13 @@ it('a kubelet says how it is, and what runs on its node', () => {
     expect(metrics).toContain(`\nkubelet_${line}\n`);
 });
 
-it('what containers use is a sum, and a rate from the second measurement on', () => {
+it('reports container usage as a total, and as a rate from the second sample on', () => {
   const usage = (): unknown => (JSON.parse(raw('/stats/summary')) as { readonly pods: readonly { readonly cpu: unknown }[] }).pods[0]?.cpu;
   expect(usage()).toMatchObject({ usageNanoCores: 0 });
   expect(usage()).toMatchObject({ usageNanoCores: 1_000_000 });
 });
 
-it('logs come as the kubelet has them, with its own refusals', () => {
+it('proxies kubelet logs and kubelet errors', () => {
   expect(raw('/containerLogs/default/done/done')).toBe('hi\n');
   expect(raw('/containerLogs/default/late/late')).toBe(
     'Error from server (BadRequest): the server rejected our request for an unknown reason\n',
@@ -41,7 +41,7 @@ it('logs come as the kubelet has them, with its own refusals', () => {
   expect(raw('/containerLogs/default/none/a')).toBe('Error from server (NotFound): the server could not find the requested resource\n');
 });
 
-it('other ports of the node, a kubelet that is stopped, and who may not ask', () => {
+it('handles other node ports, a stopped kubelet and unauthorized users', () => {
   const dialled = 'Error from server (ServiceUnavailable): error trying to reach service: dial tcp';
   expect(raw('/', 'node-1:80')).toBe(`${dialled} 172.18.0.2:80: connect: connection refused\n`);
   expect(raw('/pods', 'node-1', '--as=jane')).toContain(
@@ -52,7 +52,7 @@ it('other ports of the node, a kubelet that is stopped, and who may not ask', ()
   expect(raw('/healthz', 'node-2')).toBe(`${dialled} 172.18.0.3:10250: connect: connection refused\n`);
 });
 
-it('pods ask a kubelet directly, as far as their service account may', () => {
+it("authorizes direct kubelet requests by the pod's service account", () => {
   cluster.kubectl(['run', 'client', '--image=curlimages/curl', onNode, '--', 'sleep', '9999']);
   cluster.run(20);
   const inPod = (command: string): string => cluster.kubectl(['exec', 'client', '--', 'sh', '-c', command]).stdout;
@@ -72,7 +72,7 @@ it('pods ask a kubelet directly, as far as their service account may', () => {
   expect(withToken('/containerLogs/default/done/done')).toBe('hi\n');
 });
 
-it('on the machine itself everybody hears how the kubelet is', () => {
+it('serves kubelet health on localhost without authentication', () => {
   const args = ['node-1', 'curl -s http://localhost:10248/healthz; curl -s http://localhost:10248/pods'];
   expect(cluster.runCommand({ type: 'kubectl-run', program: 'ssh', args, files: [] }).stdout).toBe('ok404 page not found\n');
 });

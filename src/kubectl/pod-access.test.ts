@@ -4,7 +4,7 @@ import { TestCluster } from '../testing/clusters.ts';
 const TOKEN = '-H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)"';
 const API = 'https://kubernetes.default.svc';
 
-it('a pod asks the API server as its service account, and may what that may', () => {
+it("a pod calls the API server with its service account's permissions", () => {
   const cluster = new TestCluster(1, 1);
   cluster.kubectl(['run', 'box', '--image=busybox', '--', 'sleep', '1000']);
   cluster.run(10);
@@ -20,7 +20,7 @@ it('a pod asks the API server as its service account, and may what that may', ()
   expect(said(`curl -sk ${TOKEN} ${API}/api/v1/namespaces/default/pods`)).toContain(
     'User \\"system:serviceaccount:default:default\\" cannot list resource \\"pods\\"',
   );
-  // An account without a namespace is one beside the binding.
+  // A service account subject without a namespace defaults to the binding's namespace.
   cluster.apply(
     '{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: look}, roleRef: {kind: ClusterRole, name: view, apiGroup: rbac.authorization.k8s.io}, subjects: [{kind: ServiceAccount, name: default}]}',
   );
@@ -30,7 +30,7 @@ it('a pod asks the API server as its service account, and may what that may', ()
       `curl -sk ${TOKEN} -X POST -H "Content-Type: application/json" -d '{}' -o /dev/null -w "%{http_code}" ${API}/api/v1/namespaces/default/pods`,
     ),
   ).toBe('403');
-  // Programs read their token once: it lives for a year.
+  // Programs read their token only once, so it is valid for a year.
   cluster.run(7_200);
   const review =
     '{"apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview", "spec": {"resourceAttributes": {"namespace": "default", "verb": "list", "resource": "pods"}}}';
@@ -42,7 +42,7 @@ it('a pod asks the API server as its service account, and may what that may', ()
   expect(said(`curl -k ${TOKEN} "${API}/api/v1/pods?watch=1"`)).toContain('does not simulate API watches');
 });
 
-it('what a short command prints comes twice: it has ended before somebody is attached, and its log is printed at the end too', () => {
+it("prints a short command's output twice when it exits before the attach", () => {
   const cluster = new TestCluster(1, 1);
   const { stdout, stderr } = cluster.kubectl(['run', 'box', '--image=busybox', '-i', '--rm', '--restart=Never', '--', 'echo', 'hi']);
   expect(stdout).toBe('hi\nhi\npod "box" deleted from default namespace\n');
@@ -51,7 +51,7 @@ it('what a short command prints comes twice: it has ended before somebody is att
   );
 });
 
-it('servers say in their logs what they lack, and that they were told to stop', () => {
+it('servers log missing configuration and termination signals', () => {
   const cluster = new TestCluster(1, 1);
   const probe = '{"spec": {"containers": [{"name": "web", "image": "nginx", "livenessProbe": {"tcpSocket": {"port": 81}}}]}}';
   cluster.kubectl(['run', 'db', '--image=mysql:8']);
@@ -61,7 +61,7 @@ it('servers say in their logs what they lack, and that they were told to stop', 
   expect(cluster.kubectl(['logs', 'web', '--previous']).stdout).toContain('signal 3 (SIGQUIT) received, shutting down');
 });
 
-it('volumes bring what the kubelet writes: links, tokens for others, and where the pod comes from', () => {
+it('projected volumes contain symlinks, tokens for other audiences and pod metadata', () => {
   const cluster = new TestCluster(1, 1);
   cluster.apply(`apiVersion: v1
 kind: Pod
@@ -83,7 +83,7 @@ spec:
   expect(said('readlink', '-f', '/all/token')).toMatch(/^\/all\/\.\.2026_\d\d_[\d_.]+\/token\n$/);
 });
 
-it('files of a volume belong to the group that the pod names', () => {
+it("volume files belong to the pod's fsGroup", () => {
   const cluster = new TestCluster(1, 1);
   cluster.apply(`apiVersion: v1
 kind: Pod
@@ -109,7 +109,7 @@ spec:
   ]);
 });
 
-it('ports that kubectl opens are there for curl beside it, as long as the pod answers', () => {
+it('local curl reaches forwarded ports while the pod responds', () => {
   const cluster = new TestCluster(1, 1);
   cluster.kubectl(['run', 'web', '--image=nginx']);
   cluster.run(8);
@@ -117,7 +117,7 @@ it('ports that kubectl opens are there for curl beside it, as long as the pod an
   expect([stdout.split('\n')[0], exitCode]).toEqual(['Forwarding from 127.0.0.1:8080 -> 80', undefined]);
   expect(cluster.kubectl(['proxy', '--port=8080']).stderr).toBe('error: listen tcp 127.0.0.1:8080: bind: address already in use\n');
   expect(cluster.curl('localhost:8080').stdout).toContain('Welcome to nginx!');
-  // Nothing listens there: the real one gives up as well.
+  // Nothing listens on that port; the real kubectl also exits.
   expect(cluster.curl('localhost:8081').stderr).toBe('curl: (52) Empty reply from server\n');
   expect(cluster.curl('localhost:8080').exitCode).toBe(7);
   const raw = (path: string): string => {

@@ -8,7 +8,7 @@ import type { RunCommand, RunOutput } from './messages.ts';
 
 const MAPS = ['a', 'b', 'c'].map((name) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`).join('---\n');
 
-test('a world that is copied at any moment of a command ends it in the same way', () => {
+test('a command finishes identically in a world cloned at any point', () => {
   const { kernel } = new TestCluster(1, 1).session;
   const command: RunCommand = { type: 'kubectl-run', args: ['apply', '-f', 'maps.yaml'], files: [{ name: 'maps.yaml', text: MAPS }] };
   const id = kernel.input(KUBECTL, command);
@@ -27,7 +27,7 @@ test('a world that is copied at any moment of a command ends it in the same way'
   }
 });
 
-test('a command that ends later does not take back what another wrote into the kubeconfig', () => {
+test("a slower command does not overwrite another command's kubeconfig changes", () => {
   const { kernel } = new TestCluster(1, 1).session;
   const give = (line: string): number => {
     const command: RunCommand = { type: 'kubectl-run', args: line.split(' '), files: [] };
@@ -48,7 +48,7 @@ test.each([
     'scale deploy web --replicas=x',
     `error: invalid argument "x" for "--replicas" flag: strconv.ParseInt: parsing "x": invalid syntax\nSee 'kubectl scale --help' for usage.\n`,
   ],
-])("%s is refused in kubectl's words", (line, stderr) => {
+])("rejects %s with kubectl's message", (line, stderr) => {
   expect(runToEnd(new TestCluster(1, 1).session.kernel, line.split(' '), [])).toMatchObject({ stderr, exitCode: 1 });
 });
 
@@ -69,13 +69,13 @@ test.each([
     'apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n- {apiVersion: v1, kind: Service, metadata: {name: b}, spec: {ports: [{port: 99999}]}}\n',
     { item: 1, field: 'spec.ports[0].port' },
   ],
-])('%s that is refused is found in its file', (_, text, place) => {
+])('locates a rejected %s in its file', (_, text, place) => {
   expect(runToEnd(new TestCluster(1, 1).session.kernel, ['apply', '-f', 'a.yaml'], [{ name: 'a.yaml', text }]).problems[0]).toMatchObject(
     place,
   );
 });
 
-test('-v=6 shows the requests of a command, in the words of client-go', () => {
+test("-v=6 logs requests in client-go's format", () => {
   const { stderr } = new TestCluster(1, 1).kubectl(['scale', 'deployment', 'web', '--replicas=2', '-v=6']);
   const [request = '', refusal] = stderr.split('\n');
   const url = 'https://wheelhouse:6443/apis/apps/v1/namespaces/default/deployments/web';
@@ -84,7 +84,7 @@ test('-v=6 shows the requests of a command, in the words of client-go', () => {
   expect(refusal).toBe('Error from server (NotFound): deployments.apps "web" not found');
 });
 
-test('-v=8 shows what was sent and received besides, cut where it is long', () => {
+test('-v=8 also logs request and response bodies, truncated', () => {
   const command = ['create', 'configmap', 'long', `--from-literal=a=${'x'.repeat(2000)}`];
   const { stderr } = new TestCluster(1, 1).kubectl([...command, '-v=8']);
   const lines = stderr.split('\n').map((line) => line.replace(/^I.*?\] /, ''));

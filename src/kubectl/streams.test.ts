@@ -8,7 +8,7 @@ import type { RunCommand, RunOutput, StopCommand, TypeInto } from './messages.ts
 const BOX =
   'apiVersion: v1\nkind: Pod\nmetadata: {name: box}\nspec: {containers: [{name: box, image: "busybox:1.36", command: [sh, -c, "while true; do echo tick; sleep 1; done"]}]}\n';
 
-describe('commands that go on until somebody stops them', () => {
+describe('streaming commands', () => {
   let cluster: TestCluster;
   beforeAll(() => {
     cluster = new TestCluster(1, 1);
@@ -31,7 +31,7 @@ describe('commands that go on until somebody stops them', () => {
     return after(1, run);
   };
 
-  test('a watch prints what changes below its table, with the columns where they were', () => {
+  test('a watch appends changed rows and keeps the columns aligned', () => {
     const run = start('get configmaps -w --output-watch-events');
     cluster.kubectl(['create', 'configmap', 'a', '--from-literal=k=v']);
     cluster.kubectl(['delete', 'configmap', 'a']);
@@ -67,7 +67,7 @@ describe('commands that go on until somebody stops them', () => {
     expect(stop(run)).toMatchObject({ exitCode: 130 });
   });
 
-  test('what is typed into a shell is answered, and its end is that of the command', () => {
+  test('an interactive shell handles input, and its exit ends the command', () => {
     const run = start('exec -it box -- sh');
     after(1, run);
     const type = (text: string): void => {

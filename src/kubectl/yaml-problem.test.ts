@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { parseManifest } from './manifest.ts';
 import { yamlProblem } from '../sim/api/yaml-problem.ts';
 
-// As kubectl 1.36.4 answered.
-describe('what kubectl says of a text that is no YAML', () => {
+// Expected messages are from kubectl 1.36.4.
+describe('kubectl errors for invalid YAML', () => {
   it.each([
     ['a: b\n  c: d\n', 'line 2: mapping values are not allowed in this context'],
     ['a: b: c\n', 'mapping values are not allowed in this context'],

@@ -10,11 +10,11 @@ it.each([
   ['a.b', 'axb', false],
   ['a\\*', 'a*', true],
   ['*', 'two\nlines', true],
-  // What is no set stands for itself.
+  // A malformed bracket expression matches literally.
   ['[', '[', true],
   ['[z-a]', '[z-a]', true],
 ])('%s and %j', (pattern, text, matches) => expect(globOf(pattern).test(text)).toBe(matches));
 
-it('takes no longer for many stars', () => {
+it('does not backtrack exponentially on many stars', () => {
   expect(globOf(`${'*a'.repeat(30)}b`).test('a'.repeat(500))).toBe(false);
 });

@@ -34,8 +34,8 @@ patches:
     - {op: add, path: /spec/paused, value: true}
 `;
 
-// What kubectl 1.36 prints for the same files.
-test('an overlay changes its base, and names follow what is in generated objects', () => {
+// Output of kubectl 1.36 for the same files.
+test('applies an overlay to its base and hashes the names of generated objects', () => {
   expect(run('kustomize prod', PROD).stdout).toBe(`apiVersion: v1
 data:
   COLOR: red
@@ -74,7 +74,7 @@ spec:
 `);
 });
 
-test('a field is copied into others, whole or as a part of them', () => {
+test('replacements copy a field into all or part of other fields', () => {
   const kustomization = `
 resources: [../base]
 namePrefix: prod-
@@ -103,7 +103,7 @@ replacements:
   expect(stdout).toContain('      - command:\n        - serve\n        - prod-web\n        - http://prod-web/\n');
 });
 
-test('-k applies what is built', () => {
+test('-k applies the build output', () => {
   const cluster = new TestCluster(1, 1);
   expect(run('apply -k prod', 'resources: [../base]\nnamespace: default\n', cluster).stdout).toMatch(
     /^configmap\/conf-\w{10} created\ndeployment\.apps\/web created\n$/,
@@ -118,4 +118,4 @@ test.each([
     'patches: [{patch: "{apiVersion: v1, kind: Pod, metadata: {name: q}}"}]',
     'error: no resource matches strategic merge patch "Pod.v1.[noGrp]/q.[noNs]": no matches for Id Pod.v1.[noGrp]/q.[noNs]; failed to find unique target for patch Pod.v1.[noGrp]/q.[noNs]\n',
   ],
-])('%s is refused', (text, stderr) => expect(run('kustomize prod', text)).toMatchObject({ stderr, exitCode: 1 }));
+])('rejects %s', (text, stderr) => expect(run('kustomize prod', text)).toMatchObject({ stderr, exitCode: 1 }));

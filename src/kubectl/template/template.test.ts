@@ -38,10 +38,10 @@ test.each([
     'template: output:1:2: executing "output" at <index .spec.containers 9>: error calling index: index out of range: 9',
   ],
   ['{{.empty.x}}', 'template: output:1:8: executing "output" at <.empty.x>: nil pointer evaluating interface {}.x'],
-])('%s is refused in the words of Go', (template, message) => {
+])("rejects %s with Go's message", (template, message) => {
   expect(() => goTemplate(template, true)(POD)).toThrow(message);
 });
 
-test('missing keys are told if somebody wants to know', () => {
+test('reports missing keys when they are not allowed', () => {
   expect(() => goTemplate('{{.nosuch}}', false)(POD)).toThrow('map has no entry for key "nosuch"');
 });

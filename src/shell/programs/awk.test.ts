@@ -15,7 +15,7 @@ it.each([
 });
 
 it.each(['BEGIN {while (1) n++}', 'BEGIN {s = "x"; while (1) s = s s}', 'BEGIN {NF = 1000000000}', '{$1000000000 = 1}'])(
-  'a program that would never end, or take all memory, is given up: %s',
+  'aborts a program that exceeds the step or memory limit: %s',
   (program) => {
     expect(runAwk(program, [], PODS)).toMatchObject({ exitCode: 1, error: expect.stringMatching(/^awk: cmd\. line:1: ./) });
   },

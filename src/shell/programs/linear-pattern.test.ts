@@ -16,10 +16,10 @@ it.each([
   expect(text.split(linearPattern(source))).toEqual(text.split(new RegExp(source)));
 });
 
-it('no pattern takes for ever', () => {
+it('avoids catastrophic backtracking', () => {
   expect(linearPattern('(a+)+$').test(`${'a'.repeat(50)}!`)).toBe(false);
 });
 
-it('what is no expression is a SyntaxError', () => {
+it('throws SyntaxError for an invalid pattern', () => {
   expect(() => linearPattern('(')).toThrow(SyntaxError);
 });

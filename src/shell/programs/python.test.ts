@@ -27,7 +27,7 @@ it.each([
   expect(run(program).text).toBe(printed);
 });
 
-it('ends as the program says', () => {
+it("exits with the program's exit code", () => {
   const even = 'import os, sys\nif int(os.environ.get("INDEX")) % 2 == 0:\n  sys.exit(3)\n';
   expect([run(even, { INDEX: '4' }).code, run(even, { INDEX: '5' }).code, run(even).code]).toEqual([3, 0, 1]);
   expect(run("raise ValueError('bad')")).toMatchObject({ code: 1, text: 'Traceback (most recent call last):\nValueError: bad\n' });
@@ -35,6 +35,6 @@ it('ends as the program says', () => {
   expect(run('while True: pass').seconds).toBe(Infinity);
 });
 
-it.each(["import requests\nprint('x')", 'print(1 / 2)'])('leaves alone what it does not know: %s', (program) => {
+it.each(["import requests\nprint('x')", 'print(1 / 2)'])('does not run unsupported code: %s', (program) => {
   expect(run(program)).toEqual({ code: undefined, text: '', seconds: 0 });
 });

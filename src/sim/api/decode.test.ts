@@ -20,7 +20,7 @@ function decode(text: string, name: string): unknown {
 }
 
 describe('stored form', () => {
-  it('drops empty optional values and writes what Go always writes', () => {
+  it('drops empty optional values and keeps fields without omitempty', () => {
     expect(
       decode(
         '{"metadata":{"name":"p","labels":{},"annotations":null},"spec":{"hostNetwork":false,"priority":0,"nodeName":"","containers":[{"image":"","name":"c","ports":[]}]}}',
@@ -35,7 +35,7 @@ describe('stored form', () => {
       lastTransitionTime: null,
     });
   });
-  it('takes null as if the field were not there', () => {
+  it('treats null as absent', () => {
     expect(
       decode('{"replicas":null,"strategy":{"rollingUpdate":{"maxSurge":null}},"template":null}', schemaName('apps.v1', 'DeploymentSpec')),
     ).toEqual({ selector: null, strategy: { rollingUpdate: {} }, template: { metadata: {}, spec: { containers: null } } });
@@ -45,13 +45,13 @@ describe('stored form', () => {
       apiGroup: null,
     });
   });
-  it('keeps an empty list apart from none where that says something', () => {
+  it('distinguishes an empty list from an absent one where it matters', () => {
     expect(decode('{"policies":[],"stabilizationWindowSeconds":0}', schemaName('autoscaling.v2', 'HPAScalingRules'))).toEqual({
       policies: [],
       stabilizationWindowSeconds: 0,
     });
   });
-  it('does not follow endless nesting', () => {
+  it('limits nesting depth', () => {
     expect(decode(`${'{"a":'.repeat(20_000)}1${'}'.repeat(20_000)}`, podKind.schema)).toBe('exceeded max depth');
   });
   it('writes quantities, times, base64 and numbers canonically', () => {
@@ -83,7 +83,7 @@ describe('stored form', () => {
   });
 });
 
-describe('errors of types', () => {
+describe('type errors', () => {
   const cases: readonly (readonly [string, string])[] = [
     ['{"metadata":"x"}', 'json: cannot unmarshal string into Go struct field Pod.metadata of type v1.ObjectMeta'],
     ['{"spec":{"containers":"x"}}', 'json: cannot unmarshal string into Go struct field PodSpec.spec.containers of type []v1.Container'],

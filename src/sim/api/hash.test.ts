@@ -6,7 +6,7 @@ import type { JsonObject, PodTemplateSpec } from './generated/types.ts';
 import { canonicalJson, computeHash, fnv1a32, revisionHash, safeEncodeString } from './hash.ts';
 import { generateName } from './names.ts';
 
-/** Templates and revisions of a real 1.36.2 cluster, with the hash that its controllers gave them. */
+/** Templates and revisions from a real 1.36.2 cluster, with the hashes that its controllers computed. */
 const real = gunzipSync(readFileSync(new URL('fixtures/hashes.ndjson.gz', import.meta.url)))
   .toString()
   .trim()
@@ -18,9 +18,9 @@ describe('hash', () => {
     expect(fnv1a32([])).toBe(0x811c9dc5);
     expect(fnv1a32(bytesOfText('foobar'))).toBe(0xbf9cf968);
   });
-  it('writes JSON in one way', () =>
+  it('serializes JSON canonically', () =>
     expect(canonicalJson({ y: { b: [1, 2], a: 'é' }, x: 1, gone: undefined })).toBe('{"x":1,"y":{"a":"é","b":[1,2]}}'));
-  it.each(real)('$hash is what a real cluster gives', ({ hash, template, revision = {} }) =>
+  it.each(real)('$hash matches a real cluster', ({ hash, template, revision = {} }) =>
     expect(template ? computeHash(template) : revisionHash(revision, 0)).toBe(hash),
   );
   it('changes with the collision count', () => {

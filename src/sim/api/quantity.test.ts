@@ -61,7 +61,7 @@ describe('parsing and canonical form', () => {
     ['0.1mi', /suffix/],
     ['-3.01e-', /suffix/],
     ['1kk', /suffix/],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(quantityError(text)).toMatch(message);
   });
 

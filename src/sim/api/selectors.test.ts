@@ -32,7 +32,7 @@ describe('label selectors of objects', () => {
     expect(objects.map((labels) => matchesLabelSelector(selector, labels))).toEqual([forX, forZ, missing]);
   });
 
-  it('does not take inherited members for labels', () => {
+  it('ignores prototype members when matching labels', () => {
     expect(matchesLabelSelector({ matchExpressions: [{ key: 'constructor', operator: 'Exists' }] }, {})).toBe(false);
   });
 
@@ -71,7 +71,7 @@ describe('label selectors as text', () => {
     ['a b', "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt"],
     ['a=b c', "found 'c', expected: ',' or 'end of string'"],
     ['a>b', "unable to parse requirement: values[0]: Invalid value: \"b\": for 'Gt', 'Lt' operators, the value must be an integer"],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => parseSelector(text)).toThrow(message);
   });
 
@@ -94,7 +94,7 @@ describe('node selectors', () => {
   const matches = (...matchExpressions: readonly { key: string; operator: 'Gt' | 'Lt' | 'In'; values: string[] }[]) =>
     matchesNodeSelector({ nodeSelectorTerms: [{ matchExpressions }] }, node);
 
-  it('terms are alternatives, expressions in a term all hold', () => {
+  it('ORs terms and ANDs the expressions in a term', () => {
     expect(matches({ key: 'cores', operator: 'Gt', values: ['8'] }, { key: 'zone', operator: 'In', values: ['a'] })).toBe(true);
     expect(matches({ key: 'cores', operator: 'Lt', values: ['8'] }, { key: 'zone', operator: 'In', values: ['a'] })).toBe(false);
     expect(matches({ key: 'cores', operator: 'Gt', values: ['many'] })).toBe(false);
@@ -117,7 +117,7 @@ describe('field selectors', () => {
     ['abc', "invalid selector: 'abc'; can't understand 'abc'"],
     ['a=b=c', 'invalid field selector: unescaped character in value: 61'],
     ['a=\\x', 'invalid field selector: invalid escape sequence'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => parseFieldSelector(text)).toThrow(message);
   });
 });

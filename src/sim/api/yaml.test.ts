@@ -54,11 +54,11 @@ describe('YAML as Go reads it', () => {
     expect(readYaml(text)).toEqual({ ok: false, message });
   });
 
-  it('takes quoted texts that go on further out than they began', () => {
+  it('accepts quoted scalars continued at a lower indentation', () => {
     expect(readYaml("a:\n  b: 'one\n two'\n")).toMatchObject({ ok: true, errors: [] });
   });
 
-  it('takes the first document, and tells keys that stand twice', () => {
+  it('reads the first document and reports duplicate keys', () => {
     expect(readYaml('a: 1\nb: 2\na: 3\n---\nc: 4\n')).toMatchObject({ ok: true, errors: ['line 3: key "a" already set in map'] });
   });
 });

@@ -14,7 +14,7 @@ import type { List } from './testing-objects.ts';
 describe('authorization', () => {
   const as = (user: string, groups: readonly string[]): Identity => ({ userAgent: user, credentials: { user, groups }, qps: 0, burst: 0 });
 
-  it('refuses strangers in the words of RBAC', () => {
+  it('denies unauthorized users with the RBAC message', () => {
     const world = newWorld();
     expect(world.ask(listOf(CONFIG_MAPS), as('nobody', [])).body).toMatchObject({
       code: 403,
@@ -40,7 +40,7 @@ describe('authorization', () => {
     expect(world.ask(createRequest(PODS, pod('p'), 'default'), account).code).toBe(201);
   });
 
-  it('keeps a node to its own pods and what they use', () => {
+  it('restricts a node to its own pods and the objects they reference', () => {
     const world = newWorld();
     const node = as('system:node:n1', ['system:nodes']);
     world.must(createRequest(CONFIG_MAPS, configMap('used'), 'default'));
@@ -59,7 +59,7 @@ describe('authorization', () => {
     });
   });
 
-  it('lets masters act as others', () => {
+  it('lets system:masters impersonate users', () => {
     const world = newWorld();
     const acting: Identity = {
       userAgent: 't',
@@ -74,7 +74,7 @@ describe('authorization', () => {
   });
 });
 
-describe('the world', () => {
+describe('API server lifecycle', () => {
   it('starts with its namespaces, classes and the kubernetes service', () => {
     const world = new TestWorld(allKinds);
     expect(world.must<List>(listRequest(NAMESPACES, '', {})).items.map(({ metadata }) => metadata.name)).toEqual([
@@ -87,7 +87,7 @@ describe('the world', () => {
     expect(classes.items.map(({ metadata }) => metadata.name)).toEqual(['system-cluster-critical', 'system-node-critical']);
   });
 
-  it('lets events go after an hour', () => {
+  it('expires events after an hour', () => {
     const world = newWorld();
     const event = {
       apiVersion: 'v1',
@@ -104,7 +104,7 @@ describe('the world', () => {
     expect(world.ask(getRequest(EVENTS, 'default', 'e')).code).toBe(404);
   });
 
-  it('begins with the state of another cluster', () => {
+  it("starts from another cluster's snapshot", () => {
     const objects = [
       { ...configMap('a'), metadata: { name: 'a', namespace: 'default', uid: 'one', resourceVersion: '40' } },
       {
@@ -124,7 +124,7 @@ describe('the world', () => {
     expect(Number(world.must(createRequest(CONFIG_MAPS, configMap('b'), 'default')).metadata.resourceVersion)).toBeGreaterThan(41);
   });
 
-  it('comes back after a restart with what etcd has', () => {
+  it('restores its state from etcd after a restart', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     world.kernel.halt('kube-apiserver');
@@ -134,7 +134,7 @@ describe('the world', () => {
     expect(world.must(createRequest(CONFIG_MAPS, configMap('b'), 'default')).metadata.name).toBe('b');
   });
 
-  it('answers 504 when etcd is silent, and finds what it missed when it is back', () => {
+  it('returns 504 while etcd is unresponsive and catches up when it recovers', () => {
     const world = newWorld();
     world.kernel.setLinkFault('kube-apiserver', 'etcd', { cut: true });
     expect(world.ask(createRequest(CONFIG_MAPS, configMap('lost'), 'default'), undefined, 130).body).toMatchObject({
@@ -147,7 +147,7 @@ describe('the world', () => {
     expect(world.must<List>(listOf(CONFIG_MAPS, { resourceVersion: '0' })).items.map(({ metadata }) => metadata.name)).toEqual(['a']);
   });
 
-  it('notices revisions that it was not told of', () => {
+  it('detects missed revisions', () => {
     const world = newWorld();
     const slow = world.send(createRequest(CONFIG_MAPS, configMap('committed'), 'default'));
     while (world.kernel.nextBody().type !== 'etcd-synced') world.kernel.step();
@@ -164,7 +164,7 @@ describe('the world', () => {
     expect(world.answer(slow)).toBeUndefined();
   });
 
-  it('goes on the same from a checkpoint', () => {
+  it('resumes identically from a checkpoint', () => {
     const world = newWorld();
     world.must(createRequest(PODS, pod('p', 'n1'), 'default'));
     const tags = [0, 1, 2, 3].map((i) =>
@@ -181,7 +181,7 @@ describe('the world', () => {
     expect(outcome()).toEqual(straight);
   });
 
-  it('lets nobody else near etcd', () => {
+  it('is the only client that etcd accepts', () => {
     const intruder: Actor<object, Body, Body> = {
       kind: 'intruder',
       init: () => ({}),

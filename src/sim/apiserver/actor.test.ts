@@ -7,7 +7,7 @@ import { configMap, pod, withData, listOf, newWorld } from './testing-objects.ts
 import type { List } from './testing-objects.ts';
 
 describe('create', () => {
-  it('gives an object its identity and writes it through etcd', () => {
+  it('sets the system fields and writes the object to etcd', () => {
     const world = newWorld();
     const made = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     expect(made.metadata).toEqual({
@@ -37,7 +37,7 @@ describe('create', () => {
     ]);
   });
 
-  it('refuses a name that is taken, and says so when its owner is going', () => {
+  it('rejects a duplicate name and reports when the existing object is terminating', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, configMap('a', { finalizers: ['example.org/wait'] }), 'default'));
     const taken = world.ask(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
@@ -53,7 +53,7 @@ describe('create', () => {
     });
   });
 
-  it('generates names and tries others when one is taken', () => {
+  it('generates names and retries on a conflict', () => {
     const world = newWorld();
     const generated = { ...configMap(''), metadata: { generateName: 'gen-' } };
     const names = new Set(Array.from({ length: 20 }, () => world.must(createRequest(CONFIG_MAPS, generated, 'default')).metadata.name));
@@ -61,7 +61,7 @@ describe('create', () => {
     expect([...names].every((name) => /^gen-[bcdfghjklmnpqrstvwxz2456789]{5}$/.test(name ?? ''))).toBe(true);
   });
 
-  it('refuses what validation finds, as a Status with causes', () => {
+  it('returns validation errors as a Status with causes', () => {
     const world = newWorld();
     const { code, body } = world.ask(createRequest(CONFIG_MAPS, configMap('Not Good'), 'default'));
     expect(code).toBe(422);
@@ -71,7 +71,7 @@ describe('create', () => {
     });
   });
 
-  it('refuses namespaces that do not exist or are ending', () => {
+  it('rejects missing and terminating namespaces', () => {
     const world = newWorld();
     expect(world.ask(createRequest(CONFIG_MAPS, configMap('a'), 'nowhere')).body).toMatchObject({
       message: 'namespaces "nowhere" not found',
@@ -107,7 +107,7 @@ describe('create', () => {
 });
 
 describe('update and patch', () => {
-  it('refuse an old version with 409 and let the current one pass', () => {
+  it('return 409 for a stale resourceVersion and accept the current one', () => {
     const world = newWorld();
     const made = world.must<ConfigMap>(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     const next = world.must<ConfigMap>(updateRequest(CONFIG_MAPS, withData(made, '2')));
@@ -122,13 +122,13 @@ describe('update and patch', () => {
     expect(world.explanationOf('update', 'configmaps')?.stages.find(({ outcome }) => outcome === 'refused')?.stage).toBe('etcd');
   });
 
-  it('change nothing when nothing is different', () => {
+  it('skip the write when nothing changes', () => {
     const world = newWorld();
     const made = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     expect(world.must(updateRequest(CONFIG_MAPS, made)).metadata.resourceVersion).toBe(made.metadata.resourceVersion);
   });
 
-  it('of two that race one wins and the other is tried again on top of it', () => {
+  it('retry the loser of a race on top of the winner', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     const first = world.send(patchRequest(CONFIG_MAPS, 'default', 'a', 'merge', { data: { x: '1' } }));
@@ -138,7 +138,7 @@ describe('update and patch', () => {
     expect(world.must<ConfigMap>(getRequest(CONFIG_MAPS, 'default', 'a')).data).toEqual({ k: 'v', x: '1', y: '2' });
   });
 
-  it('of what is not there are answered with 404', () => {
+  it('return 404 for a missing object', () => {
     const world = newWorld();
     expect(world.ask(patchRequest(CONFIG_MAPS, 'default', 'none', 'merge', {})).body).toMatchObject({
       message: 'configmaps "none" not found',
@@ -146,7 +146,7 @@ describe('update and patch', () => {
     expect(world.ask(updateRequest(CONFIG_MAPS, configMap('none', { namespace: 'default' }))).code).toBe(404);
   });
 
-  it('of the status leave the spec alone', () => {
+  it('ignore the spec when writing the status', () => {
     const world = newWorld();
     world.must(createRequest(PODS, pod('p'), 'default'));
     const patch = { status: { phase: 'Running' }, spec: { containers: [{ name: 'app', image: 'other' }] } };
@@ -188,7 +188,7 @@ describe('delete', () => {
     expect(world.ask(getRequest(PODS, 'default', 'p')).code).toBe(404);
   });
 
-  it('gives running pods their grace, which can only become shorter', () => {
+  it('gives running pods a grace period that can only be shortened', () => {
     const world = newWorld();
     world.must(createRequest(PODS, pod('p', 'n1'), 'default'));
     const ending = world.must(deleteRequest(PODS, 'default', 'p'));
@@ -201,7 +201,7 @@ describe('delete', () => {
     expect(world.ask(getRequest(PODS, 'default', 'p')).code).toBe(404);
   });
 
-  it('waits for finalizers and ends when the last one is taken away', () => {
+  it('waits for finalizers and completes when the last is removed', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, configMap('a', { finalizers: ['example.org/x'] }), 'default'));
     const ending = world.must(deleteRequest(CONFIG_MAPS, 'default', 'a'));
@@ -214,7 +214,7 @@ describe('delete', () => {
     expect(world.ask(getRequest(CONFIG_MAPS, 'default', 'a')).code).toBe(404);
   });
 
-  it('asks the garbage collector by finalizers', () => {
+  it('adds garbage collector finalizers for the propagation policy', () => {
     const world = newWorld();
     const remove = (name: string, propagationPolicy: string): ApiObject => {
       world.must(createRequest(CONFIG_MAPS, configMap(name), 'default'));
@@ -239,7 +239,7 @@ describe('delete', () => {
     expect(remove({ uid }).code).toBe(200);
   });
 
-  it('of a collection deletes what the selector selects', () => {
+  it('deletes the members of a collection that match the selector', () => {
     const world = newWorld();
     for (const [name, l] of [
       ['a', 'x'],
@@ -267,7 +267,7 @@ describe('delete', () => {
 });
 
 describe('list', () => {
-  it('is paged at one revision, whatever is written meanwhile', () => {
+  it('pages at one revision despite concurrent writes', () => {
     const world = newWorld();
     for (const name of ['a', 'b', 'c', 'd', 'e']) world.must(createRequest(CONFIG_MAPS, configMap(name), 'default'));
     const first = world.must<List>(listOf(CONFIG_MAPS, { limit: 2 }));
@@ -282,7 +282,7 @@ describe('list', () => {
     expect([last.items.map(({ metadata }) => metadata.name), last.metadata.continue]).toEqual([['e'], undefined]);
   });
 
-  it('is served as it was at an exact revision until that is compacted', () => {
+  it('serves an exact revision until it is compacted', () => {
     const world = newWorld();
     const { resourceVersion } = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default')).metadata;
     world.must(createRequest(CONFIG_MAPS, configMap('b'), 'default'));
@@ -296,7 +296,7 @@ describe('list', () => {
     });
   });
 
-  it('refuses revisions that are not reached yet and options that do not fit', () => {
+  it('rejects future revisions and invalid options', () => {
     const world = newWorld();
     expect(world.ask(listOf(CONFIG_MAPS, { resourceVersion: '999999' })).body).toMatchObject({
       code: 504,
@@ -314,7 +314,7 @@ describe('list', () => {
     expect(world.ask(listOf(CONFIG_MAPS, { labelSelector: 'a b' })).code).toBe(400);
   });
 
-  it('finds by fields', () => {
+  it('filters by field selector', () => {
     const world = newWorld();
     world.must(createRequest(PODS, pod('p', 'n1'), 'default'));
     world.must(createRequest(PODS, pod('q', 'n2'), 'default'));

@@ -53,8 +53,8 @@ function churn(world: TestWorld, round: number): void {
   world.send(newWidget(`w${round}`));
 }
 
-describe('a definition that changes while its objects are written', () => {
-  it('costs the watchers of other resources no event', () => {
+describe('a CRD that changes while its objects are written', () => {
+  it('drops no events for watchers of other resources', () => {
     const world = newWorld();
     const watch = world.watch(CONFIG_MAPS, 'default');
     burst(world, (round) => {
@@ -80,8 +80,8 @@ describe('a definition that changes while its objects are written', () => {
   });
 });
 
-describe('a definition that is deleted', () => {
-  it('takes a few messages for each object', () => {
+describe('a deleted CRD', () => {
+  it('needs only a few messages per object', () => {
     const world = newWorld();
     burst(world, (round) => world.send(newWidget(`w${round}`)));
     const before = world.kernel.delivered;
@@ -91,7 +91,7 @@ describe('a definition that is deleted', () => {
     expect(world.kernel.delivered - before).toBeLessThan(10 * ROUNDS);
   });
 
-  it('goes although etcd did not answer for a while', () => {
+  it('is removed despite a temporary etcd outage', () => {
     const world = newWorld();
     burst(world, (round) => world.send(newWidget(`w${round}`)));
     world.must(deleteRequest(CRDS, '', NAME));
@@ -114,7 +114,7 @@ describe('a definition that is deleted', () => {
     expect(new Set(tags.map((tag) => world.answer(tag)?.code))).toEqual(new Set([200, 404]));
   });
 
-  it('turns the requests under way into 404', () => {
+  it('fails in-flight requests with 404', () => {
     const world = newWorld();
     world.send(deleteRequest(CRDS, '', NAME));
     const tags = burst(world, () => world.send(LIST));
@@ -122,8 +122,8 @@ describe('a definition that is deleted', () => {
   });
 });
 
-describe('a cache that was just filled', () => {
-  it('refuses a watch that would miss the last write before that', () => {
+describe('a freshly filled cache', () => {
+  it('rejects a watch that would miss the last write before the fill', () => {
     const world = newWorld();
     const revision = revisionOf(world.must(newConfigMap('last')));
     world.kernel.spawn(API_SERVER, undefined, 0);

@@ -22,14 +22,14 @@ const messageOf = (world: TestWorld, object: Service): unknown =>
 describe('--external-hostname', () => {
   const told = (flags: Readonly<Record<string, string>>): string => externalAddress(withFlags(DEFAULT_CONFIG, { flags }));
 
-  it('is as what the server is known outside, on the port where it listens', () => {
+  it('sets the advertised host, with the listening port', () => {
     expect(told({ 'advertise-address': '10.0.0.9' })).toBe('10.0.0.9:6443');
     expect(told({ 'external-hostname': 'localhost', 'secure-port': '8080' })).toBe('localhost:8080');
   });
 });
 
 describe('--service-cluster-ip-range', () => {
-  it('is where the addresses of Services come from', () => {
+  it('sets the range for cluster IPs', () => {
     const world = newWorld({ 'service-cluster-ip-range': '10.0.0.0/24' });
     expect(world.must<Service>(getRequest(SERVICES, 'default', 'kubernetes')).spec?.clusterIP).toBe('10.0.0.1');
     expect(world.must<Service>(createRequest(SERVICES, service('a'), 'default')).spec?.clusterIP).toMatch(/^10\.0\.0\.\d+$/);
@@ -43,7 +43,7 @@ describe('--service-cluster-ip-range', () => {
     );
   });
 
-  it('is taken from only when a Service stays', () => {
+  it('keeps an address allocated only if the Service is stored', () => {
     const world = newWorld({ 'service-cluster-ip-range': '10.7.0.0/29' });
     const tried = createRequest(SERVICES, service('a'), 'default');
     expect(world.must<Service>({ ...tried, options: { dryRun: true } }).spec?.clusterIP).toBe('10.7.0.0');
@@ -75,7 +75,7 @@ describe('--service-cluster-ip-range', () => {
 });
 
 describe('--disable-admission-plugins', () => {
-  it('leaves these plugins out and no others', () => {
+  it('disables only the listed plugins', () => {
     const world = newWorld({ 'disable-admission-plugins': 'ServiceAccount,DefaultTolerationSeconds' });
     world.must(createRequest(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'bare' } }, ''));
     const pod: Pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [{ name: 'app', image: 'nginx' }] } };
@@ -90,7 +90,7 @@ describe('--disable-admission-plugins', () => {
 describe('--version', () => {
   const DOCUMENTS = { group: '', version: '', resource: '' };
 
-  it('is another name of the same release, which /version tells', () => {
+  it('changes the version that /version reports', () => {
     const { gitVersion, minor } = newWorld({ version: 'v1.36.2-custom' }).must<{ gitVersion: string; minor: string }>(
       getRequest(DOCUMENTS, '', '/version'),
     );
@@ -114,7 +114,7 @@ describe('--authorization-mode and --anonymous-auth', () => {
         : (body as { readonly message?: string }).message?.replace(/^.*at the cluster scope|^.*in the namespace "kube-system"/, '...');
     });
 
-  it('decide together who may do what', () => {
+  it('together determine access', () => {
     expect(reasons({})).toEqual(['...', '...']);
     expect(reasons({ 'anonymous-auth': 'false' })).toEqual(['...', 'Unauthorized']);
     expect(reasons({ 'authorization-mode': 'RBAC,AlwaysAllow' })).toEqual(['OK', 'Unauthorized']);
@@ -124,7 +124,7 @@ describe('--authorization-mode and --anonymous-auth', () => {
     ]);
   });
 
-  it('are heard by reviews', () => {
+  it('apply to access reviews', () => {
     const review = {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SubjectAccessReview',
@@ -141,7 +141,7 @@ describe('--authorization-mode and --anonymous-auth', () => {
     ]);
   });
 
-  it('refuse what is no mode', () => {
+  it('reject an unknown mode', () => {
     expect(() => withFlags(DEFAULT_CONFIG, { flags: { 'authorization-mode': 'RBAC,Magic' } })).toThrow(
       'authorization-mode "Magic" is not a valid mode',
     );

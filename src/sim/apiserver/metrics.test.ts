@@ -45,7 +45,7 @@ it('/metrics counts stored objects and open watches', () => {
   expect(textOf(world, '/metrics/slis')).toContain('kubernetes_healthcheck{name="etcd",type="livez"} 1\n');
 });
 
-it('/metrics is for those whom a role lets read it', () => {
+it('/metrics requires RBAC permission', () => {
   const world = new TestWorld(allKinds);
   world.run(1);
   expect(world.ask(page('/metrics'), { ...ADMIN, credentials: { user: 'anna', groups: [] } }).body).toMatchObject({

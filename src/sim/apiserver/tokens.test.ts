@@ -53,8 +53,8 @@ const review = (world: TestWorld, token: string, ...audiences: readonly string[]
 const holder = (token: string): Identity => ({ credentials: { user: '', groups: [], token }, userAgent: 'test', qps: 50, burst: 100 });
 const listPods = (world: TestWorld, token: string): ApiResponse => world.ask(listRequest(PODS, 'default', {}), holder(token));
 
-describe('the token of a service account', () => {
-  it('names it until it expires, and for the minute that clocks may differ', () => {
+describe('a service account token', () => {
+  it('authenticates until it expires, plus one minute of clock skew', () => {
     const world = newWorld();
     const token = request(world, { expirationSeconds: 600 });
     expect(review(world, token)).toMatchObject({
@@ -73,7 +73,7 @@ describe('the token of a service account', () => {
     expect(listPods(world, token)).toMatchObject({ code: 401, body: { message: 'Unauthorized', reason: 'Unauthorized' } });
   });
 
-  it('is for its audiences alone', () => {
+  it('is valid only for its audiences', () => {
     const world = newWorld();
     const token = request(world, { audiences: ['vault', 'mail'] });
     expect(review(world, token, 'vault', 'other')).toMatchObject({ authenticated: true, audiences: ['vault'] });
@@ -84,7 +84,7 @@ describe('the token of a service account', () => {
     expect(listPods(world, token).code).toBe(401);
   });
 
-  it('ends with its account, which is not the one that is made anew under its name', () => {
+  it('becomes invalid when its account is deleted, even if the name is reused', () => {
     const world = newWorld();
     const token = request(world);
     world.must(deleteRequest(SERVICE_ACCOUNTS, 'default', 'robot'));
@@ -97,7 +97,7 @@ describe('the token of a service account', () => {
     );
   });
 
-  it('tells of the pod it is bound to, and ends with it', () => {
+  it('identifies its bound pod and becomes invalid with it', () => {
     const world = newWorld();
     world.must(createRequest(NODES, { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' } }, ''));
     world.must(createRequest(PODS, pod, 'default'));
@@ -117,7 +117,7 @@ describe('the token of a service account', () => {
   it.each([
     ['Secret', SECRETS, 'default'],
     ['Node', NODES, ''],
-  ])('ends with its %s', (kind, gvr, namespace) => {
+  ])('becomes invalid when its %s is deleted', (kind, gvr, namespace) => {
     const world = newWorld();
     world.must(createRequest(gvr, { apiVersion: 'v1', kind, metadata: { name: 'x' } }, namespace));
     const token = request(world, { boundObjectRef: { apiVersion: 'v1', kind, name: 'x' } });
@@ -126,7 +126,7 @@ describe('the token of a service account', () => {
     expect(listPods(world, token).code).toBe(401);
   });
 
-  it('cannot be made by hand', () => {
+  it('cannot be forged', () => {
     const world = newWorld();
     const [head, payload = '', signature] = request(world).split('.');
     const claims = JSON.parse(atob(payload.replaceAll('-', '+').replaceAll('_', '/'))) as object;
@@ -138,8 +138,8 @@ describe('the token of a service account', () => {
   });
 });
 
-describe('a token that the server was started with', () => {
-  it('names its user, to the API server alone', () => {
+describe('a static token', () => {
+  it('authenticates its user to the API server only', () => {
     const world = newWorld();
     expect(review(world, 'hush')).toMatchObject({
       authenticated: true,

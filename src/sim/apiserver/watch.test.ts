@@ -56,7 +56,7 @@ describe('a watch', () => {
     expect(versions).toEqual(versions.toSorted((a, b) => a - b));
   });
 
-  it('without a revision, or from 0, begins with what there is', () => {
+  it('starts with the current state when the revision is unset or 0', () => {
     const world = newWorld();
     create(world, configMap('b'));
     create(world, configMap('a'));
@@ -77,7 +77,7 @@ describe('a watch', () => {
     });
   });
 
-  it('sees objects come and go by their labels', () => {
+  it('reports objects that enter and leave its label selector', () => {
     const world = newWorld();
     create(world, configMap('a', { on: 'yes' }));
     const watch = world.watch(CONFIG_MAPS, 'default', { resourceVersion: rvOfList(world), labelSelector: 'on=yes' });
@@ -88,11 +88,11 @@ describe('a watch', () => {
     world.run(0.1);
     const events = world.events(watch);
     expect(told(events)).toEqual(['DELETED a', 'ADDED a', 'DELETED a']);
-    // What vanishes is told as it last matched, at the revision of the change.
+    // An object that stops matching is sent in its last matching state, at the revision of the change.
     expect(events[0]?.object.metadata).toMatchObject({ labels: { on: 'yes' }, resourceVersion: off.metadata.resourceVersion });
   });
 
-  it('by node sees a pod from its binding on and costs other nodes nothing', () => {
+  it('filtered by node sees a pod once bound and sends nothing to other nodes', () => {
     const world = newWorld();
     const watches = ['n1', 'n2', ''].map((node) => world.watch(PODS, '', { resourceVersion: '0', fieldSelector: `spec.nodeName=${node}` }));
     create(world, pod('p'));
@@ -120,7 +120,7 @@ describe('a watch', () => {
     expect(other).toBe(made);
   });
 
-  it('too far in the past is expired', () => {
+  it('expires when its revision is too old', () => {
     const world = newWorld();
     const resourceVersion = rvOfList(world);
     for (let i = 0; i < 150; i++) create(world, configMap(`old-${i}`));
@@ -138,7 +138,7 @@ describe('a watch', () => {
     expect(world.hasEnded(watch)).toBe(true);
   });
 
-  it('is refused when its options do not fit', () => {
+  it('is rejected for invalid options', () => {
     const world = newWorld();
     const refusal = (options: object): unknown => world.refusal(world.watch(CONFIG_MAPS, 'default', options))?.body;
     expect(refusal({ labelSelector: 'a b' })).toMatchObject({ code: 400 });
@@ -149,7 +149,7 @@ describe('a watch', () => {
     });
   });
 
-  it('ends when its time is over, and gets bookmarks before', () => {
+  it('sends bookmarks and ends at its timeout', () => {
     const world = newWorld();
     const short = world.watch(CONFIG_MAPS, 'default', { timeoutSeconds: 1 });
     const long = world.watch(CONFIG_MAPS, 'default', { allowWatchBookmarks: true });

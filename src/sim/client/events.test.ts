@@ -17,7 +17,7 @@ function clockAt(seconds: number): { readonly unixUs: number; readonly random: P
   return { unixUs: EPOCH_US + seconds * 1_000_000, random: Prng.stream(1, 'events') };
 }
 
-/** Records one event and lets all that wait leave, each answered with `code`. */
+/** Records one event and flushes the queue, answering each request with `code`. */
 function emit(recorder: EventRecorder, message: string, seconds: number, code = 201): readonly RequestSpec[] {
   const clock = clockAt(seconds);
   recorder.record({ about, type: 'Normal', reason: 'SuccessfulCreate', message }, clock);
@@ -70,7 +70,7 @@ describe('EventRecorder', () => {
     });
   });
 
-  it('creates it again when it is gone', () => {
+  it('recreates an event that was deleted', () => {
     const recorder = new EventRecorder('c');
     emit(recorder, 'same', 0);
     const clock = clockAt(1);
@@ -80,7 +80,7 @@ describe('EventRecorder', () => {
     expect(recorder.next(clock)).toMatchObject({ verb: 'create', body: { count: 2 } });
   });
 
-  it('combines from the tenth similar event on, and sends 25 in all', () => {
+  it('aggregates from the tenth similar event on, and sends 25 in total', () => {
     const recorder = new EventRecorder('c');
     const sent = Array.from({ length: 120 }, (_, index) => emit(recorder, `Created pod: web-${index}`, 0)).flat();
     expect(sent).toHaveLength(25);
@@ -89,7 +89,7 @@ describe('EventRecorder', () => {
     expect(sent[24]).toMatchObject({ verb: 'patch', body: { count: 16, message: '(combined from similar events): Created pod: web-24' } });
   });
 
-  it('lets one more through every five minutes, and forgets similar ones after ten', () => {
+  it('allows one more event every five minutes and resets aggregation after ten', () => {
     const recorder = new EventRecorder('c');
     for (let index = 0; index < 30; index++) emit(recorder, `Created pod: web-${index}`, 0);
     expect(emit(recorder, 'x', 299)).toHaveLength(0);
@@ -103,7 +103,7 @@ describe('EventRecorder', () => {
     expect(new Set(names).size).toBe(2);
   });
 
-  it('sends one after the other, gives up what is refused, and tries again when nobody answers', () => {
+  it('sends sequentially, drops rejected events and retries unanswered ones', () => {
     const recorder = new EventRecorder('c');
     const clock = clockAt(0);
     recorder.record({ about, type: 'Normal', reason: 'R', message: 'a' }, clock);
@@ -116,7 +116,7 @@ describe('EventRecorder', () => {
     expect(recorder.next(clock)).toMatchObject({ body: { message: 'b' } });
   });
 
-  it('keeps apart what its clone does', () => {
+  it('is independent of its clone', () => {
     const recorder = new EventRecorder('c');
     emit(recorder, 'same', 0);
     const clone = recorder.clone();
@@ -133,7 +133,7 @@ describe('SeriesRecorder', () => {
     note: '0/3 nodes are available',
   } as const;
 
-  it('makes a series of what repeats, and writes its count when it is over', () => {
+  it('turns repeats into a series and writes the count when it ends', () => {
     const recorder = new SeriesRecorder('default-scheduler', 'default-scheduler-control-plane');
     const created = recorder.record(draft, clockAt(0));
     expect(created?.spec).toMatchObject({
@@ -154,7 +154,7 @@ describe('SeriesRecorder', () => {
     expect(recorder.record(draft, clockAt(500))?.spec.verb).toBe('create');
   });
 
-  it('writes the count of a series that goes on every half hour', () => {
+  it('refreshes the count of an ongoing series every 30 minutes', () => {
     const recorder = new SeriesRecorder('default-scheduler', 'i');
     let written = 0;
     for (let seconds = 0; seconds <= 7200; seconds += 60) {

@@ -81,7 +81,7 @@ it('a leader that cannot renew stops before others may take over', () => {
   expect(leader.leading).toBe(false);
 });
 
-it('a leader whose lease was taken away looks again and follows', () => {
+it('a leader that lost its lease rereads it and becomes a follower', () => {
   const race = new Race();
   const leader = race.candidate('a');
   race.attempt(leader);

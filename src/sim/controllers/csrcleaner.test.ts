@@ -15,7 +15,7 @@ const request = (name: string, type?: 'Approved' | 'Denied', certificate?: strin
   },
 });
 
-it('deletes settled requests after an hour and others after a day', () => {
+it('deletes decided requests after an hour and pending ones after a day', () => {
   const k = new TestKit(csrCleaner);
   const left = (hours: number): readonly (string | undefined)[] => {
     k.run(hours * 3_600_000_000);

@@ -25,7 +25,7 @@ const endpoints = (...ips: readonly string[]): Endpoints => ({
 const slices = (k: Kit): readonly EndpointSlice[] => k.all<EndpointSlice>('endpointslices');
 
 describe('endpointslice mirroring controller', () => {
-  it('copies, follows and deletes', () => {
+  it('creates, updates and deletes mirrored slices', () => {
     const k = newKit();
     k.put('services', service());
     k.put('endpoints', endpoints('10.1.2.3', '10.1.2.4'));
@@ -52,7 +52,7 @@ describe('endpointslice mirroring controller', () => {
     expect(slices(k)).toEqual([]);
   });
 
-  it('cuts large subsets and says so', () => {
+  it('truncates large subsets and reports it', () => {
     const k = newKit();
     k.put('services', service());
     k.put('endpoints', endpoints('10.0.0.1', '10.0.0.2', '10.0.0.3'));
@@ -63,7 +63,7 @@ describe('endpointslice mirroring controller', () => {
     );
   });
 
-  it('leaves services with a selector to others', () => {
+  it('ignores Services with a selector', () => {
     const k = newKit();
     k.put('services', service({ app: 'web' }));
     k.put('endpoints', endpoints('10.0.0.1'));
@@ -109,7 +109,7 @@ describe('endpointslice mirroring controller', () => {
     expect(content(started(withSubsets(...subsets))).map(sorted)).toEqual(expected);
   });
 
-  it('uses a slice again for other ports of its family, not of the other one', () => {
+  it('reuses a slice for other ports only within its address family', () => {
     const k = started(withSubsets(ofPort(80, ['10.0.0.1'])));
     const name = slices(k)[0]?.metadata.name;
     k.put('endpoints', withSubsets(ofPort(81, ['10.0.0.1'])));
@@ -122,7 +122,7 @@ describe('endpointslice mirroring controller', () => {
     expect(slices(k)[0]?.metadata.name).not.toBe(name);
   });
 
-  it('gives slices to the Endpoints that took the place of their owner', () => {
+  it('transfers slices to recreated Endpoints', () => {
     const k = started(endpoints('10.0.0.1'));
     const again = endpoints('10.0.0.1');
     k.put('endpoints', { ...again, metadata: { ...again.metadata, uid: 'f' } });
@@ -130,7 +130,7 @@ describe('endpointslice mirroring controller', () => {
     expect(slices(k).map(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid))).toEqual([['f']]);
   });
 
-  it('makes no slices of Endpoints that are going', () => {
+  it('does not mirror terminating Endpoints', () => {
     const going = endpoints('10.0.0.1');
     const k = started({
       ...going,

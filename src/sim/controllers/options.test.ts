@@ -51,7 +51,7 @@ describe('flags of the controller manager', () => {
     expect(() => runsWith({ 'concurrent-service-syncs': '2' })).toThrow(OptionError);
   });
 
-  it('are refused by the cloud controller manager unless it uses them', () => {
+  it('are rejected by the cloud controller manager unless it uses them', () => {
     const start = (flags: Flags): unknown => cloudControllerManager.init('cloud-controller-manager', { flags });
     expect(() => start({ 'concurrent-service-syncs': '2', 'kube-api-qps': '5' })).not.toThrow();
     expect(() => start({ 'concurrent-gc-syncs': '2' })).toThrow('cloud-controller-manager runs no controller that uses it');

@@ -95,7 +95,7 @@ describe('ttl controller', () => {
     expect(k.get('nodes', 'n100')?.metadata.annotations).toEqual({ 'node.alpha.kubernetes.io/ttl': '15' });
   });
 
-  it('knows no step beyond five minutes', () => {
+  it('caps the TTL at five minutes', () => {
     const k = new TestKit(ttlController);
     for (let i = 0; i < 10_001; i++) {
       k.put('nodes', node(`n${i}`));

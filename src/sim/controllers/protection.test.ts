@@ -34,7 +34,7 @@ describe('protection of claims', () => {
     expect(k.get('persistentvolumeclaims', 'x/c')?.metadata.finalizers).toEqual(finalizers);
   });
 
-  it('lets a claim go when its pod is gone, not before', () => {
+  it('releases a claim only after its pod is deleted', () => {
     const k = new TestKit(pvcProtectionController, {}, indexers);
     k.put('pods', pod('n'));
     k.put('persistentvolumeclaims', claim({ ...deleting, finalizers }));
@@ -47,7 +47,7 @@ describe('protection of claims', () => {
     expect(k.get('persistentvolumeclaims', 'x/c')).toBeUndefined();
   });
 
-  it('is not held by a pod without a node', () => {
+  it('ignores unscheduled pods', () => {
     const k = new TestKit(pvcProtectionController, {}, indexers);
     k.put('pods', pod(''));
     k.put('persistentvolumeclaims', claim({ ...deleting, finalizers }));
@@ -104,7 +104,7 @@ describe('ephemeral volumes', () => {
     expect(k.log).toEqual(['create persistentvolumeclaims/x/app-tmp', 'create persistentvolumeclaims/x/app-tmp']);
   });
 
-  it('do not take over a claim of somebody else', () => {
+  it('do not adopt a claim with another owner', () => {
     const k = new TestKit(ephemeralVolumeController, {}, indexers);
     k.put('persistentvolumeclaims', { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'app-tmp', namespace: 'x' } });
     k.put('pods', pod);
@@ -143,7 +143,7 @@ describe('protection of attributes classes', () => {
     spec: { volumeAttributesClassName },
   });
 
-  it('adds the finalizer, and takes it away from a class that nothing uses', () => {
+  it('adds the finalizer and removes it from an unused class', () => {
     const k = kit();
     k.put('volumeattributesclasses', vac({}));
     k.run();
@@ -206,7 +206,7 @@ describe('expansion of volumes', () => {
     return k;
   };
 
-  it('leaves it to something outside', () => {
+  it('leaves expansion to an external controller', () => {
     const k = kit('u');
     expect(k.events).toEqual([]);
     k.put('persistentvolumeclaims', claim('2Gi', '1Gi'));

@@ -31,7 +31,7 @@ describe('service-cidr-controller', () => {
     expect(k.log).toHaveLength(length);
   });
 
-  it('keeps a range while a Service has an address of it, and 10 seconds longer', () => {
+  it('keeps a range while a Service uses it, and 10 seconds longer', () => {
     const k = new TestKit(serviceCidrController);
     k.put('ipaddresses', address('10.97.0.3'));
     k.put('servicecidrs', range('more', '10.97.0.0/24', true));
@@ -44,7 +44,7 @@ describe('service-cidr-controller', () => {
     expect(k.get('servicecidrs', 'more')).toBeUndefined();
   });
 
-  it('lets a range go whose addresses are in another one', () => {
+  it('releases a range whose addresses another range covers', () => {
     const k = new TestKit(serviceCidrController);
     k.put('ipaddresses', address('10.97.0.3'));
     k.put('servicecidrs', range('all', '10.96.0.0/12'));

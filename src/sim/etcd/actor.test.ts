@@ -59,7 +59,7 @@ function put(requestId: number, key: string, lease = 0): ToEtcd {
 }
 
 describe('the etcd actor', () => {
-  it('commits what arrives during a sync together, in order', () => {
+  it('commits requests that arrive during an fsync as one ordered batch', () => {
     const kernel = world();
     say(kernel, put(1, '/a/first'));
     kernel.runUntil(1_000);
@@ -72,7 +72,7 @@ describe('the etcd actor', () => {
     expect(times.size).toBe(2);
   });
 
-  it('tells watches before the writer, and only what their prefix covers', () => {
+  it('notifies watches before the writer, and only for their prefix', () => {
     const kernel = world();
     say(
       kernel,
@@ -121,7 +121,7 @@ describe('the etcd actor', () => {
     ]);
   });
 
-  it('refuses everybody but the API server', () => {
+  it('rejects all clients except the API server', () => {
     const kernel = world();
     const body: Say = { type: 'say', messages: [put(1, '/a/x')] };
     kernel.input('kubelet/node-1', body);
@@ -165,7 +165,7 @@ describe('the etcd actor', () => {
     expect(watchEvents(kernel)).toHaveLength(2);
   });
 
-  it('goes on the same from a checkpoint', () => {
+  it('resumes identically from a checkpoint', () => {
     const kernel = world();
     say(kernel, put(1, '/a/x'), put(2, '/a/y'));
     kernel.runUntil(1_500);

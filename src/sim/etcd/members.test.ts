@@ -5,7 +5,7 @@ import { TestMembers } from './testing.ts';
 
 const DETAILS = ['term', 'index', 'prevIndex', 'commit', 'granted', 'rejected'] as const;
 
-/** What members said to each other since message `after`, one line a message. */
+/** Lists the messages between members since message `after`, one per line. */
 function transcript({ kernel }: TestMembers, after: number): readonly string[] {
   const lines: string[] = [];
   for (let id = after + 1; id <= kernel.lastId; id++) {
@@ -20,7 +20,7 @@ function transcript({ kernel }: TestMembers, after: number): readonly string[] {
   return lines;
 }
 
-/** A group whose leader is known, and who follows. */
+/** Starts a cluster and returns its leader and followers. */
 function group(seed = 1, flags = {}): { world: TestMembers; leader: ActorId; followers: readonly [ActorId, ActorId] } {
   const world = new TestMembers(seed, flags);
   const leader = world.leader ?? '';
@@ -31,8 +31,8 @@ function group(seed = 1, flags = {}): { world: TestMembers; leader: ActorId; fol
 const stop = (world: TestMembers, member: ActorId): void => world.do({ type: 'component-stop', component: member });
 const start = (world: TestMembers, member: ActorId): void => world.do({ type: 'component-start', component: member });
 
-describe('a member of three', () => {
-  it('takes a write at a follower, and everybody has it', () => {
+describe('a three-member cluster', () => {
+  it('accepts a write at a follower and replicates it to all members', () => {
     const { world, followers } = group();
     expect(world.leader).toBe('etcd/etcd-2');
     const before = world.kernel.lastId;
@@ -53,14 +53,14 @@ describe('a member of three', () => {
     expect(world.members.map((member) => world.state(member).store.get('/a/x')?.modRevision)).toEqual([2, 2, 2]);
   });
 
-  it('says nothing while nothing happens and nothing is broken', () => {
+  it('sends no messages while idle and healthy', () => {
     const { world } = group();
     const before = world.kernel.delivered;
     world.run(3_600);
     expect(world.kernel.delivered - before).toBeLessThan(5);
   });
 
-  it('elects another leader when the leader ends, and carries out what was asked meanwhile', () => {
+  it('elects a new leader after a leader crash and completes pending requests', () => {
     const { world, leader, followers } = group();
     stop(world, leader);
     world.run(1.5);
@@ -75,7 +75,7 @@ describe('a member of three', () => {
     expect(world.state(leader).member.raft.role).toBe('follower');
   });
 
-  it('does not write alone, and tells who waits after seven seconds', () => {
+  it('does not commit without a quorum and times out after seven seconds', () => {
     const { world, leader, followers } = group();
     for (const member of followers) stop(world, member);
     world.run(5);
@@ -97,7 +97,7 @@ describe('a member of three', () => {
     expect(world.answer(later)).toMatchObject({ succeeded: true, revision: 2 });
   });
 
-  it('does not answer a read with what was, while it is cut off from the others', () => {
+  it('serves no stale reads while partitioned', () => {
     const { world, leader, followers } = group(4);
     for (const member of followers) world.cut(leader, member);
     world.run(4);
@@ -111,7 +111,7 @@ describe('a member of three', () => {
     expect(world.answer(read)).toMatchObject({ succeeded: false, error: 'etcdserver: leader changed' });
   });
 
-  it('does not unseat the leader when it comes back after a cut', () => {
+  it('does not disrupt the leader when a partitioned member rejoins', () => {
     const { world, leader, followers } = group();
     for (const member of [leader, followers[1]]) world.cut(followers[0], member);
     world.run(60);
@@ -122,7 +122,7 @@ describe('a member of three', () => {
     expect(world.state(followers[0]).member.raft.lead).toBe(leader);
   });
 
-  it('gets a snapshot when the log no longer has what it missed', () => {
+  it('sends a snapshot when the missing entries were compacted', () => {
     const { world, leader, followers } = group(2, { 'snapshot-count': '10', 'snapshot-catchup-entries': '5' });
     const [late] = followers;
     world.put(leader, '/a/gone');
@@ -139,7 +139,7 @@ describe('a member of three', () => {
     expect(own).toEqual(leaders);
   });
 
-  it('ends leases through the log', () => {
+  it('expires leases through the log', () => {
     const { world, leader, followers } = group();
     world.tell(followers[0], { type: 'etcd-lease-grant', requestId: 900, ttlSeconds: 30 });
     world.run(1);
@@ -150,13 +150,13 @@ describe('a member of three', () => {
     stop(world, leader);
     world.run(20);
     const keys = (): readonly boolean[] => followers.map((id) => world.state(id).store.get('/e/x') !== undefined);
-    // A new leader gives every lease its whole time again.
+    // A new leader resets every lease to its full TTL.
     expect(keys()).toEqual([true, true]);
     world.run(15);
     expect(keys()).toEqual([false, false]);
   });
 
-  it('opens a watch that begins later than it has come when it gets there', () => {
+  it('delays a watch from a future revision until the member catches up', () => {
     const { world, leader, followers } = group();
     const [late] = followers;
     for (const member of [leader, followers[1]]) world.cut(late, member);

@@ -1,5 +1,5 @@
-// What Raft promises, held against random schedules: links are cut and slowed, members stopped and started, all the while
-// somebody writes and reads.
+// Checks Raft's safety properties under random schedules: links are cut and slowed and members restart while a
+// client writes and reads.
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../../base/prng.ts';
 import type { ActorId } from '../kernel/actor.ts';
@@ -7,12 +7,12 @@ import type { Entry } from '../wire/raft.ts';
 import type { Command } from '../wire/etcd.ts';
 import { TestMembers } from './testing.ts';
 
-/** What has been seen so far, and must stay so. */
+/** Observed state that must never change. */
 class Witness {
   private readonly leaders = new Map<number, ActorId>();
   private readonly applied: Entry<Command>[] = [];
   private readonly world: TestMembers;
-  /** What was not kept. */
+  /** Violated invariants. */
   readonly broken: string[] = [];
 
   constructor(world: TestMembers) {
@@ -36,7 +36,7 @@ class Witness {
     this.compareLogs();
   }
 
-  /** Two logs that have an entry of one term at one place are equal up to there. */
+  /** Log matching: logs with the same term at an index are identical up to that index. */
   private compareLogs(): void {
     const logs = this.world.members.map((id) => this.world.state(id).member.raft.log);
     for (const a of logs) {
@@ -54,7 +54,7 @@ class Witness {
 
 const pick = <T>(random: Prng, from: readonly T[]): T => from[random.below(from.length)] as T;
 
-/** One misfortune, or its end. */
+/** Injects or heals one fault. */
 function mishap(world: TestMembers, random: Prng): void {
   const { members } = world;
   const a = pick(random, members);
@@ -82,7 +82,7 @@ function mishap(world: TestMembers, random: Prng): void {
   }
 }
 
-/** All lose power at once, in the middle of writing. */
+/** All members lose power at once, mid-write. */
 function blackout(world: TestMembers, random: Prng): void {
   for (const member of world.members) world.put(member, '/k/dark');
   world.run(random.below(4_000) / 1_000_000);
@@ -102,7 +102,7 @@ function heal(world: TestMembers): void {
   for (const member of world.members) if (!world.state(member).up) world.do({ type: 'component-start', component: member });
 }
 
-/** The writes that a client was told of are there at every member, at the revision that it was told. */
+/** Every acknowledged write is on every member, at the acknowledged revision. */
 function lostWrites(world: TestMembers, writes: ReadonlyMap<number, string>): readonly string[] {
   const lost: string[] = [];
   for (const { message } of world.answers) {
@@ -114,7 +114,7 @@ function lostWrites(world: TestMembers, writes: ReadonlyMap<number, string>): re
   return lost;
 }
 
-/** A read sees all that anybody had been told of before it was asked. */
+/** A read sees every write that was acknowledged before it was sent. */
 function staleReads(world: TestMembers, reads: ReadonlyMap<number, number>): readonly string[] {
   return world.answers
     .filter(({ message }) => message.succeeded && message.revision < (reads.get(message.requestId) ?? 0))
@@ -122,9 +122,9 @@ function staleReads(world: TestMembers, reads: ReadonlyMap<number, number>): rea
 }
 
 describe('three members', () => {
-  it.each(Array.from({ length: 40 }, (_, seed) => seed))('lose nothing and do not contradict each other, seed %i', (seed) => {
+  it.each(Array.from({ length: 40 }, (_, seed) => seed))('lose no writes and stay consistent, seed %i', (seed) => {
     const random = Prng.stream(seed, 'schedule');
-    // A short log: who was away for long gets a snapshot.
+    // A short log, so that members that were down for long need a snapshot.
     const world = new TestMembers(seed, seed % 2 === 0 ? {} : { 'snapshot-count': '8', 'snapshot-catchup-entries': '3' });
     const witness = new Witness(world);
     const writes = new Map<number, string>();

@@ -41,13 +41,13 @@ describe('transactions', () => {
     expect(store.revision).toBe(2);
   });
 
-  it('make no revision when they change nothing', () => {
+  it('create no revision when they change nothing', () => {
     const store = new EtcdStore();
     expect(store.txn(txn([{ op: 'delete', key: '/a/none' }])).results).toEqual([{ op: 'delete', deleted: 0, previous: undefined }]);
     expect(store.revision).toBe(1);
   });
 
-  it('are refused as a whole', () => {
+  it('are rejected atomically', () => {
     const store = new EtcdStore();
     expect(store.txn(txn([put('/a/x'), put('/a/x')])).error).toBe(ERR_DUPLICATE_KEY);
     expect(store.txn(txn([put('/a/x'), { op: 'put', key: '/a/y', value: valueOf('y'), lease: 7 }])).error).toBe(ERR_LEASE_NOT_FOUND);
@@ -57,7 +57,7 @@ describe('transactions', () => {
 });
 
 describe('leases', () => {
-  it('go with a copy of the store', () => {
+  it('are cloned with the store', () => {
     const store = new EtcdStore();
     const { id } = store.grantLease(60, 0);
     store.txn(txn([{ op: 'put', key: '/e/a', value: valueOf('a'), lease: id }, put('/e/b')]));
@@ -68,7 +68,7 @@ describe('leases', () => {
     expect(copy.grantLease(1, 0).id).toBe(id + 1);
   });
 
-  it('take their keys with them in one revision', () => {
+  it('delete their keys in one revision', () => {
     const store = new EtcdStore();
     const { id } = store.grantLease(60, 0);
     store.txn(
@@ -89,7 +89,7 @@ describe('leases', () => {
   });
 });
 
-/** The obvious store: a whole copy of everything at every revision. */
+/** Reference model: a full copy of the data at every revision. */
 class Model {
   readonly at = new Map<number, Map<string, { name: string; create: number; mod: number; version: number }>>([[1, new Map()]]);
   readonly changes: { revision: number; key: string; type: string }[] = [];
@@ -211,7 +211,7 @@ function act(run: Run, action: Step): void {
 }
 
 describe('against a naive model', () => {
-  it('reads, compacts, replays, forks and travels the same', () => {
+  it('agrees on reads, compaction, replay, clones and historical reads', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const run: Run = { store: new EtcdStore(), model: new Model(), names: 0 };
@@ -223,7 +223,7 @@ describe('against a naive model', () => {
     );
   });
 
-  it('goes on from a snapshot', () => {
+  it('resumes from a snapshot', () => {
     const store = new EtcdStore();
     const value = (name: string, resourceVersion: string): ApiObject => ({
       apiVersion: 'v1',
@@ -248,7 +248,7 @@ describe('against a naive model', () => {
     expect(store.get('/a/x')).toMatchObject({ modRevision: 71, createRevision: 12, version: 2 });
   });
 
-  it('tells the history of one key', () => {
+  it('returns the history of one key', () => {
     const store = new EtcdStore();
     store.txn(txn([put('/a/x', 'one')]));
     store.txn(txn([put('/a/y')]));

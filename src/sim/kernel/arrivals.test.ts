@@ -9,7 +9,7 @@ test('a message does not overtake the one that was sent to the same receiver bef
   expect(arrivals.next(3, 120)).toBe(120);
 });
 
-test('of all receivers, near and far, those are known to whom something is still under way', () => {
+test('tracks in-flight messages for low and high receiver ids', () => {
   const arrivals = new Arrivals();
   const sent = [5000, 0, 129, 7].map((to, i) => [to, 10 * (i + 1)] as const);
   for (const [to, atUs] of sent) arrivals.next(to, atUs);

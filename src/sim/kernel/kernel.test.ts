@@ -19,7 +19,7 @@ interface PlayerState {
   seen: Map<string, number>;
 }
 
-/** Passes tokens to random others, keeps a clock and counts what it saw: enough state to notice any difference. */
+/** Passes tokens to random peers, runs a timer and counts messages: enough state to expose any divergence. */
 const player: Actor<PlayerState, Token | Tick | { readonly type: 'start' }, Body> = {
   kind: 'player',
   init: () => ({ received: 0, sum: 0, seen: new Map() }),
@@ -87,7 +87,7 @@ describe('kernel', () => {
     expect(hashWorld(a.kernel.checkpoint())).not.toBe(hashWorld(c.kernel.checkpoint()));
   });
 
-  it('goes on from a checkpoint at 200 random points as the straight run did', () => {
+  it('resumes identically from checkpoints at 200 random points', () => {
     const straight = newSession(7);
     play(straight);
     const want = hashWorld(straight.kernel.checkpoint());
@@ -101,7 +101,7 @@ describe('kernel', () => {
     }
   });
 
-  it('leads every message back to exactly one input', () => {
+  it('traces every message back to exactly one input', () => {
     const session = newSession(3);
     play(session);
     const roots = new Set<MessageId>();
@@ -131,7 +131,7 @@ describe('kernel', () => {
     }
   });
 
-  it('loses what is on the way to a halted actor', () => {
+  it('drops messages in flight to a halted actor', () => {
     const session = newSession(5);
     session.input('table', { type: 'deal' });
     session.input('table', { type: 'cut' });
@@ -148,7 +148,7 @@ describe('kernel', () => {
     expect(kernel.isRunning('player/1')).toBe(false);
   });
 
-  it('delivers what waited at a cut link when it is mended, in order', () => {
+  it('delivers messages held on a cut link in order once it is restored', () => {
     const session = newSession(6);
     session.input('table', { type: 'cut' });
     for (let i = 0; i < 5; i++) session.input('table', { type: 'deal' });
@@ -164,7 +164,7 @@ describe('kernel', () => {
     expect(delivered.toSorted((a, b) => a - b)).toEqual(waiting);
   });
 
-  it('stops loudly when events never end', () => {
+  it('throws when the event budget is exceeded', () => {
     const loop: Actor<object, Body> = {
       kind: 'loop',
       init: () => ({}),
@@ -180,7 +180,7 @@ describe('kernel', () => {
 });
 
 describe('session', () => {
-  it('comes back to every position it was at', () => {
+  it('seeks back to every earlier position', () => {
     const session = newSession(11);
     const hashes = new Map<number, string>();
     session.input('table', { type: 'deal' });
@@ -191,7 +191,7 @@ describe('session', () => {
     }
   });
 
-  it('begins another future when an input is given in the past', () => {
+  it('branches when an input is submitted in the past', () => {
     const session = newSession(12);
     play(session);
     const end = session.endPosition;

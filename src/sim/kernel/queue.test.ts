@@ -9,7 +9,7 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('cancel' as const, 'restore' as const) },
 );
 
-it('gives events out in the order of a sorted list, across cancellations and snapshots', () => {
+it('pops events in sorted order across cancellations and snapshots', () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: 'max' }), (steps) => {
       let queue = new EventQueue();

@@ -15,7 +15,7 @@ interface Preemption {
   readonly notHelped?: object;
 }
 
-/** What must be equal literally: everything but the members that only one side has by design. */
+/** The fields that must match exactly: all except those that only one side has by design. */
 function comparable(answer: CaseAnswer): Record<string, unknown> {
   const { chosen: _chosen, preempted: _preempted, preemption, ...rest } = answer;
   const { answers: _answers, stable: _stable, notHelped, ...weighed } = (preemption ?? {}) as Preemption & { stable?: boolean };
@@ -28,7 +28,7 @@ function comparable(answer: CaseAnswer): Record<string, unknown> {
   return { ...(JSON.parse(JSON.stringify(rest)) as object), preemption: preemption && weighed, notHelped: inVain };
 }
 
-/** Where several answers are right, ours must be one of them: what it is and what would be allowed, if not. */
+/** Where several answers are valid, ours must be one of them; otherwise returns it with the allowed ones. */
 function notAllowed(recorded: CaseAnswer, answer: CaseAnswer): readonly unknown[] {
   const problems: unknown[] = [];
   const { chosen, preempted } = answer;
@@ -41,7 +41,7 @@ function notAllowed(recorded: CaseAnswer, answer: CaseAnswer): readonly unknown[
 }
 
 describe('recorded decisions of the real scheduler', () => {
-  it('has them', () => {
+  it('loads the recorded cases', () => {
     expect(cases.length).toBeGreaterThan(290);
   });
 
@@ -61,7 +61,7 @@ function node(name: string, status: Node['status'] = {}): Node {
   return { apiVersion: 'v1', kind: 'Node', metadata: { name, labels: { [HOSTNAME]: name } }, status: { allocatable, ...status } };
 }
 
-/** A pod whose spec and status may say more. */
+/** Builds a pod with optional spec and status overrides. */
 function pod(name: string, spec: Partial<PodSpec>, status: Pod['status'] = {}, namespace = 'default'): Pod {
   return {
     apiVersion: 'v1',
@@ -284,7 +284,7 @@ describe('details that no recording touches', () => {
     expect(ask(cluster, waiting)).toMatchObject(expected);
   });
 
-  it('a refusal before filtering leaves no narrowed search', () => {
+  it('a PreFilter rejection discards the narrowed node set', () => {
     const waiting = pod('new', { affinity: NAMES_B, volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'gone' } }] });
     expect(ask({ nodes: [node('a'), node('b')] }, waiting).preFilter).not.toHaveProperty('nodes');
   });

@@ -49,7 +49,7 @@ function detailOf(
 const whyOn = (detail: AttemptDetail, name: string) => detail.filter?.find((row) => row.node === name)?.why;
 const howOn = (detail: AttemptDetail, name: string) => detail.score?.find((row) => row.node === name)?.how;
 
-describe('what collides', () => {
+describe('filter explanations', () => {
   it('names the taint, the label, the request and the port, with their places in both objects', () => {
     const waiting = pod('p', {
       nodeSelector: { disk: 'ssd' },
@@ -110,7 +110,7 @@ describe('what collides', () => {
     ]);
   });
 
-  it('counts the pods in that are nominated for the node', () => {
+  it('includes pods nominated for the node', () => {
     const nominated: Pod = {
       ...pod('vip', { priority: 10, containers: [{ name: 'c', resources: { requests: { cpu: '4' } } }] }),
       status: { nominatedNodeName: 'n' },
@@ -160,7 +160,7 @@ describe('what collides', () => {
   });
 });
 
-describe('how scores come about', () => {
+describe('score explanations', () => {
   const nodes = [node('a'), node('b')];
   const neighbour = pod('busy', { nodeName: 'a' });
 
@@ -195,7 +195,7 @@ describe('how scores come about', () => {
     const framework = result.ok ? frameworksOf(result.configuration).get('default-scheduler') : undefined;
     const detail = detailOf(pod('p'), nodes, [neighbour], framework);
     expect(Object.fromEntries((detail.score ?? []).map((row) => [row.node, row.plugins['NodeResourcesFit']?.[0]]))).toEqual(wanted);
-    // The shape is applied to whole per cent, which the words for it name.
+    // The shape is applied to whole percentages, which the explanation also shows.
     const [cpu] = howOn(detail, 'b')?.['NodeResourcesFit'] ?? [];
     expect(cpu?.params['utilization']).toBe(strategy.includes('Ratio') ? 25 : undefined);
   });

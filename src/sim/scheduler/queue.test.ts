@@ -43,7 +43,7 @@ const deleted = objectEvent('AssignedPod', 'Delete');
 const running = (name: string) => pod(name, { nodeName: 'n1' });
 
 describe('active queue', () => {
-  it('gives the more important pod first, then the one that waited longer', () => {
+  it('pops pods by priority, then by time waited', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('old'), at(1));
     queue.add(pod('young'), at(2));
@@ -73,7 +73,7 @@ describe('backoff', () => {
     ]);
   });
 
-  it('a woken pod waits for its backoff, and is taken early when nothing else is there', () => {
+  it('a requeued pod waits for its backoff but is popped early when the active queue is empty', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     expect(queue.addUnschedulable(pop(queue, 1), FIT, at(1))).toBe('unschedulable');
@@ -85,11 +85,11 @@ describe('backoff', () => {
     expect(copy.flushBackoff(at(3))).toEqual(['default/a']);
     expect(copy.find('default/a')?.place).toBe('active');
     expect(pop(queue, 1)).toMatchObject({ key: 'default/a', attempts: 2, wokenBy: 'AssignedPodDelete', backoff: 'cutShort' });
-    // The backoff replaces neither the event nor the message that told of it.
+    // The backoff preserves the event and the message that caused it.
     expect(pop(copy, 3)).toMatchObject({ wokenBy: 'AssignedPodDelete', causedBy: 1, backoff: 'ended' });
   });
 
-  it('errors back off too, and are not taken early', () => {
+  it('errors also back off and are not popped early', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     expect(queue.addUnschedulable(pop(queue, 1), { unschedulablePlugins: [], pendingPlugins: [] }, at(1))).toBe('backoff');
@@ -107,7 +107,7 @@ describe('backoff', () => {
 });
 
 describe('queueing hints', () => {
-  it('an event that no refusing plugin cares about wakes nobody', () => {
+  it('ignores events that no rejecting plugin registered for', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     queue.addUnschedulable(pop(queue, 1), FIT, at(1));
@@ -116,7 +116,7 @@ describe('queueing hints', () => {
     expect(queue.moveAll(deleted, running('x'), undefined, at(2))).toEqual(['default/a']);
   });
 
-  describe('events about pods and nodes wake only whom they can help', () => {
+  describe('pod and node events requeue only pods that they can help', () => {
     const labelled = (name: string, app: string, spec = {}): Pod => ({
       ...running(name),
       metadata: { ...running(name).metadata, labels: { app } },
@@ -132,7 +132,7 @@ describe('queueing hints', () => {
       ['PodTopologySpread', spread, 'AssignedPod', undefined, labelled('x', 'db'), false],
       ['InterPodAffinity', near, 'AssignedPod', undefined, labelled('x', 'db'), true],
       ['InterPodAffinity', near, 'AssignedPod', labelled('x', 'db'), undefined, false],
-      // The real hint wants all terms to match the pod that went.
+      // The real hint requires all terms to match the deleted pod.
       ['InterPodAffinity', far, 'AssignedPod', labelled('x', 'db'), undefined, false],
       [
         'InterPodAffinity',
@@ -156,7 +156,7 @@ describe('queueing hints', () => {
     });
   });
 
-  it('who waits for new nodes hears of changed taints, and of no other change', () => {
+  it('a pod waiting for new nodes is requeued on taint changes only', () => {
     const queue = new SchedulingQueue();
     const node: Node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n1' } };
     queue.add(pod('a'), at(1));
@@ -165,7 +165,7 @@ describe('queueing hints', () => {
     expect(queue.moveAll({ resource: 'Node', action: Action.UpdateNodeTaint, label: '' }, node, node, at(2))).toEqual(['default/a']);
   });
 
-  it('what happened while the pod was being scheduled counts', () => {
+  it('applies events that arrived while the pod was in flight', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     const item = pop(queue, 1);
@@ -174,7 +174,7 @@ describe('queueing hints', () => {
     expect(queue.find('default/a')?.item).toMatchObject({ wokenBy: 'AssignedPodDelete', causedBy: 7 });
   });
 
-  it('forgets events when nobody is in flight any more', () => {
+  it('discards events once no pod is in flight', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     queue.add(pod('b'), at(1));
@@ -185,7 +185,7 @@ describe('queueing hints', () => {
     expect(queue.addUnschedulable(second, FIT, at(1))).toBe('unschedulable');
   });
 
-  it('after five minutes in vain a pod is tried again', () => {
+  it('retries an unschedulable pod after five minutes', () => {
     const queue = new SchedulingQueue();
     queue.add(pod('a'), at(1));
     queue.addUnschedulable(pop(queue, 1), FIT, at(1));

@@ -64,7 +64,7 @@ class World {
     return attempt;
   }
 
-  /** One attempt with its consequences, as a line: where to, whom instead, or why not. */
+  /** Runs one attempt and summarizes it in a line: the node, the victims or the failure. */
   step(waiting: Pod): string {
     const attempt = this.attempt(waiting);
     if (attempt.node !== undefined) {
@@ -82,7 +82,7 @@ class World {
   }
 }
 
-describe('how many nodes are looked at', () => {
+describe('number of nodes searched', () => {
   it.each([
     [50, 0, 50],
     [100, 0, 100],
@@ -96,7 +96,7 @@ describe('how many nodes are looked at', () => {
     expect(feasibleNodesToFind(nodes, percentage)).toBe(wanted);
   });
 
-  it('goes on where the last attempt stopped, zone by zone', () => {
+  it('resumes where the last attempt stopped, alternating zones', () => {
     const world = new World(true);
     for (let i = 0; i < 300; i++) world.cache.setNode(node(`n${i}`, i < 200 ? 'a' : 'b'));
     const first = world.attempt(pod('p1', '1'));
@@ -106,8 +106,8 @@ describe('how many nodes are looked at', () => {
   });
 });
 
-describe('the choice', () => {
-  it('is drawn when totals are equal', () => {
+describe('node selection', () => {
+  it('breaks ties randomly', () => {
     const world = new World(false);
     for (const name of ['a', 'b', 'c']) world.cache.setNode(node(name, 'z'));
     const chosen = new Set(Array.from({ length: 50 }, () => world.attempt(pod('p', '1')).node));
@@ -138,8 +138,8 @@ describe('the choice', () => {
   });
 });
 
-describe('a pod that may go to one node only', () => {
-  it('is told of the plugin that refuses its nominated node also for the others', () => {
+describe('a pod restricted to one node', () => {
+  it('reports the plugin that rejects its nominated node for the other nodes too', () => {
     const world = new World(true);
     for (const name of ['busy', 'free']) world.cache.setNode(node(name, 'z'));
     world.cache.setPod(pod('other', '4', { nodeName: 'busy' }));
@@ -208,7 +208,7 @@ describe('the cache', () => {
     expect(cache.nodeCount).toBe(0);
   });
 
-  it('a clone goes its own way', () => {
+  it('is independent of its clone', () => {
     const cache = new SchedulerCache();
     cache.setNode(node('n', 'z'));
     cache.setPod(pod('p', '1', { nodeName: 'n' }));
@@ -219,7 +219,7 @@ describe('the cache', () => {
   });
 });
 
-// ---- a random life of a cluster ----
+// ---- randomized cluster history ----
 
 type Step = { readonly do: 'schedule'; readonly kind: number } | { readonly do: 'finish' | 'cordon' | 'grow'; readonly at: number };
 
@@ -305,8 +305,8 @@ function live(world: World, life: readonly Step[], from: number, to: number): re
   });
 }
 
-describe('whatever happens', () => {
-  it('a decision without its table is the decision with it', () => {
+describe('under random operations', () => {
+  it('decides the same with and without the detail table', () => {
     fc.assert(
       fc.property(steps, (life) => {
         expect(live(freshWorld(false), life, 0, life.length)).toEqual(live(freshWorld(true), life, 0, life.length));
@@ -315,7 +315,7 @@ describe('whatever happens', () => {
     );
   });
 
-  it('a clone in the middle goes on as the original does', () => {
+  it('a clone continues identically to the original', () => {
     fc.assert(
       fc.property(steps, (life) => {
         const middle = life.length >> 1;

@@ -13,7 +13,7 @@ metadata: {name: web}
 spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}
 `;
 
-test('a drain that a budget holds up tries again until its time is over', () => {
+test('drain retries an eviction blocked by a PodDisruptionBudget until it times out', () => {
   const cluster = new TestCluster(1, 1);
   cluster.apply(WEB);
   cluster.kubectl(['wait', '--for=condition=Ready', 'pod/web']);

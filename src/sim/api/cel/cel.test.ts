@@ -3,7 +3,7 @@ import { compileCel } from './expression.ts';
 import { celEnvironment } from './library.ts';
 import { celDynamic } from './schema-types.ts';
 
-/** The value of an expression about `object`, or what is wrong with it. */
+/** Evaluates an expression against `object`; returns its value or its error. */
 function evaluated(text: string, object: Parameters<typeof celDynamic>[0] = {}): unknown {
   const compiled = compileCel(celEnvironment().registerVariable('object', 'dyn'), text);
   if (!compiled.ok) return compiled.message;
@@ -11,7 +11,7 @@ function evaluated(text: string, object: Parameters<typeof celDynamic>[0] = {}):
   return outcome.ok ? outcome.value : outcome.message;
 }
 
-describe('functions of Kubernetes', () => {
+describe('Kubernetes CEL functions', () => {
   it.each([
     '[1, 2, 2].isSorted() && [1, 2].sum() == 3 && ["b", "a"].min() == "a" && [1, 3].max() == 3 && [1, 2, 1].lastIndexOf(1) == 2',
     '"a1b22".find("[0-9]+") == "1" && "a1b22".findAll("[0-9]+") == ["1", "22"] && "a-b-c".replace("-", "+", 1) == "a+b-c" && "abc".charAt(1) == "b"',
@@ -35,7 +35,7 @@ describe('functions of Kubernetes', () => {
     expect(evaluated(text)).toBe(true);
   });
 
-  it('fail in the words of the real ones', () => {
+  it('fail with the upstream error messages', () => {
     expect(evaluated('ip("x").family() == 4')).toBe(
       'IP Address "x" parse error during conversion from string: ParseAddr("x"): unable to parse IP',
     );
@@ -64,7 +64,7 @@ describe('expressions that cannot be compiled', () => {
     expect(String(evaluated(text)).startsWith(wanted)).toBe(true);
   });
 
-  it('do not reach what JavaScript puts on every object', () => {
+  it('cannot access Object.prototype members', () => {
     for (const name of ['constructor', 'toString', '__proto__', 'hasOwnProperty']) {
       expect(evaluated(`object.${name}`)).toBe(`no such key: ${name}`);
       expect(evaluated(`has(object.${name})`)).toBe(false);

@@ -25,16 +25,16 @@ const cost = (expression: string, self: Props = props): number => {
 };
 
 it.each([
-  // A name and a selection are one each, a comparison another one.
+  // An identifier, a field selection and a comparison cost 1 each.
   ['self.count > 1', 3],
-  // Numbers have no length, by which comparisons for equality are counted.
+  // Equality is charged by length, and numbers have none.
   ['has(self.name) && self.count == 2', 3],
-  // Texts by a tenth of their bytes: 10 characters have up to 40.
+  // Strings cost a tenth of their bytes: 10 characters take up to 40 bytes.
   ['self.name == self.name', 8],
-  // CEL keeps some names to itself.
+  // Property names that are reserved words in CEL are escaped.
   ['self.__namespace__ == self.name', 8],
   ['self.name.startsWith("ab")', 3],
-  // For each item: the loop's own 3, the item and what is done with it.
+  // Per item: 3 for the loop, plus the item and the loop body.
   ['self.list.all(x, x == "a")', 2 + 100 * (3 + 2) + 1],
   ['self.map.exists(k, k == "a")', 2 + 5 * (4 + 1) + 1],
   ['self.list.map(x, size(x)).sum() > 1', 2 + 100 * (12 + 2) + 11 + 100 + 1],
@@ -42,7 +42,7 @@ it.each([
   expect(cost(expression)).toBe(expected);
 });
 
-// Estimates of the real server for schemas that limit nothing.
+// Estimates from a real server for unbounded schemas.
 const unlimited = {
   text: { type: 'string' },
   numbers: { type: 'array', items: { type: 'number' } },

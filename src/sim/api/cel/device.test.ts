@@ -18,7 +18,7 @@ const select = (expression: string): unknown => {
   return outcome.ok ? outcome.value : outcome.message;
 };
 
-describe('selectors of devices', () => {
+describe('device selectors', () => {
   it.each([
     ['device.driver == "gpu.example.com"', true],
     ['device.attributes["gpu.example.com"].model == "a100"', true],

@@ -8,7 +8,7 @@ const type = (group: string, version: string, kind: string): { name: string; pro
 });
 const types = [type('apps', 'v1', 'Deployment'), type('', 'v1', 'Pod')];
 
-it('finds fields that the objects of a policy do not have', () => {
+it('reports fields that the matched kinds do not have', () => {
   const validations = [
     { expression: 'object.replicas > 1' },
     { expression: 'has(object.metadata.labels.x)', messageExpression: 'string(object.spec.replicas)' },
@@ -35,7 +35,7 @@ it('finds fields that the objects of a policy do not have', () => {
   ]);
 });
 
-it('takes everything of objects that have their fields', () => {
+it('accepts expressions whose fields all exist', () => {
   const validations = [
     {
       expression:

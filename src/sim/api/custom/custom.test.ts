@@ -48,7 +48,7 @@ function widget(spec: Json, more: JsonObject = {}): ApiObject {
 const texts = (errors: readonly FieldError[]): readonly string[] => errors.map(({ path, message }) => `${path}: ${message}`);
 const complaints = (kind: Kind, object: ApiObject): readonly string[] => texts(kind.validate(object));
 
-/** What the real server says of a definition with this schema for `spec.a`. */
+/** Returns the validation errors for a CRD with this schema at `spec.a`. */
 function complaintsOf(a: Props): readonly string[] {
   const prepared = customResourceDefinitionKind.prepareForCreate(
     customResourceDefinitionKind.applyDefaults(definition({ type: 'object', properties: { a } })),
@@ -59,7 +59,7 @@ function complaintsOf(a: Props): readonly string[] {
   );
 }
 
-describe('schemas of definitions', () => {
+describe('CRD schemas', () => {
   it.each<readonly [string, Props, string]>([
     ['no type', {}, 'a.type: Required value: must not be empty for specified object fields'],
     ['array without items', { type: 'array' }, 'a.items: Required value: must be specified'],
@@ -84,11 +84,11 @@ describe('schemas of definitions', () => {
       'a.x-kubernetes-list-map-keys: Required value: must not be empty if x-kubernetes-list-type is map',
     ],
     ['type in anyOf', { type: 'string', anyOf: [{ type: 'string' }] }, 'a.anyOf[0].type: Forbidden: must be empty to be structural'],
-  ])('are structural: %s', (_, a, complaint) => {
+  ])('must be structural: %s', (_, a, complaint) => {
     expect(complaintsOf(a)).toEqual([complaint]);
   });
 
-  it('have rules that compile, in the words of cel-go', () => {
+  it("report rule compile errors with cel-go's messages", () => {
     const rule = { rule: 'self.b > 1' };
     expect(complaintsOf({ type: 'object', properties: { c: { type: 'integer' } }, 'x-kubernetes-validations': [rule] })).toEqual([
       'a.x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self.b \\u003e 1","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: ' +
@@ -119,7 +119,7 @@ describe('custom resources', () => {
   const kind = kindOf(everything);
   const read = (body: object, validation: 'Strict' | 'Warn' = 'Warn') => decodeBody({ text: JSON.stringify(body) }, kind, validation);
 
-  it('are pruned, and say what was unknown', () => {
+  it('are pruned, and unknown fields are reported', () => {
     const sent = widget({ size: 1, other: 1, options: { more: 2 }, free: { any: [1, { x: null }] }, maybe: null, colour: null });
     const result = read(sent);
     expect(result).toMatchObject({ ok: true, warnings: ['unknown field "spec.options.more"', 'unknown field "spec.other"'] });
@@ -131,7 +131,7 @@ describe('custom resources', () => {
     });
   });
 
-  it('get their defaults, inside of defaults as well', () => {
+  it('are defaulted, including inside default values', () => {
     expect(kind.applyDefaults(widget({ size: 1 }))).toEqual(widget({ size: 1, replicas: 1, options: { debug: false } }));
     const complete = widget({ size: 1, replicas: 2, options: { debug: true } });
     expect(kind.applyDefaults(complete)).toBe(complete);
@@ -154,7 +154,7 @@ describe('custom resources', () => {
     expect(complaints(kind, widget(spec))).toEqual(wanted);
   });
 
-  it('may keep on update what was wrong already', () => {
+  it('may keep unchanged invalid values on update', () => {
     const meta = { name: 'a', namespace: 'default', resourceVersion: '1' };
     const old = { ...widget({ size: 11 }), metadata: meta };
     expect(texts(kind.validateUpdate({ ...widget({ size: 11, colour: 'red' }), metadata: meta }, old))).toEqual([]);
@@ -163,7 +163,7 @@ describe('custom resources', () => {
     ]);
   });
 
-  it('count up their generation with everything but metadata and, where it is a subresource, the status', () => {
+  it('increment their generation except for metadata and status subresource changes', () => {
     const old = { ...widget({ size: 1 }), metadata: { name: 'a', generation: 3 } };
     const labelled = { ...old, metadata: { ...old.metadata, labels: { a: 'b' } } };
     expect(kind.prepareForUpdate(labelled, old, ctx).metadata.generation).toBe(3);
@@ -173,7 +173,7 @@ describe('custom resources', () => {
     expect(split.prepareForUpdate({ ...old, spec: { size: 2 } } as ApiObject, old, ctx).metadata.generation).toBe(4);
   });
 
-  it('are shown by the schema of today', () => {
+  it('are read through the current schema', () => {
     const stored = widget({ size: 1, gone: true });
     expect(kind.storedAs?.fromStored(stored)).toEqual(widget({ size: 1, replicas: 1, options: { debug: false } }));
   });
@@ -203,7 +203,7 @@ describe('subresources and tables', () => {
   );
   const object = widget({ count: 2, tags: ['x', 'y'] }, { status: { replicas: 1, selector: 'a=b' } });
 
-  it('scale where the definition says', () => {
+  it('scale through the paths in the CRD', () => {
     expect([kind.scale?.replicas(object), kind.scale?.statusReplicas(object), kind.scale?.selector(object)]).toEqual([2, 1, 'a=b']);
     expect(kind.scale?.withReplicas(widget({ tags: [] }), 5)).toEqual(widget({ tags: [], count: 5 }));
     expect(complaints(kind, widget({ count: -1 }))).toEqual(['.spec.count: Invalid value: -1: should be a non-negative integer']);
@@ -212,7 +212,7 @@ describe('subresources and tables', () => {
     );
   });
 
-  it('have the columns of the definition', () => {
+  it("print the CRD's additional columns", () => {
     expect(kind.columns.map(({ name, type }) => `${name} ${type}`)).toEqual([
       'Name string',
       'Count integer',
@@ -224,7 +224,7 @@ describe('subresources and tables', () => {
   });
 });
 
-describe('rules', () => {
+describe('CEL validation rules', () => {
   const ruled = (rules: NonNullable<Props['x-kubernetes-validations']>, more: Readonly<Record<string, Props>> = {}): Kind =>
     kindOf({
       type: 'object',
@@ -232,7 +232,7 @@ describe('rules', () => {
       'x-kubernetes-validations': rules,
     });
 
-  it('are said as the definition words them', () => {
+  it('report the message from the CRD', () => {
     const kind = ruled([
       { rule: 'self.min <= self.max', messageExpression: '"min " + string(self.min) + " is above max " + string(self.max)' },
       { rule: 'self.name.startsWith("w")', message: 'must start with w', fieldPath: '.name' },
@@ -246,7 +246,7 @@ describe('rules', () => {
     expect(complaints(kind, widget({ min: 1, max: 1, name: 'w' }))).toEqual([]);
   });
 
-  it('compare with what was there before', () => {
+  it('compare with oldSelf', () => {
     const kind = ruled([{ rule: 'self.name == oldSelf.name', message: 'name is immutable' }]);
     const meta = { name: 'a', namespace: 'default', resourceVersion: '1' };
     const old = { ...widget({ name: 'x' }), metadata: meta };
@@ -279,14 +279,14 @@ describe('rules', () => {
     ]);
   });
 
-  it('are not run on objects that are wrong anyway', () => {
+  it('are skipped when schema validation fails', () => {
     expect(complaints(ruled([{ rule: 'self.min <= self.max' }]), widget({ min: 'x', max: 1 }))).toEqual([
       'spec.min: Invalid value: "string": spec.min in body must be of type integer: "string"',
       '<nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
     ]);
   });
 
-  it('know bytes, times, durations and quantities', () => {
+  it('support bytes, timestamps, durations and quantities', () => {
     const kind = ruled(
       [
         { rule: 'self.data == b"hi"' },

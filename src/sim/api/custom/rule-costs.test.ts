@@ -15,7 +15,7 @@ const named = (maxItems: number | undefined, more: Props = {}): Props => ({
   properties: { list: { type: 'array', ...(maxItems !== undefined && { maxItems }), items: { type: 'string', maxLength: 10, ...more } } },
 });
 
-it('refuses rules that could take too long', () => {
+it('rejects rules that exceed the cost limit', () => {
   const pairs = rule('self.list.all(x, self.list.exists_one(y, y == x))');
   const place = 'schema.x-kubernetes-validations[0].rule';
   expect(complaints({ ...named(undefined), ...pairs })).toEqual([
@@ -26,7 +26,7 @@ it('refuses rules that could take too long', () => {
   expect(complaints({ ...named(1000), ...pairs })).toEqual([]);
 });
 
-it('counts a rule for each value that it is about', () => {
+it("multiplies a rule's cost by its cardinality", () => {
   const anchored = rule('self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")');
   expect(complaints(named(undefined, anchored))).toEqual([
     `schema.properties[list].items.x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds budget by factor of 3.8x ${advice}`,

@@ -20,8 +20,8 @@ const complaints = (kind: Kind, spec: unknown): readonly string[] =>
 const request = (more: object = {}): object => ({ name: 'gpu', exactly: { deviceClassName: 'gpu.example.com', ...more } });
 const claim = (devices: object): object => ({ devices });
 
-describe('claims to devices', () => {
-  it('ask for exactly one device unless they say otherwise', () => {
+describe('ResourceClaims', () => {
+  it('default to exactly one device', () => {
     expect(
       made(
         resourceClaimKind,
@@ -42,7 +42,7 @@ describe('claims to devices', () => {
     });
   });
 
-  it('are checked, in templates too', () => {
+  it('are validated, also in templates', () => {
     const devices = {
       requests: [
         request({ selectors: [{ cel: { expression: 'device.nope' } }], allocationMode: 'All', count: 2 }),
@@ -71,7 +71,7 @@ describe('claims to devices', () => {
     ]);
   });
 
-  it('may ask for nothing', () => {
+  it('may have no requests', () => {
     expect(
       complaints(resourceClaimKind, claim({ requests: null, config: [{ requests: ['x'], opaque: { driver: 'd', parameters: {} } }] })),
     ).toEqual([
@@ -79,7 +79,7 @@ describe('claims to devices', () => {
     ]);
   });
 
-  it('cannot be changed, and show how far they are', () => {
+  it('are immutable, and print their state', () => {
     const old = made(resourceClaimKind, claim({ requests: [request()] }));
     const next = { ...made(resourceClaimKind, claim({})), metadata: { ...old.metadata, resourceVersion: '1' } };
     expect(resourceClaimKind.validateUpdate(next, old).map(({ path, message }) => `${path} ${message}`)).toEqual([
@@ -90,8 +90,8 @@ describe('claims to devices', () => {
   });
 });
 
-describe('classes and slices of devices', () => {
-  it('select by expressions that know a device', () => {
+describe('DeviceClasses and ResourceSlices', () => {
+  it('compile selectors against the device type', () => {
     const expression =
       'device.driver == "d" && device.attributes["d"].model.startsWith("a") && device.capacity["d"].memory.isGreaterThan(quantity("1Gi"))';
     expect(complaints(deviceClassKind, { selectors: [{ cel: { expression } }], extendedResourceName: 'example.com/gpu' })).toEqual([]);
@@ -102,7 +102,7 @@ describe('classes and slices of devices', () => {
     ]);
   });
 
-  it('are at one place and belong to one pool', () => {
+  it('need exactly one node selection and one pool', () => {
     const pool = { name: 'p', generation: 0, resourceSliceCount: 1 };
     const device = { name: 'd', attributes: { model: { string: 'a' } }, capacity: { 'd.example.com/memory': { value: '1Gi' } } };
     expect(complaints(resourceSliceKind, { driver: 'd', pool, nodeName: 'n', devices: [device] })).toEqual([]);

@@ -111,7 +111,7 @@ describe('strategic merge patch', () => {
       containers: [{ name: 'side' }, { name: 'app' }],
     });
   });
-  it('refuses what cannot be merged', () => {
+  it('rejects patches that cannot be merged', () => {
     expect(outcome(() => apply({ spec: { containers: [{ image: 'x' }] } }))).toBe(
       '500 map: map[image:x] does not contain declared merge key: name',
     );
@@ -120,7 +120,7 @@ describe('strategic merge patch', () => {
     );
     expect(outcome(() => apply('x'))).toBe('400 json: cannot unmarshal string into Go value of type map[string]interface {}');
   });
-  it('leaves the original alone', () => {
+  it('does not mutate the original', () => {
     const copy = structuredClone(base) as JsonObject;
     apply({ spec: { containers: [{ name: 'app', env: [{ name: 'X', $patch: 'delete' }] }], volumes: null } });
     expect(base).toEqual(copy);

@@ -32,7 +32,7 @@ describe('PodSecurity', () => {
     ...more,
   });
 
-  it('refuses what the standard forbids, with all reasons', () => {
+  it('rejects pods that violate the standard, listing every violation', () => {
     const world = worldWith('a', labels('baseline'));
     const bad = pod('p', { hostNetwork: true, containers: [{ name: 'app', image: 'nginx', securityContext: { privileged: true } }] });
     expect(messageOf(world.ask(createRequest(PODS, bad, 'a')))).toBe(
@@ -42,7 +42,7 @@ describe('PodSecurity', () => {
     expect(world.ask(createRequest(PODS, pod('q'), 'a')).code).toBe(201);
   });
 
-  it('asks for more when it restricts, in place of the weaker checks', () => {
+  it('replaces baseline checks with stricter ones at the restricted level', () => {
     const world = worldWith('a', labels('restricted'));
     const text = messageOf(world.ask(createRequest(PODS, pod('p'), 'a')));
     expect(text).toBe(
@@ -69,7 +69,7 @@ describe('PodSecurity', () => {
     expect(world.ask(createRequest(PODS, good, 'a')).code).toBe(201);
   });
 
-  it('judges by the version that the namespace pins', () => {
+  it('uses the version that the namespace pins', () => {
     const world = worldWith('a', labels('restricted', { 'pod-security.kubernetes.io/enforce-version': 'v1.7' }));
     expect(messageOf(world.ask(createRequest(PODS, pod('p'), 'a')))).toBe(
       '403 pods "p" is forbidden: violates PodSecurity "restricted:v1.7": ' +
@@ -77,7 +77,7 @@ describe('PodSecurity', () => {
     );
   });
 
-  it('warns only, where that is asked, and for templates', () => {
+  it('only warns in warn mode and for pod templates', () => {
     const world = worldWith('a', { 'pod-security.kubernetes.io/warn': 'baseline' });
     const template = { metadata: { labels: { app: 'x' } }, spec: pod('p', { hostPID: true }).spec };
     const set = {
@@ -91,7 +91,7 @@ describe('PodSecurity', () => {
     expect(answer.warnings).toEqual(['would violate PodSecurity "baseline:latest": host namespaces (hostPID=true)']);
   });
 
-  it('tells which pods a stricter namespace would no longer let in', () => {
+  it('warns about existing pods that violate a stricter namespace level', () => {
     const world = worldWith('a');
     for (const name of ['x', 'y']) world.must(createRequest(PODS, pod(name, { hostIPC: true }), 'a'));
     const stricter = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a', labels: labels('baseline') } };
@@ -116,7 +116,7 @@ describe('RuntimeClass', () => {
     scheduling: { nodeSelector: { vm: 'yes' }, tolerations: [{ key: 'vm', operator: 'Exists' }] },
   };
 
-  it('adds what the class costs and where it runs', () => {
+  it("adds the class's overhead and scheduling constraints", () => {
     const world = worldWith('a');
     world.must(createRequest(gvr('node.k8s.io', 'v1', 'runtimeclasses'), runtimeClass, ''));
     const made = world.must<Pod>(createRequest(PODS, pod('p', { runtimeClassName: 'vm' }), 'a'));
@@ -128,7 +128,7 @@ describe('RuntimeClass', () => {
     );
   });
 
-  it('refuses classes that do not exist', () => {
+  it('rejects unknown classes', () => {
     const world = worldWith('a');
     expect(messageOf(world.ask(createRequest(PODS, pod('p', { runtimeClassName: 'none' }), 'a')))).toBe(
       '403 pods "p" is forbidden: pod rejected: RuntimeClass "none" not found',
@@ -170,7 +170,7 @@ describe('PersistentVolumeClaimResize', () => {
 });
 
 describe('impersonation', () => {
-  it('gives accounts their groups, and checks the narrow modes before the old one', () => {
+  it('adds service account groups and checks constrained modes before the legacy one', () => {
     const world = worldWith('a');
     const admin = { user: 'root', groups: ['system:masters'] };
     const as = (user: string) => ({ credentials: { ...admin, impersonate: { user, groups: [] } }, userAgent: 'test', qps: 50, burst: 100 });

@@ -26,7 +26,7 @@ const configuration = (kind: string, ...webhooks: readonly object[]): object => 
 const configMap = (name: string): object => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
 
 describe('webhooks', () => {
-  it.each(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'])('of a %s do not answer', (kind) => {
+  it.each(['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'])('of a %s fail when unreachable', (kind) => {
     const world = new TestWorld(allKinds);
     world.must(createRequest(CONFIG_MAPS, configMap('old'), 'default'));
     world.must(createRequest(gvr(kind), configuration(kind, webhook()), ''));
@@ -44,12 +44,12 @@ describe('webhooks', () => {
       ),
     );
     expect(message()).toBe(`${failed}dial tcp 10.96.0.9:443: connect: connection refused`);
-    // Whoever has locked themselves out can still take the configuration away.
+    // The configuration can still be deleted, so that nobody is locked out.
     world.must(deleteRequest(gvr(kind), '', 'guard'));
     world.must(createRequest(CONFIG_MAPS, configMap('new'), 'default'));
   });
 
-  it('may fail if their policy says so, and are asked only about what matches', () => {
+  it('follow failurePolicy and are called only for matching requests', () => {
     const world = new TestWorld(allKinds);
     const kind = 'ValidatingWebhookConfiguration';
     const elsewhere = { namespaceSelector: { matchLabels: { guarded: 'yes' } }, name: 'b.example.org' };
@@ -73,7 +73,7 @@ describe('webhooks', () => {
     });
   });
 
-  it('are checked when they are registered', () => {
+  it('are validated on creation', () => {
     const world = new TestWorld(allKinds);
     const kind = 'MutatingWebhookConfiguration';
     const wrong = [

@@ -50,7 +50,7 @@ function documentRequest(path: string) {
   };
 }
 
-describe('definitions', () => {
+describe('CustomResourceDefinitions', () => {
   it('are established, and then serve their objects in all versions', () => {
     const world = newWorld();
     world.must(createRequest(CRDS, definition([stored, other('v2')]), ''));
@@ -71,7 +71,7 @@ describe('definitions', () => {
     expect(world.kernel.stateOf(API_SERVER)).toMatchObject({ scheme: { custom: [{ version: 'v1' }, { version: 'v2' }] } });
   });
 
-  it('let a request wait that comes before their objects are known', () => {
+  it('hold requests until their cache is filled', () => {
     const codes = new Set<number>();
     for (let afterUs = 0; afterUs < 30_000; afterUs += 1000) {
       const world = newWorld();
@@ -82,7 +82,7 @@ describe('definitions', () => {
     expect([...codes].toSorted((a, b) => a - b)).toEqual([201, 404]);
   });
 
-  it('join discovery while they are there', () => {
+  it('appear in discovery while they exist', () => {
     const world = newWorld();
     expect(world.ask(documentRequest('/apis/example.org')).body).toEqual({ plainText: '404 page not found\n' });
     world.must(createRequest(CRDS, definition([stored, other('v2beta1'), other('v0', false)]), ''));
@@ -97,7 +97,7 @@ describe('definitions', () => {
     expect(world.ask(getRequest(widgets('v0'), 'default', 'a')).body).toEqual({ plainText: '404 page not found\n' });
   });
 
-  it('are registered with the aggregation layer, each version that they serve', () => {
+  it('register an APIService for each served version', () => {
     const world = newWorld();
     const services = (): readonly string[] =>
       world
@@ -118,7 +118,7 @@ describe('definitions', () => {
     expect(services()).toEqual([]);
   });
 
-  it('are told by OpenAPI with their own schemas', () => {
+  it('publish their schemas in OpenAPI', () => {
     const world = newWorld();
     const described = { openAPIV3Schema: { type: 'object', description: 'A widget.', properties: { size: { type: 'integer' } } } };
     world.must(createRequest(CRDS, definition([{ ...stored, schema: described }]), ''));
@@ -140,7 +140,7 @@ describe('definitions', () => {
     expect(document.components.schemas['io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta']).toBeDefined();
   });
 
-  it('say in version 2 of OpenAPI only what clients that know no more can work with', () => {
+  it('publish a reduced schema in OpenAPI v2', () => {
     const world = newWorld();
     const keeps = { 'x-kubernetes-preserve-unknown-fields': true };
     const described = {
@@ -191,7 +191,7 @@ describe('definitions', () => {
     expect(properties?.['pod']).toMatchObject({ required: ['kind', 'apiVersion'], properties: { kind: { type: 'string' } } });
   });
 
-  it('that keep unknown fields let them be applied', () => {
+  it('accept unknown fields in apply when they preserve them', () => {
     const world = newWorld();
     const open = {
       openAPIV3Schema: {
@@ -216,7 +216,7 @@ describe('definitions', () => {
     });
   });
 
-  it('cannot have names that are taken, until they are given back', () => {
+  it('cannot use conflicting names until those are released', () => {
     const world = newWorld();
     world.must(createRequest(CRDS, definition([stored]), ''));
     world.run(1);
@@ -233,7 +233,7 @@ describe('definitions', () => {
     ]);
   });
 
-  it('go when their objects have gone', () => {
+  it('are removed after their objects are deleted', () => {
     const world = newWorld();
     world.must(createRequest(CRDS, definition([stored]), ''));
     world.run(1);

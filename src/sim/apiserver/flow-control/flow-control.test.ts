@@ -53,7 +53,7 @@ class World extends TestWorld {
     this.must(createRequest(SCHEMAS, { apiVersion, kind: 'FlowSchema', metadata: { name }, spec }, ''));
   }
 
-  /** A level for everybody but the administrator. One share is three seats. */
+  /** A priority level for all users except the administrator. One share is three seats. */
   limit(nominalConcurrencyShares: number, more: object = {}): PriorityLevel {
     this.addSchema('jail', 'jail', user('*'));
     return this.addLevel('jail', { nominalConcurrencyShares, borrowingLimitPercent: 0, ...more });
@@ -67,7 +67,7 @@ class World extends TestWorld {
     return this.must<{ readonly plainText: string }>(path(name)).plainText;
   }
 
-  /** By the names of the levels. */
+  /** Keyed by priority level name. */
   seats(bound: string): string {
     const samples = this.text('/metrics').matchAll(new RegExp(`^apiserver_flowcontrol_${bound}_limit_seats.*"(?!exempt).*"} (\\d+)`, 'gm'));
     return [...samples].map(([, value]) => value).join(' ');
@@ -146,7 +146,7 @@ describe('seats', () => {
 });
 
 describe('requests without a seat', () => {
-  it('use the queues that a real server deals their flow', () => {
+  it('use the same shuffle-sharded queues as on a real server', () => {
     expect(handOf('jail', 'anna', { queues: 16, handSize: 3 })).toEqual([3, 13, 10]);
   });
 
@@ -207,7 +207,7 @@ describe('requests without a seat', () => {
     expect(afterRejection(retry, 2000).seconds).toBe(31);
   });
 
-  it('are dropped when their client has gone', () => {
+  it('are dropped when their client disconnects', () => {
     const world = new World();
     const level = world.limit(0, { limitResponse: queue(2) });
     world.flood(2);

@@ -30,7 +30,7 @@ const causes = (world: TestWorld, gvr: typeof SCHEMAS, object: object): readonly
 };
 
 describe('API priority and fairness', () => {
-  it('has the schemas and levels of every cluster, and says that no level is missing', () => {
+  it('creates the default FlowSchemas and priority levels, none dangling', () => {
     const world = new TestWorld(allKinds);
     world.run(2);
     expect(list(world, LEVELS).map(({ metadata }) => metadata.name)).toEqual([
@@ -49,7 +49,7 @@ describe('API priority and fairness', () => {
       expect(each).toMatchObject({ status: { conditions: [{ type: 'Dangling', status: 'False', reason: 'Found' }] } });
   });
 
-  it('says when a level is missing, and when it comes and goes', () => {
+  it('updates the Dangling condition as a level is created and deleted', () => {
     const world = new TestWorld(allKinds);
     const dangling = (): unknown => {
       world.run(1);
@@ -82,7 +82,7 @@ describe('API priority and fairness', () => {
     expect(dangling()).toMatchObject({ status: 'True' });
   });
 
-  it('checks schemas', () => {
+  it('validates FlowSchemas', () => {
     const world = new TestWorld(allKinds);
     expect(causes(world, SCHEMAS, schema({ matchingPrecedence: 1, distinguisherMethod: { type: 'ByMoon' } }))).toEqual([
       "spec.matchingPrecedence: Invalid value: 1: only the schema named 'exempt' may have matchingPrecedence 1",
@@ -110,7 +110,7 @@ describe('API priority and fairness', () => {
     ]);
   });
 
-  it('checks levels, and keeps the mandatory ones as they are', () => {
+  it('validates priority levels and protects the mandatory ones', () => {
     const world = new TestWorld(allKinds);
     expect(causes(world, LEVELS, level({ type: 'Exempt' }))).toEqual([
       "spec.type: Invalid value: \"Exempt\": type must be 'Exempt' if and only if name is 'exempt'",

@@ -37,7 +37,7 @@ describe('field sets', () => {
     );
   });
 
-  it('survive FieldsV1', () => {
+  it('round-trip through FieldsV1', () => {
     fc.assert(
       fc.property(setArbitrary, (set) => {
         const back = fromFields(JSON.parse(JSON.stringify(toFields(set))) as JsonObject);
@@ -47,7 +47,7 @@ describe('field sets', () => {
     );
   });
 
-  it('are written with the dot for what is a field and has fields', () => {
+  it('use the "." key for a member that also has children', () => {
     expect(toFields(setOf(['f:a'], ['f:a', 'f:b'], ['f:c', 'k:{"port":80}']))).toEqual({
       'f:a': { '.': {}, 'f:b': {} },
       'f:c': { 'k:{"port":80}': {} },
@@ -60,7 +60,7 @@ describe('field sets', () => {
 });
 
 describe('typed values', () => {
-  it('hold fields that their schema does not declare, where it keeps them', () => {
+  it('include undeclared fields where the schema preserves them', () => {
     const preserved = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true, properties: { size: { type: 'integer' } } };
     const type = typeOf(
       schemaOf(
@@ -83,7 +83,7 @@ describe('typed values', () => {
 
   const deployment = (containers: Json): Json => ({ spec: { template: { spec: { containers } } } });
 
-  it('name list items by their keys, with defaults', () => {
+  it('identify list items by their keys, with defaults', () => {
     const set = fieldsOf(deployment([{ name: 'a', ports: [{ containerPort: 80 }] }]), DEPLOYMENT);
     expect(texts(set)).toEqual([
       '.spec.template.spec.containers[name="a"]',
@@ -93,11 +93,11 @@ describe('typed values', () => {
     ]);
   });
 
-  it('take a selector as one field', () => {
+  it('treat a selector as atomic', () => {
     expect(texts(fieldsOf({ spec: { selector: { matchLabels: { app: 'x' } } } }, DEPLOYMENT))).toEqual(['.spec.selector']);
   });
 
-  it('differ where they differ', () => {
+  it('report the fields that differ', () => {
     const before = deployment([
       { name: 'a', image: 'x:1' },
       { name: 'b', image: 'y:1' },
@@ -129,7 +129,7 @@ describe('typed values', () => {
     );
   });
 
-  it('lose what is taken away', () => {
+  it('remove the given fields', () => {
     const value = deployment([
       { name: 'a', image: 'x:1' },
       { name: 'b', image: 'y:1' },
@@ -170,7 +170,7 @@ describe('server-side apply', () => {
   const managersOf = (object: Managed): readonly string[] =>
     (object.metadata.managedFields ?? []).map(({ manager, operation }) => `${manager} ${operation}`);
 
-  it('creates, shares, gives up and removes', () => {
+  it('creates, shares, releases and removes fields', () => {
     const world = new TestWorld(allKinds);
     const made = world.ask(request('patch', CONFIG_MAPS, 'a', config({ x: '1', y: '2' }), 'one'));
     expect(made.code).toBe(201);
@@ -182,7 +182,7 @@ describe('server-side apply', () => {
     expect(same.metadata.resourceVersion).toBe(left.metadata.resourceVersion);
   });
 
-  it('refuses to take from others, and takes by force', () => {
+  it('conflicts with other managers unless forced', () => {
     const world = new TestWorld(allKinds);
     world.must(request('create', CONFIG_MAPS, 'a', config({ x: '1' }), 'maker'));
     const refused = world.ask(request('patch', CONFIG_MAPS, 'a', config({ x: '2' }), 'other'));
@@ -197,7 +197,7 @@ describe('server-side apply', () => {
     expect(managersOf(forced)).toEqual(['other Apply', 'maker Update']);
   });
 
-  it('finds what was there before the first apply', () => {
+  it('tracks fields that existed before the first apply', () => {
     const world = new TestWorld(allKinds);
     world.must({ ...request('create', CONFIG_MAPS, 'a', null, ''), body: config({ x: '1' }), options: {} });
     const plain = world.must<Managed>(getRequest(CONFIG_MAPS, 'default', 'a'));
@@ -218,7 +218,7 @@ describe('server-side apply', () => {
     expect(world.must<Managed>(request('patch', DEPLOYMENTS, 'd', deployment(base), 'one')).spec?.replicas).toBe(1);
   });
 
-  it('tells what does not fit the schema', () => {
+  it('reports schema violations', () => {
     const world = new TestWorld(allKinds);
     const answer = (body: Json): unknown => world.ask(request('patch', CONFIG_MAPS, 'a', body, 'one')).body;
     expect(answer({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, date: {} })).toMatchObject({

@@ -19,7 +19,7 @@ function refsIn(value: Json | undefined): readonly string[] {
 }
 
 describe('OpenAPI v3', () => {
-  it('leads to a document for each group and version, which refers to nothing that it lacks', () => {
+  it('links to a document per group version with no dangling references', () => {
     const entries = Object.entries(
       at(openApi('/openapi/v3', catalog, []), 'paths') as Record<string, { readonly serverRelativeURL: string }>,
     );
@@ -33,7 +33,7 @@ describe('OpenAPI v3', () => {
     }
   });
 
-  it('tells what operations take and what fields mean', () => {
+  it('describes operation parameters and fields', () => {
     const document = openApi('/openapi/v3/apis/apps/v1', catalog, []);
     const patch = at(document, 'paths', '/apis/apps/v1/namespaces/{namespace}/deployments/{name}', 'patch') as JsonObject;
     expect(patch).toMatchObject({
@@ -69,7 +69,7 @@ describe('OpenAPI v3', () => {
     expect(descriptionOf('io.k8s.api.apps.v1.Deployment', 'properties', 'spec')).toMatch(/^DeploymentSpec is/);
   });
 
-  it('has nothing for groups that are not there', () => {
+  it('has no document for unknown groups', () => {
     expect(openApi('/openapi/v3/apis/nope/v1', catalog, [])).toBeUndefined();
   });
 });

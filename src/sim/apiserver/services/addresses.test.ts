@@ -26,8 +26,8 @@ const names = (world: TestWorld): readonly string[] => {
     .items.map(({ metadata }) => metadata.name ?? '');
 };
 
-describe('objects about the addresses of Services', () => {
-  it('has the range that the server was started with, ready', () => {
+describe('ServiceCIDRs and IPAddresses', () => {
+  it('creates a ready ServiceCIDR for the configured range', () => {
     const world = new TestWorld(allKinds);
     expect(world.must(getRequest(RANGES, '', 'kubernetes'))).toMatchObject({
       spec: { cidrs: ['10.96.0.0/16'] },
@@ -40,7 +40,7 @@ describe('objects about the addresses of Services', () => {
     expect(names(world)).toEqual(['10.96.0.1']);
     world.must(createRequest(SERVICES, service('web', '10.96.0.9'), 'default'));
     world.must(createRequest(SERVICES, service('headless', 'None'), 'default'));
-    // Refused after it got its address.
+    // Rejected after its address was allocated.
     expect(
       world.ask(
         createRequest(SERVICES, { ...service('bad', '10.96.0.10'), spec: { clusterIP: '10.96.0.10', ports: [{ port: 0 }] } }, 'default'),
@@ -55,14 +55,14 @@ describe('objects about the addresses of Services', () => {
     expect(names(world)).toEqual(['10.96.0.1']);
   });
 
-  it('makes an IPAddress again that its Service still needs', () => {
+  it('recreates an IPAddress that a Service still uses', () => {
     const world = new TestWorld(allKinds);
     names(world);
     world.must(deleteRequest(ADDRESSES, '', '10.96.0.1'));
     expect(names(world)).toEqual(['10.96.0.1']);
   });
 
-  it('gives no Service an address that somebody else has', () => {
+  it('does not allocate an address that is already in use', () => {
     const world = new TestWorld(allKinds);
     world.must(
       createRequest(
@@ -89,7 +89,7 @@ describe('objects about the addresses of Services', () => {
     world.must(createRequest(SERVICES, service('late', '10.97.0.3'), 'default'));
   });
 
-  it('makes its own Service and ServiceCIDR again within seconds', () => {
+  it('recreates the kubernetes Service and ServiceCIDR within seconds', () => {
     const world = new TestWorld(allKinds);
     world.must(deleteRequest(SERVICES, 'default', 'kubernetes'));
     world.must(deleteRequest(RANGES, '', 'kubernetes'));

@@ -52,7 +52,7 @@ function kit(modes: readonly ('ReadWriteOnce' | 'ReadWriteMany')[] = ['ReadWrite
 const attachments = (k: Kit): readonly VolumeAttachment[] => k.all<VolumeAttachment>('volumeattachments');
 const told = (k: Kit, name: string): unknown => k.get<Node>('nodes', name)?.status?.volumesAttached;
 
-/** What the attacher does with an attachment. */
+/** Simulates the external attacher handling a VolumeAttachment. */
 function carryOut(k: Kit): void {
   for (const attachment of attachments(k)) {
     if (attachment.metadata.deletionTimestamp !== undefined) k.remove('volumeattachments', attachment.metadata.name ?? '');
@@ -73,7 +73,7 @@ function attachTo(k: Kit, name: string, nodeName: string): void {
 }
 
 describe('attach-detach controller', () => {
-  it('asks for an attachment, and tells node and pod when it is there', () => {
+  it('creates a VolumeAttachment and notifies the node and pod once it is attached', () => {
     const k = kit();
     k.put('pods', pod('app', 'n1'));
     k.run(S);
@@ -91,7 +91,7 @@ describe('attach-detach controller', () => {
     ]);
   });
 
-  it('detaches when the pod is done and the node has let go', () => {
+  it('detaches after the pod ends and the node unmounts', () => {
     const k = kit();
     attachTo(k, 'app', 'n1');
     const attached = k.get<Node>('nodes', 'n1') as Node;
@@ -107,7 +107,7 @@ describe('attach-detach controller', () => {
     expect(attachments(k)).toEqual([]);
   });
 
-  it('waits six minutes for a node that does not answer, and then takes the volume away', () => {
+  it('force-detaches after six minutes from an unresponsive node', () => {
     const k = kit();
     attachTo(k, 'app', 'n1');
     const attached = k.get<Node>('nodes', 'n1') as Node;
@@ -136,7 +136,7 @@ describe('attach-detach controller', () => {
     expect(attachments(k)[0]?.metadata.deletionTimestamp).toBeDefined();
   });
 
-  it('tells a pod on another node once that the volume is taken, and attaches when it is free', () => {
+  it('reports Multi-Attach once to a pod on another node and attaches when the volume is free', () => {
     const k = kit();
     attachTo(k, 'app', 'n1');
     k.put('pods', pod('late', 'n2'));
@@ -161,7 +161,7 @@ describe('attach-detach controller', () => {
     expect(k.events.every(({ reason }) => reason === 'SuccessfulAttachVolume')).toBe(true);
   });
 
-  it('passes on what the attacher says', () => {
+  it("reports the attacher's errors", () => {
     const k = kit();
     k.put('pods', pod('app', 'n1'));
     k.run(S);

@@ -1,4 +1,4 @@
-// Services of type LoadBalancer, and who asks them from outside of the cluster.
+// LoadBalancer Services and their external clients.
 import { describe, expect, it } from 'vitest';
 import { TestCluster, deployment } from '../../../testing/clusters.ts';
 import type { Service } from '../../api/generated/types.ts';
@@ -33,7 +33,7 @@ const eventsOf = (cluster: TestCluster): readonly string[] =>
     .map((line) => line.replace(/ {2,}/, ': ').trim());
 
 describe('cloud-controller-manager', () => {
-  it('has the cloud make a load balancer, and take it down before the Service goes', () => {
+  it('creates a load balancer and deletes it before the Service is removed', () => {
     const cluster = inCloud();
     cluster.apply(service('web'));
     cluster.run(10);
@@ -51,7 +51,7 @@ describe('cloud-controller-manager', () => {
     ]);
   });
 
-  it('leaves alone what is not its own, and gives back what is no longer wanted', () => {
+  it('ignores Services it does not manage and releases unneeded load balancers', () => {
     const cluster = inCloud();
     cluster.apply(service('other', ', loadBalancerClass: example.org/other'));
     cluster.apply(service('web'));
@@ -64,7 +64,7 @@ describe('cloud-controller-manager', () => {
     expect(cluster.curl(`http://${address}`, '-m', '5').stderr).toMatch(/^curl: \(28\) Connection timed out after 5\d\d\d milliseconds\n$/);
   });
 
-  it('tells the balancer which nodes there are', () => {
+  it("updates the load balancer's node list", () => {
     const cluster = inCloud();
     cluster.apply(service('web'));
     cluster.run(10);
@@ -76,7 +76,7 @@ describe('cloud-controller-manager', () => {
     expect(eventsOf(cluster)).toContain('UpdatedLoadBalancer: Updated load balancer with new hosts');
   });
 
-  it('is what a bare cluster lacks: there a Service stays pending', () => {
+  it('leaves a Service pending when the cluster has no cloud provider', () => {
     const cluster = new TestCluster(1);
     cluster.apply(service('web'));
     cluster.run(60);
@@ -93,7 +93,7 @@ describe('from outside of the cluster', () => {
     return cluster;
   };
 
-  it('the address of a balancer and the port of a node lead to a pod, that of the Service and of the pod lead nowhere', () => {
+  it('load balancer addresses and node ports reach a pod; cluster IPs and pod IPs do not', () => {
     const cluster = withPods();
     const { spec } = serviceOf(cluster, 'web') ?? {};
     const pod = cluster.stored<Service>('pods')[0]?.metadata.name;
@@ -110,7 +110,7 @@ describe('from outside of the cluster', () => {
     );
   });
 
-  it('traffic policy Local keeps to the nodes that have a pod', () => {
+  it('traffic policy Local uses only nodes that run a pod', () => {
     const cluster = withPods();
     cluster.apply(service('near', ', externalTrafficPolicy: Local'));
     cluster.run(10);
@@ -120,7 +120,7 @@ describe('from outside of the cluster', () => {
     for (let i = 0; i < 6; i++) expect(cluster.curl(`${addressOf(cluster, 'near')}`).exitCode).toBe(0);
   });
 
-  it('goes on from a checkpoint while a balancer is being made', () => {
+  it('resumes from a checkpoint during load balancer creation', () => {
     const cluster = inCloud();
     cluster.apply(service('web'));
     const { session } = cluster;

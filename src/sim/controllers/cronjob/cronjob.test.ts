@@ -86,7 +86,7 @@ describe('a CronJob', () => {
     });
   });
 
-  it('makes up for a forbidden run when the Job before it ends', () => {
+  it('starts a run delayed by Forbid when the previous Job ends', () => {
     const k = kit({ concurrencyPolicy: 'Forbid' });
     k.run(MINUTE_US + 5_000_000);
     expect(jobNames(k)).toHaveLength(1);
@@ -95,7 +95,7 @@ describe('a CronJob', () => {
     expect([...new Set(k.events.map(({ reason }) => reason))]).toEqual(['SuccessfulCreate', 'JobAlreadyActive', 'SawCompletedJob']);
   });
 
-  it('replaces what still runs', () => {
+  it('replaces a running Job', () => {
     const k = kit({ concurrencyPolicy: 'Replace' });
     k.run(MINUTE_US + 1_000_000);
     expect(k.log.filter((line) => line.includes('jobs/default/tick-'))).toEqual([

@@ -46,7 +46,7 @@ function nodesOf(world: FakeWorld): readonly string[] {
 }
 
 describe('a DaemonSet', () => {
-  it('has one pod on each node, also on one that comes later', () => {
+  it('runs one pod per node, including nodes added later', () => {
     const world = worldWith(daemonSet('app:v1'));
     world.run(1);
     expect(nodesOf(world)).toEqual(['a', 'b', 'c']);
@@ -60,7 +60,7 @@ describe('a DaemonSet', () => {
     expect(nodesOf(world)).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('keeps to the nodes that its pods accept', () => {
+  it('runs only on nodes that its pods can be scheduled to', () => {
     const world = worldWith(daemonSet('app:v1', {}, { nodeSelector: { disk: 'ssd' } }));
     world.run(1);
     expect(nodesOf(world)).toEqual(['a']);
@@ -79,7 +79,7 @@ describe('a DaemonSet', () => {
 });
 
 describe('the pods of a DaemonSet', () => {
-  it('tolerate a node in trouble, and keep their own tolerations', () => {
+  it('tolerate node condition taints and keep their own tolerations', () => {
     const own: Toleration = { key: 'team', operator: 'Exists' };
     const pod = podFor(daemonSet('app:v1', {}, { tolerations: [own], hostNetwork: true }), 'a', 'h') as Pod;
     expect(pod.spec?.tolerations?.map(({ key, effect }) => `${key}:${effect ?? ''}`)).toEqual([

@@ -41,7 +41,7 @@ describe('surge and unavailability', () => {
     expect([maxSurge(subject), maxUnavailable(subject)]).toEqual([expectedSurge, expectedUnavailable]);
   });
 
-  it('are none for Recreate', () => {
+  it('are zero for Recreate', () => {
     const subject: Deployment = {
       ...deployment(3, 1, 1),
       spec: { ...deployment(3, 1, 1).spec, selector: {}, template: {}, strategy: { type: 'Recreate' } },
@@ -51,15 +51,15 @@ describe('surge and unavailability', () => {
 });
 
 describe('the size of the new ReplicaSet', () => {
-  it('fills the room that the surge leaves', () => {
+  it('scales up to the maxSurge limit', () => {
     expect(newReplicaSetSize(deployment(10, 3, 2), 10, 0)).toBe(3);
     expect(newReplicaSetSize(deployment(10, 3, 2), 13, 3)).toBe(3);
     expect(newReplicaSetSize(deployment(10, 3, 2), 11, 9)).toBe(10);
   });
 });
 
-describe('shares of a scaled Deployment', () => {
-  it('follow the sizes and never exceed what is to be shared', () => {
+describe('proportional scaling', () => {
+  it('follows ReplicaSet sizes and never exceeds the total', () => {
     const subject = deployment(15, 3, 2);
     const max = { 'deployment.kubernetes.io/max-replicas': '13' };
     expect(proportion(replicaSet(8, max), subject, 5, 0)).toBe(3);
@@ -69,7 +69,7 @@ describe('shares of a scaled Deployment', () => {
     expect(proportion(replicaSet(8, max), deployment(0, 3, 2), -13, 0)).toBe(-8);
   });
 
-  it('fall back on the present size when the annotation is spoilt', () => {
+  it('falls back to the current size when the annotation is invalid', () => {
     const subject = { ...deployment(20, 0, 1), status: { replicas: 10 } };
     expect(proportion(replicaSet(5, { 'deployment.kubernetes.io/max-replicas': 'x' }), subject, 10, 0)).toBe(5);
     expect(proportion(replicaSet(5), deployment(20, 0, 1), 10, 0)).toBe(0);
@@ -77,7 +77,7 @@ describe('shares of a scaled Deployment', () => {
 });
 
 describe('templates', () => {
-  it('are equal whatever the hash label, the order and empty maps', () => {
+  it('are equal regardless of hash label, key order and empty maps', () => {
     const a = {
       metadata: { labels: { app: 'x', 'pod-template-hash': '1' }, annotations: {} },
       spec: { containers: [{ name: 'c', resources: {} }] },
@@ -115,14 +115,14 @@ describe('revisions', () => {
     expect(kept?.endsWith('699,800')).toBe(true);
   });
 
-  it('is left alone when it is not lower, or no number', () => {
+  it('keeps a revision that is not lower or not a number', () => {
     const subject = deployment(1, 1, 1);
     const before = { [REVISION]: '4' };
     expect(newReplicaSetAnnotations(subject, before, 3)).toBe(before);
     expect(newReplicaSetAnnotations(subject, { [REVISION]: 'x' }, 3)).toEqual({ [REVISION]: 'x' });
   });
 
-  it('finds the last but one', () => {
+  it('finds the previous revision', () => {
     expect(lastRevision([replicaSet(0, { [REVISION]: '2' }), replicaSet(0, { [REVISION]: '5' }), replicaSet(0, { [REVISION]: '3' })])).toBe(
       3,
     );

@@ -18,7 +18,7 @@ class World extends FakeWorld {
       .map((event) => `${event.involvedObject.kind} ${event.message} x${event.count}`);
   }
 
-  /** Statuses of a Deployment, the same ones in a row once. */
+  /** Lists a Deployment's statuses, without consecutive duplicates. */
   statuses(name: string): readonly string[] {
     const all = this.api.history
       .filter((object) => object.kind === 'Deployment' && object.metadata.name === name)
@@ -77,7 +77,7 @@ describe('a new Deployment', () => {
   world.do('create', 'deployments', deployment('web', 3, 'app:v1'));
   world.run(5);
 
-  it('goes through the small steps of the real controller', () => {
+  it('writes the same status sequence as the real controller', () => {
     expect(world.statuses('web')).toEqual([
       '0/0/0/0-0',
       '0/0/0/0-0 Progressing=True/NewReplicaSetCreated',
@@ -89,7 +89,7 @@ describe('a new Deployment', () => {
     ]);
   });
 
-  it('tells it in events', () => {
+  it('records scaling events', () => {
     const name = world.all<ReplicaSet>('replicasets')[0]?.metadata.name;
     expect(world.events('ScalingReplicaSet')).toEqual([`Deployment Scaled up replica set ${name} from 0 to 3 x1`]);
     expect(world.events('SuccessfulCreate')).toHaveLength(3);
@@ -99,7 +99,7 @@ describe('a new Deployment', () => {
     expect(world.api.log).toContain('409 update deployments/status web');
   });
 
-  it('comes to rest', () => {
+  it('stops writing once it is complete', () => {
     const { version } = world.api;
     world.run(1);
     const writes = world.api.log.slice(-1);
@@ -129,7 +129,7 @@ describe('a rolling update', () => {
     expect(world.get<Deployment>('deployments', 'web')?.status).toMatchObject({ replicas: 4, updatedReplicas: 4, availableReplicas: 4 });
   });
 
-  it('reuses the ReplicaSet of an earlier template and notes its revisions', () => {
+  it('reuses the ReplicaSet of an earlier template and records its revision history', () => {
     const world = new World();
     world.do('create', 'deployments', deployment('web', 2, 'app:v1'));
     world.run(4);
@@ -166,7 +166,7 @@ describe('a rolling update', () => {
     );
   });
 
-  it('scales both ReplicaSets in proportion when it is scaled amidst it', () => {
+  it('scales both ReplicaSets proportionally when scaled mid-rollout', () => {
     const world = new World();
     world.do(
       'create',
@@ -202,7 +202,7 @@ describe('Recreate', () => {
 });
 
 describe('a paused Deployment', () => {
-  it('is scaled but not rolled out, and says so', () => {
+  it('is scaled but not rolled out, and reports that it is paused', () => {
     const world = new World();
     world.do('create', 'deployments', deployment('web', 2, 'app:v1'));
     world.run(4);
@@ -217,8 +217,8 @@ describe('a paused Deployment', () => {
   });
 });
 
-describe('a checkpoint amidst a rollout', () => {
-  it('goes on exactly as the world that it was taken from', () => {
+describe('a checkpoint during a rollout', () => {
+  it('resumes identically to the original world', () => {
     const world = new World();
     world.do('create', 'deployments', deployment('web', 5, 'app:v1'));
     world.run(6);
@@ -235,8 +235,8 @@ describe('a checkpoint amidst a rollout', () => {
   });
 });
 
-describe('when pods are refused', () => {
-  it('shows ReplicaFailure and merges the many events', () => {
+describe('when pod creation is rejected', () => {
+  it('reports ReplicaFailure and aggregates the events', () => {
     const world = new World({ podQuota: 2 });
     world.do('create', 'deployments', deployment('web', 4, 'app:v1'));
     world.run(30);

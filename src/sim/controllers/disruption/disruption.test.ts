@@ -58,7 +58,7 @@ describe('disruption controller', () => {
     });
   });
 
-  it('says that it finds no pods, or pods that nobody manages', () => {
+  it('reports missing pods and unmanaged pods', () => {
     const k = newKit();
     k.put('poddisruptionbudgets', budget({ maxUnavailable: 1 }));
     k.run();
@@ -70,7 +70,7 @@ describe('disruption controller', () => {
     );
   });
 
-  it('does not count a pod that was promised to an eviction, for two minutes', () => {
+  it('excludes a pod with an approved eviction for two minutes', () => {
     const k = newKit();
     k.put('pods', pod('a', true, false));
     k.put('poddisruptionbudgets', budget({ minAvailable: 1 }, { disruptedPods: { a: '2026-01-01T00:00:00Z' } }));
@@ -86,7 +86,7 @@ describe('disruption controller', () => {
     ['batch/v1', 'Job', 'jobs.batch does not implement the scale subresource'],
     ['apps/v1', 'ReplicaSet', 'found no controllers for pod "a"'],
     ['example.org/v1', 'Robot', 'no matches for kind "Robot" in version "example.org/v1"'],
-  ])('allows nothing when the scale of %s %s cannot be had, and says why once', (apiVersion, kind, problem) => {
+  ])('allows no disruptions when the scale of %s %s is unavailable, and reports it once', (apiVersion, kind, problem) => {
     const k = newKit();
     const base = pod('a', true, false);
     k.put('pods', {
@@ -140,7 +140,7 @@ describe('disruption controller', () => {
     expect(status(k)).toMatchObject({ expectedPods: 4, desiredHealthy: 1, currentHealthy: 1, disruptionsAllowed: 0 });
   });
 
-  it('takes the mark of a disruption that did not come away', () => {
+  it('clears a stale DisruptionTarget condition', () => {
     const k = newKit();
     const marked = pod('a', true);
     k.put('pods', {
@@ -175,7 +175,7 @@ describe('resource quota controller', () => {
   });
   const used = (k: Kit): unknown => k.get<ResourceQuota>('resourcequotas', 'x/q')?.status?.used;
 
-  it('counts what there is, and gives back what goes or ends', () => {
+  it('counts usage and releases it for deleted and finished objects', () => {
     const k = new TestKit<unknown, unknown>(resourceQuotaController as never, {}, indexers);
     k.put('configmaps', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c', namespace: 'x' } });
     k.put('configmaps', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c', namespace: 'other' } });
@@ -192,7 +192,7 @@ describe('resource quota controller', () => {
     expect(used(k)).toMatchObject({ pods: '0', 'requests.cpu': '0', 'count/configmaps': '0' });
   });
 
-  it('counts what a container still has until its resize is done', () => {
+  it("counts a container's actual resources until its resize completes", () => {
     const k = new TestKit<unknown, unknown>(resourceQuotaController as never, {}, indexers);
     const resized = (cpu: string): Pod => ({
       ...pod('a'),
@@ -220,7 +220,7 @@ describe('resource quota controller', () => {
     expect(used(k)).toEqual({ 'requests.cpu': '100m' });
   });
 
-  it('gives back what has run over its grace period, and what gets or loses a time limit', () => {
+  it('recomputes usage when a pod outlives its grace period or its deadline changes', () => {
     const k = new TestKit<unknown, unknown>(resourceQuotaController as never, {}, indexers);
     k.put('resourcequotas', { ...quota({ pods: '5' }), spec: { hard: { pods: '5' }, scopes: ['NotTerminating'] } });
     for (const name of ['a', 'b', 'c']) k.put('pods', pod(name));
@@ -245,7 +245,7 @@ describe('resource quota controller', () => {
     expect(used(k)).toEqual({ pods: '1' });
   });
 
-  it('counts claims by the classes of attributes that they name', () => {
+  it('counts claims by VolumeAttributesClass', () => {
     const k = new TestKit<unknown, unknown>(resourceQuotaController as never, {}, indexers);
     const claim = (name: string, spec: object, status: object = {}): ApiObject =>
       ({

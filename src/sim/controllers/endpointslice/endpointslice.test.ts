@@ -61,7 +61,10 @@ function pod(i: number, ready: boolean, extra: { readonly deleting?: boolean; re
   };
 }
 
-/** The slices in the store. The kit does not count generations: every write gets one more, as the API server would do. */
+/**
+ * Lists the stored slices. The test kit does not track generations, so each write increments them as the API
+ * server would.
+ */
 function slices(k: Kit): readonly EndpointSlice[] {
   return k.all<EndpointSlice>('endpointslices');
 }
@@ -69,7 +72,7 @@ const states = (slice: EndpointSlice | undefined): readonly string[] =>
   (slice?.endpoints ?? []).map(({ conditions }) => `${conditions?.ready} ${conditions?.serving} ${conditions?.terminating}`);
 
 describe('endpointslice controller', () => {
-  it('begins with an empty slice, fills that very one and empties it again', () => {
+  it('creates a placeholder slice, then fills and empties the same slice', () => {
     const k = kit();
     k.put('services', service());
     k.run();
@@ -112,7 +115,7 @@ describe('endpointslice controller', () => {
     expect(slices(k)).toMatchObject([{ metadata: { name: empty?.metadata.name }, endpoints: [], ports: [] }]);
   });
 
-  it('tells ready, serving and terminating apart, and publishes what is not ready if asked', () => {
+  it('distinguishes ready, serving and terminating, and honours publishNotReadyAddresses', () => {
     const k = kit();
     k.put('pods', pod(1, true));
     k.put('pods', pod(2, false));
@@ -126,7 +129,7 @@ describe('endpointslice controller', () => {
     expect(states(slices(k)[0]).toSorted()).toEqual(['true false false', 'true true false', 'true true true']);
   });
 
-  it('cuts at 100, fills up before it adds, and drops a slice that becomes empty', () => {
+  it('caps slices at 100 endpoints, fills existing ones first and deletes empty ones', () => {
     const k = kit();
     for (let i = 1; i <= 120; i++) k.put('pods', pod(i, true));
     k.put('services', service());
@@ -138,7 +141,7 @@ describe('endpointslice controller', () => {
     expect(slices(k).map((slice) => slice.endpoints?.length)).toEqual([100]);
   });
 
-  it('groups pods by the numbers that port names have on them', () => {
+  it('groups pods by the numbers that their named ports resolve to', () => {
     const k = kit();
     k.put('pods', pod(1, true));
     k.put(
@@ -184,8 +187,8 @@ describe('endpointslice controller', () => {
   });
 });
 
-describe('the work of a sync', () => {
-  it('takes time by the number of pods, so that changes of a large service come together', () => {
+describe('sync duration', () => {
+  it('grows with the pod count, so that changes to a large Service are batched', () => {
     const k = kit();
     for (let i = 1; i <= 150; i++) k.put('pods', pod(i, true));
     k.put('services', service());
@@ -240,7 +243,7 @@ describe('endpoints controller', () => {
     expect(endpoints(k)).toBeUndefined();
   });
 
-  it('marks what does not fit', () => {
+  it('annotates Endpoints that are over capacity', () => {
     const k = endpointsKit();
     for (let i = 1; i <= 1001; i++) k.put('pods', pod(i, true));
     k.put('services', service());
@@ -268,7 +271,7 @@ describe('endpoints controller', () => {
       [999, 0],
       [0, 1],
     ],
-  ])('cuts subsets in proportion: %o ready, %o not', (ready, notReady, keptReady, keptNotReady) => {
+  ])('truncates subsets proportionally: %o ready, %o not', (ready, notReady, keptReady, keptNotReady) => {
     const list = (count: number): readonly { readonly ip: string }[] =>
       Array.from({ length: count }, (_, at) => ({ ip: `10.1.${at >> 8}.${at & 255}` }));
     const cut = truncate(ready.map((count, at) => ({ addresses: list(count), notReadyAddresses: list(notReady[at] ?? 0) })));
@@ -276,7 +279,7 @@ describe('endpoints controller', () => {
     expect(cut.map(({ notReadyAddresses = [] }) => notReadyAddresses.length)).toEqual(keptNotReady);
   });
 
-  it('takes over Endpoints that do not bear its mark', () => {
+  it('takes over Endpoints without its managed-by label', () => {
     const k = endpointsKit();
     k.put('endpoints', { apiVersion: 'v1', kind: 'Endpoints', metadata: { name: 'web', namespace: 'x', labels: { team: 'a' } } });
     k.put('services', service());

@@ -68,7 +68,7 @@ describe('hints of spec.trafficDistribution', () => {
     expect(create[0]?.endpoints?.map((each) => each.hints)).toEqual(hints);
   });
 
-  it('leaves an unready endpoint as it is, and rewrites slices with wrong hints alone', () => {
+  it('leaves unready endpoints unchanged and rewrites only slices with wrong hints', () => {
     const right = slice('right', [endpoint('za', true, 'za'), endpoint('za', false, 'zb')]);
     const wrong = slice('wrong', [endpoint('za', true, 'zb')]);
     const { update } = withHints(
@@ -174,7 +174,7 @@ describe('hints of topology-mode Auto', () => {
     );
   });
 
-  it('keeps slices whose hints still do, and gives up when the annotation goes', () => {
+  it('keeps hints that are still valid and removes them with the annotation', () => {
     const kept = slice('kept', [endpoint('za', true, 'za'), endpoint('zb', true, 'zb')]);
     const before: ServiceHints = {
       populated: true,
@@ -208,7 +208,7 @@ describe('hints of topology-mode Auto', () => {
     [{ za: 5 }, { za: 0.9, zb: 0.1 }, true],
     [{ za: 5 }, undefined, true],
     [{}, undefined, false],
-  ])('knows when %o no longer suits %o', (given, shares, overloaded) => {
+  ])('detects when %o no longer fits %o', (given, shares, overloaded) => {
     const hints: ServiceHints = { populated: true, families: new Map([['IPv4', new Map(Object.entries(given))]]) };
     expect(isOverloaded(hints, shares && new Map(Object.entries(shares)))).toBe(overloaded);
   });

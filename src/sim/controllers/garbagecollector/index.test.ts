@@ -38,7 +38,7 @@ describe('garbage collector', () => {
     expect(first?.body).toMatchObject({ preconditions: { uid: 'uid-of-kid', resourceVersion: '2' }, propagationPolicy: 'Background' });
   });
 
-  it('keeps a dependent while another owner lives, and takes the dangling reference away', () => {
+  it('keeps a dependent that has another owner and removes the dangling reference', () => {
     const k = kit();
     k.put('configmaps', configMap('a'));
     k.put('configmaps', configMap('b'));
@@ -49,7 +49,7 @@ describe('garbage collector', () => {
     expect(k.get('configmaps', 'default/kid')?.metadata.ownerReferences).toEqual([ownedBy('b')]);
   });
 
-  it('checks an owner that nobody has seen, by its uid too', () => {
+  it('verifies an unobserved owner, including its uid', () => {
     const k = kit();
     k.put('configmaps', configMap('root', [], { uid: 'another-uid' }));
     k.put('configmaps', configMap('kid', [ownedBy('root')]));
@@ -57,7 +57,7 @@ describe('garbage collector', () => {
     expect(k.log).toEqual(['delete configmaps/default/kid']);
   });
 
-  it('waits for blocking dependents in the foreground and then lets the owner go', () => {
+  it('waits for blocking dependents before finishing a foreground deletion', () => {
     const k = kit();
     k.put('configmaps', configMap('root'));
     k.put('configmaps', configMap('kid', [ownedBy('root', true)], { finalizers: ['example/hold'] }));
@@ -71,7 +71,7 @@ describe('garbage collector', () => {
     expect(k.get('configmaps', 'default/root')).toBeUndefined();
   });
 
-  it('passes the foreground on to dependents that have dependents', () => {
+  it('propagates foreground deletion to nested dependents', () => {
     const k = kit();
     k.put('configmaps', configMap('root'));
     k.put('configmaps', configMap('kid', [ownedBy('root', true)], { finalizers: ['example/hold'] }));
@@ -82,7 +82,7 @@ describe('garbage collector', () => {
     expect(k.requests.find((request) => request.verb === 'delete')?.body).toMatchObject({ propagationPolicy: 'Foreground' });
   });
 
-  it('orphans dependents before the owner goes', () => {
+  it('orphans dependents before the owner is removed', () => {
     const k = kit();
     k.put('configmaps', configMap('root'));
     k.put('configmaps', configMap('kid', [ownedBy('root')]));
@@ -104,7 +104,7 @@ describe('garbage collector', () => {
     expect(k.get('configmaps', 'other/kid')).toBeUndefined();
   });
 
-  it('does not look at anything when an unrelated field changes', () => {
+  it('makes no request when an unrelated field changes', () => {
     const k = kit();
     const owner = k.put('configmaps', configMap('root'));
     k.put('configmaps', configMap('kid', [ownedBy('root')]));

@@ -56,19 +56,19 @@ function end(k: TestKit<unknown, unknown>, pod: Pod, phase: 'Succeeded' | 'Faile
 }
 
 describe('indexes', () => {
-  it('are read and written as the status has them', () => {
+  it('are parsed and formatted as in the Job status', () => {
     expect(formatIndexes(parseIndexes('0,2-4,7,8', 10))).toBe('0,2-4,7,8');
     expect(formatIndexes(parseIndexes('1,3-9', 5))).toBe('1,3,4');
     expect(formatIndexes(mergeIntervals(parseIndexes('0,4', 9), parseIndexes('1-2,5', 9)))).toBe('0-2,4,5');
   });
 
-  it('that are free come first', () => {
+  it('are assigned lowest free index first', () => {
     expect(firstFree(parseIndexes('0,2-3', 9), 3, 6)).toEqual([1, 4, 5]);
   });
 });
 
 describe('a Job', () => {
-  it('counts a pod, lets it go, and is complete', () => {
+  it('counts a pod, removes its finalizer and completes', () => {
     const k = kit({});
     const [pod] = pods(k);
     expect(pod?.metadata.finalizers).toEqual(['batch.kubernetes.io/job-tracking']);
@@ -98,7 +98,7 @@ describe('a Job', () => {
     ]);
   });
 
-  it('fails at once when a rule says so', () => {
+  it('fails immediately when a pod failure policy rule matches', () => {
     const k = kit({ podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }] } });
     const [pod] = pods(k);
     end(k, pod as Pod, 'Failed');
@@ -108,7 +108,7 @@ describe('a Job', () => {
     });
   });
 
-  it('is over after its deadline', () => {
+  it('fails after its deadline', () => {
     const k = kit({ activeDeadlineSeconds: 5 });
     k.run(7_000_000);
     expect(statusOf(k)?.conditions?.[0]).toMatchObject({ type: 'FailureTarget', reason: 'DeadlineExceeded' });

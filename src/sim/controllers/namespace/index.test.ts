@@ -31,7 +31,7 @@ const allFine = [
 ];
 
 describe('namespace controller', () => {
-  it('waits five seconds, deletes the content, says so and finalizes', () => {
+  it('waits five seconds, deletes the content, updates the conditions and finalizes', () => {
     const k = kit();
     k.put('configmaps', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c', namespace: 'x' } });
     terminating(k);
@@ -43,7 +43,7 @@ describe('namespace controller', () => {
     expect(k.get<Namespace>('namespaces', 'x')?.spec?.finalizers).toEqual([]);
   });
 
-  it('leaves everything else alone while pods remain', () => {
+  it('deletes nothing else while pods remain', () => {
     const k = kit();
     const pod: Pod = {
       apiVersion: 'v1',
@@ -60,13 +60,13 @@ describe('namespace controller', () => {
     expect(k.get('configmaps', 'x/c')).toBeDefined();
     expect(conditions(k)).toEqual(allFine);
     k.remove('pods', 'x/p');
-    // Its own status write makes it look again five seconds later.
+    // Its own status write triggers another sync five seconds later.
     k.run(10 * S);
     expect(k.get('configmaps', 'x/c')).toBeUndefined();
     expect(k.get<Namespace>('namespaces', 'x')?.spec?.finalizers).toEqual([]);
   });
 
-  it('names what is held by a finalizer', () => {
+  it('reports content blocked by a finalizer', () => {
     const k = kit();
     const held: ApiObject = {
       apiVersion: 'v1',

@@ -13,7 +13,7 @@ const node = (name: string, podCIDR?: string): Node => ({
 const options = { 'allocate-node-cidrs': 1, 'node-cidr-mask-size': 0, 'node-cidr-mask-size-ipv4': 0, 'cluster-cidr': '10.244.0.0/16' };
 
 describe('node IPAM', () => {
-  it('hands out blocks in order and keeps those that nodes already have', () => {
+  it('allocates CIDRs in order and keeps those already assigned', () => {
     const k = new TestKit(nodeIpamController, options);
     k.put('nodes', node('old', '10.244.1.0/24'));
     for (const name of ['a', 'b', 'c']) k.put('nodes', node(name));
@@ -29,7 +29,7 @@ describe('node IPAM', () => {
     expect(k.get<Node>('nodes', 'd')?.spec?.podCIDRs).toEqual(['10.244.4.0/24']);
   });
 
-  it('says when no block is left', () => {
+  it('reports when no CIDR is left', () => {
     const k = new TestKit(nodeIpamController, { ...options, 'cluster-cidr': '10.244.0.0/24' });
     k.put('nodes', node('a'));
     k.run();
@@ -59,7 +59,7 @@ describe('node IPAM', () => {
     expect(k.log).toEqual([]);
   });
 
-  it('cuts ranges', () => {
+  it('splits a range into blocks', () => {
     const range = parseRange('10.244.0.0/16', 24);
     expect(range).toEqual({ base: 10 * 2 ** 24 + 244 * 2 ** 16, blockBits: 24, count: 256 });
     if (!range) throw new Error('no range');

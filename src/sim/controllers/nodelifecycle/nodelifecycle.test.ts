@@ -76,7 +76,7 @@ const statusOf = (k: Kit, name: string): string | undefined =>
   k.get<Node>('nodes', name)?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 describe('node lifecycle controller', () => {
-  it('registers nodes, says when they are gone, and takes the taint of a ready node away', () => {
+  it('registers nodes, reports their removal and untaints ready nodes', () => {
     const k = newKit();
     k.put('nodes', node('a', 'True', { taints: [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }] }));
     k.run();
@@ -93,7 +93,7 @@ describe('node lifecycle controller', () => {
     ]);
   });
 
-  it('silences a node after the grace period: Unknown, NoSchedule, then NoExecute, pods not ready', () => {
+  it('handles a silent node after the grace period: Unknown, NoSchedule, then NoExecute, pods not ready', () => {
     const k = newKit();
     k.put('nodes', node('a', 'True'));
     k.put('nodes', node('b', 'True'));
@@ -182,7 +182,7 @@ describe('taint eviction controller', () => {
     );
   });
 
-  it('cancels when the taint goes, and begins with the pod that comes to a tainted node', () => {
+  it('cancels when the taint is removed and starts the timer when a pod lands on a tainted node', () => {
     const k = evictionKit();
     k.put('nodes', node('a', 'True', { taints: [maint] }));
     k.run();

@@ -109,7 +109,7 @@ describe('persistent volume binder', () => {
     expect(reasons(k)).toEqual(['ProvisioningFailed: storageclass.storage.k8s.io "manual" not found']);
   });
 
-  it('finds a volume that comes later with the next look at everything', () => {
+  it('finds a later volume on the next resync', () => {
     const k = kit();
     k.put('persistentvolumeclaims', claim('c', '1Gi', { storageClassName: '' }));
     k.run();
@@ -122,7 +122,7 @@ describe('persistent volume binder', () => {
     expect(claimOf(k, 'c')?.status?.phase).toBe('Bound');
   });
 
-  it('waits for the scheduler, and binds what it has reserved', () => {
+  it('waits for the scheduler and binds the volume that it reserved', () => {
     const k = kit();
     k.put('storageclasses', storageClass('local', 'kubernetes.io/no-provisioner', 'WaitForFirstConsumer'));
     k.put('persistentvolumes', volume('v', '2Gi', { storageClassName: 'local' }));
@@ -211,7 +211,7 @@ describe('persistent volume binder', () => {
     ['Retain', '/data', 'Released', []],
     ['Delete', '/data', 'Failed', ['VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /data']],
     ['Delete', '/tmp/data', undefined, []],
-  ] as const)('releases a volume when its claim goes: %s %s', (persistentVolumeReclaimPolicy, path, phase, events) => {
+  ] as const)('releases a volume when its claim is deleted: %s %s', (persistentVolumeReclaimPolicy, path, phase, events) => {
     const k = kit();
     k.put('persistentvolumes', volume('v', '1Gi', { persistentVolumeReclaimPolicy, hostPath: { path } }));
     k.run();
@@ -240,7 +240,7 @@ describe('persistent volume binder', () => {
       k.run();
     };
 
-    it('has a pod empty the volume, which is free when that is done', () => {
+    it('runs a recycler pod and makes the volume available afterwards', () => {
       const k = released();
       expect(volumeOf(k, 'v')?.status?.phase).toBe('Released');
       expect(recycler(k)?.spec).toMatchObject({ activeDeadlineSeconds: 60, volumes: [{ name: 'vol', hostPath: { path: '/data' } }] });
@@ -253,7 +253,7 @@ describe('persistent volume binder', () => {
       expect(reasons(k)).toEqual(['VolumeRecycled: Volume recycled']);
     });
 
-    it('fails with its pod', () => {
+    it('fails when the recycler pod fails', () => {
       const k = released({ hostPath: undefined, nfs: { server: 's', path: '/' } });
       expect(recycler(k)?.spec?.activeDeadlineSeconds).toBe(300);
       becomes(k, { phase: 'Failed', message: 'Pod was active on the node longer than the specified deadline' });
@@ -263,13 +263,13 @@ describe('persistent volume binder', () => {
       ]);
     });
 
-    it('cannot be had from other plugins', () => {
+    it('is unsupported for other volume plugins', () => {
       const k = released({ hostPath: undefined, local: { path: '/data' } });
       expect(reasons(k)).toEqual(['VolumeFailedRecycle: No recycler plugin found for the volume!']);
     });
   });
 
-  it('leaves a volume of a CSI driver to that, whoever made it', () => {
+  it('leaves CSI volumes to their driver, however they were created', () => {
     const k = kit();
     k.put('persistentvolumes', {
       ...volume('v', '1Gi', {
@@ -285,7 +285,7 @@ describe('persistent volume binder', () => {
     expect(reasons(k)).toEqual([]);
   });
 
-  it('complains of a claim that it bound itself to a volume of another', () => {
+  it('reports a claim that it bound to a volume reserved for another claim', () => {
     const k = kit();
     k.put('persistentvolumes', volume('v', '1Gi', { claimRef: { namespace: 'x', name: 'other', uid: 'u' } }));
     k.put('persistentvolumeclaims', claim('other', '1Gi', { volumeName: 'v' }));
@@ -299,7 +299,7 @@ describe('persistent volume binder', () => {
     expect(k.log.filter((line) => line.endsWith('x/c/status'))).toEqual([]);
   });
 
-  it('gives a claim that becomes bound the class of attributes of its volume', () => {
+  it("copies the volume's attributes class to the claim on binding", () => {
     const k = kit();
     k.put('persistentvolumes', volume('v', '1Gi', { volumeAttributesClassName: 'gold' }));
     k.run();

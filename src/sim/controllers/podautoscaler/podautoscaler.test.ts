@@ -45,17 +45,17 @@ describe('replicas for a utilization', () => {
     expect(ask(two, { a: 120, b: 120 }, 50)).toBe(3);
   });
 
-  it('take pods without metrics as idle on the way up and as fully used on the way down', () => {
+  it('treat pods without metrics as idle when scaling up and fully used when scaling down', () => {
     expect(ask([...two, pod('c')], { a: 200, b: 200 }, 50)).toBe(4);
     expect(ask([...two, pod('c')], { a: 20, b: 20 }, 50)).toBe(3);
   });
 
-  it('do not count pods that start or go', () => {
+  it('ignore starting and terminating pods', () => {
     expect(ask([...two, pod('c', { phase: 'Pending' })], { a: 200, b: 200 }, 50)).toBe(4);
     expect(ask([...two, pod('c', { deleted: true })], { a: 50, b: 50, c: 999 }, 50)).toBe(1);
   });
 
-  it('say what is missing', () => {
+  it('report missing data', () => {
     expect(() => ask([], { a: 1 }, 50)).toThrow('no pods returned by selector while calculating replica count');
     expect(() => ask([pod('a', { phase: 'Pending' })], { a: 1 }, 50)).toThrow(
       'did not receive metrics for targeted pods (pods might be unready)',
@@ -64,7 +64,7 @@ describe('replicas for a utilization', () => {
     expect(() => ask([bare], { a: 1 }, 50)).toThrow('missing request for cpu in container main of Pod a');
   });
 
-  it('or for an amount', () => {
+  it('also work for an average value target', () => {
     expect(replicasForAverage({ pods: two, metrics: metricsOf({ a: 300, b: 100 }), resource: 'cpu', current: 2, settings }, 100)).toEqual({
       replicas: 4,
       averageMilli: 200,
@@ -89,7 +89,7 @@ describe('normalisation', () => {
   });
   const reasons = (conditions: readonly { readonly reason: string }[]): readonly string[] => conditions.map(({ reason }) => reason);
 
-  it('at most doubles, or goes to four', () => {
+  it('scales up to at most twice the replicas, or four', () => {
     expect(normalise(spec(), wish(1, 9), NO_MEMORY)).toMatchObject({
       replicas: 4,
       conditions: [{ reason: 'ReadyForNewScale' }, { reason: 'ScaleUpLimit', status: 'True' }],
@@ -120,7 +120,7 @@ describe('normalisation', () => {
     expect(reasons(normalise(slow, wish(3, 1, 400 * SECOND_US), memory).conditions)).toEqual(['ReadyForNewScale', 'ScaleDownLimit']);
   });
 
-  it('takes percentages of what there was when the period began', () => {
+  it('bases percentages on the replicas at the start of the period', () => {
     const halves = spec(undefined, {
       policies: [{ type: 'Percent', value: 50, periodSeconds: 60 }],
       selectPolicy: 'Max',

@@ -45,13 +45,13 @@ function pod(name: string, look: Look = {}): Pod {
   } as Pod;
 }
 
-/** Which of two pods goes, and by which rule. */
+/** Returns which of two pods is deleted first, and the deciding rule. */
 function first(a: Look, b: Look, related: readonly Pod[] = []): string {
   const [choice] = podsToDelete([pod('a', a), pod('b', b)], related, 1, NOW_US);
   return `${choice?.pod.metadata.name} ${choice?.rule}`;
 }
 
-describe('which pod goes first', () => {
+describe('scale-down order', () => {
   it.each<readonly [string, Look, Look, string]>([
     ['one without a node', {}, { node: '', phase: 'Pending', readyFor: 0 }, 'b unassigned'],
     ['a pending one', { readyFor: 0 }, { phase: 'Pending', readyFor: 0 }, 'b phase'],
@@ -84,7 +84,7 @@ describe('which pod goes first', () => {
     expect(first({ node: 'n1', readyFor: 0 }, { node: 'n2' }, [pod('x', { node: 'n2' })])).toBe('a notReady');
   });
 
-  it('takes the same ones whether it takes few or many', () => {
+  it('selects the same pods for small and large counts', () => {
     const pods = Array.from({ length: 200 }, (_, index) =>
       pod(`p${index}`, { restarts: (index * 37) % 101, readyFor: index % 3 === 0 ? 0 : 64 + (index % 7) }),
     );

@@ -55,7 +55,7 @@ describe('a ReplicaSet', () => {
     expect(created).toEqual([0, 1, 3, 7, 8]);
   });
 
-  it('makes pods that belong to it', () => {
+  it('creates pods that it owns', () => {
     const world = worldWith(replicaSet('web', 1));
     world.run(1);
     const [made] = world.all<Pod>('pods');
@@ -77,7 +77,7 @@ describe('a ReplicaSet', () => {
     expect(world.get<ReplicaSet>('replicasets', 'web')?.status).toMatchObject({ replicas: 2, readyReplicas: 2, terminatingReplicas: 0 });
   });
 
-  it('adopts orphans that it selects, after a fresh look at itself', () => {
+  it('adopts matching orphans after rereading itself', () => {
     const world = worldWith(pod('one', { app: 'web' }), pod('two', { app: 'web' }), pod('other', { app: 'db' }));
     world.run(1);
     world.do('create', 'replicasets', replicaSet('web', 3));
@@ -87,7 +87,7 @@ describe('a ReplicaSet', () => {
     expect(world.get<ReplicaSet>('replicasets', 'web')?.status).toMatchObject({ replicas: 3, readyReplicas: 3 });
   });
 
-  it('does not adopt what another one owns', () => {
+  it('does not adopt pods that have another controller', () => {
     const world = worldWith(
       replicaSet('web', 1),
       replicaSet('web2', 1, { selector: { matchLabels: { app: 'web' } }, template: { metadata: { labels: { app: 'web' } }, spec: {} } }),
@@ -131,7 +131,7 @@ describe('a ReplicaSet', () => {
     expect(world.get<ReplicaSet>('replicasets', 'web')?.status?.fullyLabeledReplicas).toBeUndefined();
   });
 
-  it('deletes those first that are not ready', () => {
+  it('deletes unready pods first', () => {
     const world = worldWith(replicaSet('web', 4));
     world.run(1.2);
     const ready = world
@@ -160,7 +160,7 @@ describe('a ReplicaSet', () => {
     });
   });
 
-  it('never has more than 500 pods on the way, and keeps count of many', () => {
+  it('has at most 500 creations in flight and counts large sets correctly', () => {
     const world = new FakeWorld([replicaSetController], {}, { 'kube-api-qps': '0' });
     world.do('create', 'replicasets', replicaSet('web', 1200));
     let outstanding = 0;
@@ -196,7 +196,7 @@ describe('a ReplicationController', () => {
 });
 
 describe('the manager', () => {
-  it('leads by a Lease and renews it', () => {
+  it('acquires and renews the leader Lease', () => {
     const world = worldWith();
     world.run(6);
     const lease = world.api.objects.get('leases/kube-system/kube-controller-manager') as
@@ -208,7 +208,7 @@ describe('the manager', () => {
     expect(world.manager.leader?.elector.holder).toBe(lease?.spec?.holderIdentity);
   });
 
-  it('starts anew when it could not renew in time', () => {
+  it('restarts when it cannot renew in time', () => {
     const world = worldWith(replicaSet('web', 1));
     world.run(2);
     const before = world.manager.leader?.elector.holder;
@@ -222,7 +222,7 @@ describe('the manager', () => {
     expect([...world.manager.runs.values()].every(({ started }) => started)).toBe(true);
   });
 
-  it('tells the message that put a key into the queue as the cause of the sync', () => {
+  it('records the message that enqueued a key as the cause of the sync', () => {
     const world = worldWith(replicaSet('web', 1));
     world.run(1);
     const { trace } = world.kernel;

@@ -25,7 +25,7 @@ const kit = () =>
   );
 
 describe('claims from templates', () => {
-  it('have what the template says, and belong to their pod', () => {
+  it('copy the template and are owned by their pod', () => {
     const k = kit();
     k.put('resourceclaimtemplates', template);
     k.put('pods', pod('app'));
@@ -43,7 +43,7 @@ describe('claims from templates', () => {
     expect(k.get<Pod>('pods', 'x/app')?.status?.resourceClaimStatuses).toEqual([{ name: 'gpu', resourceClaimName: claim?.metadata.name }]);
   });
 
-  it('are named after both the pod and its entry, however long these are', () => {
+  it('are named after the pod and its claim entry, truncated if needed', () => {
     const k = kit();
     k.put('resourceclaimtemplates', template);
     k.put('pods', pod('p'.repeat(100)));
@@ -51,7 +51,7 @@ describe('claims from templates', () => {
     expect(k.all('resourceclaims')[0]?.metadata.generateName).toBe(`${'p'.repeat(54)}-g`);
   });
 
-  it('are made again when somebody deletes them, but not when one was made and could not be told', () => {
+  it('are recreated after deletion but not duplicated after a failed status update', () => {
     const k = kit();
     k.put('resourceclaimtemplates', template);
     k.put('pods', pod('app'));
@@ -85,7 +85,7 @@ describe('claims that pods have reserved', () => {
     expect(k.get<ResourceResourceClaim>('resourceclaims', 'x/c')?.status?.reservedFor).toHaveLength(1);
   });
 
-  it('are free when another pod has the name', () => {
+  it('are released when another pod reuses the name', () => {
     const k = kit();
     k.put('pods', pod('app'));
     k.put('resourceclaims', claim('earlier'));

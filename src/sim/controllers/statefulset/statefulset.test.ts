@@ -43,7 +43,7 @@ const images = (world: FakeWorld): readonly string[] =>
     .map((pod) => `${pod.metadata.name}:${pod.spec?.containers[0]?.image}`)
     .sort();
 
-/** The sets of pods that were there at some time, in order. */
+/** Lists the successive sets of pods that existed. */
 function history(world: FakeWorld, seconds: number): readonly string[] {
   const seen: string[] = [];
   for (let i = 0; i < seconds * 50; i++) {
@@ -59,7 +59,7 @@ function history(world: FakeWorld, seconds: number): readonly string[] {
 }
 
 describe('a StatefulSet', () => {
-  it('creates its pods one after the other, and takes them away from the end', () => {
+  it('creates pods in order and deletes them in reverse order', () => {
     const world = worldWith(statefulSet(3, 'app:v1'));
     expect(history(world, 4)).toEqual(['web-0', 'web-0 web-1', 'web-0 web-1 web-2']);
     expect(status(world)).toMatchObject({ replicas: 3, readyReplicas: 3, currentReplicas: 3, updatedReplicas: 3 });
@@ -67,7 +67,7 @@ describe('a StatefulSet', () => {
     expect(history(world, 4)).toEqual(['web-0 web-1 web-2', 'web-0 web-1', 'web-0']);
   });
 
-  it('creates them together when it may', () => {
+  it('creates pods concurrently with the Parallel policy', () => {
     const world = worldWith(statefulSet(3, 'app:v1', { podManagementPolicy: 'Parallel' }));
     world.run(0.3);
     expect(world.all('pods')).toHaveLength(3);
@@ -117,7 +117,7 @@ describe('a StatefulSet', () => {
     expect(images(world)).toEqual(['web-0:app:v1']);
   });
 
-  it('creates the claims of a pod before the pod, and tells it', () => {
+  it("creates a pod's claims before the pod and records events", () => {
     const claims = [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'] } }];
     const world = worldWith(statefulSet(1, 'app:v1', { volumeClaimTemplates: claims }));
     world.run(1);
@@ -131,7 +131,7 @@ describe('a StatefulSet', () => {
     ).toEqual(['Create Claim data-web-0 Pod web-0 in StatefulSet web success', 'Create Pod web-0 in StatefulSet web successful']);
   });
 
-  it('owns the claims when they are to go with it, and hands them to a pod that is scaled away', () => {
+  it('owns claims under a Delete retention policy and transfers them to a scaled-down pod', () => {
     const world = worldWith(
       statefulSet(2, 'app:v1', {
         volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: {} }],

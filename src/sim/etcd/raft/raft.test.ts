@@ -8,7 +8,7 @@ import type { MemberId, Raft } from './state.ts';
 type Member = Raft<string, undefined>;
 const IDS = ['a', 'b', 'c'];
 
-/** Three members by hand: nothing passes between them but in `exchange`, and a disk is done at once. */
+/** Three manually driven members: messages move only in `exchange`, and disk writes complete immediately. */
 class Group {
   readonly members = new Map<MemberId, Member>(IDS.map((id) => [id, newRaft<string, undefined>(id, IDS)]));
   readonly said: string[] = [];
@@ -27,7 +27,7 @@ class Group {
     return this.members.get(id) as Member;
   }
 
-  /** Delivers messages among these members until there are none; what others would be told is lost. */
+  /** Delivers messages among these members until none are left; messages to others are dropped. */
   exchange(...among: readonly MemberId[]): void {
     for (let moved = true; moved;) {
       moved = false;
@@ -45,12 +45,12 @@ class Group {
     step(this.at(to), from, message, this.moment);
   }
 
-  /** Time passes until this member stands for election, and these hear of it. */
+  /** Advances time until this member campaigns, and delivers the messages to these members. */
   elect(id: MemberId, ...among: readonly MemberId[]): void {
     this.pass(3_000_000, id, among);
   }
 
-  /** These hear the leader's next heartbeat. */
+  /** Delivers the leader's next heartbeat to these members. */
   beat(id: MemberId, ...among: readonly MemberId[]): void {
     this.pass(HEARTBEAT_US, id, among);
   }
@@ -84,7 +84,7 @@ class Group {
 }
 
 describe('Raft', () => {
-  it('asks before it elects, and elects one', () => {
+  it('runs a pre-vote and elects one leader', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     expect(group.said).toEqual([
@@ -104,7 +104,7 @@ describe('Raft', () => {
     ]);
   });
 
-  it('takes out of a log what no majority had', () => {
+  it('truncates entries that no majority stored', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     group.write('a', 'x', 'b', 'c');
@@ -118,7 +118,7 @@ describe('Raft', () => {
     expect(group.committed('a')).toBe('· x · y');
   });
 
-  it('elects nobody whose log lacks what is committed', () => {
+  it('does not elect a member that lacks committed entries', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     group.write('a', 'x', 'b');
@@ -128,7 +128,7 @@ describe('Raft', () => {
     expect([group.at('b').role, group.log('c')]).toEqual(['leader', '1· 1x 2·']);
   });
 
-  it('counts what an earlier leader left only together with its own first entry', () => {
+  it('commits entries from earlier terms only with an entry of its own term', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     group.write('a', 'old');
@@ -147,7 +147,7 @@ describe('Raft', () => {
     expect(a.committed).toBe(3);
   });
 
-  it('forgets in a crash what had not reached the disk', () => {
+  it('loses unpersisted entries in a crash', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     propose(group.at('a'), ['x']);

@@ -121,7 +121,7 @@ profiles:
   });
 });
 
-describe('what is wrong is named with its path', () => {
+describe('errors name the invalid field', () => {
   it.each([
     ['percentageOfNodesToScore: 200', ['percentageOfNodesToScore: Invalid value: 200: not in valid range [0-100]']],
     [

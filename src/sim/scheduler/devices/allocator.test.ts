@@ -30,7 +30,7 @@ const exactly = (name: string, more: object = {}): NonNullable<DeviceClaim['requ
 });
 const model = (name: string): object => ({ selectors: [{ cel: { expression: `device.attributes["${driver}"].model == "${name}"` } }] });
 
-/** `request: device` of what is allocated on node a. */
+/** Returns the allocations on node a as `request: device`. */
 function give(
   devices: DeviceClaim,
   slices: readonly ResourceSlice[],
@@ -48,24 +48,24 @@ function give(
   return allocate([claim(devices)], means)?.[0]?.devices?.results?.map(({ request, device }) => `${request}: ${device}`);
 }
 
-describe('devices for a claim', () => {
+describe('device allocation', () => {
   const four = [slice({ devices: [gpu('0', 't4'), gpu('1', 'a100'), gpu('2', 't4'), gpu('3', 'a100')] })];
 
-  it('are as many as it asks for, and free', () => {
+  it('allocates the requested number of free devices', () => {
     expect(give({ requests: [exactly('g', { count: 2 })] }, four, ['0'])).toEqual(['g: 1', 'g: 2']);
     expect(give({ requests: [exactly('g', { count: 2 })] }, four, ['0', '1', '3'])).toBeUndefined();
     expect(give({ requests: [exactly('x'), exactly('y')] }, four)).toEqual(['x: 0', 'y: 1']);
     expect(give({ requests: [exactly('watch', { adminAccess: true })] }, four, ['0'])).toEqual(['watch: 0']);
   });
 
-  it('are all that match, or none', () => {
+  it('allocates all matching devices or none', () => {
     const all = { requests: [exactly('g', { allocationMode: 'All', ...model('a100') })] };
     expect(give(all, four)).toEqual(['g: 1', 'g: 3']);
     expect(give(all, four, ['3'])).toBeUndefined();
     expect(give({ requests: [exactly('g', { allocationMode: 'All', ...model('h100') })] }, four)).toBeUndefined();
   });
 
-  it('are the first alternative that can be had', () => {
+  it('picks the first available alternative', () => {
     const alternative = (name: string, wanted: string, count: number) => ({
       name,
       deviceClassName: 'any',
@@ -78,14 +78,14 @@ describe('devices for a claim', () => {
     expect(give({ requests }, four, ['1', '3'])).toEqual(['g/small: 0', 'g/small: 2']);
   });
 
-  it('keep to constraints, even if the first choice must be taken back', () => {
+  it('backtracks to satisfy constraints', () => {
     const requests = [exactly('x'), exactly('y', model('a100'))];
     expect(give({ requests, constraints: [{ matchAttribute: `${driver}/model` }] }, four)).toEqual(['x: 1', 'y: 3']);
     expect(give({ requests, constraints: [{ distinctAttribute: `${driver}/model` }] }, four)).toEqual(['x: 0', 'y: 1']);
     expect(give({ requests, constraints: [{ matchAttribute: `${driver}/colour` }] }, four)).toBeUndefined();
   });
 
-  it('come from pools that are complete, in their newest generation, and within reach of the node', () => {
+  it('uses only complete, latest-generation pools that the node can reach', () => {
     const one = { requests: [exactly('g')] };
     const pool = (generation: number, resourceSliceCount = 1) => ({ name: 'a', generation, resourceSliceCount });
     expect(give(one, [slice({ pool: pool(1, 2), devices: [gpu('0', 't4')] })])).toBeUndefined();
@@ -99,7 +99,7 @@ describe('devices for a claim', () => {
     expect(give(one, [shared], [], node('b', { rack: '2' }))).toBeUndefined();
   });
 
-  it('leave enough of what they share with others', () => {
+  it('respects shared counters', () => {
     const part = (name: string, memory: string): Device =>
       gpu(name, 'a100', { consumesCounters: [{ counterSet: 'gpu-0', counters: { memory: { value: memory } } }] });
     const pool = { name: 'a', generation: 1, resourceSliceCount: 2 };
@@ -111,13 +111,13 @@ describe('devices for a claim', () => {
     expect(give({ requests: [exactly('g', { count: 2 })] }, parts)).toEqual(['g: half-1', 'g: half-2']);
   });
 
-  it('are not tainted, unless that is tolerated', () => {
+  it('skips tainted devices unless tolerated', () => {
     const tainted = [slice({ devices: [gpu('0', 't4', { taints: [{ key: 'broken', effect: 'NoSchedule' }] })] })];
     expect(give({ requests: [exactly('g')] }, tainted)).toBeUndefined();
     expect(give({ requests: [exactly('g', { tolerations: [{ key: 'broken', operator: 'Exists' }] })] }, tainted)).toEqual(['g: 0']);
   });
 
-  it('cannot be found with a selector that fails', () => {
+  it('fails when a selector fails', () => {
     const expression = `device.attributes["${driver}"].colour == "red"`;
     expect(() => give({ requests: [exactly('g', { selectors: [{ cel: { expression } }] })] }, four)).toThrow(
       'claim default/c: selector #0: CEL runtime error: no such key: colour',

@@ -51,9 +51,9 @@ const created = (object: object, sent = pod()): Pod => worldWith(object).must<Po
 const refusal = (object: object): unknown => worldWith(object).ask(createRequest(PODS, pod(), 'default')).body;
 
 describe('MutatingAdmissionPolicy', () => {
-  it('merges an apply configuration, by the keys of lists', () => {
+  it('merges an apply configuration by list keys', () => {
     const sidecar = '[Object.spec.initContainers{name: "mesh", image: "proxy:1", restartPolicy: "Always", args: ["-v", string(1 + 1)]}]';
-    // A list in one piece may not be set: args belongs to a new container, but the rule does not look at that.
+    // Atomic lists may not be set, even when, like args here, they belong to a new container.
     expect(refusal(policy([apply(`Object{spec: Object.spec{initContainers: ${sidecar}}}`)]))).toMatchObject({
       code: 403,
       reason: 'Invalid',
@@ -71,7 +71,7 @@ describe('MutatingAdmissionPolicy', () => {
     expect(spec?.containers).toMatchObject([{ name: 'app', image: 'nginx:1', imagePullPolicy: 'Always' }]);
   });
 
-  it('makes a JSON patch, unless its test fails', () => {
+  it('applies a JSON patch unless its test operation fails', () => {
     const escaped = 'JSONPatch{op: "replace", path: "/metadata/labels/" + jsonpatch.escapeKey("a/b"), value: "y"}';
     expect(created(policy([patch(`[${escaped}]`)])).metadata.labels).toEqual({ 'a/b': 'y' });
     expect(created(policy([patch(`[JSONPatch{op: "test", path: "/metadata/name", value: "other"}, ${escaped}]`)])).metadata.labels).toEqual(
@@ -90,7 +90,7 @@ describe('MutatingAdmissionPolicy', () => {
     ]);
   });
 
-  it('says why a mutation cannot be made, unless failures are ignored', () => {
+  it('reports a failed mutation unless failurePolicy is Ignore', () => {
     const wrong = [apply('Object{spec: Object.metadata{}}')];
     expect(refusal(policy(wrong))).toMatchObject({
       message: `policy 'change' with binding 'everywhere' denied request: type mismatch: unexpected type name "Object.metadata", expected "Object.spec", which matches field name path from root Object type`,
@@ -101,14 +101,14 @@ describe('MutatingAdmissionPolicy', () => {
     });
   });
 
-  it('asks only about what the match conditions let through', () => {
+  it('mutates only requests that satisfy the match conditions', () => {
     const matchConditions = [{ name: 'other', expression: 'object.metadata.name != "app"' }];
     expect(
       created(policy([apply('Object{metadata: Object.metadata{labels: {"team": "red"}}}')], { matchConditions })).metadata.labels,
     ).toEqual({ 'a/b': 'x' });
   });
 
-  it('is checked when it is made', () => {
+  it('is validated on creation', () => {
     const world = new TestWorld(allKinds);
     const causes = (object: object): readonly string[] => {
       const { body } = world.ask(createRequest(gvr('mutatingadmissionpolicies'), object, '')) as unknown as {

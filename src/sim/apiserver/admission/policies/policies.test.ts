@@ -47,7 +47,7 @@ function worldWith(spec: ValidatingAdmissionPolicySpec, bound: Partial<Validatin
   return world;
 }
 
-/** What the server says of a policy. */
+/** Returns the server's validation result for a policy. */
 function complaint(spec: ValidatingAdmissionPolicySpec): string {
   return said(new TestWorld(allKinds).ask(createRequest(POLICIES, policy(spec), ''))).replace(
     /^422 ValidatingAdmissionPolicy.admissionregistration.k8s.io "p" is invalid: /,
@@ -55,7 +55,7 @@ function complaint(spec: ValidatingAdmissionPolicySpec): string {
   );
 }
 
-describe('policies are checked when they are written', () => {
+describe('policy validation', () => {
   it.each<readonly [string, ValidatingAdmissionPolicySpec, string]>([
     [
       'unknown name',
@@ -101,7 +101,7 @@ describe('policies are checked when they are written', () => {
     expect(complaint(spec)).toBe(wanted);
   });
 
-  it('and so are bindings', () => {
+  it('validates bindings', () => {
     const world = new TestWorld(allKinds);
     const errors = said(world.ask(createRequest(BINDINGS, binding({ validationActions: ['Deny', 'Warn'], paramRef: {} }), '')));
     expect(errors).toContain(
@@ -111,8 +111,8 @@ describe('policies are checked when they are written', () => {
   });
 });
 
-describe('policies judge requests', () => {
-  it('by object, old object, request and namespace', () => {
+describe('policy evaluation', () => {
+  it('exposes object, oldObject, request and namespaceObject', () => {
     const world = worldWith({
       validations: [
         { expression: 'object == null || !has(object.data) || size(object.data) < 2', message: 'too much' },
@@ -134,7 +134,7 @@ describe('policies judge requests', () => {
     );
   });
 
-  it('only where they match', () => {
+  it('applies only to matching requests', () => {
     const world = worldWith(
       { matchConditions: [{ name: 'not-mine', expression: 'object.metadata.name != "mine"' }], validations: [{ expression: 'false' }] },
       {
@@ -157,7 +157,7 @@ describe('policies judge requests', () => {
     world.must(createRequest(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'other', labels: me } }, ''));
   });
 
-  it('with variables, which are computed once they are asked for', () => {
+  it('evaluates variables lazily', () => {
     const world = worldWith({
       variables: [
         { name: 'size', expression: 'size(object.data)' },
@@ -173,7 +173,7 @@ describe('policies judge requests', () => {
     expect(said(world.ask(makes(configMap('c', { missing: '1', y: '2' }))))).toContain(refusal('has 2'));
   });
 
-  it('with the parameters of the binding', () => {
+  it("uses the binding's parameters", () => {
     const world = worldWith(
       {
         paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
@@ -187,7 +187,7 @@ describe('policies judge requests', () => {
     );
   });
 
-  it('may find their parameters by name, and allow where there are none', () => {
+  it('finds parameters by name and can allow when they are missing', () => {
     const world = worldWith(
       {
         paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
@@ -201,7 +201,7 @@ describe('policies judge requests', () => {
     expect(said(world.ask(makes(configMap('late', { x: '1', y: '2' }))))).toContain(refusal('failed expression: object.metadata.name'));
   });
 
-  it('fail or not as failurePolicy says', () => {
+  it('follows failurePolicy', () => {
     const broken = { validations: [{ expression: 'object.data.missing == "x"' }] };
     expect(said(worldWith(broken).ask(makes(configMap('a', { x: '1' }))))).toContain(
       `expression 'object.data.missing == "x"' resulted in error: no such key: missing`,
@@ -213,14 +213,14 @@ describe('policies judge requests', () => {
     );
   });
 
-  it('may only warn', () => {
+  it('supports the Warn action', () => {
     const answer = worldWith({ validations: [{ expression: 'false', message: 'hm' }] }, { validationActions: ['Warn', 'Audit'] }).ask(
       makes(configMap('a')),
     );
     expect([answer.code, answer.warnings]).toEqual([201, ["Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': hm"]]);
   });
 
-  it('can ask what the user, or a service account, may do', () => {
+  it('can check the permissions of the user or a service account', () => {
     const world = worldWith({
       validations: [
         { expression: 'authorizer.group("").resource("secrets").namespace("default").check("get").allowed()' },
@@ -232,7 +232,7 @@ describe('policies judge requests', () => {
     expect(said(world.ask(makes(configMap('a'))))).toBe(`422 configmaps "a" is forbidden: ${refusal('x may not')}`);
   });
 
-  it('never judge policies', () => {
+  it('never applies to policies themselves', () => {
     const world = worldWith({
       matchConstraints: { resourceRules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*'] }] },
       validations: [{ expression: 'false' }],
@@ -252,7 +252,7 @@ describe('parameters', () => {
     validations: [{ expression: 'true' }],
   };
 
-  it('are only for those who may read them', () => {
+  it('require read permission', () => {
     const world = new TestWorld(allKinds);
     const rules = [{ apiGroups: ['admissionregistration.k8s.io'], resources: ['*'], verbs: ['*'] }];
     world.must(
