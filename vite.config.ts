@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
+import type { Connect, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { bridge } from './src/server/bridge-plugin.ts';
+import { policyHeader } from './src/server/framing.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
@@ -31,8 +32,6 @@ const CONTENT_SECURITY_POLICY = [
   "base-uri 'none'",
   "form-action 'none'",
 ];
-/** Browsers obey frame-ancestors only in a header, so the meta tag leaves it out and the preview server sends it. */
-const FRAME_ANCESTORS = "frame-ancestors 'none'";
 
 /** Writes the policy into the built index.html, before anything that it governs. */
 function contentSecurityPolicy(): Plugin {
@@ -58,14 +57,28 @@ const DEVELOPMENT_POLICY = CONTENT_SECURITY_POLICY.map((rule) =>
       : rule.startsWith('worker-src')
         ? `${rule} blob:`
         : rule,
-)
-  .concat(FRAME_ANCESTORS)
-  .join('; ');
+).join('; ');
+
+const sendPolicy =
+  (policy: string): Connect.NextHandleFunction =>
+  (request, response, next) => {
+    response.setHeader('Content-Security-Policy', policyHeader(policy, request.url));
+    next();
+  };
+
+/** Sends the policy as a header too, where it also says which pages may be framed. */
+function policyHeaders(): Plugin {
+  return {
+    name: 'policy-headers',
+    configureServer: (server) => void server.middlewares.use(sendPolicy(DEVELOPMENT_POLICY)),
+    configurePreviewServer: (server) => void server.middlewares.use(sendPolicy(CONTENT_SECURITY_POLICY.join('; '))),
+  };
+}
 
 export default defineConfig({
   // Relative URLs let one build work under any path.
   base: './',
-  plugins: [react(), contentSecurityPolicy(), preloadFirstView(), serviceWorker(), bridge()],
+  plugins: [react(), contentSecurityPolicy(), policyHeaders(), preloadFirstView(), serviceWorker(), bridge()],
   resolve: {
     // monaco-worker-manager still imports the paths from before Monaco's exports map.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
@@ -73,8 +86,7 @@ export default defineConfig({
   worker: { format: 'es' },
   // A thousand modules, each asked for by itself, would keep the first page waiting for half a minute.
   experimental: { bundledDev: true },
-  server: { port: 5173, headers: { 'Content-Security-Policy': DEVELOPMENT_POLICY } },
-  preview: { headers: { 'Content-Security-Policy': [...CONTENT_SECURITY_POLICY, FRAME_ANCESTORS].join('; ') } },
+  server: { port: 5173 },
   build: {
     target: 'es2023',
     license: { fileName: 'third-party-licenses.md' },

@@ -1,6 +1,7 @@
 // Caches one whole release and serves the page from it. The next release is downloaded beside it and takes over only when the
 // user accepts it or has closed every tab, so a page never runs a mix of the two.
-import { type PrecacheEntry, addPlugins, precacheAndRoute } from 'workbox-precaching';
+import { type PrecacheEntry, addPlugins, matchPrecache, precacheAndRoute } from 'workbox-precaching';
+import { isEmbedQuery } from './protocol/embed.ts';
 
 /** Defined by tools/service-worker-plugin.ts. */
 declare const RELEASE: { readonly files: PrecacheEntry[]; readonly entryScript: string };
@@ -9,6 +10,7 @@ declare const self: {
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
   addEventListener(type: 'message', listener: (event: MessageEvent<unknown>) => void): void;
+  addEventListener(type: 'fetch', listener: (event: { request: Request; respondWith(response: Promise<Response>): void }) => void): void;
   addEventListener(type: 'activate', listener: (event: { waitUntil(work: Promise<void>): void }) => void): void;
 };
 
@@ -21,6 +23,13 @@ async function acceptResponse({ request, response }: { request: Request; respons
   const isPage = new URL(request.url).pathname.endsWith('/index.html');
   return isPage && !(await response.clone().text()).includes(RELEASE.entryScript) ? null : response;
 }
+
+// The cached page has the header that forbids framing, so an embed asks the server for its own.
+self.addEventListener('fetch', (event) => {
+  const { request } = event;
+  if (request.mode !== 'navigate' || !isEmbedQuery(new URL(request.url).search)) return;
+  event.respondWith(fetch(request).catch(async () => (await matchPrecache('index.html')) ?? Response.error()));
+});
 
 addPlugins([{ cacheWillUpdate: acceptResponse }]);
 precacheAndRoute(RELEASE.files, { ignoreURLParametersMatching: [/.*/], cleanURLs: false });

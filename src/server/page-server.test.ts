@@ -54,6 +54,13 @@ it('serves the page with its policy, and assets compressed and cacheable', async
   });
 });
 
+it('allows framing of the embedded page only', async () => {
+  for (const path of ['/?embed=1', '/index.html?view=apps&embed=1'])
+    expect((await request(path)).headers).toMatchObject({ 'content-security-policy': "default-src 'none'" });
+  for (const path of ['/', '/?embed=0', '/?embed=10', '/?noembed=1', '/?embed=0&embed=1', '/?lang=?embed=1', '/??embed=1'])
+    expect((await request(path)).headers).toMatchObject({ 'content-security-policy': "default-src 'none'; frame-ancestors 'none'" });
+});
+
 it('answers 404 for missing files and files outside the site, and survives malformed requests', async () => {
   for (const path of ['/assets/b.js', '/../private.txt', '/%2e%2e/private.txt', '/%', '/%00'])
     expect((await request(path)).status).toBe(404);

@@ -10,6 +10,7 @@ import compression from '@polka/compression';
 import sirv from 'sirv';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { Bridge, type Page, type PageAnswer } from './bridge.ts';
+import { policyHeader } from './framing.ts';
 import { BRIDGE_PREFIX, isLocalRequest, isLoopback } from './guard.ts';
 
 const PAGE_SOCKET = '/bridge-socket';
@@ -44,7 +45,7 @@ function createSiteHandler(site: string): RequestListener {
   });
   return (request, response) => {
     if (request.method !== 'GET' && request.method !== 'HEAD') return void response.writeHead(405, { Allow: 'GET, HEAD' }).end();
-    response.setHeader('Content-Security-Policy', [policy, "frame-ancestors 'none'"].filter(Boolean).join('; '));
+    response.setHeader('Content-Security-Policy', policyHeader(policy, request.url));
     response.setHeader('X-Content-Type-Options', 'nosniff');
     if (/^\/(index\.html)?(\?|$)/.test(request.url ?? '')) {
       response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Cache-Control': 'no-cache' });

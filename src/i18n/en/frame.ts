@@ -2,7 +2,8 @@ export default {
   tabs: 'Panels',
   view: 'View',
   changed: 'Something new here',
-  showLesson: 'Task',
+  showTask: 'Show task',
+  hideTask: 'Hide task',
   open: 'Open in Wheelhouse',
   keys: {
     label: 'Extra keys',

@@ -2,7 +2,8 @@ export default {
   tabs: '面板',
   view: '视图',
   changed: '这里有新内容',
-  showLesson: '任务',
+  showTask: '显示任务',
+  hideTask: '收起任务',
   open: '在 Wheelhouse 中打开',
   keys: {
     label: '辅助按键',

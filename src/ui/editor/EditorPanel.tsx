@@ -7,6 +7,7 @@ import { isImeKey } from '../shared/ime.ts';
 import { EmptyState } from '../shared/EmptyState.tsx';
 import { lazyComponent, preloadLazyModules } from '../shared/lazy.tsx';
 import { usePreferences } from '../shared/preferences.ts';
+import { useTouchScreen } from '../shared/screen.ts';
 import { listShortcuts } from '../shared/shortcuts.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { applyFile, useAnswers } from './answers.ts';
@@ -19,6 +20,7 @@ import { ProgressStrip } from './ProgressStrip.tsx';
 
 const AnswerStrip = lazyComponent(async () => (await import('./AnswerStrip.tsx')).AnswerStrip);
 const DiffDialog = lazyComponent(async () => (await import('./DiffDialog.tsx')).DiffDialog);
+const EditorKeys = lazyComponent(async () => (await import('../touch/EditorKeys.tsx')).EditorKeys);
 const SampleGallery = lazyComponent(async () => (await import('./SampleGallery.tsx')).SampleGallery);
 
 /** Above this size, the full editor disables its language services. */
@@ -89,6 +91,18 @@ function useEditorKeys(onDiff: () => void): void {
   }, [onDiff]);
 }
 
+/** Monaco does not support on-screen keyboards, so a touch screen gets the browser's own text field. */
+function TouchText({ file }: { readonly file: EditorFile }): React.JSX.Element {
+  return (
+    <>
+      <div className={styles['text']}>
+        <PlainText key={file.id} file={file} />
+      </div>
+      <EditorKeys file={file} />
+    </>
+  );
+}
+
 function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
   const { t } = useTranslation(['editor', 'errors']);
   const loading = useFullEditor();
@@ -122,6 +136,7 @@ export function EditorPanel(): React.JSX.Element {
   const [dialog, setDialog] = useState<'samples' | 'diff'>();
   const openSamples = useCallback(() => setDialog('samples'), []);
   const openDiff = useCallback(() => setDialog('diff'), []);
+  const Editor = useTouchScreen() ? TouchText : Text;
   useEditorKeys(openDiff);
   return (
     <div className={styles['panel']}>
@@ -141,7 +156,7 @@ export function EditorPanel(): React.JSX.Element {
           }
         />
       ) : (
-        <Text file={file} />
+        <Editor file={file} />
       )}
       <div role="log" aria-live="polite" aria-label={t('outcome.heading')}>
         {answer !== undefined && <AnswerStrip answer={answer} />}

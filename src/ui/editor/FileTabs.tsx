@@ -156,9 +156,16 @@ export function FileTabs({ onSamples }: { readonly onSamples: () => void }): Rea
         label={t('shell:panels.terminal')}
         aria-pressed={terminal}
         data-testid="terminal-toggle"
+        data-panel-control
         onClick={() => showTerminal(!terminal)}
       />
-      <IconButton icon="foldLeft" label={t('shell:panels.foldEditor')} data-testid="fold-editor" onClick={() => foldEditor(true)} />
+      <IconButton
+        icon="foldLeft"
+        label={t('shell:panels.foldEditor')}
+        data-testid="fold-editor"
+        data-panel-control
+        onClick={() => foldEditor(true)}
+      />
     </div>
   );
 }

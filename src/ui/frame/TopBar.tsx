@@ -9,6 +9,7 @@ import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../shared/Me
 import { Notices } from '../shared/Notices.tsx';
 import { notify, reasonOf } from '../shared/notices.ts';
 import { setPreference, type Theme, usePreferences } from '../shared/preferences.ts';
+import { PHONE } from '../shared/screen.ts';
 import { SMALL, useMediaQuery } from '../shared/useMediaQuery.ts';
 import { DropZone } from '../files/DropZone.tsx';
 import { usePorts } from '../ports.ts';
@@ -109,10 +110,16 @@ function PresenterButton(): React.JSX.Element {
 function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work']);
   const switchLanguage = useLanguageSwitch();
+  const isPhone = useMediaQuery(PHONE);
   return (
     <>
-      <PresenterButton />
+      {!isPhone && <PresenterButton />}
       <Menu align="end" trigger={<Button icon="more" className={styles['square']} aria-label={t('more')} data-testid="more" />}>
+        {isPhone && (
+          <MenuItem icon="search" disabled={!ready} testId="search" onSelect={() => showSearch(true)}>
+            {t('search.title')}
+          </MenuItem>
+        )}
         <MenuItem icon="share" disabled={!ready} testId="share" onSelect={onShare}>
           {t('share.label')}
         </MenuItem>
@@ -165,6 +172,7 @@ export function TopBar(): React.JSX.Element {
   const port = usePorts((ports) => ports.shell);
   const presenter = usePreferences((state) => state.presenter);
   const narrow = useMediaQuery(SMALL) || presenter;
+  const isPhone = useMediaQuery(PHONE);
   const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters'>();
   const close = (): void => setDialog(undefined);
   const actions: ActionProps = {
@@ -182,13 +190,15 @@ export function TopBar(): React.JSX.Element {
         {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
         <Notices />
         <fieldset className={styles['actions']} aria-label={t('topBar')}>
-          <IconButton
-            icon="search"
-            label={t('search.title')}
-            unavailable={port === undefined}
-            data-testid="search"
-            onClick={() => showSearch(true)}
-          />
+          {!isPhone && (
+            <IconButton
+              icon="search"
+              label={t('search.title')}
+              unavailable={port === undefined}
+              data-testid="search"
+              onClick={() => showSearch(true)}
+            />
+          )}
           <FaultsMenu port={port} />
           <UndoButton port={port} iconOnly={narrow} />
           {narrow ? <NarrowActions {...actions} /> : <WideActions {...actions} />}

@@ -7,7 +7,13 @@ import { SMALL_BELOW } from '../shared/useMediaQuery.ts';
 /** The width of the folded editor, including its handle. */
 const FOLDED_REM = 3.25;
 
+export type PanelTab = 'view' | 'editor' | 'terminal';
+
 interface LayoutStore {
+  /** The panel that a phone or a tablet shows. */
+  readonly tab: PanelTab;
+  /** On a phone, the lesson's task is put away to make room. */
+  readonly lessonFolded: boolean;
   readonly editorFolded: boolean;
   readonly terminalOpen: boolean;
   /** The last requested width of the editor column, as a percentage of the page. Dragging also sets it. */
@@ -32,6 +38,8 @@ function isTimelineKeptFolded(): boolean {
 }
 
 export const useLayout = create<LayoutStore>()(() => ({
+  tab: 'view',
+  lessonFolded: false,
   editorFolded: readStored('folded.editor') === 'yes',
   terminalOpen: readStored('open.terminal') === 'yes',
   editorWidth: undefined,
@@ -54,10 +62,25 @@ export function foldEditor(folded: boolean): void {
 }
 
 /** The terminal is in the editor's column, so opening it also unfolds the editor. */
-export function showTerminal(open: boolean): void {
+function setTerminalOpen(open: boolean): void {
   writeStored('open.terminal', open ? 'yes' : undefined);
   useLayout.setState({ terminalOpen: open });
   if (open) foldEditor(false);
+}
+
+export function showTab(tab: PanelTab): void {
+  useLayout.setState({ tab });
+}
+
+/** Opens or closes the terminal. On a phone it takes the place of the view. */
+export function showTerminal(open: boolean): void {
+  setTerminalOpen(open);
+  showTab(open ? 'terminal' : 'view');
+}
+
+/** Opens the terminal for a control in a view. A phone goes on showing the view. */
+export function showTerminalBeside(): void {
+  setTerminalOpen(true);
 }
 
 const EDITOR_PERCENT = 30;

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 
 /** The panel components that other modules supply. Each fills its area completely. */
 export interface PanelSlots {
@@ -7,4 +7,9 @@ export interface PanelSlots {
   readonly narrator: ComponentType;
   readonly timeline: ComponentType;
   readonly inspector: ComponentType;
+}
+
+export interface LayoutProps {
+  readonly places: PanelSlots;
+  readonly editor: ReactNode;
 }

@@ -5,6 +5,7 @@ import { library, resumeCluster, saveCluster } from '../../state/clusters/open.t
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
 import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
+import { isEmbedded } from '../../state/embed.ts';
 import { lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
@@ -205,5 +206,5 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
   else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
   const hot = import.meta.hot;
-  if (hot) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
+  if (hot && !isEmbedded) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));
 }

@@ -74,7 +74,7 @@ export function Rail(): React.JSX.Element | null {
   const frame = useFrame();
   if (!isStory) return null;
   return (
-    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail">
+    <ol className={styles['rail']} aria-label={t('rail')} data-testid="rail" data-diagram>
       {RAIL_STAGES.filter((stage) => stage !== 'plugins').map((stage) => (
         <li key={stage} className={stage === 'run' ? styles['outer'] : undefined}>
           <Stage stage={stage} frame={frame} />

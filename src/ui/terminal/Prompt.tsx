@@ -2,6 +2,8 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { commonPrefix, complete } from './complete.ts';
 import { isImeKey } from '../shared/ime.ts';
+import { useTouch } from '../shared/screen.ts';
+import { TerminalKeys } from '../touch/TerminalKeys.tsx';
 import { draft, saveDraft, addToHistory, historyEntry } from './history.ts';
 import { completionSources } from './completion-sources.ts';
 import { isTaken, useLog } from './log.ts';
@@ -100,11 +102,12 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   const { t } = useTranslation('terminal');
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useLine();
+  const isTouch = useTouch();
   const taken = useLog(isTaken);
-  // Focus the prompt if the user opened the panel, but not if a reload restored it.
+  // Focus the prompt if the user opened the panel, but not if a reload restored it. An on-screen keyboard would cover the output.
   useEffect(() => {
-    if (globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
-  }, []);
+    if (!isTouch && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });
+  }, [isTouch]);
   const onKeyDown = (event: React.KeyboardEvent<HTMLTextAreaElement>): void => {
     if (!isImeKey(event.nativeEvent) && handle(event, line, props)) event.preventDefault();
   };
@@ -134,6 +137,7 @@ export function Prompt(props: PromptProps): React.JSX.Element {
       <output className={styles['choices']} data-testid="terminal-choices">
         {line.choices.join('  ')}
       </output>
+      {isTouch && <TerminalKeys field={field} />}
     </div>
   );
 }

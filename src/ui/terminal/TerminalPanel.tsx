@@ -69,9 +69,17 @@ export function TerminalPanel(): React.JSX.Element {
           icon="wide"
           label={t('width')}
           data-testid="terminal-width"
+          data-panel-control
           onClick={() => widenEditor((scroller.current?.clientWidth ?? 0) < globalThis.innerWidth * WIDE_SHARE)}
         />
-        <IconButton small icon="close" label={t('close')} data-testid="terminal-close" onClick={() => showTerminal(false)} />
+        <IconButton
+          small
+          icon="close"
+          label={t('close')}
+          data-testid="terminal-close"
+          data-panel-control
+          onClick={() => showTerminal(false)}
+        />
       </header>
       <div ref={scroller} className={styles['scroller']}>
         {entries.length === 0 && <Examples />}

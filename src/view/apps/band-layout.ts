@@ -9,6 +9,8 @@ export interface LayoutContext {
   readonly format: Format;
   /** How many pods a band shows as two-line cards. */
   readonly maxRows: number;
+  /** Every card is tall enough for a finger. */
+  readonly isTouch: boolean;
 }
 
 /** Stacked cards that may have a link between them are this far apart. */
@@ -84,7 +86,7 @@ export class BandLayout {
   /** Adds a full card to a column, at its first free place from `minY` on. */
   stack(object: AppObject, column: number, minY = this.top, gap = LINK_GAP): Box {
     const span = this.span(column);
-    const box = { ...span, y: Math.max(minY, this.nextY(column)), height: cardHeight(object, span.width, this.context.format) };
+    const box = { ...span, y: Math.max(minY, this.nextY(column)), height: cardHeight(object, span.width, this.context) };
     this.addObject(object, 'full', box, gap);
     return box;
   }

@@ -41,6 +41,7 @@ export const GRID_HEADER = 24;
 
 const CARD_PADDING = 12;
 const CONTROLS_HEIGHT = 30;
+const TOUCH_CONTROLS_HEIGHT = 50;
 const CHIP_HEIGHT = 20;
 const GAUGE_HEIGHT = 20;
 const PROGRESS_HEIGHT = 14;
@@ -82,6 +83,18 @@ function fitColumns(places: readonly number[], width: number): { readonly column
   return { columns, fits: stretch >= MIN_STRETCH };
 }
 
+/** Below this width a portrait view has two columns: Services above their pods, and the controllers beside them. */
+export const TWO_COLUMNS_BELOW = 590;
+
+export function twoColumnsFor(width: number): readonly Column[] {
+  const edge = MARGIN + PADDING;
+  const gutter = 22;
+  const room = width - 2 * edge - gutter;
+  const left = { x: edge, width: Math.round(room * 0.53) };
+  const right = { x: edge + left.width + gutter, width: Math.floor(room - left.width) };
+  return [left, left, left, right, right];
+}
+
 /** Returns the roomiest columns that fit a width, or else the narrowest. Empty columns keep their room while there is enough. */
 export function columnsFor(width: number, hasServices: boolean): readonly Column[] {
   const options = ARRANGEMENTS[hasServices ? 'withServices' : 'withoutServices'].map((places) => fitColumns(places, width));
@@ -109,7 +122,11 @@ export function hasControls({ controller }: AppObject): boolean {
 }
 
 /** Returns the height of a card in the `full` or `wide` shape. */
-export function cardHeight(object: AppObject, width: number, format: Format): number {
+export function cardHeight(
+  object: AppObject,
+  width: number,
+  { format, isTouch }: { readonly format: Format; readonly isTouch: boolean },
+): number {
   const { name, facts, problem, missing, selector = [], gauges = [], controller } = object;
   const wrapped = [...(problem ? [problem] : []), ...(missing ? facts : [])];
   const lines =
@@ -123,7 +140,7 @@ export function cardHeight(object: AppObject, width: number, format: Format): nu
     selector.length * CHIP_HEIGHT +
     gauges.length * GAUGE_HEIGHT +
     (controller?.job ? PROGRESS_HEIGHT : 0) +
-    (hasControls(object) ? CONTROLS_HEIGHT : 0)
+    (hasControls(object) ? (isTouch ? TOUCH_CONTROLS_HEIGHT : CONTROLS_HEIGHT) : 0)
   );
 }
 

@@ -44,9 +44,10 @@ function slotsOf(root: AppObject, pods: readonly AppObject[]): readonly Slot[] {
 
 function placeList(layout: BandLayout, root: AppObject, pods: readonly AppObject[], count: number): void {
   const top = layout.nextY(COLUMN.pod);
-  const height = count <= layout.context.maxRows ? SHORT_HEIGHT : LINE_HEIGHT;
+  const { maxRows, isTouch } = layout.context;
+  const height = count <= maxRows || isTouch ? SHORT_HEIGHT : LINE_HEIGHT;
   const gap = height === SHORT_HEIGHT ? GAP : 3;
-  const isRolling = root.kind === 'Deployment';
+  const isRolling = root.kind === 'Deployment' && !isTouch;
   let y = top + INSET;
   for (const slot of slotsOf(root, pods)) {
     // A terminating pod makes room for its replacement.

@@ -13,8 +13,10 @@ import {
   MARGIN,
   PADDING,
   SHORT_HEIGHT,
+  TWO_COLUMNS_BELOW,
   cardHeight,
   columnsFor,
+  twoColumnsFor,
 } from './geometry.ts';
 
 import { placePods } from './pod-layout.ts';
@@ -30,7 +32,14 @@ export interface Scene {
   readonly edges: readonly Edge[];
 }
 
-const GROUP_HEADER = 30;
+interface Viewport {
+  readonly width: number;
+  readonly height: number;
+  readonly isPortrait?: boolean;
+  readonly isTouch?: boolean;
+}
+
+const GROUP_HEADER = { pointer: 30, touch: 52 } as const;
 const BAND_GAP = 16;
 /** Older ReplicaSets without pods are only in the list. */
 const MAX_RETIRED = 2;
@@ -49,7 +58,7 @@ function placeManagers(layout: BandLayout): void {
     if (retired.slice(0, -MAX_RETIRED).includes(manager)) layout.omit(manager);
     else {
       const y = Math.max(layout.top + 5, layout.nextY(COLUMN.manager));
-      const isLine = retired.includes(manager);
+      const isLine = retired.includes(manager) && !layout.context.isTouch;
       const box = { ...layout.span(COLUMN.manager), y, height: isLine ? LINE_HEIGHT : SHORT_HEIGHT };
       layout.addObject(manager, isLine ? 'line' : 'short', box);
     }
@@ -58,7 +67,7 @@ function placeManagers(layout: BandLayout): void {
 
 function placeWide(layout: BandLayout, object: AppObject): void {
   const span = layout.span(COLUMN.pod, COLUMN.owner);
-  const height = object.controller ? SHORT_HEIGHT : cardHeight(object, span.width, layout.context.format);
+  const height = object.controller ? SHORT_HEIGHT : cardHeight(object, span.width, layout.context);
   layout.addObject(object, 'wide', { ...span, y: layout.nextY(COLUMN.pod, COLUMN.owner), height }, LINK_GAP);
 }
 
@@ -67,13 +76,18 @@ function layOutBand(band: Band, context: LayoutContext, top: number): BandLayout
   const { root } = band;
   if (root?.controller?.ordinals) placeWide(layout, root);
   else if (root?.role === 'owner') layout.stack(root, COLUMN.owner);
+  const placeServices = (): void => {
+    for (const object of layout.remaining(({ role }) => role === 'entry' || role === 'service'))
+      layout.stack(object, object.role === 'entry' ? COLUMN.entry : COLUMN.service);
+  };
+  // Where Services share the column of the pods, traffic comes from above.
+  if (layout.span(COLUMN.service).width > 0 && layout.span(COLUMN.service).x === layout.span(COLUMN.pod).x) placeServices();
   if (root) placePods(layout, root);
   placeManagers(layout);
   const stackAll = (column: number, test: (object: AppObject) => boolean): void => {
     for (const object of layout.remaining(test)) layout.stack(object, column);
   };
-  for (const object of layout.remaining(({ role }) => role === 'entry' || role === 'service'))
-    layout.stack(object, object.role === 'entry' ? COLUMN.entry : COLUMN.service);
+  placeServices();
   stackAll(COLUMN.pod, ({ role }) => role === 'pod');
   stackAll(COLUMN.owner, ({ role }) => role === 'owner');
   const governed = layout.remaining(({ role }) => role === 'policy');
@@ -122,20 +136,23 @@ function framesOf({ frame, band, workload, cards }: BandLayout): Scene['frames']
  * Lays out the graph for a viewport. The scene may be larger than the viewport; text is never shrunk to fit.
  * @param format words a phrase, to estimate how many lines it takes
  */
-export function sceneOf(graph: AppsAnswer, viewport: { readonly width: number; readonly height: number }, format: Format): Scene {
+export function sceneOf(graph: AppsAnswer, viewport: Viewport, format: Format): Scene {
   const index = new LinkIndex(graph);
   const bands = bandsOf(graph, index);
   const hasServices = graph.objects.some(({ role }) => role === 'entry' || role === 'service');
-  const columns = columnsFor(viewport.width, hasServices);
+  const { isPortrait = false, isTouch = false } = viewport;
+  const header = GROUP_HEADER[isTouch ? 'touch' : 'pointer'];
+  const columns =
+    isPortrait && viewport.width < TWO_COLUMNS_BELOW ? twoColumnsFor(viewport.width) : columnsFor(viewport.width, hasServices);
   const maxRows = Math.min(8, Math.max(4, Math.floor((viewport.height - OTHER_HEIGHT) / (SHORT_HEIGHT + GAP))));
   const right = Math.max(viewport.width - MARGIN, ...columns.map(({ x, width }) => x + width + PADDING));
   const layouts: BandLayout[] = [];
   let y = MARGIN;
   const groups = namespacesOf(graph, bands).map((namespace) => {
     const own = bands.filter((band) => band.namespace === namespace);
-    const placed = layOutGroup(own, { index, columns, format, maxRows }, y + GROUP_HEADER);
+    const placed = layOutGroup(own, { index, columns, format, maxRows, isTouch }, y + header);
     layouts.push(...placed);
-    const box = { x: MARGIN, y, width: right - MARGIN, height: (placed.at(-1)?.bottom ?? y + GROUP_HEADER) + PADDING - y };
+    const box = { x: MARGIN, y, width: right - MARGIN, height: (placed.at(-1)?.bottom ?? y + header) + PADDING - y };
     y += box.height + MARGIN;
     return { namespace, box, isEmpty: own.length === 0 };
   });

@@ -13,6 +13,8 @@ export type Variant = 'wide' | 'narrow' | 'low';
 /** The size of the scene, and the viewport that shows all of it. */
 export interface Frame {
   readonly variant: Variant;
+  /** The workers are below the control plane instead of beside it. The cards are those of `low`. */
+  readonly isStacked?: boolean;
   readonly width: number;
   readonly height: number;
   readonly viewport: { readonly x: number; readonly y: number; readonly zoom: number };
@@ -46,6 +48,23 @@ const PRESENTER_ZOOM = 1.5;
 /** Below this the scene is panned instead of shrunk. */
 const SMALLEST_ZOOM = 0.75;
 
+/** The least space of the stacked layout, and the width from which the zones fit side by side. */
+const STACKED = { width: 350, height: 366, below: 590 } as const;
+
+/** Fills a portrait space. A phone stacks the zones, and a tablet enlarges the narrow variant. */
+export function portraitFrameFor(width: number, height: number): Frame {
+  const isStacked = width < STACKED.below;
+  const least = isStacked ? STACKED : VARIANTS[1];
+  const zoom = clamp(Math.min(width / least.width, height / least.height), SMALLEST_ZOOM, isStacked ? 1 : LARGEST.zoom);
+  return {
+    variant: isStacked ? 'low' : 'narrow',
+    isStacked,
+    width: Math.max(least.width, Math.floor(width / zoom)),
+    height: Math.max(least.height, Math.floor(height / zoom)),
+    viewport: { x: 0, y: 0, zoom },
+  };
+}
+
 /** Chooses the variant that keeps text largest in a space of `width` × `height` screen px. */
 export function frameFor(width: number, height: number, presenter: boolean): Frame {
   const base = presenter ? PRESENTER_ZOOM : 1;
@@ -63,6 +82,7 @@ export function frameFor(width: number, height: number, presenter: boolean): Fra
 }
 
 export function layoutFor(frame: Frame): Layout {
+  if (frame.isStacked) return stackedLayout(frame);
   return frame.variant === 'low' ? lowLayout(frame) : tallLayout(frame);
 }
 
@@ -146,5 +166,37 @@ function lowLayout({ width, height }: Frame): Layout {
       external: { ...client, y: row.y, height: 36 },
     },
     toolbar: { x: edge, y: height - edge - 50, width: clientWidth, height: 50 },
+  };
+}
+
+/** The API server is at the bottom of the control plane, next to the workers. Its routes to them run down the left edge. */
+function stackedLayout({ width, height }: Frame): Layout {
+  const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 20, 56];
+  const workersHeight = Math.max(190, Math.round(height * 0.5));
+  const left = edge + clientWidth + 12;
+  const controlPlane = { x: left, y: edge, width: width - edge - left, height: height - workersHeight - lane - 2 * edge };
+  const workers = { x: 22, y: height - edge - workersHeight, width: width - edge - 22, height: workersHeight };
+  const inner = inside(controlPlane, padding, titleHeight);
+  const api = { ...inner, y: inner.y + inner.height - 48, height: 48 };
+  const row = { y: inner.y, height: inner.height - api.height - (height < 440 ? 16 : 24) };
+  const controlWidth = Math.max(160, Math.round(inner.width * 0.53));
+  const chip = { y: workers.y - lane + 2, height: 17 };
+  const right = inner.x + inner.width;
+  return {
+    controlPlane,
+    workers,
+    nodeArea: inside(workers, padding, titleHeight),
+    titleHeight,
+    isTight: true,
+    slots: {
+      client: { ...api, x: edge, width: clientWidth },
+      api,
+      control: { ...row, x: inner.x, width: controlWidth },
+      store: { ...row, x: inner.x + controlWidth + padding, width: inner.width - controlWidth - padding },
+      addon: { ...chip, x: right - CHIP.width, width: CHIP.width },
+      occasional: { ...chip, x: right - CHIP.width - CHIP.wide - 36, width: CHIP.wide },
+      external: { ...chip, x: right - CHIP.wide, y: workers.y + 2, width: CHIP.wide },
+    },
+    toolbar: { x: edge, y: edge, width: clientWidth, height: 94 },
   };
 }

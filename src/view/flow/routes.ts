@@ -17,7 +17,12 @@ export function curveBetween(scene: Scene, from: string, to: string): Curve | un
 
 const isOutside = ({ role }: Anchor): boolean => role === 'client' || role === 'external';
 const rightOf = (box: Box): Point => ({ x: box.x + box.width, y: centreOf(box).y });
-const gutterOf = ({ controlPlane, workers }: Scene): number => (controlPlane.x + controlPlane.width + workers.x) / 2;
+const bottomOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
+const gutterOf = ({ controlPlane, workers, isStacked }: Scene): number =>
+  ((isStacked ? 0 : controlPlane.x + controlPlane.width) + workers.x) / 2;
+/** Where the zones are stacked: the height at which routes cross between them, and where routes to nodes leave the API server. */
+const laneOf = ({ controlPlane, workers }: Scene): number => (controlPlane.y + controlPlane.height + workers.y) / 2;
+const exitOf = (api: Box): Box => ({ ...api, width: 2 * ELBOW });
 
 function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
   switch (to.role) {
@@ -31,7 +36,7 @@ function fromApiServer(scene: Scene, api: Box, to: Anchor): Curve {
     case 'occasional':
       return toChip(api, to.box);
     case undefined:
-      return toNode(scene, rightOf(api), to);
+      return scene.isStacked ? alongGutter(scene, { box: api, role: 'api' }, to) : toNode(scene, rightOf(api), to);
     default:
       return alongGutter(scene, { box: api, role: 'api' }, to);
   }
@@ -75,6 +80,11 @@ function alongGutter(scene: Scene, a: Anchor, b: Anchor): Curve {
 
 function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
   const { controlPlane, variant } = scene;
+  if (scene.isStacked && !anchor.tile) {
+    const start = bottomOf(anchor.role === 'api' ? exitOf(anchor.box) : anchor.box);
+    const y = laneOf(scene);
+    return [start, { x: start.x, y }, { x: gutterOf(scene), y }];
+  }
   const points = anchor.tile ? entryOf(scene, anchor).toReversed() : [rightOf(anchor.box)];
   if (isOutside(anchor) && variant !== 'narrow') {
     // Around the top of the control plane.
@@ -85,13 +95,15 @@ function toGutter(scene: Scene, anchor: Anchor): readonly Point[] {
 }
 
 /** One line that stands for the routes to many nodes: from the API server to the edge of their zone. */
-export function trunkOf({ slots, workers }: Scene): Curve {
+export function trunkOf({ slots, workers, isStacked }: Scene): Curve {
+  if (isStacked) return vertical(exitOf(slots.api), workers);
   const start = rightOf(slots.api);
   return through(start, { x: workers.x, y: start.y });
 }
 
 /** The path of a newly bound pod: from the scheduler through the API server, which tells the node, to its place there. */
-export function podRoute({ slots: { api } }: Scene, from: Point, to: Point): Curve {
+export function podRoute({ slots: { api }, isStacked }: Scene, from: Point, to: Point): Curve {
+  if (isStacked) return through(from, { x: from.x, y: bottomOf(api).y }, to);
   const exit = rightOf(api);
   const corner = { x: from.x, y: exit.y };
   return { pieces: [{ start: from, control1: corner, control2: corner, end: exit }, sideways(exit, to)] };

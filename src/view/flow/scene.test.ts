@@ -5,7 +5,7 @@ import { pointAt } from './curve.ts';
 import type { Box, Curve } from './curve.ts';
 import { podGridFor } from './density.ts';
 import { nameOnTile } from './grid.ts';
-import { frameFor } from './layout.ts';
+import { frameFor, portraitFrameFor } from './layout.ts';
 import { placeLabels, textAreas } from './label-placement.ts';
 import { curveBetween } from './routes.ts';
 import { anchorOf, zoomStepAt, sceneFor, viewInto } from './scene.ts';
@@ -29,6 +29,8 @@ const SCREENS = [
   ['a projector', frameFor(1344, 700, true), 18],
   ['a small projector beside the editor', frameFor(895, 425, true), 18],
   ['a small projector with a lesson', frameFor(1220, 330, true), 18],
+  ['a phone', portraitFrameFor(390, 530), 12],
+  ['a tablet in portrait', portraitFrameFor(820, 890), 16],
 ] as const;
 const [[, LAPTOP]] = SCREENS;
 

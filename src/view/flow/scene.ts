@@ -19,6 +19,7 @@ export interface Cluster extends Pick<ComponentFacts, 'components' | 'nodeCompon
 
 export interface Scene extends Layout {
   readonly variant: Variant;
+  readonly isStacked: boolean;
   readonly extent: Box;
   /** The components that are always drawn. All members of etcd share one card, `etcd`. */
   readonly cards: readonly PlacedComponent[];
@@ -58,6 +59,7 @@ export function sceneFor({ components, nodeComponents, nodes }: Cluster, frame: 
   return {
     ...layout,
     variant: frame.variant,
+    isStacked: frame.isStacked ?? false,
     extent: { x: 0, y: 0, width: frame.width, height: frame.height },
     cards: [
       ...(['client', 'control', 'api', 'addon'] as const).flatMap((role) => shareRow(withRole(role), layout.slots[role], gap)),

@@ -7,7 +7,9 @@ import { useAnswer } from '../../inspector/useAnswer.ts';
 import { Button } from '../../shared/Button.tsx';
 import { EmptyState } from '../../shared/EmptyState.tsx';
 import { usePreferences } from '../../shared/preferences.ts';
+import { useTouch } from '../../shared/screen.ts';
 import { useSize } from '../../shared/useSize.ts';
+import { usePortrait } from '../portrait.ts';
 import styles from './Apps.module.css';
 import { EditDialog } from './EditDialog.tsx';
 import { Graph } from './Graph.tsx';
@@ -33,7 +35,12 @@ export function AppsView(): React.JSX.Element {
   const width = useSize(scroller).width / zoom;
   const height = useSize(view).height / zoom;
   const graph = useAnswer({ type: 'apps', showSystem: useViews((state) => state.showSystem) }, true);
-  const scene = useMemo(() => graph && sceneOf(graph, { width, height }, format), [graph, width, height, format]);
+  const isPortrait = usePortrait();
+  const isTouch = useTouch();
+  const scene = useMemo(
+    () => graph && sceneOf(graph, { width, height, isPortrait, isTouch }, format),
+    [graph, width, height, isPortrait, isTouch, format],
+  );
   const deployment = chartedDeployment(graph?.objects ?? [], useSelectedKey());
   const [isList, setList] = useState(false);
   const [wantsChart, setWantsChart] = useState<boolean>();
@@ -46,7 +53,7 @@ export function AppsView(): React.JSX.Element {
   return (
     <div ref={view} className={styles['view']} data-testid="apps" data-floating={floats || undefined}>
       {scene && !isEmpty && (
-        <div className={styles['toolbar']} style={{ zoom }}>
+        <div className={styles['toolbar']} style={{ zoom }} data-no-export>
           {deployment && (
             <Button small look="outlined" aria-pressed={showsChart} data-testid="apps-chart" onClick={() => setWantsChart(!showsChart)}>
               {t('chart.title')}

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { AppObject } from '../../../protocol/index.ts';
 import { clearSelection, select } from '../../../state/selection.ts';
-import { closeInspector, openInspector, showTerminal } from '../../frame/layout.ts';
+import { closeInspector, openInspector, showTerminalBeside } from '../../frame/layout.ts';
 import { notify, reasonOf } from '../../shared/notices.ts';
 import { quote } from '../../../shell/tokens.ts';
 
@@ -12,7 +12,7 @@ export function commandLine(args: readonly string[]): string {
 
 /** Types a kubectl command into the terminal and runs it. */
 export function runKubectl(args: readonly string[]): void {
-  showTerminal(true);
+  showTerminalBeside();
   import('../../terminal/session.ts').then(
     ({ start }) => start(commandLine(args)),
     (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),

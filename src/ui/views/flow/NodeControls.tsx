@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { NodeSummary } from '../../../protocol/index.ts';
-import { showTerminal } from '../../frame/layout.ts';
+import { showTerminalBeside } from '../../frame/layout.ts';
 import { useInject } from '../../frame/useInject.ts';
 import { notify, reasonOf } from '../../shared/notices.ts';
 import { Tooltip } from '../../shared/Tooltip.tsx';
@@ -12,7 +12,7 @@ const ICONS = {
 } as const;
 
 function runInTerminal(command: string): void {
-  showTerminal(true);
+  showTerminalBeside();
   import('../../terminal/session.ts').then(
     ({ start }) => start(command),
     (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),

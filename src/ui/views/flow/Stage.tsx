@@ -60,6 +60,7 @@ function Flow(): React.JSX.Element {
       data-level={scene.shown}
       data-variant={scene.variant}
       data-compact={scene.variant !== 'wide' || undefined}
+      data-stacked={scene.isStacked || undefined}
       data-tight={scene.isTight || undefined}
       data-testid="stage"
     >
@@ -100,6 +101,7 @@ function Flow(): React.JSX.Element {
       </ReactFlow>
       <div
         className={styles['toolbar']}
+        data-no-export
         style={{ left: view.x + x * zoom, top: view.y + y * zoom, width: width * zoom, height: height * zoom, fontSize: 12 * zoom }}
       >
         <Legend />

@@ -2,13 +2,14 @@ import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useWorld } from '../../../state/store.ts';
-import { frameFor } from '../../../view/flow/layout.ts';
+import { frameFor, portraitFrameFor } from '../../../view/flow/layout.ts';
 import type { Frame } from '../../../view/flow/layout.ts';
 import { zoomStepAt, sceneFor, viewInto } from '../../../view/flow/scene.ts';
 import type { Cluster, Scene } from '../../../view/flow/scene.ts';
 import { PANEL_IDS, useLayout } from '../../frame/layout.ts';
 import { usePreferences } from '../../shared/preferences.ts';
 import { useSize } from '../../shared/useSize.ts';
+import { usePortrait } from '../portrait.ts';
 
 /** Returns the components and nodes. The result keeps its identity until one of them comes, goes or changes zone. */
 function useCluster(): Cluster {
@@ -46,7 +47,11 @@ export function useFittedScene(place: RefObject<HTMLDivElement | null>): Fitted 
   const { width, height } = useSize(place);
   const presenter = usePreferences((state) => state.presenter);
   const cluster = useCluster();
-  const frame = useMemo(() => frameFor(width, height, presenter), [width, height, presenter]);
+  const isPortrait = usePortrait();
+  const frame = useMemo(
+    () => (isPortrait ? portraitFrameFor(width, height) : frameFor(width, height, presenter)),
+    [width, height, presenter, isPortrait],
+  );
   const view = frame.viewport;
   const whole = useMemo(() => sceneFor(cluster, frame), [cluster, frame]);
   const nearness = useStore((state) => zoomStepAt(state.transform[2], view.zoom));
