@@ -1,4 +1,4 @@
-// The two strategies (models rolling.go and recreate.go).
+// Carries out one step of a Deployment's strategy.
 import type { ReplicaSet } from '../../api/generated/types.ts';
 import { SyncError } from '../steps.ts';
 import type { Outcome } from '../steps.ts';
@@ -6,102 +6,70 @@ import { active, byCreation, sumSpec, sumStatus } from './replica-sets.ts';
 import { syncRevision } from './revision.ts';
 import type { Generations } from './revision.ts';
 import { cleanUp, scaleReplicaSet } from './scale.ts';
+import { planScaling } from './scaling-plan.ts';
+import type { Replicas, Shrink } from './scaling-plan.ts';
 import { desiredReplicas, maxUnavailable, newReplicaSetSize, specReplicas } from './sizes.ts';
 import { isComplete, syncRolloutStatus } from './status.ts';
 import type { Sync } from './sync-state.ts';
 
-/** One step of a rolling update: scales the new ReplicaSet up if possible, otherwise scales the old ones down. */
+const replicasOf = (replicaSet: ReplicaSet): Replicas => ({
+  size: specReplicas(replicaSet),
+  available: replicaSet.status?.availableReplicas ?? 0,
+});
+
+/** The RollingUpdate strategy. */
 export function rollOut(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
   const generations = syncRevision(sync, owned, true);
   const current = generations.current as ReplicaSet;
-  if (growNew(sync, current, generations)) return syncRolloutStatus(sync, generations);
-  if (shrinkOld(sync, current, generations)) return syncRolloutStatus(sync, generations);
-  if (isComplete(sync.deployment, sync.deployment.status)) cleanUp(sync, generations.old);
-  return syncRolloutStatus(sync, generations);
-}
-
-function growNew(sync: Sync, current: ReplicaSet, { old }: Generations): boolean {
-  const size = specReplicas(current);
-  const desired = desiredReplicas(sync.deployment);
-  if (size === desired) return false;
-  const next = size > desired ? desired : newReplicaSetSize(sync.deployment, sumSpec(old) + size, size);
-  return scaleReplicaSet(sync, current, next, 'new').changed;
-}
-
-/** Scales down old ReplicaSets. An error does not fail the sync; it counts as nothing scaled down. */
-function shrinkOld(sync: Sync, current: ReplicaSet, generations: Generations): boolean {
-  const { deployment, steps } = sync;
-  const oldSize = sumSpec(generations.old);
-  if (oldSize === 0) return false;
-  const minAvailable = desiredReplicas(deployment) - maxUnavailable(deployment);
-  const newUnavailable = specReplicas(current) - (current.status?.availableReplicas ?? 0);
-  const most = oldSize + specReplicas(current) - minAvailable - newUnavailable;
-  if (most <= 0) {
-    steps.action('holdOld', { oldSize, minAvailable, newUnavailable });
-    return false;
+  const old = active(generations.old).sort(byCreation);
+  const [size, desired] = [specReplicas(current), desiredReplicas(sync.deployment)];
+  const minAvailable = desired - maxUnavailable(sync.deployment);
+  const allowedSize = size >= desired ? desired : newReplicaSetSize(sync.deployment, sumSpec(old) + size, size);
+  const plan = planScaling({ current: replicasOf(current), old: old.map(replicasOf), allowedSize, minAvailable });
+  switch (plan.type) {
+    case 'resizeCurrent':
+      scaleReplicaSet(sync, current, plan.size, 'new');
+      return syncRolloutStatus(sync, generations);
+    case 'hold':
+      sync.steps.action('holdOld', { oldSize: plan.oldSize, minAvailable, newUnavailable: plan.newUnavailable });
+      return settle(sync, generations);
+    case 'shrinkOld': {
+      const hasProgressed = shrink(sync, old, plan.shrinks) && plan.shrinks.length > 0 && !plan.isStale;
+      return hasProgressed ? syncRolloutStatus(sync, generations) : settle(sync, generations);
+    }
   }
+}
+
+/** Returns false if a write is refused. That does not fail the sync, which goes on to write the status. */
+function shrink(sync: Sync, old: readonly ReplicaSet[], shrinks: readonly Shrink[]): boolean {
+  const latest = [...old];
   try {
-    const { old, count } = removeUnhealthy(sync, active(generations.old).sort(byCreation), most);
-    return removeAvailable(sync, old, current, minAvailable) + count > 0;
+    for (const { index, size, why } of shrinks) latest[index] = scaleReplicaSet(sync, latest[index] as ReplicaSet, size, why).replicaSet;
+    return true;
   } catch (thrown) {
     if (thrown instanceof SyncError) return false;
     throw thrown;
   }
 }
 
-/** Removes unavailable replicas first, since that does not reduce availability. */
-function removeUnhealthy(
-  sync: Sync,
-  old: readonly ReplicaSet[],
-  most: number,
-): { readonly old: readonly ReplicaSet[]; readonly count: number } {
-  let count = 0;
-  const after = old.map((replicaSet) => {
-    const size = specReplicas(replicaSet);
-    const unhealthy = Math.min(most - count, size - (replicaSet.status?.availableReplicas ?? 0));
-    if (count >= most || size === 0 || size === (replicaSet.status?.availableReplicas ?? 0)) return replicaSet;
-    if (unhealthy < 0)
-      throw new SyncError(
-        `when cleaning up unhealthy replicas, got invalid request to scale down ${replicaSet.metadata.namespace}/${replicaSet.metadata.name} ${size} -> ${size - unhealthy}`,
-      );
-    const { replicaSet: scaled } = scaleReplicaSet(sync, replicaSet, size - unhealthy, 'unhealthy');
-    count += unhealthy;
-    return scaled;
-  });
-  return { old: after, count };
-}
-
-/** Removes available replicas, down to the minimum availability. */
-function removeAvailable(sync: Sync, old: readonly ReplicaSet[], current: ReplicaSet, minAvailable: number): number {
-  const spare = sumStatus(old, 'availableReplicas') + (current.status?.availableReplicas ?? 0) - minAvailable;
-  let count = 0;
-  for (const replicaSet of old) {
-    if (count >= spare) break;
-    const size = specReplicas(replicaSet);
-    if (size === 0) continue;
-    const less = Math.min(size, spare - count);
-    scaleReplicaSet(sync, replicaSet, size - less, 'old');
-    count += less;
-  }
-  return count;
-}
-
-/** The Recreate strategy: all old pods must be gone before the first new one is created. */
-export function recreate(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
-  let generations = syncRevision(sync, owned, false);
-  const shrunk = active(generations.old).map((replicaSet) => scaleReplicaSet(sync, replicaSet, 0, 'recreate').changed);
-  if (shrunk.includes(true)) return syncRolloutStatus(sync, generations);
-  if (oldPodsRun(sync, generations)) {
-    sync.steps.action('waitForOldPods', { replicas: sumStatus(generations.old, 'replicas') });
-    return syncRolloutStatus(sync, generations);
-  }
-  if (!generations.current) generations = syncRevision(sync, owned, true);
-  scaleReplicaSet(sync, generations.current as ReplicaSet, desiredReplicas(sync.deployment), 'recreate');
+/** Ends a sync that has nothing more to scale. A complete rollout also trims its history. */
+function settle(sync: Sync, generations: Generations): Outcome {
   if (isComplete(sync.deployment, sync.deployment.status)) cleanUp(sync, generations.old);
   return syncRolloutStatus(sync, generations);
 }
 
-function oldPodsRun(sync: Sync, { current, old }: Generations): boolean {
-  if (sumStatus(old, 'replicas') > 0) return true;
-  return sync.input.withPods.some((uid) => uid !== current?.metadata.uid);
+/** The Recreate strategy: all old pods must be gone before the first new one is created. */
+export function recreate(sync: Sync, owned: readonly ReplicaSet[]): Outcome {
+  const found = syncRevision(sync, owned, false);
+  const running = active(found.old);
+  const replicas = sumStatus(found.old, 'replicas');
+  const hasOldPods = replicas > 0 || sync.input.withPods.some((uid) => uid !== found.current?.metadata.uid);
+  if (running.length === 0 && !hasOldPods) {
+    const generations = found.current ? found : syncRevision(sync, owned, true);
+    scaleReplicaSet(sync, generations.current as ReplicaSet, desiredReplicas(sync.deployment), 'recreate');
+    return settle(sync, generations);
+  }
+  for (const replicaSet of running) scaleReplicaSet(sync, replicaSet, 0, 'recreate');
+  if (running.length === 0) sync.steps.action('waitForOldPods', { replicas });
+  return syncRolloutStatus(sync, found);
 }
