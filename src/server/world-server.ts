@@ -62,7 +62,7 @@ const STREAM_SLICE_US = 100_000;
 const WATCH_RETRY_MS = 1000;
 const BUDGET = 20_000_000;
 
-/** CoreDNS as kubeadm would install it, at the cluster DNS address that kubelets give their pods. */
+/** CoreDNS, at the cluster DNS address that kubelets give their pods. */
 function coreDns(options: Boot['options']): readonly ApiObject[] {
   const text = COREDNS_MANIFEST.text.replace(/(clusterIP: )\S+/, `$1${clusterDnsOf(options)}`);
   return parseAllDocuments(text).map((document) => document.toJS() as ApiObject);

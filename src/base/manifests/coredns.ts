@@ -1,69 +1,38 @@
-/**
- * CoreDNS as kubeadm of Kubernetes 1.36 installs it. Served clusters have it from the beginning; the page offers it as a sample, and a
- * lesson is about it.
- */
+import { serviceAccountWith } from './access.ts';
+
+const ACCESS = serviceAccountWith(
+  'coredns',
+  'kube-system',
+  [
+    ['', 'namespaces, services, pods', 'list, watch'],
+    ['discovery.k8s.io', 'endpointslices', 'list, watch'],
+  ],
+  'system:coredns',
+);
+
+/** A minimal cluster DNS, under the object names that kubeadm uses. Served clusters start with it; the page has it as a sample. */
 export const COREDNS_MANIFEST = {
   name: 'coredns.yaml',
-  text: `apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: coredns
-  namespace: kube-system
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: system:coredns
-rules:
-  - apiGroups: [""]
-    resources: [endpoints, services, pods, namespaces]
-    verbs: [list, watch]
-  - apiGroups: [discovery.k8s.io]
-    resources: [endpointslices]
-    verbs: [list, watch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: system:coredns
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: system:coredns
-subjects:
-  - kind: ServiceAccount
-    name: coredns
-    namespace: kube-system
----
+  text: `${ACCESS}---
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: coredns
-  namespace: kube-system
+metadata: {name: coredns, namespace: kube-system}
 data:
   Corefile: |
     .:53 {
-        errors
-        health {
-           lameduck 5s
+        kubernetes cluster.local in-addr.arpa {
+            pods insecure
+            ttl 30
         }
-        ready
-        kubernetes cluster.local in-addr.arpa ip6.arpa {
-           pods insecure
-           fallthrough in-addr.arpa ip6.arpa
-           ttl 30
-        }
-        prometheus :9153
-        forward . /etc/resolv.conf {
-           max_concurrent 1000
-        }
-        cache 30 {
-           disable success cluster.local
-           disable denial cluster.local
-        }
+        forward . /etc/resolv.conf
+        cache 30
+        loadbalance
         loop
         reload
-        loadbalance
+        errors
+        health
+        ready
+        prometheus :9153
     }
 ---
 apiVersion: v1
@@ -71,116 +40,46 @@ kind: Service
 metadata:
   name: kube-dns
   namespace: kube-system
-  labels:
-    k8s-app: kube-dns
-    kubernetes.io/cluster-service: "true"
-    kubernetes.io/name: CoreDNS
-  annotations:
-    prometheus.io/port: "9153"
-    prometheus.io/scrape: "true"
+  labels: {k8s-app: kube-dns, kubernetes.io/name: CoreDNS, kubernetes.io/cluster-service: "true"}
 spec:
   clusterIP: 10.96.0.10
-  selector:
-    k8s-app: kube-dns
+  selector: {k8s-app: kube-dns}
   ports:
-    - name: dns
-      port: 53
-      protocol: UDP
-    - name: dns-tcp
-      port: 53
-    - name: metrics
-      port: 9153
+    - {name: dns, port: 53, protocol: UDP}
+    - {name: dns-tcp, port: 53}
+    - {name: metrics, port: 9153}
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: coredns
   namespace: kube-system
-  labels:
-    k8s-app: kube-dns
+  labels: {k8s-app: kube-dns}
 spec:
   replicas: 2
   strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
+    rollingUpdate: {maxUnavailable: 1}
   selector:
-    matchLabels:
-      k8s-app: kube-dns
+    matchLabels: {k8s-app: kube-dns}
   template:
     metadata:
-      labels:
-        k8s-app: kube-dns
+      labels: {k8s-app: kube-dns}
     spec:
-      priorityClassName: system-cluster-critical
       serviceAccountName: coredns
+      priorityClassName: system-cluster-critical
       dnsPolicy: Default
-      nodeSelector:
-        kubernetes.io/os: linux
-      tolerations:
-        - key: CriticalAddonsOnly
-          operator: Exists
-        - key: node-role.kubernetes.io/control-plane
-          effect: NoSchedule
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    k8s-app: kube-dns
+      volumes:
+        - name: corefile
+          configMap: {name: coredns}
       containers:
         - name: coredns
           image: registry.k8s.io/coredns/coredns:v1.14.2
-          imagePullPolicy: IfNotPresent
           args: [-conf, /etc/coredns/Corefile]
-          ports:
-            - name: dns
-              containerPort: 53
-              protocol: UDP
-            - name: dns-tcp
-              containerPort: 53
-            - name: metrics
-              containerPort: 9153
-            - name: liveness-probe
-              containerPort: 8080
-            - name: readiness-probe
-              containerPort: 8181
-          livenessProbe:
-            httpGet:
-              path: /health
-              port: liveness-probe
-            initialDelaySeconds: 60
-            timeoutSeconds: 5
-            failureThreshold: 5
-          readinessProbe:
-            httpGet:
-              path: /ready
-              port: readiness-probe
-          resources:
-            limits:
-              memory: 170Mi
-            requests:
-              cpu: 100m
-              memory: 70Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              add: [NET_BIND_SERVICE]
-              drop: [ALL]
-            readOnlyRootFilesystem: true
           volumeMounts:
-            - name: config-volume
-              mountPath: /etc/coredns
-              readOnly: true
-      volumes:
-        - name: config-volume
-          configMap:
-            name: coredns
-            items:
-              - key: Corefile
-                path: Corefile
+            - {name: corefile, mountPath: /etc/coredns}
+          readinessProbe:
+            httpGet: {path: /ready, port: 8181}
+          resources:
+            requests: {cpu: 100m, memory: 70Mi}
 `,
 } as const;

@@ -58,7 +58,7 @@ export default {
   coreDns: {
     title: 'Cluster DNS',
     watch:
-      'CoreDNS as kubeadm installs it. From now on every DNS query goes to its pods: kubectl run -it --rm box --image=busybox:1.28 -- nslookup kubernetes.default',
+      'A minimal CoreDNS. From now on every DNS query goes to its pods: kubectl run -it --rm box --image=busybox:1.28 -- nslookup kubernetes.default',
   },
   ingressController: {
     title: 'An ingress controller',

@@ -21,8 +21,7 @@ export default {
   service: { title: 'Service 与它的客户端', watch: '客户端每秒请求一次，每次随机由一个 Pod 应答。把副本数缩到 0 再恢复，看看它的日志。' },
   coreDns: {
     title: '集群 DNS',
-    watch:
-      'kubeadm 安装的 CoreDNS。从此每个域名查询都会发给它的 Pod：kubectl run -it --rm box --image=busybox:1.28 -- nslookup kubernetes.default',
+    watch: '精简版 CoreDNS。从此每个域名查询都会发给它的 Pod：kubectl run -it --rm box --image=busybox:1.28 -- nslookup kubernetes.default',
   },
   ingressController: {
     title: 'Ingress 控制器',

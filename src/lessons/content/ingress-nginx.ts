@@ -1,87 +1,43 @@
+import { serviceAccountWith } from '../../base/manifests/access.ts';
 import type { FileText } from '../../protocol/index.ts';
 
-/** A minimal ingress-nginx installation for a cloud. It omits the admission webhook and the Jobs that create its certificate. */
+const ACCESS = serviceAccountWith('ingress-nginx', 'ingress-nginx', [
+  ['networking.k8s.io', 'ingresses, ingressclasses', 'get, list, watch'],
+  ['networking.k8s.io', 'ingresses/status', 'update'],
+  ['', 'services', 'get, list, watch'],
+  ['discovery.k8s.io', 'endpointslices', 'get, list, watch'],
+  ['', 'events', 'create, patch'],
+  ['coordination.k8s.io', 'leases', 'get, create, update'],
+]);
+
+/** A minimal ingress-nginx behind a cloud load balancer, under the usual object names. It has no admission webhook. */
 export const ingressNginx: FileText = {
   name: 'ingress-nginx.yaml',
   text: `apiVersion: v1
 kind: Namespace
-metadata:
-  name: ingress-nginx
+metadata: {name: ingress-nginx}
 ---
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: ingress-nginx
-  namespace: ingress-nginx
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: ingress-nginx
-rules:
-  - apiGroups: [""]
-    resources: [services]
-    verbs: [get, list, watch]
-  - apiGroups: [discovery.k8s.io]
-    resources: [endpointslices]
-    verbs: [get, list, watch]
-  - apiGroups: [networking.k8s.io]
-    resources: [ingresses, ingressclasses]
-    verbs: [get, list, watch]
-  - apiGroups: [networking.k8s.io]
-    resources: [ingresses/status]
-    verbs: [update]
-  - apiGroups: [""]
-    resources: [events]
-    verbs: [create, patch]
-  - apiGroups: [coordination.k8s.io]
-    resources: [leases]
-    verbs: [get, create, update]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: ingress-nginx
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: ClusterRole
-  name: ingress-nginx
-subjects:
-  - kind: ServiceAccount
-    name: ingress-nginx
-    namespace: ingress-nginx
----
+${ACCESS}---
 apiVersion: v1
 kind: Service
-metadata:
-  name: ingress-nginx-controller
-  namespace: ingress-nginx
+metadata: {name: ingress-nginx-controller, namespace: ingress-nginx}
 spec:
   type: LoadBalancer
   externalTrafficPolicy: Local
-  selector:
-    app.kubernetes.io/name: ingress-nginx
+  selector: {app.kubernetes.io/name: ingress-nginx}
   ports:
-    - name: http
-      port: 80
-      targetPort: http
-    - name: https
-      port: 443
-      targetPort: https
+    - {name: http, port: 80}
+    - {name: https, port: 443}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: ingress-nginx-controller
-  namespace: ingress-nginx
+metadata: {name: ingress-nginx-controller, namespace: ingress-nginx}
 spec:
   selector:
-    matchLabels:
-      app.kubernetes.io/name: ingress-nginx
+    matchLabels: {app.kubernetes.io/name: ingress-nginx}
   template:
     metadata:
-      labels:
-        app.kubernetes.io/name: ingress-nginx
+      labels: {app.kubernetes.io/name: ingress-nginx}
     spec:
       serviceAccountName: ingress-nginx
       containers:
@@ -89,34 +45,17 @@ spec:
           image: registry.k8s.io/ingress-nginx/controller:v1.15.1
           args:
             - /nginx-ingress-controller
-            - --publish-service=$(POD_NAMESPACE)/ingress-nginx-controller
+            - --publish-service=ingress-nginx/ingress-nginx-controller
             - --election-id=ingress-nginx-leader
-            - --controller-class=k8s.io/ingress-nginx
-            - --ingress-class=nginx
-          env:
-            - name: POD_NAMESPACE
-              valueFrom:
-                fieldRef:
-                  fieldPath: metadata.namespace
-          ports:
-            - name: http
-              containerPort: 80
-            - name: https
-              containerPort: 443
           readinessProbe:
-            httpGet:
-              path: /healthz
-              port: 10254
+            httpGet: {path: /healthz, port: 10254}
             initialDelaySeconds: 10
           resources:
-            requests:
-              cpu: 100m
-              memory: 90Mi
+            requests: {cpu: 100m, memory: 90Mi}
 ---
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
-metadata:
-  name: nginx
+metadata: {name: nginx}
 spec:
   controller: k8s.io/ingress-nginx
 `,

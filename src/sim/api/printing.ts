@@ -4,20 +4,13 @@ import type { Container, OwnerReference } from './generated/types.ts';
 import columnsDocument from './generated/columns.json';
 import type { Column } from './kind.ts';
 
-type ColumnRow = readonly [string, Column['type'], string, number, number];
-const descriptions: readonly string[] = columnsDocument.descriptions;
+type ColumnRow = readonly [string, Column['type'], string, number];
 const columnRows = columnsDocument.kinds as unknown as Readonly<Record<string, readonly ColumnRow[] | undefined>>;
 
 /** The columns of a kind's table; those of a kind without a printer if there are none. */
 export function columnsOf(kind: string): readonly Column[] {
   const rows = columnRows[kind] ?? columnRows[''] ?? [];
-  return rows.map(([name, type, format, priority, description]) => ({
-    name,
-    type,
-    format,
-    priority,
-    description: descriptions[description] ?? '',
-  }));
+  return rows.map(([name, type, format, priority]) => ({ name, type, format, priority, description: '' }));
 }
 
 /** Formats a duration as `5m30s`, `4d2h` or `3y`, with one or two units (models duration.HumanDuration). */

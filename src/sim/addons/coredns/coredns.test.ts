@@ -135,7 +135,7 @@ describe('the Corefile', () => {
     cluster.apply(withCorefile('        raedy\n'));
     cluster.run(130);
     expect(cluster.kubectl(['logs', ...DNS_PODS, '--tail=1']).stdout).toContain(
-      "[ERROR] plugin/reload: Corefile changed but reload failed: /etc/coredns/Corefile:7 - Error during parsing: Unknown directive 'raedy'\n",
+      "[ERROR] plugin/reload: Corefile changed but reload failed: /etc/coredns/Corefile:14 - Error during parsing: Unknown directive 'raedy'\n",
     );
     expect(scriptOutput(cluster, 'nslookup shop.example')).toContain('10.96.0.20');
   });
@@ -145,7 +145,7 @@ describe('the Corefile', () => {
     const ended = 'jsonpath={.items[*].status.containerStatuses[0].lastState.terminated.exitCode}';
     expect(cluster.kubectl(['get', 'pods', ...DNS_PODS, '-o', ended]).stdout).toBe('1 1');
     expect(cluster.kubectl(['logs', ...DNS_PODS]).stdout).toMatch(
-      /^(\/etc\/coredns\/Corefile:7 - Error during parsing: Unknown directive 'raedy'\n){2}$/,
+      /^(\/etc\/coredns\/Corefile:14 - Error during parsing: Unknown directive 'raedy'\n){2}$/,
     );
     expect(scriptOutput(cluster, 'nslookup web.default.svc.cluster.local')).toBe(SILENT);
   });

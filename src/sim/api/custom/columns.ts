@@ -7,11 +7,11 @@ import { parseJsonPath } from '../json-path.ts';
 import type { Cell, Column, Kind } from '../kind.ts';
 import { age, columnsOf } from '../printing.ts';
 
-const [nameColumn, createdColumn] = columnsOf('');
+const [nameColumn] = columnsOf('');
 
 /** The default columns of a definition that declares none. */
 const ageOnly: readonly CustomResourceColumnDefinition[] = [
-  { name: 'Age', type: 'date', description: createdColumn?.description ?? '', jsonPath: '.metadata.creationTimestamp' },
+  { name: 'Age', type: 'date', description: '', jsonPath: '.metadata.creationTimestamp' },
 ];
 
 interface Printer {

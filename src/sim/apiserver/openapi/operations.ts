@@ -61,8 +61,6 @@ const LOG = [
   'tailLines',
   'timestamps',
 ];
-const APPLY_MANAGER =
-  ' This field is required for apply requests (application/apply-patch) but optional for non-apply patch types (JsonPatch, MergePatch, StrategicMergePatch).';
 
 const OBJECT_MEDIA = ['application/json', 'application/vnd.kubernetes.protobuf', 'application/yaml'];
 const STREAM_MEDIA = [...OBJECT_MEDIA, 'application/json;stream=watch', 'application/vnd.kubernetes.protobuf;stream=watch'];
@@ -75,7 +73,6 @@ const PATCH_MEDIA = [
 
 const META = { group: '', version: 'v1' };
 const STATUS = refTo(META, 'Status');
-const DEPRECATED_WATCH = "deprecated: use the 'watch' parameter with a list operation instead";
 
 /** A resource or subresource, with the parts that its operation names are built from. */
 interface Target {
@@ -180,7 +177,7 @@ function parameter(name: string, kind: string): JsonObject {
     return {
       name,
       in: 'query',
-      description: 'The container for which to stream logs. Defaults to only container if there is one container in the pod.',
+      description: 'The container to read. Optional if the pod has only one.',
       schema: { type: 'string', uniqueItems: true },
     };
   return described(name, parameterTexts[name] as ParameterData);
@@ -360,11 +357,7 @@ function replaceOperation(target: Target): JsonObject {
 
 function patchOperation(target: Target): JsonObject {
   const media = target.custom ? PATCH_MEDIA.filter((type) => !type.includes('strategic')) : PATCH_MEDIA;
-  const query = parameters(target, [...WRITE, 'force']).map((each) =>
-    each['name'] === 'fieldManager'
-      ? { ...each, description: `${parameterTexts['fieldManager']?.description ?? ''}${APPLY_MANAGER}` }
-      : each,
-  );
+  const query = parameters(target, [...WRITE, 'force']);
   return operation(target, 'patch', `partially update ${specified(target)}`, `patch${idOf(target)}`, {
     parameters: query,
     requestBody: { content: content(media, refTo(META, 'Patch')), required: true },
@@ -374,10 +367,7 @@ function patchOperation(target: Target): JsonObject {
 
 function watchOperation(target: Target, suffix: '' | 'List' | 'ListForAllNamespaces'): JsonObject {
   const { kind } = target.owner;
-  const description =
-    suffix === ''
-      ? `watch changes to an object of kind ${kind}. ${DEPRECATED_WATCH}, filtered to a single item with the 'fieldSelector' parameter.`
-      : `watch individual changes to a list of ${kind}. ${DEPRECATED_WATCH}.`;
+  const description = `watch ${suffix === '' ? 'one' : 'every'} ${kind}. Deprecated: list with watch=true instead.`;
   const id = `watch${idOf(target, suffix === 'ListForAllNamespaces' ? '' : undefined)}${suffix}`;
   return operation(target, suffix === '' ? 'watch' : 'watchlist', description, id, {
     responses: responses(['200'], STREAM_MEDIA, refTo(META, 'WatchEvent')),
@@ -429,7 +419,7 @@ export function informationPaths(groups: readonly string[]): Readonly<Record<str
     '.well-known/openid-configuration': information(
       '/.well-known/openid-configuration/',
       'getServiceAccountIssuerOpenIDConfiguration',
-      "get service account issuer OpenID configuration, also known as the 'OIDC discovery doc'",
+      'get the OpenID configuration',
       'WellKnown',
       { type: 'string' },
       ['application/json'],
@@ -437,7 +427,7 @@ export function informationPaths(groups: readonly string[]): Readonly<Record<str
     'openid/v1/jwks': information(
       '/openid/v1/jwks/',
       'getServiceAccountIssuerOpenIDKeyset',
-      'get service account issuer OpenID JSON Web Key Set (contains public token verification keys)',
+      'get the public keys for service account tokens',
       'openid',
       { type: 'string' },
       ['application/jwk-set+json'],

@@ -23,19 +23,16 @@ const NGINX_SERVER = `server {
 `;
 export const HTTPD_INDEX = '<html><body><h1>It works!</h1></body></html>\n';
 
-const NGINX_MAIN = `user  nginx;
-worker_processes  auto;
-
-error_log  /var/log/nginx/error.log notice;
-pid        /run/nginx.pid;
+const NGINX_MAIN = `# The servers are configured in conf.d.
+user nginx;
+worker_processes auto;
+error_log /var/log/nginx/error.log notice;
 
 events {
-    worker_connections  1024;
 }
 
 http {
-    include       /etc/nginx/mime.types;
-    access_log  /var/log/nginx/access.log  main;
+    access_log /var/log/nginx/access.log;
     include /etc/nginx/conf.d/*.conf;
 }
 `;
