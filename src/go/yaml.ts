@@ -1,309 +1,110 @@
-// Writes values as the YAML of Go's yaml.v2 does, which sigs.k8s.io/yaml and with it the API server use: its choice of
-// quotes, its order of keys, its indentation, and its way of breaking long lines.
-
-type Value = string | number | boolean | null | undefined | readonly Value[] | { readonly [key: string]: Value };
+// Prints JSON values as `kubectl get -o yaml` does, byte for byte. The `yaml` library cannot be configured to quote, fold and order so.
+import { plainScalarValue } from './yaml-scalars.ts';
 
 const INDENT = 2;
-/** Lines are broken at the first blank after this column. */
-const BEST_WIDTH = 80;
+/** A long scalar is folded at its first space after this column. */
+const FOLD_COLUMN = 80;
 /** Longer keys are written in the explicit form, `? key`. */
-const MAX_SIMPLE_KEY_BYTES = 128;
+const MAX_KEY_BYTES = 128;
 
 /** The text of a JSON value, with a line break at its end. Members that are undefined are left out. */
 export function goYaml(value: unknown): string {
-  const writer = new Writer();
-  writer.node(value as Value, 0, false);
-  return writer.finish();
+  const text = entriesOf(value, 0)?.join('\n') ?? inline(value, 0, INDENT);
+  return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-class Writer {
-  private out = '';
-  private column = 0;
+const newLine = (indent: number): string => `\n${' '.repeat(indent)}`;
 
-  finish(): string {
-    return this.out.endsWith('\n') ? this.out : `${this.out}\n`;
-  }
-
-  /** `indent` is where lines of a mapping or sequence begin; the cursor stands after `key:` or `- `, or at a line's beginning. */
-  node(value: Value, indent: number, afterKey: boolean): void {
-    if (Array.isArray(value)) this.sequence(value as readonly Value[], indent, afterKey);
-    else if (typeof value === 'object' && value !== null) this.mapping(value as { readonly [key: string]: Value }, indent, afterKey);
-    else this.scalar(value as Exclude<Value, object>, indent, afterKey);
-  }
-
-  private mapping(value: { readonly [key: string]: Value }, indent: number, afterKey: boolean): void {
-    const keys = Object.keys(value)
-      .filter((key) => value[key] !== undefined)
-      .sort(compareKeys);
-    if (keys.length === 0) return this.write(`${afterKey ? ' ' : ''}{}`);
-    keys.forEach((key, i) => {
-      if (i > 0 || afterKey) this.line(indent);
-      const member = value[key];
-      const inner = Array.isArray(member) ? indent : indent + INDENT;
-      if (isSimpleKey(key)) {
-        this.write(`${keyText(key)}:`);
-        this.node(member, inner, true);
-        return;
-      }
-      this.write('? ');
-      this.scalar(key, indent, false);
-      this.line(indent);
-      this.write(':');
-      this.node(member, inner, true);
-    });
-  }
-
-  private sequence(values: readonly Value[], indent: number, afterKey: boolean): void {
-    if (values.length === 0) return this.write(`${afterKey ? ' ' : ''}[]`);
-    values.forEach((value, i) => {
-      if (i > 0 || afterKey) this.line(indent);
-      this.write('- ');
-      this.node(value, indent + INDENT, false);
-    });
-  }
-
-  private scalar(value: string | number | boolean | null | undefined, indent: number, afterKey: boolean): void {
-    if (afterKey) this.write(' ');
-    if (typeof value !== 'string') return this.write(String(value ?? null));
-    // Continuation lines are indented one step deeper than the mapping.
-    const continued = Math.max(indent, INDENT);
-    switch (styleOf(value)) {
-      case 'plain':
-        return this.folded(value, continued, '', (text) => text);
-      case 'single':
-        return this.folded(value, continued, "'", (text) => (text === "'" ? "''" : text));
-      case 'double':
-        return this.double(value, continued);
-      case 'literal':
-        return this.literal(value, continued);
-    }
-  }
-
-  private folded(text: string, indent: number, quote: string, escape: (character: string) => string): void {
-    const characters = Array.from(text);
-    this.write(quote);
-    characters.forEach((character, i) => {
-      const isBreak =
-        character === ' ' &&
-        characters[i - 1] !== ' ' &&
-        characters[i + 1] !== ' ' &&
-        this.column > BEST_WIDTH &&
-        i > 0 &&
-        i < characters.length - 1;
-      if (isBreak) this.line(indent);
-      else this.write(escape(character));
-    });
-    this.write(quote);
-  }
-
-  private double(text: string, indent: number): void {
-    const characters = Array.from(text);
-    let wasSpace = false;
-    this.write('"');
-    characters.forEach((character, i) => {
-      const isSpace = character === ' ';
-      if (isSpace && !wasSpace && this.column > BEST_WIDTH && i > 0 && i < characters.length - 1) {
-        this.line(indent);
-        if (characters[i + 1] === ' ') this.write('\\');
-      } else this.write(isSpace ? ' ' : escaped(character));
-      wasSpace = isSpace;
-    });
-    this.write('"');
-  }
-
-  private literal(text: string, indent: number): void {
-    const hint = text.startsWith(' ') || text.startsWith('\n') ? String(INDENT) : '';
-    const chomping = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
-    this.write(`|${hint}${chomping}`);
-    const lines = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n');
-    for (const line of lines) {
-      if (line === '') this.line(0);
-      else {
-        this.line(indent);
-        this.write(line);
-      }
-    }
-  }
-
-  private write(text: string): void {
-    this.out += text;
-    this.column += text.length;
-  }
-
-  private line(indent: number): void {
-    this.out += `\n${' '.repeat(indent)}`;
-    this.column = indent;
-  }
+/** The entries of a list or map that starts at column `indent`; undefined for scalars and empty collections. */
+function entriesOf(value: unknown, indent: number): readonly string[] | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const inner = indent + INDENT;
+  const entries = Array.isArray(value)
+    ? value.map((item) => `- ${entriesOf(item, inner)?.join(newLine(inner)) ?? inline(item, inner, inner)}`)
+    : Object.entries(value)
+        .filter(([, member]) => member !== undefined)
+        .sort(([a], [b]) => compareKeys(a, b))
+        .map(([key, member]) => mapEntry(key, member, indent));
+  return entries.length > 0 ? entries : undefined;
 }
 
-type Style = 'plain' | 'single' | 'double' | 'literal';
-
-function styleOf(text: string): Style {
-  const { plain, single, block } = allowedStyles(text);
-  if (text.includes('\n')) return block ? 'literal' : 'double';
-  if (readsAsOther(text)) return 'double';
-  return plain ? 'plain' : single ? 'single' : 'double';
+function mapEntry(key: string, value: unknown, indent: number): string {
+  const isExplicit = key.includes('\n') || new TextEncoder().encode(key).length > MAX_KEY_BYTES;
+  const name = isExplicit ? `? ${inline(key, indent + 2, Math.max(indent, INDENT))}${newLine(indent)}` : inline(key, -Infinity, 0);
+  // A list starts in the column of its key.
+  const inner = Array.isArray(value) ? indent : indent + INDENT;
+  const entries = entriesOf(value, inner);
+  if (entries) return `${name}:${newLine(inner)}${entries.join(newLine(inner))}`;
+  return `${name}: ${inline(value, indent + (isExplicit ? 0 : name.length) + 2, inner)}`;
 }
 
-function keyText(key: string): string {
-  const style = styleOf(key);
-  const quoted = (): string => `"${Array.from(key, escaped).join('')}"`;
-  if (style === 'plain') return key;
-  return style === 'single' ? `'${key.replaceAll("'", "''")}'` : quoted();
+/** Characters that only an escape can show. Those outside the Basic Multilingual Plane are among them. */
+const UNPRINTABLE = /[^\n -~\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u;
+/** Texts that would be read as YAML syntax, or lose a space, without quotes. */
+const SYNTAX = /^(?:[ #,[\]{}&*!|>'"%@`]|---|\.\.\.|[?-](?:\s|$))|:(?:\s|$)|\s#| $/;
+/** Texts that other YAML 1.1 readers take for a merge key, a base-60 number or a timestamp. */
+const AMBIGUOUS =
+  /^(?:<<|[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?|\d{4}-\d\d?-\d\d?(?:[Tt]\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(?:\.\d+)?)?)$/;
+
+/** A scalar or an empty collection that starts at `column` and continues at `indent`. */
+function inline(value: unknown, column: number, indent: number): string {
+  if (typeof value !== 'string')
+    return typeof value === 'number' ? String(value) : Array.isArray(value) ? '[]' : isMap(value) ? '{}' : JSON.stringify(value ?? null);
+  const isMultiline = value.includes('\n');
+  const needsEscapes = UNPRINTABLE.test(value) || (isMultiline && / (?:\n|$)/.test(value));
+  if (needsEscapes || plainScalarValue(value) !== value || AMBIGUOUS.test(value))
+    return fold(`"${value.replace(ESCAPED, escape)}"`, /(?<!^"| ) (?!"$)/, column, indent);
+  if (isMultiline) return literalBlock(value, indent);
+  if (SYNTAX.test(value)) return fold(`'${value.replaceAll("'", "''")}'`, /(?<!^'| ) (?! |'$)/, column, indent);
+  return fold(value, /(?<! ) (?! )/, column, indent);
 }
 
-function isSimpleKey(key: string): boolean {
-  return !key.includes('\n') && new TextEncoder().encode(key).length <= MAX_SIMPLE_KEY_BYTES;
+const isMap = (value: unknown): boolean => typeof value === 'object' && value !== null;
+
+/** Wraps a text at the spaces that `gap` matches. A line that would start with a space protects it with a backslash. */
+function fold(text: string, gap: RegExp, start: number, indent: number): string {
+  if (start + text.length <= FOLD_COLUMN) return text;
+  let column = start;
+  const words = text.split(gap).map((word, i) => {
+    const breaks = i > 0 && column > FOLD_COLUMN;
+    const shown = breaks ? word.replace(/^ /, '\\ ') : i > 0 ? ` ${word}` : word;
+    column = (breaks ? indent : column) + shown.length;
+    return breaks ? newLine(indent) + shown : shown;
+  });
+  return words.join('');
 }
 
-// ---- allowed scalar styles (yaml_emitter_analyze_scalar) ----
-
-const FIRST_INDICATORS = new Set('#,[]{}&*!|>\'"%@`');
-
-function allowedStyles(text: string): { readonly plain: boolean; readonly single: boolean; readonly block: boolean } {
-  const special = hasSpecial(text);
-  const spaceBreak = / \n/.test(text);
-  const edges = /^[ \n]|[ \n]$/.test(text);
-  const exact = !special && !spaceBreak;
-  return {
-    plain: exact && text !== '' && !edges && !text.includes('\n') && !hasIndicators(text),
-    single: exact && !/\n /.test(text),
-    block: exact && !text.endsWith(' '),
-  };
+function literalBlock(text: string, indent: number): string {
+  const hint = /^[ \n]/.test(text) ? String(INDENT) : '';
+  const chomping = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
+  const lines = text.replace(/\n$/, '').split('\n');
+  return `|${hint}${chomping}${lines.map((line) => (line === '' ? '\n' : newLine(indent) + line)).join('')}`;
 }
 
-function hasIndicators(text: string): boolean {
-  const first = text[0] ?? '';
-  if (/^(---|\.\.\.)/.test(text) || FIRST_INDICATORS.has(first)) return true;
-  if (/^[?:-](\s|$)/.test(text)) return true;
-  return /:(\s|$)/.test(text) || /\s#/.test(text);
-}
+const ESCAPED = new RegExp(`["\\\\\\n\\u2028\\u2029]|${UNPRINTABLE.source}`, 'gu');
+const NAMED_CHARACTERS = '\0\x07\b\t\n\v\f\r\x1b"\\\x85\u2028\u2029';
+const ESCAPE_NAMES = '0abtnvfre"\\NLP';
 
-function hasSpecial(text: string): boolean {
-  for (const character of text) if (!isPrintable(character)) return true;
-  return false;
-}
-
-/** The Go emitter treats all characters outside the Basic Multilingual Plane as unprintable. */
-function isPrintable(character: string): boolean {
+function escape(character: string): string {
+  const name = ESCAPE_NAMES[NAMED_CHARACTERS.indexOf(character)];
+  if (name !== undefined) return `\\${name}`;
   const code = character.codePointAt(0) ?? 0;
-  if (code === 0x0a || (code >= 0x20 && code <= 0x7e)) return true;
-  return code >= 0xa0 && code <= 0xfffd && !(code >= 0xd800 && code <= 0xdfff) && code !== 0xfeff;
+  const [letter, digits] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];
+  return `\\${letter}${code.toString(16).toUpperCase().padStart(digits, '0')}`;
 }
 
-const ESCAPES: Readonly<Record<string, string | undefined>> = {
-  '\0': '\\0',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\t': '\\t',
-  '\n': '\\n',
-  '\v': '\\v',
-  '\f': '\\f',
-  '\r': '\\r',
-  '\x1b': '\\e',
-  '"': '\\"',
-  '\\': '\\\\',
-  '\x85': '\\N',
-  '\u2028': '\\L',
-  '\u2029': '\\P',
-};
-
-function escaped(character: string): string {
-  const known = ESCAPES[character];
-  if (known !== undefined) return known;
-  if (isPrintable(character)) return character;
-  const code = character.codePointAt(0) ?? 0;
-  const hex = code.toString(16).toUpperCase();
-  if (code <= 0xff) return `\\x${hex.padStart(2, '0')}`;
-  return code <= 0xffff ? `\\u${hex.padStart(4, '0')}` : `\\U${hex.padStart(8, '0')}`;
-}
-
-// ---- type resolution of plain scalars (resolve) ----
-
-const WORDS = new Set([
-  '',
-  '~',
-  'null',
-  'Null',
-  'NULL',
-  'y',
-  'Y',
-  'yes',
-  'Yes',
-  'YES',
-  'true',
-  'True',
-  'TRUE',
-  'on',
-  'On',
-  'ON',
-  'n',
-  'N',
-  'no',
-  'No',
-  'NO',
-  'false',
-  'False',
-  'FALSE',
-  'off',
-  'Off',
-  'OFF',
-  '.nan',
-  '.NaN',
-  '.NAN',
-  '.inf',
-  '.Inf',
-  '.INF',
-  '+.inf',
-  '+.Inf',
-  '+.INF',
-  '-.inf',
-  '-.Inf',
-  '-.INF',
-  '<<',
-]);
-const FLOAT = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/;
-const INTEGER = /^[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|[1-9][0-9]*|0)$/;
-const BASE_60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
-const TIMESTAMP = /^\d{4}-\d{1,2}-\d{1,2}([Tt]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[+-]\d{2}:\d{2})| \d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?)?$/;
-
-function readsAsOther(text: string): boolean {
-  if (WORDS.has(text)) return true;
-  if (!/^[-+.0-9]/.test(text)) return false;
-  const digits = text.replaceAll('_', '');
-  return BASE_60.test(text) || TIMESTAMP.test(text) || FLOAT.test(digits) || INTEGER.test(digits);
-}
-
-// ---- key order (keyList.Less): letters last, digits by numeric value ----
-
-const isLetter = (character: string): boolean => /\p{L}/u.test(character);
-const isDigit = (character: string | undefined): boolean => character !== undefined && /\p{Nd}/u.test(character);
-
+/** Natural order, decided where two keys first differ: punctuation, then numbers by value, then letters. */
 function compareKeys(a: string, b: string): number {
-  const [left, right] = [Array.from(a), Array.from(b)];
-  for (let i = 0; i < left.length && i < right.length; i++) {
-    const [x = '', y = ''] = [left[i], right[i]];
-    if (x === y) continue;
-    if (isLetter(x) && isLetter(y)) return order(x, y);
-    if (isLetter(x) || isLetter(y)) return isLetter(y) ? -1 : 1;
-    return compareFigures(left, right, i);
-  }
-  return left.length - right.length;
-}
-
-function compareFigures(left: readonly string[], right: readonly string[], at: number): number {
-  const inNumber = (left[at] === '0' || right[at] === '0') && /[1-9]\d*$/.test(left.slice(0, at).join('')) ? '1' : '';
-  const [x, y] = [figuresAt(left, at), figuresAt(right, at)];
-  const difference = Number(`${inNumber}${x}` || 0) - Number(`${inNumber}${y}` || 0);
-  return difference || x.length - y.length || order(left[at] ?? '', right[at] ?? '');
-}
-
-function figuresAt(text: readonly string[], at: number): string {
-  let end = at;
-  while (isDigit(text[end])) end++;
-  return text.slice(at, end).join('');
-}
-
-function order(x: string, y: string): number {
-  return (x.codePointAt(0) ?? 0) - (y.codePointAt(0) ?? 0);
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  if (at === a.length || at === b.length) return a.length - b.length;
+  const sharedDigits = /\d{0,20}$/.exec(a.slice(0, at))?.[0] ?? '';
+  const rank = (key: string): readonly number[] => {
+    const rest = key.slice(at);
+    const digits = /^\d*/.exec(rest)?.[0] ?? '';
+    const code = rest.codePointAt(0) ?? 0;
+    return /^\p{L}/u.test(rest) ? [1, 0, 0, code] : [0, Number(sharedDigits + digits), digits.length, code];
+  };
+  const other = rank(b);
+  return rank(a).reduce((order, each, i) => order || each - (other[i] ?? 0), 0);
 }

@@ -1,5 +1,5 @@
 // Selects the pods and containers that a command targets (models kubectl's podcmd, podutils and polymorphichelpers).
-import { goSort } from '../base/go-sort.ts';
+import { compare } from '../base/order.ts';
 import { parseTime } from '../base/time.ts';
 import type { Container, EphemeralContainer, LabelSelector, Pod } from '../sim/api/generated/types.ts';
 import { formatLabelSelector } from '../sim/api/selectors.ts';
@@ -73,13 +73,13 @@ export function podSelector({ target: { kind, name }, object }: NamedObject, ref
 }
 
 /** The pods of a selector, the best first; waits for the first one if there is none. Throws KubectlError. */
-export function* podsBehind(shell: Shell, selector: string, comesFirst: (a: Pod, b: Pod) => boolean): Work<readonly Pod[]> {
+export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: Pod) => number): Work<readonly Pod[]> {
   const { namespace } = shell;
   const list = yield* fetch<ListOf<Pod> & { readonly metadata: { readonly resourceVersion?: string } }>(
     shell,
     listRequest(PODS, namespace, { labelSelector: selector }),
   );
-  if (list.items.length > 0) return goSort(list.items, comesFirst);
+  if (list.items.length > 0) return list.items.toSorted(order);
   const stream = shell.nextStream();
   const { resourceVersion = '' } = list.metadata;
   yield { type: 'open', stream, request: watchRequest(PODS, namespace, { labelSelector: selector, resourceVersion }), user: shell.user };
@@ -93,7 +93,7 @@ export function* podsBehind(shell: Shell, selector: string, comesFirst: (a: Pod,
 export function* podToTalkTo(shell: Shell, words: readonly string[], namespace = ''): Work<Pod> {
   const found = yield* objectNamed(shell, words, namespace);
   if (found.target.kind.kind === 'Pod') return found.object;
-  const [pod] = yield* podsBehind(shell, podSelector(found, 'cannot attach to'), (a, b) => comesFirst(a, b, true));
+  const [pod] = yield* podsBehind(shell, podSelector(found, 'cannot attach to'), (a, b) => comparePods(a, b, true));
   if (!pod) throw new KubectlError('expected a resource');
   return pod;
 }
@@ -105,18 +105,18 @@ const readySince = ({ status }: Pod): number =>
   parseTime(status?.conditions?.find(({ type, status: is }) => type === 'Ready' && is === 'True')?.lastTransitionTime ?? '') ?? Infinity;
 const restartsOf = ({ status }: Pod): number => Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));
 
-/** Prefers pods that are assigned, running, ready, ready for longer, restarted more often (less often with `likesCalm`), then older. */
-export function comesFirst(a: Pod, b: Pod, likesCalm = false): boolean {
+/** Prefers pods that are assigned, running, ready, ready for longer, restarted more often (less often with `prefersStable`), then older. */
+export function comparePods(a: Pod, b: Pod, prefersStable = false): number {
   const rank = (pod: Pod): readonly number[] => [
     Number(!pod.spec?.nodeName),
-    PHASES[pod.status?.phase ?? ''] ?? (likesCalm ? 2 : 0),
+    PHASES[pod.status?.phase ?? ''] ?? (prefersStable ? 2 : 0),
     Number(readySince(pod) === Infinity),
-    ...(likesCalm ? [Number(pod.metadata.deletionTimestamp !== undefined)] : []),
+    ...(prefersStable ? [Number(pod.metadata.deletionTimestamp !== undefined)] : []),
     readySince(pod),
-    likesCalm ? restartsOf(pod) : -restartsOf(pod),
+    prefersStable ? restartsOf(pod) : -restartsOf(pod),
     parseTime(pod.metadata.creationTimestamp ?? '') ?? Infinity,
   ];
   const [first, second] = [rank(a), rank(b)];
   const at = first.findIndex((each, i) => each !== second[i]);
-  return at >= 0 && (first[at] ?? 0) < (second[at] ?? 0);
+  return compare(first[at] ?? 0, second[at] ?? 0);
 }

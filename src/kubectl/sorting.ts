@@ -1,5 +1,5 @@
-// --sort-by (models kubectl's pkg/cmd/get/sorter.go): its order of equal objects is that of Go's sort.
-import { goSort } from '../base/go-sort.ts';
+// --sort-by. Objects with equal keys keep their order.
+import { compare } from '../base/order.ts';
 import type { Json } from '../sim/api/generated/types.ts';
 import { goQuote } from '../go/format.ts';
 import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
@@ -38,15 +38,16 @@ const missing = (relaxed: string): MissingField =>
 function sorted<T>(shell: Shell, objects: readonly T[], relaxed: string, path: Path, listed: string): readonly T[] {
   const keyed = objects.map((object) => ({ object, key: keyOf(object as Json, path) }));
   if (keyed.length > 0 && keyed.every(({ key }) => key === undefined)) throw missing(relaxed);
-  const comesFirst = (a: Json, b: Json): boolean => {
-    const less = isLess(a, b);
-    if (typeof less === 'boolean') return less;
+  const compareKeys = (a: Json | undefined, b: Json | undefined): number => {
+    if (a === undefined || b === undefined) return Number(b === undefined) - Number(a === undefined);
+    const order = compareValues(a, b);
+    if (typeof order === 'number') return order;
     throw new KubectlError(
-      logLine(shell, 'F', 'sorter.go:374', `Field ${relaxed} in ${listed} is an unsortable type: interface, err: ${less}`),
+      logLine(shell, 'F', 'sorter.go:374', `Field ${relaxed} in ${listed} is an unsortable type: interface, err: ${order}`),
       { isPlain: true },
     );
   };
-  return goSort(keyed, (a, b) => a.key === undefined || (b.key !== undefined && comesFirst(a.key, b.key))).map(({ object }) => object);
+  return keyed.sort((a, b) => compareKeys(a.key, b.key)).map(({ object }) => object);
 }
 
 function keyOf(object: Json, path: Path): Json | undefined {
@@ -59,11 +60,11 @@ function keyOf(object: Json, path: Path): Json | undefined {
 }
 
 /** Compares two values. Returns an error message if they are not comparable. */
-function isLess(a: Json, b: Json): boolean | string {
-  if (a === null || b === null) return a === null && b !== null;
+function compareValues(a: Json, b: Json): number | string {
+  if (a === null || b === null) return Number(b === null) - Number(a === null);
   if (typeof a === 'string' && typeof b === 'string')
-    return (quantityError(a) ?? quantityError(b)) ? a < b : compareQuantities(parseQuantity(a), parseQuantity(b)) < 0;
-  if (typeof a === 'number' && typeof b === 'number') return a < b;
+    return (quantityError(a) ?? quantityError(b)) ? compare(a, b) : compareQuantities(parseQuantity(a), parseQuantity(b));
+  if (typeof a === 'number' && typeof b === 'number') return a - b;
   return typeof a === 'object' || typeof a === 'boolean'
     ? `unsortable type: ${typeof a === 'boolean' ? 'bool' : Array.isArray(a) ? '[]interface {}' : 'map[string]interface {}'}`
     : 'unsortable interface: interface';

@@ -1,5 +1,5 @@
 // kubectl debug: starts a debug container in a running pod, in a copy of it, or on a node (models kubectl's pkg/cmd/debug).
-import { parse } from 'yaml';
+import { isObject } from '../../base/is-object.ts';
 import type { Container, EphemeralContainer, JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import { safeEncodeString } from '../../sim/api/hash.ts';
 import { parseImageName } from '../../sim/api/image-name.ts';
@@ -10,7 +10,7 @@ import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { jsonTags } from '../../sim/api/yaml.ts';
+import { parseYaml } from '../../sim/api/yaml.ts';
 import { textOf } from '../paths.ts';
 import { containersOf, objectNamed } from '../pods.ts';
 import type { Work } from '../program.ts';
@@ -172,7 +172,10 @@ function finished<C extends Container | EphemeralContainer>(shell: Shell, contai
   const file = shell.flags.text('custom');
   if (file === '') return made;
   const text = textOf(shell, file, (problem) => `must pass a container spec json file for custom profile: open ${file}: ${problem}`);
-  const custom = parse(text, { customTags: jsonTags }) as JsonObject;
+  const parsed = parseYaml(text);
+  if (parsed.problem || !isObject(parsed.value))
+    throw new KubectlError(`${file} does not contain a valid container spec: ${parsed.problem?.message ?? 'expected a map of fields'}`);
+  const custom = parsed.value as JsonObject;
   if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in custom))
     throw new KubectlError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
   return applyStrategicMergePatch(made as unknown as JsonObject, custom, schemaOf('io.k8s.api.core.v1.Container')) as unknown as C;

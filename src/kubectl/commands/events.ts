@@ -1,5 +1,4 @@
 // kubectl events (models kubectl's pkg/cmd/events).
-import { goSort } from '../../base/go-sort.ts';
 import { parseTime } from '../../base/time.ts';
 import type { Event, JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
@@ -50,7 +49,7 @@ export const events: Command = {
     const found = (yield* fetch<ListOf<Event>>(shell, listRequest(EVENTS, namespace, options))).items.filter(isWanted);
     if (found.length > 0)
       show(
-        goSort(found, (a, b) => lastSeenUs(a) < lastSeenUs(b)),
+        found.toSorted((a, b) => lastSeenUs(a) - lastSeenUs(b)),
         true,
       );
     else shell.note(namespace === '' ? 'No events found.' : `No events found in ${namespace} namespace.`);

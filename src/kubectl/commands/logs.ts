@@ -6,7 +6,7 @@ import { listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
-import { comesFirst, containerOf, containersOf, objectNamed, podSelector, podsBehind } from '../pods.ts';
+import { comparePods, containerOf, containersOf, objectNamed, podSelector, podsBehind } from '../pods.ts';
 import type { NamedObject } from '../pods.ts';
 import { SECOND_US } from '../polling.ts';
 import type { Work } from '../program.ts';
@@ -125,7 +125,7 @@ function* named(shell: Shell): Work<NamedObject> {
 function* podsOf(shell: Shell): Work<readonly Pod[]> {
   const found = yield* named(shell);
   if (found.target.kind.kind === 'Pod') return [found.object];
-  const pods = yield* podsBehind(shell, podSelector(found, 'cannot get the logs from'), comesFirst);
+  const pods = yield* podsBehind(shell, podSelector(found, 'cannot get the logs from'), comparePods);
   if (shell.flags.on('all-pods') || pods.length < 2) return pods;
   shell.note(`Found ${pods.length} pods, using pod/${pods[0]?.metadata.name ?? ''}`);
   return pods.slice(0, 1);

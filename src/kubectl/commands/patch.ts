@@ -1,5 +1,4 @@
 // kubectl patch (models kubectl's pkg/cmd/patch).
-import { parse } from 'yaml';
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { parseGoJson } from '../../go/json.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
@@ -11,7 +10,7 @@ import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { jsonTags } from '../../sim/api/yaml.ts';
+import { parseYaml } from '../../sim/api/yaml.ts';
 import { textOf } from '../paths.ts';
 import { afresh, dryRunOf, requirePrinter, say } from '../print.ts';
 import type { Work } from '../program.ts';
@@ -21,7 +20,7 @@ import { visit } from '../selection.ts';
 import { send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, recorded, writeFlags, writing } from '../writes.ts';
-import { yamlProblem } from '../../sim/api/yaml-problem.ts';
+import { formatProblem } from '../../sim/api/yaml-problem.ts';
 
 const TYPES: Readonly<Record<string, PatchType | undefined>> = { json: 'json', merge: 'merge', strategic: 'strategic' };
 const MEDIA_TYPES: Readonly<Record<PatchType, string>> = {
@@ -78,16 +77,9 @@ function readerOf(shown: string, text: string, type: PatchType): (isHere: boolea
       throw new KubectlError(message, { status: { reason: 'BadRequest', code: 400, message } });
     };
   }
-  const unreadable = (problem: string): KubectlError => new KubectlError(`unable to parse ${JSON.stringify(shown)}: yaml: ${problem}`);
-  const problem = yamlProblem(text);
-  if (problem !== undefined) throw unreadable(problem);
-  try {
-    const body = parse(text, { version: '1.1', customTags: jsonTags, uniqueKeys: false, logLevel: 'silent' }) as Json;
-    return () => body;
-  } catch (error) {
-    // At this point only an alias can fail.
-    throw unreadable((error as Error).message);
-  }
+  const parsed = parseYaml(text);
+  if (parsed.problem) throw new KubectlError(`unable to parse ${JSON.stringify(shown)}: ${formatProblem(text, parsed.problem)}`);
+  return () => parsed.value;
 }
 
 function* patchItem(shell: Shell, item: Item, type: PatchType, read: (isHere: boolean) => Json): Work {

@@ -1,5 +1,5 @@
 // Containers of pods and of pod templates (models kubectl's describeContainers).
-import { goSort } from '../../base/go-sort.ts';
+import { by } from '../../base/order.ts';
 import type {
   Container,
   ContainerPort,
@@ -65,7 +65,7 @@ function oneContainer(container: Container, status: ContainerStatus | undefined,
     ...(volumeDevices.length > 0
       ? [
           `Devices:${noMounts(container)}`,
-          goSort(volumeDevices, (a, b) => a.devicePath < b.devicePath).map(({ devicePath, name }) => `${devicePath} from ${name}`),
+          volumeDevices.toSorted(by(({ devicePath }) => devicePath)).map(({ devicePath, name }) => `${devicePath} from ${name}`),
         ]
       : []),
   ];
@@ -196,7 +196,7 @@ function resourceValue({ resource, divisor = '0' }: ResourceFieldSelector, { res
 const noMounts = ({ volumeMounts = [] }: Container): string => (volumeMounts.length === 0 ? '\t<none>' : '');
 
 function mountLines(container: Container): Lines {
-  const mounts = goSort(container.volumeMounts ?? [], (a, b) => a.mountPath < b.mountPath);
+  const mounts = (container.volumeMounts ?? []).toSorted(by(({ mountPath }) => mountPath));
   return [
     `Mounts:${noMounts(container)}`,
     mounts.map(

@@ -1,5 +1,5 @@
 // The events of an object (models kubectl's searchEvents and DescribeEvents).
-import { goSort } from '../../base/go-sort.ts';
+import { by } from '../../base/order.ts';
 import type { Event } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { age } from '../../sim/api/printing.ts';
@@ -46,7 +46,7 @@ export function intervalOf({ eventTime, firstTimestamp, lastTimestamp, series, c
 export function eventLines(events: readonly Event[], nowMs: number): Lines {
   if (events.length === 0) return ['Events:\t<none>'];
   // Those without a last timestamp, such as the scheduler's, come first.
-  const sorted = goSort(events, (a, b) => (a.lastTimestamp ?? '') < (b.lastTimestamp ?? ''));
+  const sorted = events.toSorted(by((event) => event.lastTimestamp ?? ''));
   return [
     'Events:',
     [

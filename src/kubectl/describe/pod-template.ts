@@ -1,5 +1,5 @@
 // Pod templates, and the scheduling constraints that they share with pods.
-import { goSort } from '../../base/go-sort.ts';
+import { by } from '../../base/order.ts';
 import type { PodSpec, PodTemplateSpec, Toleration } from '../../sim/api/generated/types.ts';
 import { formatLabelSelector } from '../../sim/api/selectors.ts';
 import { containerLines } from './containers.ts';
@@ -42,18 +42,16 @@ export function templateLines(template: PodTemplateSpec | undefined): Lines {
 export function tolerationLines(title: string, tolerations: readonly Toleration[] | undefined): readonly string[] {
   return column(
     title,
-    goSort(tolerations ?? [], (a, b) => (a.key ?? '') < (b.key ?? '')).map(
-      ({ key = '', value = '', effect = '', operator, tolerationSeconds }) => {
-        const what = `${key}${value === '' ? '' : `=${value}`}${effect === '' ? '' : `:${effect}`}`;
-        const exists = operator === 'Exists' && value === '' ? `${what === '' ? '' : ' '}op=Exists` : '';
-        return `${what}${exists}${tolerationSeconds === undefined ? '' : ` for ${tolerationSeconds}s`}`;
-      },
-    ),
+    (tolerations ?? []).toSorted(by(({ key = '' }) => key)).map(({ key = '', value = '', effect = '', operator, tolerationSeconds }) => {
+      const what = `${key}${value === '' ? '' : `=${value}`}${effect === '' ? '' : `:${effect}`}`;
+      const exists = operator === 'Exists' && value === '' ? `${what === '' ? '' : ' '}op=Exists` : '';
+      return `${what}${exists}${tolerationSeconds === undefined ? '' : ` for ${tolerationSeconds}s`}`;
+    }),
   );
 }
 
 export function spreadLines(spec: PodSpec | undefined, space: string): readonly string[] {
-  const constraints = goSort(spec?.topologySpreadConstraints ?? [], (a, b) => a.topologyKey < b.topologyKey);
+  const constraints = (spec?.topologySpreadConstraints ?? []).toSorted(by(({ topologyKey }) => topologyKey));
   if (constraints.length === 0) return [];
   return column(
     `${space}Topology Spread Constraints`,

@@ -15,7 +15,7 @@ import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { unifiedDiff } from '../../unified-diff.ts';
+import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { managerFlag } from '../../writes.ts';
 import { APPLY_FLAGS } from './apply.ts';
 import { createLive, liveObject, patchFor, patchLive } from './patcher.ts';

@@ -1,5 +1,5 @@
 // What kubectl top prints (models kubectl's pkg/metricsutil).
-import { goSort } from '../../../base/go-sort.ts';
+import { compare } from '../../../base/order.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
 import type { NodeMetrics, PodMetrics } from '../../../sim/api/metrics.ts';
 import type { Shell } from '../../shell.ts';
@@ -36,7 +36,7 @@ interface Row {
 
 /** Sorts by highest usage, or by name. */
 function sorted<T extends Row>(rows: readonly T[], by: string): readonly T[] {
-  return goSort(rows, (a, b) => (by === 'cpu' || by === 'memory' ? a.used[by] > b.used[by] : a.key < b.key));
+  return rows.toSorted((a, b) => (by === 'cpu' || by === 'memory' ? compare(b.used[by], a.used[by]) : compare(a.key, b.key)));
 }
 
 /** Each cell ends with a tab, so the last column is as wide as the others. */

@@ -1,6 +1,6 @@
 // PersistentVolumeClaims (models pkg/registry/core/persistentvolumeclaim).
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus } from '../generated/types.ts';
-import { unifiedDiff } from '../difflib.ts';
+import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { change, fill, without } from '../defaults/fill.ts';
 import { defaultClaimSpec } from '../defaults/pod.ts';
 import { roundResources } from '../defaults/resources.ts';
@@ -117,6 +117,7 @@ function validateChanges(next: PersistentVolumeClaim, old: PersistentVolumeClaim
     const difference = unifiedDiff(
       indentedInternal(before, 'core.PersistentVolumeClaimSpec'),
       indentedInternal(compared, 'core.PersistentVolumeClaimSpec'),
+      'longest-run',
     );
     errors.forbidden(specPath, `${immutableSpec}\n${difference}`);
   }

@@ -10,7 +10,7 @@ import type {
   SecretReference,
   VolumeNodeAffinity,
 } from '../generated/types.ts';
-import { unifiedDiff } from '../difflib.ts';
+import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { indentedInternal, internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { formatQuantity, parseQuantity, quantityValue } from '../quantity.ts';
@@ -234,6 +234,7 @@ export function validateVolumeChanges(after: PersistentVolumeSpec, before: Persi
     const difference = unifiedDiff(
       indentedInternal(old, 'core.PersistentVolumeSource'),
       indentedInternal(source, 'core.PersistentVolumeSource'),
+      'longest-run',
     );
     errors.forbidden(specPath.child('persistentvolumesource'), `spec.persistentvolumesource is immutable after creation\n${difference}`);
   }

@@ -1,6 +1,6 @@
 // Validates pod updates (models ValidatePodUpdate and related functions).
 import type { Container, EphemeralContainer, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../generated/types.ts';
-import { unifiedDiff } from '../difflib.ts';
+import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { indentedInternal, internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { UpdateChecks } from '../kinds/define.ts';
@@ -37,7 +37,7 @@ export function validatePodUpdate(next: Pod, old: Pod, errors: Errors, checks: U
       ? withoutUpdates(after, before)
       : withoutGatedUpdates(withoutUpdates(after, before), before, errors);
   if (jsonEqual(rest, before)) return;
-  const difference = unifiedDiff(indentedInternal(before, 'core.PodSpec'), indentedInternal(rest, 'core.PodSpec'));
+  const difference = unifiedDiff(indentedInternal(before, 'core.PodSpec'), indentedInternal(rest, 'core.PodSpec'), 'longest-run');
   errors.forbidden(specPath, `pod updates may not change fields other than ${updatable}\n${difference}`);
 }
 
@@ -197,6 +197,7 @@ export function validateEphemeralContainersUpdate(next: Pod, old: Pod, errors: E
       const difference = unifiedDiff(
         indentedInternal(container, 'core.EphemeralContainer'),
         indentedInternal(now, 'core.EphemeralContainer'),
+        'longest-run',
       );
       errors.forbidden(path, `existing ephemeral containers "${container.name}" may not be changed\n${difference}`);
     }

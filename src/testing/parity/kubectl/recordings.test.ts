@@ -74,9 +74,13 @@ const STRUCTURES: Readonly<Record<string, readonly string[]>> = structures;
 /** The `explain` cases whose descriptions are all the same in the client library. They are also compared byte for byte. */
 const EXACT_EXPLAINS: readonly string[] = ['08', '09', '11', '12', '13', '15', '20', '23'].map((number) => `explain-${number}`);
 
+/** These sort more than a dozen rows with equal keys. Go's sort shuffles such rows and ours keeps their order, so only the rows are compared. */
+const SORTED_WITH_TIES: readonly string[] = ['get-flags-20', 'get-flags-25', 'events-10'];
+
 /** Returns the parts to compare of what was printed and of what was recorded. */
 function comparable(printed: Printed, recording: Recording): readonly [unknown, unknown] {
-  if (recording.digest === undefined) return [view(printed, recording), view(recording, recording)];
+  const rules: Recording = SORTED_WITH_TIES.includes(recording.id) ? { ...recording, normalize: ['sortlines'] } : recording;
+  if (recording.digest === undefined) return [view(printed, rules), view(recording, rules)];
   const isExact = EXACT_EXPLAINS.includes(recording.id);
   const { exitCode, stdout = '', stderr } = printed;
   return [
