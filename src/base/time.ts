@@ -116,3 +116,5 @@ function unixUsOf(text: string): number | undefined {
     daysFromCivil(Number(year), Number(month), Number(day)) * DAY_S + Number(hour) * 3600 + Number(minute) * 60 + Number(second) - offsetS;
   return seconds * 1_000_000 + Number(fraction.padEnd(6, '0').slice(0, 6));
 }
+
+export const SECOND_US = 1_000_000;

@@ -1,4 +1,4 @@
-// Go templates as trees (models text/template/parse).
+// Parses Go templates in one pass over the tokens, with a stack of the blocks that are still open.
 import type { Json } from '../../sim/api/generated/types.ts';
 import { goQuote, goUnquote } from '../../go/format.ts';
 import { parseError, tokensOf } from './lexer.ts';
@@ -39,27 +39,33 @@ export interface Template {
   /** What `define` and `block` name. */ readonly named: ReadonlyMap<string, readonly Node[]>;
 }
 
-interface Body {
-  readonly nodes: readonly Node[];
-  /** `end` or `else`. */ readonly ended: string;
+/** A block that waits for its `{{end}}`. */
+interface OpenBlock {
+  readonly type: 'if' | 'with' | 'range' | 'define';
+  readonly body: Node[];
+  readonly otherwise: Node[];
+  readonly outerVariables: readonly string[];
+  /** The name that a `define` or `block` gives its body. */
+  readonly name?: string;
+  /** Opened by `{{else if}}` or `{{else with}}`, so it shares its parent's `{{end}}`. */
+  readonly isChained?: boolean;
+  hasElse?: boolean;
 }
 
 /** Throws TemplateError. */
 export function parseTemplate(source: string, functions: ReadonlySet<string>): Template {
-  const parser = new Parser(source, functions);
-  const { nodes, ended } = parser.body();
-  if (ended !== 'EOF') throw parser.wrong(`unexpected {{${ended}}}`);
-  return { source, nodes, named: parser.named };
+  return new Parser(source, functions).parse();
 }
 
 class Parser {
-  readonly named = new Map<string, readonly Node[]>();
+  private readonly nodes: Node[] = [];
+  private readonly open: OpenBlock[] = [];
+  private readonly named = new Map<string, readonly Node[]>();
   private readonly source: string;
   private readonly functions: ReadonlySet<string>;
   private readonly tokens: readonly Token[];
   private next = 0;
   private variables: readonly string[] = ['$'];
-  private ranges = 0;
 
   constructor(source: string, functions: ReadonlySet<string>) {
     this.source = source;
@@ -67,7 +73,7 @@ class Parser {
     this.tokens = tokensOf(source);
   }
 
-  wrong(message: string): TemplateError {
+  private wrong(message: string): TemplateError {
     return parseError(this.source, this.tokens[Math.max(0, this.next - 1)]?.at ?? 0, message);
   }
 
@@ -95,25 +101,19 @@ class Parser {
     return this.peek();
   }
 
-  /** Up to `end` or `else`, or the template's end. */
-  body(): Body {
-    const nodes: Node[] = [];
-    for (;;) {
-      const token = this.take();
-      if (token.type === 'end') return { nodes, ended: 'EOF' };
-      if (token.type === 'text') {
-        nodes.push({ type: 'text', text: token.text });
-        continue;
-      }
-      const word = this.peekWord();
-      if (word.type === 'keyword' && (word.text === 'end' || word.text === 'else')) {
-        this.next++;
-        if (word.text === 'end') this.close('end');
-        return { nodes, ended: word.text };
-      }
-      const node = word.type === 'keyword' && word.text !== 'nil' ? this.statement(this.take()) : this.printed();
-      if (node) nodes.push(node);
+  parse(): Template {
+    for (let token = this.take(); token.type !== 'end'; token = this.take()) {
+      if (token.type === 'text') this.add({ type: 'text', text: token.text });
+      else if (this.peekWord().type === 'keyword' && this.peek().text !== 'nil') this.keyword(this.take().text);
+      else this.add({ type: 'print', pipe: this.pipe('command', 'close') });
     }
+    if (this.open.length > 0) throw this.wrong('unexpected EOF');
+    return { source: this.source, nodes: this.nodes, named: this.named };
+  }
+
+  private add(node: Node): void {
+    const block = this.open.at(-1);
+    (block?.hasElse ? block.otherwise : (block?.body ?? this.nodes)).push(node);
   }
 
   private close(where: string): void {
@@ -121,98 +121,78 @@ class Parser {
     if (token.type !== 'close') throw this.unexpected(token, where);
   }
 
-  private printed(): Node {
-    const pipe = this.pipe('command', 'close');
-    return { type: 'print', pipe };
+  private keyword(word: string): void {
+    if (word === 'if' || word === 'with' || word === 'range') return this.push(word, false);
+    if (word === 'else') return this.switchToElse();
+    if (word === 'end') return this.pop();
+    if (word !== 'break' && word !== 'continue') return this.namedTemplate(word);
+    if (!this.open.some(({ type, hasElse }) => type === 'range' && !hasElse)) throw this.wrong(`{{${word}}} outside {{range}}`);
+    this.close(`{{${word}}}`);
+    this.add({ type: word });
   }
 
-  private statement({ text }: Token): Node | undefined {
-    switch (text) {
-      case 'if':
-      case 'with':
-      case 'range':
-        return this.block(text);
-      case 'break':
-      case 'continue':
-        if (this.ranges === 0) throw this.wrong(`{{${text}}} outside {{range}}`);
-        this.close(`{{${text}}}`);
-        return { type: text };
-      case 'define':
-        return this.definition();
-      default:
-        return this.call(text);
-    }
+  private push(type: 'if' | 'with' | 'range', isChained: boolean): void {
+    const block: OpenBlock = { type, body: [], otherwise: [], outerVariables: this.variables, isChained };
+    this.add({ type, pipe: this.pipe(type, 'close'), body: block.body, otherwise: block.otherwise });
+    this.open.push(block);
   }
 
-  private block(type: 'if' | 'with' | 'range'): Node {
-    const before = this.variables;
-    const pipe = this.pipe(type, 'close');
-    if (type === 'range') this.ranges++;
-    const { nodes, ended } = this.body();
-    if (type === 'range') this.ranges--;
-    if (ended === 'EOF') throw this.wrong('unexpected EOF');
-    const otherwise = ended === 'else' ? this.alternative(type) : [];
-    this.variables = before;
-    return { type, pipe, body: nodes, otherwise };
+  private switchToElse(): void {
+    const block = this.open.at(-1);
+    if (!block || block.type === 'define') throw this.wrong(`unexpected {{else}}${block ? ' in define clause' : ''}`);
+    if (block.hasElse) throw this.wrong('expected end; found {{else}}');
+    block.hasElse = true;
+    if (block.type === 'range' || this.peekWord().text !== block.type) return this.close('else');
+    this.next++;
+    this.push(block.type, true);
   }
 
-  private alternative(type: string): readonly Node[] {
-    const word = this.peekWord();
-    if (word.type === 'keyword' && word.text === type && (type === 'if' || type === 'with')) {
-      this.next++;
-      return [this.block(type)];
-    }
-    this.close('else');
-    const { nodes, ended } = this.body();
-    if (ended === 'EOF') throw this.wrong('unexpected EOF');
-    if (ended === 'else') throw this.wrong('expected end; found {{else}}');
-    return nodes;
+  private pop(): void {
+    this.close('end');
+    let block = this.open.pop();
+    while (block?.isChained) block = this.open.pop();
+    if (!block) throw this.wrong('unexpected {{end}}');
+    this.variables = block.outerVariables;
+    if (block.name !== undefined) this.named.set(block.name, block.body);
   }
 
-  private templateName(where: string): string {
+  /** `template` calls a named template, `define` declares one, and `block` does both. */
+  private namedTemplate(word: string): void {
+    const where = `${word} clause`;
     const token = this.takeWord();
     if (token.type !== 'string') throw this.unexpected(token, where);
-    return textOf(token.text) ?? '';
-  }
-
-  private definition(): undefined {
-    const name = this.templateName('define clause');
-    this.close('define clause');
-    this.named.set(name, this.inner());
-  }
-
-  private inner(): readonly Node[] {
-    const before = this.variables;
+    const name = textOf(token.text) ?? '';
+    const pipe = word === 'define' || this.peekWord().type === 'close' ? undefined : this.pipe(where, 'close');
+    if (!pipe) this.close(where);
+    if (word !== 'define') this.add({ type: 'template', name, pipe, at: token.at });
+    if (word === 'template') return;
+    this.open.push({ type: 'define', name, body: [], otherwise: [], outerVariables: this.variables });
     this.variables = ['$'];
-    const { nodes, ended } = this.body();
-    if (ended !== 'end') throw this.wrong(ended === 'EOF' ? 'unexpected EOF' : `unexpected {{${ended}}} in define clause`);
-    this.variables = before;
-    return nodes;
   }
 
-  /** `template` and `block`. */
-  private call(word: string): Node {
-    const { at } = this.peekWord();
-    const name = this.templateName(`${word} clause`);
-    const pipe = this.peekWord().type === 'close' ? undefined : this.pipe(`${word} clause`, 'close');
-    if (!pipe) this.next++;
-    if (word === 'block') this.named.set(name, this.inner());
-    return { type: 'template', name, pipe, at };
-  }
-
+  /** Collects operands up to `end`. Each `|` starts another command. */
   private pipe(where: string, end: 'close' | ')'): Pipe {
     const { at } = this.peekWord();
     const { variables, assigns } = this.declared(where);
-    const commands: (readonly Operand[])[] = [];
-    for (;;) {
-      const token = this.peekWord();
-      if (token.type === end || token.text === end) break;
-      commands.push(this.command(where, end));
+    const isEnd = ({ type, text }: Token): boolean => type === end || text === end;
+    let operands: Operand[] = [];
+    const commands = [operands];
+    while (!isEnd(this.peekWord())) {
+      if (this.peek().text === '|') {
+        this.next++;
+        if (operands.length === 0 && !isEnd(this.peekWord())) throw this.wrong('empty command');
+        operands = [];
+        commands.push(operands);
+        continue;
+      }
+      operands.push(this.operand(where));
+      const after = this.peek();
+      if (after.type !== 'space' && after.text !== '|' && !isEnd(after)) throw this.unexpected(this.take(), 'operand');
     }
-    if (commands.length === 0) throw this.wrong(`missing value for ${where}`);
-    const close = this.take();
-    this.variables = [...this.variables, ...(assigns ? [] : variables)];
-    return { at, text: this.source.slice(at, close.at).trim(), variables, assigns, commands };
+    if (operands.length === 0) throw this.wrong(`missing value for ${where}`);
+    const text = this.source.slice(at, this.take().at).trim();
+    if (!assigns) this.variables = [...this.variables, ...variables];
+    return { at, text, variables, assigns, commands };
   }
 
   /** `$x :=`, `$i, $x :=` and `$x =`. */
@@ -232,25 +212,6 @@ class Parser {
     }
     this.next = from;
     return { variables: [], assigns: false };
-  }
-
-  private command(where: string, end: string): readonly Operand[] {
-    const operands: Operand[] = [];
-    for (;;) {
-      const token = this.peekWord();
-      if (token.type === end || token.text === end) break;
-      if (token.text === '|') {
-        this.next++;
-        const after = this.peekWord();
-        if (after.type === end || after.text === end) throw this.wrong(`missing value for ${where}`);
-        break;
-      }
-      operands.push(this.operand(where));
-      const { type, text } = this.peek();
-      if (type !== 'space' && type !== end && text !== end && text !== '|') throw this.unexpected(this.take(), 'operand');
-    }
-    if (operands.length === 0) throw this.wrong('empty command');
-    return operands;
   }
 
   private operand(where: string): Operand {

@@ -1,4 +1,4 @@
-// Which pods to replace now (models daemon/update.go).
+// Decides which pods a rolling update replaces now: each node is in one stage of the update, and the limits say how many may move on.
 import type { DaemonSet, Node, Pod } from '../../api/generated/types.ts';
 import { isAvailable } from '../pods.ts';
 import { limits } from './sizes.ts';
@@ -19,82 +19,53 @@ export interface RollingInput {
   readonly unixUs: number;
 }
 
-/** Returns a node's new and old pod, or undefined if there are several of either, which the core loop resolves first. */
-function pair(
-  { set, hash }: RollingInput,
-  pods: readonly Pod[],
-): { readonly fresh: Pod | undefined; readonly old: Pod | undefined } | undefined {
+/**
+ * `outdated` and `broken` nodes have only an old pod, which is available or not; `updated` and `starting` nodes likewise only a new one.
+ * A node with both is `surging` until the new one is available, and then `replaced`. A `crowded` node has two of one version.
+ */
+type Stage = 'empty' | 'outdated' | 'broken' | 'updated' | 'starting' | 'surging' | 'replaced' | 'crowded';
+
+interface NodeStage {
+  readonly name: string;
+  readonly stage: Stage;
+  readonly old: readonly Pod[];
+  readonly isServing: boolean;
+}
+
+function stageOf({ set, hash, unixUs }: RollingInput, name: string, pods: readonly Pod[]): NodeStage {
   const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   const fresh = alive.filter((pod) => isUpdated(set, pod, hash));
-  if (fresh.length > 1 || alive.length - fresh.length > 1) return undefined;
-  return { fresh: fresh[0], old: alive.find((pod) => !fresh.includes(pod)) };
+  const old = alive.filter((pod) => !fresh.includes(pod));
+  const works = (version: readonly Pod[]): boolean => version.some((pod) => isAvailable(pod, set.spec?.minReadySeconds ?? 0, unixUs));
+  const at = (stage: Stage): NodeStage => ({ name, stage, old, isServing: stage !== 'crowded' && works(old.length > 0 ? old : fresh) });
+  if (fresh.length > 1 || old.length > 1) return at('crowded');
+  if (alive.length === 0) return at('empty');
+  if (alive.length === 2) return at(works(fresh) ? 'replaced' : 'surging');
+  if (old.length === 1) return at(works(old) ? 'outdated' : 'broken');
+  return at(works(fresh) ? 'updated' : 'starting');
 }
+
+const first = <T>(count: number, items: readonly T[]): readonly T[] => items.slice(0, Math.max(0, count));
 
 export function replacement(input: RollingInput): Replacement {
-  const wanted = input.nodes.filter((node) => fit(input.set, node).run).map((node) => node.metadata.name ?? '');
-  const byNode = new Map(input.byNode);
-  for (const name of wanted) if (!byNode.has(name)) byNode.set(name, []);
-  const { surge, unavailable } = limits(input.set, wanted.length);
-  return surge === 0 ? withoutSurge(input, byNode, unavailable) : withSurge(input, byNode, surge, wanted.length);
-}
-
-/** Deletes old pods, leaving at most `most` nodes without an available pod. */
-function withoutSurge(input: RollingInput, byNode: ReadonlyMap<string, readonly Pod[]>, most: number): Replacement {
-  const available = (pod: Pod): boolean => isAvailable(pod, input.set.spec?.minReadySeconds ?? 0, input.unixUs);
-  let unavailable = 0;
-  const broken: Pod[] = [];
-  const candidates: Pod[] = [];
-  for (const pods of byNode.values()) {
-    const { fresh, old } = pair(input, pods) ?? { fresh: undefined, old: undefined };
-    if ((fresh === undefined) === (old === undefined)) unavailable++;
-    else if (fresh) unavailable += available(fresh) ? 0 : 1;
-    else if (old && !available(old)) {
-      broken.push(old);
-      unavailable++;
-    } else if (old && unavailable < most) candidates.push(old);
+  const wanted = new Set(input.nodes.filter((node) => fit(input.set, node).run).map((node) => node.metadata.name ?? ''));
+  const nodes = [...new Set([...input.byNode.keys(), ...wanted])].map((name) => stageOf(input, name, input.byNode.get(name) ?? []));
+  const inStage = (...stages: readonly Stage[]): readonly NodeStage[] => nodes.filter(({ stage }) => stages.includes(stage));
+  const { surge, unavailable } = limits(input.set, wanted.size);
+  if (surge === 0) {
+    const unsettled = nodes.length - inStage('outdated', 'updated').length;
+    return { pods: [...inStage('broken'), ...first(unavailable - unsettled, inStage('outdated'))].flatMap(({ old }) => old), nodes: [] };
   }
-  return { pods: [...broken, ...candidates.slice(0, Math.max(0, most - unavailable))], nodes: [] };
-}
-
-interface Surge {
-  surging: number;
-  available: number;
-  done: Pod[];
-  misplaced: Pod[];
-  broken: string[];
-  candidates: string[];
-}
-
-/** Creates new pods first, on at most `most` nodes at once, and deletes each old pod once its replacement is available. */
-function withSurge(input: RollingInput, byNode: ReadonlyMap<string, readonly Pod[]>, most: number, desired: number): Replacement {
-  const count: Surge = { surging: 0, available: 0, done: [], misplaced: [], broken: [], candidates: [] };
-  for (const [node, pods] of byNode) {
-    const both = pair(input, pods);
-    if (both) surgeOn(input, node, both.fresh, both.old, most, count);
-    else count.surging++;
-  }
-  const spare = Math.max(0, Math.min(count.available - desired, count.misplaced.length));
+  // With surge, a node that should no longer run the pod gets no new one. Its old pod goes if it is broken, or if others serve enough.
+  const stays = ({ name }: NodeStage): boolean => wanted.has(name);
+  const finished = inStage('replaced', 'broken').filter((node) => node.stage === 'replaced' || !stays(node));
+  const spare = first(
+    nodes.filter(({ isServing }) => isServing).length - wanted.size,
+    inStage('outdated').filter((node) => !stays(node)),
+  );
+  const next = first(surge - inStage('surging', 'crowded').length, inStage('outdated').filter(stays));
   return {
-    pods: [...count.done, ...count.misplaced.slice(0, spare)],
-    nodes: [...count.broken, ...count.candidates.slice(0, Math.max(0, most - count.surging))],
+    pods: [...finished, ...spare].flatMap(({ old }) => old),
+    nodes: [...inStage('broken').filter(stays), ...next].map(({ name }) => name),
   };
-}
-
-function surgeOn(input: RollingInput, name: string, fresh: Pod | undefined, old: Pod | undefined, most: number, count: Surge): void {
-  const available = (pod: Pod): boolean => isAvailable(pod, input.set.spec?.minReadySeconds ?? 0, input.unixUs);
-  const counted = old ?? fresh;
-  if (counted && available(counted)) count.available++;
-  if (!old) return;
-  if (fresh) {
-    if (available(fresh)) count.done.push(old);
-    else count.surging++;
-    return;
-  }
-  const node = input.nodes.find((candidate) => candidate.metadata.name === name);
-  const belongs = node !== undefined && fit(input.set, node).run;
-  if (!available(old)) {
-    if (belongs) count.broken.push(name);
-    else count.done.push(old);
-  } else if (!belongs) count.misplaced.push(old);
-  else if (count.surging < most) count.candidates.push(name);
 }

@@ -1,4 +1,4 @@
-// The graph of owners and dependents, updated incrementally (models garbagecollector/graph_builder.go).
+// The graph of owners and dependents, updated incrementally.
 import { CowMap, CowMultiMap } from '../../../base/cow-map.ts';
 import { by } from '../../../base/order.ts';
 import type { OwnerReference } from '../../api/generated/types.ts';
@@ -35,7 +35,7 @@ export interface Graph {
   readonly nodes: CowMap<GraphNode>;
   /** Owner uid → dependent uids. */
   readonly dependents: CowMultiMap<true>;
-  /** Owners known to be absent, oldest first (ReferenceCache, an LRU of 500). */
+  /** Owners known to be absent, oldest first. */
   readonly absent: Map<string, true>;
   /** Dependent uid → owner uid of another namespace, to be reported as an event by the dependent's next sync. */
   readonly invalidOwners: Map<string, string>;
@@ -46,6 +46,7 @@ export interface Graph {
 export type Queue = 'delete' | 'orphan';
 export type Add = (queue: Queue, uid: string) => void;
 
+const DELETION_FINALIZERS = [ORPHAN_FINALIZER, FOREGROUND_FINALIZER];
 const NO_OWNERS: readonly OwnerReference[] = [];
 const ABSENT_LIMIT = 500;
 
@@ -98,10 +99,6 @@ function sameIdentity(a: Identity, b: Identity): boolean {
   return a.uid === b.uid && a.name === b.name && a.namespace === b.namespace && a.kind === b.kind && a.apiVersion === b.apiVersion;
 }
 
-function matchesCoordinates(owner: OwnerReference, id: Identity): boolean {
-  return owner.uid === id.uid && owner.name === id.name && owner.kind === id.kind && owner.apiVersion === id.apiVersion;
-}
-
 function sameReference(a: OwnerReference, b: OwnerReference): boolean {
   return (
     a.uid === b.uid &&
@@ -144,65 +141,67 @@ export function blockingDependentsOf(graph: Graph, uid: string): readonly GraphN
   return dependentsOf(graph, uid).filter((node) => node.owners.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true));
 }
 
-/** Applies one informer change to the graph (processGraphChanges). O(owner references). */
-export function applyChange(graph: Graph, change: Change, add: Add): void {
-  const { object } = change;
-  const node = graph.nodes.get(object.metadata.uid ?? '');
-  if (change.type === 'deleted') {
-    if (node) removeNode(graph, node.virtual ? observe(graph, node, object, add) : node, add);
+/** Whether a dependent's reference names exactly this identity, from a namespace that can see it. */
+function refersTo(dependent: GraphNode, reference: OwnerReference, owner: Identity): boolean {
+  return sameIdentity(ownerIdentity(reference, owner.namespace && dependent.identity.namespace), owner);
+}
+
+/** Every reference to a UID, and whether it agrees with the given identity. */
+function referencesTo(graph: Graph, owner: Identity): readonly { dependent: GraphNode; reference: OwnerReference; agrees: boolean }[] {
+  return dependentsOf(graph, owner.uid).flatMap((dependent) =>
+    dependent.owners
+      .filter(({ uid }) => uid === owner.uid)
+      .map((reference) => ({ dependent, reference, agrees: refersTo(dependent, reference, owner) })),
+  );
+}
+
+/** A reference across namespaces to a real owner is reported in an event by the dependent's next sync. */
+function noteDisagreement(graph: Graph, { identity }: GraphNode, owner: GraphNode): void {
+  const { namespace, uid } = owner.identity;
+  if (!owner.virtual && namespace !== '' && namespace !== identity.namespace) graph.invalidOwners.set(identity.uid, uid);
+}
+
+const isHeldBy = (object: ApiObject | undefined, finalizer: string): boolean =>
+  object?.metadata.deletionTimestamp !== undefined && hasFinalizer(object, finalizer);
+
+/** Applies one informer change: derives the object's new node, then queues whatever the difference affects. O(owner references). */
+export function applyChange(graph: Graph, { type, object, old }: Change, add: Add): void {
+  const { uid = '', ownerReferences: owners = NO_OWNERS, deletionTimestamp } = object.metadata;
+  const before = graph.nodes.get(uid);
+  const base = before?.virtual === false ? before : firstSight(graph, object, before, add);
+  if (type === 'deleted') {
+    if (before) removeNode(graph, base, add);
     return;
   }
-  const seen = node?.virtual ? observe(graph, node, object, add) : node;
-  if (seen) updateNode(graph, seen, object, add);
-  else insertNode(graph, object, add);
-  processTransitions(graph, change, add);
+  const begun = deletionTimestamp && DELETION_FINALIZERS.find((finalizer) => isHeldBy(object, finalizer) && !isHeldBy(old, finalizer));
+  const beingDeleted = base.beingDeleted || deletionTimestamp !== undefined;
+  const isRelinked = !sameOwners(base.owners, owners);
+  if (base === before && !isRelinked && !begun && beingDeleted === base.beingDeleted) return;
+  const node = { ...base, owners, beingDeleted, deletingDependents: base.deletingDependents || begun === FOREGROUND_FINALIZER };
+  graph.nodes.set(uid, node);
+  if (isRelinked) relink(graph, node, base.owners, add);
+  if (begun === FOREGROUND_FINALIZER) graph.dependents.bucket(uid)?.forEach((_, dependent) => add('delete', dependent));
+  if (begun) add(begun === ORPHAN_FINALIZER ? 'orphan' : 'delete', uid);
 }
 
-/** Marks a virtual node as observed by an informer. */
-function observe(graph: Graph, node: GraphNode, object: ApiObject, add: Add): GraphNode {
-  const identity = identityOf(object);
-  if (!sameIdentity(identity, node.identity)) {
-    for (const dependent of partition(dependentsOf(graph, identity.uid), identity).nonmatching) {
-      if (identity.namespace !== '' && dependent.identity.namespace !== identity.namespace)
-        graph.invalidOwners.set(dependent.identity.uid, identity.uid);
-      add('delete', dependent.identity.uid);
-    }
+const unlinkedNode = (identity: Identity, virtual: boolean, deletingDependents = false): GraphNode => ({
+  identity,
+  owners: NO_OWNERS,
+  beingDeleted: false,
+  deletingDependents,
+  virtual,
+});
+
+/** The node of an object that an informer shows for the first time. Dependents that guessed its identity wrongly are queued. */
+function firstSight(graph: Graph, object: ApiObject, guess: GraphNode | undefined, add: Add): GraphNode {
+  const node = unlinkedNode(identityOf(object), false, !guess && isHeldBy(object, FOREGROUND_FINALIZER));
+  if (!guess || sameIdentity(guess.identity, node.identity)) return node;
+  for (const { dependent, agrees } of referencesTo(graph, node.identity)) {
+    if (agrees) continue;
+    noteDisagreement(graph, dependent, node);
+    add('delete', dependent.identity.uid);
   }
-  const observed: GraphNode = { ...node, identity, virtual: false };
-  graph.nodes.set(identity.uid, observed);
-  return observed;
-}
-
-function insertNode(graph: Graph, object: ApiObject, add: Add): void {
-  const beingDeleted = object.metadata.deletionTimestamp !== undefined;
-  const node: GraphNode = {
-    identity: identityOf(object),
-    owners: object.metadata.ownerReferences ?? NO_OWNERS,
-    beingDeleted,
-    deletingDependents: beingDeleted && hasFinalizer(object, FOREGROUND_FINALIZER),
-    virtual: false,
-  };
-  graph.nodes.set(node.identity.uid, node);
-  if (node.owners.length > 0) addToOwners(graph, node, node.owners, add);
-}
-
-function updateNode(graph: Graph, node: GraphNode, object: ApiObject, add: Add): void {
-  const owners = object.metadata.ownerReferences ?? NO_OWNERS;
-  const beingDeleted = node.beingDeleted || object.metadata.deletionTimestamp !== undefined;
-  const ownersChanged = !sameOwners(node.owners, owners);
-  if (!ownersChanged && beingDeleted === node.beingDeleted) return;
-  const next: GraphNode = { ...node, owners, beingDeleted };
-  graph.nodes.set(node.identity.uid, next);
-  if (ownersChanged) changeOwners(graph, node, next, add);
-}
-
-function changeOwners(graph: Graph, node: GraphNode, next: GraphNode, add: Add): void {
-  const { owners } = next;
-  const removed = node.owners.filter((old) => !owners.some((owner) => owner.uid === old.uid));
-  const added = owners.filter((owner) => !node.owners.some((old) => old.uid === owner.uid));
-  addUnblockedOwners(graph, node.owners, owners, add);
-  addToOwners(graph, next, added, add);
-  for (const owner of removed) graph.dependents.delete(owner.uid, node.identity.uid);
+  return node;
 }
 
 function sameOwners(a: readonly OwnerReference[], b: readonly OwnerReference[]): boolean {
@@ -210,59 +209,27 @@ function sameOwners(a: readonly OwnerReference[], b: readonly OwnerReference[]):
   return a.length === b.length && a.every((owner, i) => sameReference(owner, b[i] as OwnerReference));
 }
 
-/** Enqueues the owners whose deletion this object no longer blocks. */
-function addUnblockedOwners(graph: Graph, before: readonly OwnerReference[], after: readonly OwnerReference[], add: Add): void {
-  for (const old of before) {
-    if (old.blockOwnerDeletion !== true || !graph.nodes.has(old.uid)) continue;
-    if (after.find((owner) => owner.uid === old.uid)?.blockOwnerDeletion !== true) add('delete', old.uid);
+/** Moves a node's edges from its previous owners to its current ones. An owner that is not known yet gets a virtual node and a check. */
+function relink(graph: Graph, node: GraphNode, previous: readonly OwnerReference[], add: Add): void {
+  const { uid: self, namespace } = node.identity;
+  for (const { uid, blockOwnerDeletion } of previous) {
+    const current = node.owners.find((reference) => reference.uid === uid);
+    if (!current) graph.dependents.delete(uid, self);
+    if (blockOwnerDeletion && !current?.blockOwnerDeletion && graph.nodes.has(uid)) add('delete', uid);
   }
-}
-
-function addToOwners(graph: Graph, node: GraphNode, owners: readonly OwnerReference[], add: Add): void {
-  let doubtful = false;
-  for (const owner of owners) {
-    const known = graph.nodes.get(owner.uid);
-    graph.dependents.set(owner.uid, node.identity.uid, true);
-    if (known) {
-      if (!doubtful) doubtful = isDoubtful(graph, node, owner, known);
-      continue;
-    }
-    // Add a virtual node for the unobserved owner. Its sync checks whether it exists.
-    const identity = ownerIdentity(owner, node.identity.namespace);
-    graph.nodes.set(owner.uid, { identity, owners: NO_OWNERS, beingDeleted: false, deletingDependents: false, virtual: true });
-    add('delete', owner.uid);
+  let disputed: GraphNode | undefined;
+  for (const reference of node.owners) {
+    if (previous.some(({ uid }) => uid === reference.uid)) continue;
+    graph.dependents.set(reference.uid, self, true);
+    const owner = graph.nodes.get(reference.uid);
+    if (!owner) {
+      graph.nodes.set(reference.uid, unlinkedNode(ownerIdentity(reference, namespace), true));
+      add('delete', reference.uid);
+    } else if (!refersTo(node, reference, owner.identity) || (owner.virtual && owner.identity.namespace !== namespace)) disputed ??= owner;
   }
-  if (doubtful) add('delete', node.identity.uid);
-}
-
-/** Whether the reference disagrees with what is known about the owner of that uid. */
-function isDoubtful(graph: Graph, node: GraphNode, owner: OwnerReference, known: GraphNode): boolean {
-  const { namespace } = known.identity;
-  if (namespace !== '' && namespace !== node.identity.namespace) {
-    if (!known.virtual) graph.invalidOwners.set(node.identity.uid, owner.uid);
-    return true;
-  }
-  return !matchesCoordinates(owner, known.identity) || (known.virtual && namespace !== node.identity.namespace);
-}
-
-function startsWith(change: Change, finalizer: string): boolean {
-  const { object, old } = change;
-  if (object.metadata.deletionTimestamp === undefined || !hasFinalizer(object, finalizer)) return false;
-  return old?.metadata.deletionTimestamp === undefined || !hasFinalizer(old, finalizer);
-}
-
-function processTransitions(graph: Graph, change: Change, add: Add): void {
-  const { uid = '', deletionTimestamp } = change.object.metadata;
-  if (deletionTimestamp === undefined) return;
-  if (startsWith(change, ORPHAN_FINALIZER)) {
-    add('orphan', uid);
-    return;
-  }
-  const node = graph.nodes.get(uid);
-  if (!node || !startsWith(change, FOREGROUND_FINALIZER)) return;
-  graph.nodes.set(uid, { ...node, deletingDependents: true });
-  graph.dependents.bucket(uid)?.forEach((_, dependent) => add('delete', dependent));
-  add('delete', uid);
+  if (!disputed) return;
+  noteDisagreement(graph, node, disputed);
+  add('delete', self);
 }
 
 function removeNode(graph: Graph, node: GraphNode, add: Add): void {
@@ -278,24 +245,6 @@ function removeNode(graph: Graph, node: GraphNode, add: Add): void {
   }
 }
 
-interface Partition {
-  readonly matching: readonly GraphNode[];
-  readonly nonmatching: readonly GraphNode[];
-}
-
-/** Splits dependents by whether their owner reference matches the identity. One with several references may be in both lists. */
-function partition(dependents: readonly GraphNode[], id: Identity): Partition {
-  const matching: GraphNode[] = [];
-  const nonmatching: GraphNode[] = [];
-  for (const node of dependents) {
-    const elsewhere = id.namespace !== '' && id.namespace !== node.identity.namespace;
-    const references = node.owners.filter((owner) => owner.uid === id.uid);
-    if (!elsewhere && references.some((owner) => matchesCoordinates(owner, id))) matching.push(node);
-    if (elsewhere || references.some((owner) => !matchesCoordinates(owner, id))) nonmatching.push(node);
-  }
-  return { matching, nonmatching };
-}
-
 /**
  * Removes a node after the API server reports that `id` does not exist. If dependents refer to the same UID by another identity, the node
  * takes that identity instead and true is returned: the caller must requeue it with rate limiting.
@@ -303,35 +252,26 @@ function partition(dependents: readonly GraphNode[], id: Identity): Partition {
 export function removeAbsent(graph: Graph, id: Identity, add: Add): boolean {
   const node = graph.nodes.get(id.uid);
   if (!node) return false;
-  const differs = !sameIdentity(node.identity, id);
-  const { matching, nonmatching } = partition(dependentsOf(graph, id.uid), id);
-  if (node.virtual ? nonmatching.length === 0 : !differs) {
+  const references = referencesTo(graph, id);
+  const isNodeItself = sameIdentity(node.identity, id);
+  if (node.virtual ? references.every(({ agrees }) => agrees) : isNodeItself) {
     removeNode(graph, node, add);
     return false;
   }
-  if (matching.length > 0) addAbsent(graph, id);
-  for (const dependent of matching) add('delete', dependent.identity.uid);
-  const identity = node.virtual && !differs ? alternateIdentity(nonmatching, id) : undefined;
-  if (identity === undefined) return false;
-  graph.nodes.set(id.uid, { ...node, identity });
+  const orphaned = references.filter(({ agrees }) => agrees);
+  if (orphaned.length > 0) addAbsent(graph, id);
+  for (const { dependent } of orphaned) add('delete', dependent.identity.uid);
+  if (!node.virtual || !isNodeItself) return false;
+  // The guesses are tried in a fixed cycle, so that each gets its turn.
+  const guesses = references
+    .filter(({ agrees }) => !agrees)
+    .map(({ dependent, reference }) => {
+      const isClusterScoped = id.namespace === '' && reference.apiVersion === id.apiVersion && reference.kind === id.kind;
+      return ownerIdentity(reference, isClusterScoped ? '' : dependent.identity.namespace);
+    })
+    .sort(by(sortKey));
+  graph.nodes.set(id.uid, { ...node, identity: guesses.find((guess) => sortKey(guess) > sortKey(id)) ?? guesses[0] ?? id });
   return true;
 }
 
-function order(id: Identity): string {
-  return `${id.kind}\u0000${id.apiVersion}\u0000${id.namespace}\u0000${id.name}\u0000${id.uid}`;
-}
-
-/** Returns another identity that dependents use for an absent owner: the next after `absent` in sort order, or else the first. */
-function alternateIdentity(dependents: readonly GraphNode[], absent: Identity): Identity | undefined {
-  const found: Identity[] = [];
-  for (const { owners, identity } of dependents) {
-    for (const owner of owners) {
-      if (owner.uid !== absent.uid) continue;
-      const clusterScoped = absent.namespace === '' && owner.apiVersion === absent.apiVersion && owner.kind === absent.kind;
-      const candidate = ownerIdentity(owner, clusterScoped ? '' : identity.namespace);
-      if (!sameIdentity(candidate, absent)) found.push(candidate);
-    }
-  }
-  const sorted = found.sort(by(order));
-  return sorted.find((candidate) => order(candidate) > order(absent)) ?? sorted[0];
-}
+const sortKey = ({ kind, apiVersion, namespace, name }: Identity): string => [kind, apiVersion, namespace, name, ''].join('\0');

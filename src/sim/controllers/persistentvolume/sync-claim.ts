@@ -1,5 +1,5 @@
-// Syncs one claim: binds it to a volume, requests provisioning, or reports why it is pending (models pv_controller.go syncClaim).
-import type { PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts';
+// Syncs one claim: decides from the caches what becomes of it, then makes the writes.
+import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { BIND_COMPLETED, isBoundTo, storageClassOf } from '../../api/volumes.ts';
 import { SyncError } from '../steps.ts';
@@ -18,83 +18,107 @@ import {
   withAnnotations,
 } from './claims.ts';
 
+interface Notice {
+  readonly type: 'Normal' | 'Warning';
+  readonly reason: string;
+  readonly message: string;
+}
+
+type Decision =
+  | { readonly step: 'bind'; readonly volume: PersistentVolume }
+  | { readonly step: 'lose'; readonly reason: string; readonly message: string }
+  | { readonly step: 'setClass'; readonly name: string }
+  | { readonly step: 'provision'; readonly provisioner: string }
+  /** `pending` also writes that phase. */
+  | { readonly step: 'pending' | 'leave'; readonly notice?: Notice; readonly error?: string };
+
+const normal = (reason: string, message: string): Notice => ({ type: 'Normal', reason, message });
+const warning = (reason: string, message: string): Notice => ({ type: 'Warning', reason, message });
+
 export function syncClaim(work: Work, claim: PersistentVolumeClaim): void {
-  if (hasAnnotation(claim, BIND_COMPLETED)) syncBoundClaim(work, claim);
-  else if ((claim.spec?.volumeName ?? '') === '') syncUnboundClaim(work, claim);
-  else syncNamedVolume(work, claim, claim.spec?.volumeName ?? '');
+  const { steps } = work;
+  const name = claim.metadata.name ?? '';
+  const hasVolume = hasAnnotation(claim, BIND_COMPLETED) || (claim.spec?.volumeName ?? '') !== '';
+  const decision = steps.remember(() => (hasVolume ? checkVolume(work, claim) : chooseVolume(work, claim)));
+  switch (decision.step) {
+    case 'bind':
+      return bind(work, decision.volume, claim);
+    case 'lose':
+      return loseClaim(work, claim, decision.reason, decision.message);
+    case 'setClass':
+      steps.action('setDefaultClass', { claim: name, class: decision.name });
+      return void saveClaim(work, { ...claim, spec: { ...claim.spec, storageClassName: decision.name } }, 'setDefaultClass');
+    case 'provision':
+      return requestProvisioning(work, claim, decision.provisioner);
+    case 'pending':
+    case 'leave':
+      if (decision.notice) steps.event({ about: claim, ...decision.notice });
+      if (decision.error !== undefined) throw new SyncError(decision.error);
+      if (decision.step === 'pending') setClaimPhase(work, claim, 'Pending');
+  }
 }
 
-function syncUnboundClaim(work: Work, claim: PersistentVolumeClaim): void {
-  const { steps, state, scope } = work;
-  const delayed = steps.remember(() => delaysBinding(claim, scope.informer('storageclasses')));
-  const volume = steps.remember(() => findVolume(claim, state.volumes.values(), delayed));
-  if (volume) {
-    bind(work, volume, claim);
-    return;
+/** For a claim that names its volume, because the user chose one or because it is bound. */
+function checkVolume({ state }: Work, claim: PersistentVolumeClaim): Decision {
+  const name = claim.spec?.volumeName ?? '';
+  const volume = state.volumes.get(name);
+  const holder = volume?.spec?.claimRef;
+  const wasBound = hasAnnotation(claim, BIND_COMPLETED);
+  if (!volume) {
+    const message = `Bound claim has lost ${name === '' ? 'reference to' : 'its'} PersistentVolume. Data on the volume is lost!`;
+    return wasBound ? { step: 'lose', reason: 'ClaimLost', message } : { step: 'pending' };
   }
-  if (claim.spec?.storageClassName === undefined && storageClassOf(claim) === '') {
-    const chosen = steps.remember(() => defaultClass(scope.informer('storageclasses'))?.metadata.name);
-    if (chosen !== undefined) {
-      steps.action('setDefaultClass', { claim: claim.metadata.name ?? '', class: chosen });
-      saveClaim(work, { ...claim, spec: { ...claim.spec, storageClassName: chosen } }, 'setDefaultClass');
-      return;
-    }
+  if (!holder) {
+    const problem = wasBound ? undefined : mismatch(volume, claim);
+    if (problem === undefined) return { step: 'bind', volume };
+    return { step: 'pending', notice: warning('VolumeMismatch', `Cannot bind to requested volume "${name}": ${problem}`) };
   }
-  if (delayed && !hasSelectedNode(claim)) waitForPod(work, claim);
-  else if (storageClassOf(claim) !== '') {
-    provision(work, claim);
-    return;
-  } else
-    steps.event({
-      about: claim,
-      type: 'Normal',
-      reason: 'FailedBinding',
-      message: 'no persistent volumes available for this claim and no storage class is set',
-    });
-  setClaimPhase(work, claim, 'Pending');
+  if (wasBound ? holder.uid === claim.metadata.uid : isBoundTo(volume, claim)) return { step: 'bind', volume };
+  if (wasBound)
+    return { step: 'lose', reason: 'ClaimMisbound', message: 'Two claims are bound to the same volume, this one is bound incorrectly' };
+  const notice = warning('FailedBinding', `volume "${name}" already bound to a different claim.`);
+  const error = `invalid binding of claim "${keyOf(claim)}" to volume "${name}": volume already claimed by "${holder.namespace}/${holder.name}"`;
+  return { step: 'pending', notice, ...(hasAnnotation(claim, BOUND_BY_CONTROLLER) && { error }) };
 }
 
-function waitForPod({ steps, scope }: Work, claim: PersistentVolumeClaim): void {
-  const pods = steps.remember(() =>
-    [...scope.informer('pods').byIndex('claim', keyOf(claim))]
-      .filter((pod) => ((pod as Pod).spec?.nodeName ?? '') === '')
-      .map((pod) => pod.metadata.name ?? '')
-      .toSorted(),
-  );
-  const [only] = pods;
-  if (only === undefined)
-    steps.event({
-      about: claim,
-      type: 'Normal',
-      reason: 'WaitForFirstConsumer',
-      message: 'waiting for first consumer to be created before binding',
-    });
-  else
-    steps.event({
-      about: claim,
-      type: 'Normal',
-      reason: 'WaitForPodScheduled',
-      message: `waiting for ${pods.length === 1 ? `pod ${only}` : `pods ${pods.join(',')}`} to be scheduled`,
-    });
+/** For a claim that any fitting volume would satisfy. */
+function chooseVolume({ state, scope }: Work, claim: PersistentVolumeClaim): Decision {
+  const classes = scope.informer('storageclasses');
+  const isDelayed = delaysBinding(claim, classes);
+  const volume = findVolume(claim, state.volumes.values(), isDelayed);
+  if (volume) return { step: 'bind', volume };
+  const className = storageClassOf(claim);
+  const fallback = className === '' && claim.spec?.storageClassName === undefined ? defaultClass(classes)?.metadata.name : undefined;
+  if (fallback !== undefined) return { step: 'setClass', name: fallback };
+  if (isDelayed && !hasSelectedNode(claim))
+    return { step: 'pending', notice: consumerNotice([...scope.informer('pods').byIndex('claim', keyOf(claim))] as readonly Pod[]) };
+  if (className === '')
+    return {
+      step: 'pending',
+      notice: normal('FailedBinding', 'no persistent volumes available for this claim and no storage class is set'),
+    };
+  if (scope.option('enable-dynamic-provisioning') === 0) return { step: 'leave' };
+  const provisioner = (classes.get(className) as StorageClass | undefined)?.provisioner;
+  // In-tree provisioners have been removed, so a `kubernetes.io/` name cannot provision.
+  if (provisioner?.startsWith('kubernetes.io/') === false) return { step: 'provision', provisioner };
+  const message =
+    provisioner === undefined ? `storageclass.storage.k8s.io "${className}" not found` : `no volume plugin matched name: ${provisioner}`;
+  return { step: 'leave', notice: warning('ProvisioningFailed', message) };
+}
+
+function consumerNotice(consumers: readonly Pod[]): Notice {
+  const names = consumers.filter(({ spec }) => (spec?.nodeName ?? '') === '').map(({ metadata }) => metadata.name ?? '');
+  return names.length === 0
+    ? normal('WaitForFirstConsumer', 'waiting for first consumer to be created before binding')
+    : normal('WaitForPodScheduled', `waiting for ${names.length === 1 ? 'pod' : 'pods'} ${names.sort().join(',')} to be scheduled`);
 }
 
 /** Hands the claim to an external provisioner by setting the storage-provisioner annotation. */
-function provision(work: Work, claim: PersistentVolumeClaim): void {
-  const { steps, scope } = work;
-  if (scope.option('enable-dynamic-provisioning') === 0) return;
-  const name = storageClassOf(claim);
-  const storageClass = steps.remember(() => scope.informer('storageclasses').get(name) as StorageClass | undefined);
-  const provisioner = storageClass?.provisioner ?? '';
-  // In-tree provisioners have been removed, so a `kubernetes.io/` name cannot provision.
-  if (!storageClass || provisioner.startsWith('kubernetes.io/')) {
-    const message = storageClass ? `no volume plugin matched name: ${provisioner}` : `storageclass.storage.k8s.io "${name}" not found`;
-    steps.event({ about: claim, type: 'Warning', reason: 'ProvisioningFailed', message });
-    return;
-  }
-  let asked = claim;
+function requestProvisioning(work: Work, claim: PersistentVolumeClaim, provisioner: string): void {
+  let about = claim;
   if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner) {
-    steps.action('requestProvisioning', { claim: claim.metadata.name ?? '', provisioner });
-    asked = saveClaim(
+    work.steps.action('requestProvisioning', { claim: claim.metadata.name ?? '', provisioner });
+    about = saveClaim(
       work,
       withAnnotations(claim, { [BETA_STORAGE_PROVISIONER]: provisioner, [STORAGE_PROVISIONER]: provisioner }),
       'setProvisioner',
@@ -103,54 +127,5 @@ function provision(work: Work, claim: PersistentVolumeClaim): void {
   const message =
     `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator. ` +
     'If volume creation is delayed, please verify that the provisioner is running and correctly registered.';
-  steps.event({ about: asked, type: 'Normal', reason: 'ExternalProvisioning', message });
-}
-
-/** Syncs a claim that requests a specific volume by name. */
-function syncNamedVolume(work: Work, claim: PersistentVolumeClaim, name: string): void {
-  const { steps, state } = work;
-  const volume = steps.remember(() => state.volumes.get(name));
-  if (!volume) {
-    setClaimPhase(work, claim, 'Pending');
-    return;
-  }
-  const free = volume.spec?.claimRef === undefined;
-  const problem = free ? mismatch(volume, claim) : undefined;
-  if (problem !== undefined) {
-    steps.event({
-      about: claim,
-      type: 'Warning',
-      reason: 'VolumeMismatch',
-      message: `Cannot bind to requested volume "${name}": ${problem}`,
-    });
-    setClaimPhase(work, claim, 'Pending');
-  } else if (free || isBoundTo(volume, claim)) bind(work, volume, claim);
-  else {
-    steps.event({
-      about: claim,
-      type: 'Warning',
-      reason: 'FailedBinding',
-      message: `volume "${name}" already bound to a different claim.`,
-    });
-    if (!hasAnnotation(claim, BOUND_BY_CONTROLLER)) setClaimPhase(work, claim, 'Pending');
-    else {
-      const { namespace, name: other } = volume.spec?.claimRef ?? {};
-      throw new SyncError(
-        `invalid binding of claim "${keyOf(claim)}" to volume "${name}": volume already claimed by "${namespace}/${other}"`,
-      );
-    }
-  }
-}
-
-function syncBoundClaim(work: Work, claim: PersistentVolumeClaim): void {
-  const { steps, state } = work;
-  const name = claim.spec?.volumeName ?? '';
-  if (name === '') {
-    loseClaim(work, claim, 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
-    return;
-  }
-  const volume = steps.remember(() => state.volumes.get(name));
-  if (!volume) loseClaim(work, claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!');
-  else if (volume.spec?.claimRef === undefined || volume.spec.claimRef.uid === claim.metadata.uid) bind(work, volume, claim);
-  else loseClaim(work, claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
+  work.steps.event({ about, ...normal('ExternalProvisioning', message) });
 }

@@ -1,4 +1,5 @@
-// Stabilization and rate limits of an autoscaler (models the normalisation in horizontal.go). Times are µs.
+// Stabilization and rate limits of an autoscaler. Times are µs.
+import { SECOND_US } from '../../../base/time.ts';
 import type { HorizontalPodAutoscaler, HPAScalingRules } from '../../api/generated/types.ts';
 
 interface Recommendation {
@@ -41,74 +42,58 @@ export interface Wish {
   readonly windowUs: number;
 }
 
-const SECOND_US = 1_000_000;
-const LOWEST = 'recent recommendations were lower than current one, applying the lowest recent recommendation';
-const HIGHEST = 'recent recommendations were higher than current one, applying the highest recent recommendation';
+const UNSTABILIZED = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' };
+const UP_STABILIZED = {
+  reason: 'ScaleUpStabilized',
+  message: 'recent recommendations were lower than current one, applying the lowest recent recommendation',
+};
+const DOWN_STABILIZED = {
+  reason: 'ScaleDownStabilized',
+  message: 'recent recommendations were higher than current one, applying the highest recent recommendation',
+};
 const IN_RANGE = { reason: 'DesiredWithinRange', message: 'the desired count is within the acceptable range' };
 const UP_LIMIT = { reason: 'ScaleUpLimit', message: 'the desired replica count is increasing faster than the maximum scale rate' };
 const DOWN_LIMIT = { reason: 'ScaleDownLimit', message: 'the desired replica count is decreasing faster than the maximum scale rate' };
 const TOO_MANY = { reason: 'TooManyReplicas', message: 'the desired replica count is more than the maximum replica count' };
 const TOO_FEW = { reason: 'TooFewReplicas', message: 'the desired replica count is less than the minimum replica count' };
 
-interface Limited {
-  readonly replicas: number;
-  readonly reason: string;
-  readonly message: string;
-}
-
 /** Seeds an empty history with the current replica count as the first recommendation. */
 export function begun(memory: Memory, replicas: number, nowUs: number): Memory {
   return memory.recommendations.length > 0 ? memory : { ...memory, recommendations: [{ replicas, atUs: nowUs }] };
 }
 
-/** Applies stabilization and scaling limits to the desired replica count. */
-export function normalise(spec: HorizontalPodAutoscaler['spec'], wish: Wish, memory: Memory): Normalised {
-  const { scaleUp, scaleDown } = spec.behavior ?? {};
-  if (!spec.behavior) return plain(wish, memory);
-  const up = rulesOf(scaleUp, 0);
-  const down = rulesOf(scaleDown, wish.windowUs / SECOND_US);
-  const stable = stabilised(wish, memory, up.windowUs, down.windowUs);
-  const reason =
-    wish.desired >= wish.current ? { reason: 'ScaleUpStabilized', message: LOWEST } : { reason: 'ScaleDownStabilized', message: HIGHEST };
-  const limited = limitRate({ ...wish, desired: stable }, memory, up, down);
-  return told(wish, stable, reason, limited, remember(memory, wish, Math.min(wish.nowUs - up.windowUs, wish.nowUs - down.windowUs)));
-}
-
-function told(
-  wish: Wish,
-  stable: number,
-  stabilised: { readonly reason: string; readonly message: string },
-  limited: Limited,
-  memory: Memory,
-): Normalised {
-  const able = stable === wish.desired ? { reason: 'ReadyForNewScale', message: 'recommended size matches current size' } : stabilised;
-  const conditions: readonly Condition[] = [
-    { type: 'AbleToScale', status: 'True', ...able },
-    { type: 'ScalingLimited', status: limited.replicas === stable ? 'False' : 'True', reason: limited.reason, message: limited.message },
+/**
+ * Passes the desired replica count through two ranges: the one that recent recommendations span, then the one that the limits allow.
+ * Without `behavior`, only scaling down is stabilized, and a step may double the size (or reach 4).
+ */
+export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request: Wish, memory: Memory): Normalised {
+  const { current, desired, min, max, nowUs, windowUs } = request;
+  const up = rulesOf(behavior?.scaleUp, 0);
+  const down = behavior ? rulesOf(behavior.scaleDown, windowUs / SECOND_US) : { ...up, windowUs };
+  const after = (startUs: number): readonly number[] => [
+    desired,
+    ...memory.recommendations.filter(({ atUs }) => atUs > startUs || (!behavior && atUs === startUs)).map(({ replicas }) => replicas),
   ];
-  return { replicas: limited.replicas, conditions, memory };
-}
+  const highest = Math.max(...after(nowUs - down.windowUs));
+  const stable = behavior ? Math.min(Math.max(current, Math.min(...after(nowUs - up.windowUs))), highest) : highest;
 
-/** Records a recommendation, overwriting an expired entry if there is one. */
-function remember(memory: Memory, { desired, nowUs }: Wish, oldBeforeUs: number): Memory {
-  const at = memory.recommendations.findLastIndex(({ atUs }) => atUs < oldBeforeUs);
-  const entry: Recommendation = { replicas: desired, atUs: nowUs };
-  return { ...memory, recommendations: at < 0 ? [...memory.recommendations, entry] : memory.recommendations.with(at, entry) };
-}
+  const fastestUp = behavior ? Math.max(current, rateLimit(up, 1, current, memory, nowUs)) : Math.max(2 * current, 4);
+  const fastestDown = behavior ? Math.min(current, rateLimit(down, -1, current, memory, nowUs)) : min;
+  const floor = fastestDown > min ? { replicas: fastestDown, ...DOWN_LIMIT } : { replicas: min, ...TOO_FEW };
+  const ceiling = fastestUp < max ? { replicas: fastestUp, ...UP_LIMIT } : { replicas: max, ...TOO_MANY };
+  const isTooLow = stable < floor.replicas && (!behavior || stable < current);
+  const isTooHigh = stable > ceiling.replicas && (!behavior || stable > current);
+  const { replicas, ...limit } = isTooLow ? floor : isTooHigh ? ceiling : { replicas: stable, ...IN_RANGE };
 
-/** Without a behavior: the highest recommendation of the window, and at most twice the size (or 4) at a time. */
-function plain(wish: Wish, memory: Memory): Normalised {
-  const cutoffUs = wish.nowUs - wish.windowUs;
-  const stable = Math.max(wish.desired, ...memory.recommendations.filter(({ atUs }) => atUs >= cutoffUs).map(({ replicas }) => replicas));
-  const upLimit = Math.max(2 * wish.current, 4);
-  const highest = Math.min(wish.max, upLimit);
-  const limited: Limited =
-    stable < wish.min
-      ? { replicas: wish.min, ...TOO_FEW }
-      : stable > highest
-        ? { replicas: highest, ...(wish.max > upLimit ? UP_LIMIT : TOO_MANY) }
-        : { replicas: stable, ...IN_RANGE };
-  return told(wish, stable, { reason: 'ScaleDownStabilized', message: HIGHEST }, limited, remember(memory, wish, cutoffUs));
+  const stabilization = stable === desired ? UNSTABILIZED : behavior && desired >= current ? UP_STABILIZED : DOWN_STABILIZED;
+  const conditions: readonly Condition[] = [
+    { type: 'AbleToScale', status: 'True', ...stabilization },
+    { type: 'ScalingLimited', status: replicas === stable ? 'False' : 'True', ...limit },
+  ];
+  // The new recommendation takes the place of an expired one, so that the history stays as long as the window.
+  const expired = memory.recommendations.findLastIndex(({ atUs }) => atUs < nowUs - Math.max(up.windowUs, down.windowUs));
+  const recommendations = memory.recommendations.toSpliced(expired < 0 ? Infinity : expired, 1, { replicas: desired, atUs: nowUs });
+  return { replicas, conditions, memory: { ...memory, recommendations } };
 }
 
 interface Rules {
@@ -123,28 +108,6 @@ function rulesOf(rules: HPAScalingRules | undefined, windowSeconds: number): Rul
     selectPolicy: rules?.selectPolicy ?? 'Max',
     policies: rules?.policies ?? [],
   };
-}
-
-function stabilised({ current, desired, nowUs }: Wish, { recommendations }: Memory, upWindowUs: number, downWindowUs: number): number {
-  const within = (windowUs: number): readonly number[] =>
-    recommendations.filter(({ atUs }) => atUs > nowUs - windowUs).map(({ replicas }) => replicas);
-  const lowest = Math.min(desired, ...within(upWindowUs));
-  const highest = Math.max(desired, ...within(downWindowUs));
-  return Math.min(Math.max(current, lowest), highest);
-}
-
-function limitRate(wish: Wish, memory: Memory, up: Rules, down: Rules): Limited {
-  const { current, desired, min, max, nowUs } = wish;
-  if (desired > current) {
-    const limit = Math.max(rateLimit(up, 1, current, memory, nowUs), current);
-    const highest = Math.min(max, limit);
-    if (desired > highest) return { replicas: highest, ...(max > limit ? UP_LIMIT : TOO_MANY) };
-  } else if (desired < current) {
-    const limit = Math.min(rateLimit(down, -1, current, memory, nowUs), current);
-    const lowest = Math.max(min, limit);
-    if (desired < lowest) return { replicas: lowest, ...(min < limit ? DOWN_LIMIT : TOO_FEW) };
-  }
-  return { replicas: desired, ...IN_RANGE };
 }
 
 /** Returns the replica limit that the scaling policies allow. `direction` is 1 for up and -1 for down. */
