@@ -54,8 +54,9 @@ function parseTree(text: string, maxDepth: number): Tree | YamlProblem {
     for (const lexeme of lexemesOf(token)) nodes.push(...parser.next(lexeme));
     return nodes.at(-1)?.type !== 'error' && !isTooDeep();
   });
-  if (isTooDeep())
-    return { offset: tokens.at(-1)?.offset ?? 0, message: `exceeded max depth of ${maxDepth === MAX_DEPTH ? 10_000 : maxDepth}` };
+  const tooDeep = { offset: tokens.at(-1)?.offset ?? 0, message: `exceeded max depth of ${maxDepth === MAX_DEPTH ? 10_000 : maxDepth}` };
+  // Syntax errors can pile up as nesting, and are then the better answer.
+  if (isTooDeep()) return findProblem(text, tokens, undefined) ?? tooDeep;
   return { tokens, nodes: [...nodes, ...parser.end()] };
 }
 
