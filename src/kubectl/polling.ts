@@ -15,5 +15,3 @@ export function* poll<T>(shell: Shell, everyUs: number, forUs: number, look: () 
     yield { type: 'sleep', us: everyUs };
   }
 }
-
-export const SECOND_US = 1_000_000;

@@ -1,5 +1,5 @@
 // kubectl logs (models kubectl's pkg/cmd/logs).
-import { parseTime } from '../../base/time.ts';
+import { SECOND_US, parseTime } from '../../base/time.ts';
 import type { Pod } from '../../sim/api/generated/types.ts';
 import type { LogOptions } from '../../sim/wire/streams.ts';
 import { listRequest } from '../../sim/client/requests.ts';
@@ -8,7 +8,6 @@ import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { comparePods, containerOf, containersOf, objectNamed, podSelector, podsBehind } from '../pods.ts';
 import type { NamedObject } from '../pods.ts';
-import { SECOND_US } from '../polling.ts';
 import type { Work } from '../program.ts';
 import { LABEL_SELECTOR } from '../resources.ts';
 import { send } from '../shell.ts';

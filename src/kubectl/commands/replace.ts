@@ -1,4 +1,5 @@
 // kubectl replace (models kubectl's pkg/cmd/replace).
+import { SECOND_US } from '../../base/time.ts';
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
@@ -8,7 +9,7 @@ import { KubectlError, isRefused, refusal } from '../errors.ts';
 import { FILE_FLAGS, hasFiles, requireFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { withLastApplied } from '../last-applied.ts';
-import { SECOND_US, poll } from '../polling.ts';
+import { poll } from '../polling.ts';
 import { dryRunOf, report } from '../print.ts';
 import type { Work } from '../program.ts';
 import type { Item } from '../resources.ts';

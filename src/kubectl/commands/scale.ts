@@ -1,4 +1,5 @@
 // kubectl scale (models kubectl's pkg/cmd/scale and pkg/scale).
+import { SECOND_US } from '../../base/time.ts';
 import type { JsonObject, Scale } from '../../sim/api/generated/types.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
@@ -7,7 +8,7 @@ import type { Command } from '../command.ts';
 import { KubectlError, isRefused, refusal } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { SECOND_US, poll } from '../polling.ts';
+import { poll } from '../polling.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, report, requirePrinter } from '../print.ts';
 import type { Work } from '../program.ts';
 import type { Item } from '../resources.ts';

@@ -132,3 +132,6 @@ export function httpDate(unixUs: number): string {
   const { day, month, year, time } = dateParts(unixUs);
   return `${DAYS[Math.floor(unixUs / DAY_US) % 7]}, ${day} ${month} ${year} ${time} GMT`;
 }
+
+/** The Host header in lower case, without its port. */
+export const hostOf = (request: HttpAsked): string => headerOf(request, 'host').replace(/:\d+$/, '').toLowerCase();

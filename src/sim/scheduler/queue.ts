@@ -1,5 +1,6 @@
 // Pods that wait to be scheduled (scheduler backend/queue PriorityQueue): the active queue, the backoff queues, and the
 // unschedulable pods that wait for an event which a queueing hint says may help them.
+import { SECOND_US } from '../../base/time.ts';
 import { CowMap } from '../../base/cow-map.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -15,7 +16,6 @@ import { LazyHeap } from './lazy-heap.ts';
 import type { Listers } from './listers.ts';
 import { podInfoOf } from './pod-info.ts';
 
-const SECOND_US = 1_000_000;
 /** How long a pod waits for an event before it is tried again anyway. */
 export const MAX_UNSCHEDULABLE_US = 300 * SECOND_US;
 /** How often the queue looks for such pods. */

@@ -1,5 +1,6 @@
 // The requests of apply and diff for one object: GET, then POST if it is missing or PATCH if it differs (models kubectl's
 // pkg/cmd/apply/patcher.go).
+import { SECOND_US } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { goJson } from '../../../go/format.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
@@ -10,7 +11,7 @@ import type { ApiResponse, RequestOptions } from '../../../sim/wire/api.ts';
 import { createRequest, deleteRequest, getRequest, patchRequest } from '../../../sim/client/requests.ts';
 import { KubectlError, isRefused, refusal } from '../../errors.ts';
 import { configurationText, lastApplied, withLastApplied } from '../../last-applied.ts';
-import { SECOND_US, poll } from '../../polling.ts';
+import { poll } from '../../polling.ts';
 import type { Work } from '../../program.ts';
 import { getObject } from '../../resources.ts';
 import type { Item } from '../../resources.ts';

@@ -1,4 +1,5 @@
 // kubectl create token (models kubectl's pkg/cmd/create/create_token.go).
+import { SECOND_US } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
@@ -10,7 +11,6 @@ import type { Shell } from '../../shell.ts';
 import { nameOf } from './generator.ts';
 
 const BOUND_KINDS = ['Node', 'Pod', 'Secret'];
-const SECOND_US = 1_000_000;
 
 export const createToken: Command = {
   name: 'create token',

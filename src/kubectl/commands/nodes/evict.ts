@@ -1,10 +1,10 @@
 // Evicts a node's pods and waits until they are gone (models kubectl's pkg/drain/drain.go). The real kubectl handles all pods concurrently;
 // here their steps are interleaved in the order in which they are due.
+import { SECOND_US } from '../../../base/time.ts';
 import { createRequest, deleteRequest, getRequest } from '../../../sim/client/requests.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import { isRefused, refusal } from '../../errors.ts';
 import type { Status } from '../../errors.ts';
-import { SECOND_US } from '../../polling.ts';
 import { dryRunOf, dryRunSuffix } from '../../print.ts';
 import type { Work } from '../../program.ts';
 import { send } from '../../shell.ts';

@@ -1,13 +1,11 @@
 // The ingress controller's nginx: location matching, request forwarding and its own responses.
-import { dateParts, headerOf } from '../../net/http-text.ts';
+import { hostOf, dateParts, headerOf } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import type { ProxyRequest, Decision, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
 import { capturesOf } from '../../../go/regexp.ts';
 import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
 
 const HTTPS = 443;
-
-const hostOf = (asked: HttpAsked): string => headerOf(asked, 'host').replace(/:\d+$/, '').toLowerCase();
 
 /** Returns the location for a request. Every server has a catch-all. */
 function locationFor({ servers }: NginxConfiguration, asked: HttpAsked): Location | undefined {

@@ -1,6 +1,6 @@
 // A Gateway's nginx: rule matching and request handling (models the configuration that NGINX Gateway Fabric writes).
 import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
-import { headerOf, isKeepAlive } from '../../net/http-text.ts';
+import { hostOf, headerOf, isKeepAlive } from '../../net/http-text.ts';
 import type { HttpAsked } from '../../wire/http.ts';
 import { withRequestHeaders } from '../../net/proxy-program.ts';
 import type { ProxyRequest, Decision, LocalStatus, ProxyProgram } from '../../net/proxy-program.ts';
@@ -28,7 +28,6 @@ function routeRequest(configuration: GatewayConfiguration, asking: ProxyRequest)
 }
 
 const localResponse = (status: LocalStatus): Decision => ({ status, upstream: '' });
-const hostOf = (asked: HttpAsked): string => headerOf(asked, 'host').replace(/:\d+$/, '').toLowerCase();
 
 /** Returns the server with that exact host, or else the most specific wildcard match. */
 function serverFor({ servers }: GatewayConfiguration, port: number, host: string): VirtualServer | undefined {

@@ -1,11 +1,10 @@
 // When a CronJob is due (models robfig/cron's Next and the controller's mostRecentScheduleTime).
-import { civilFromDays, daysFromCivil, parseTime } from '../../../base/time.ts';
+import { SECOND_US, civilFromDays, daysFromCivil, parseTime } from '../../../base/time.ts';
 import type { CronJob } from '../../api/generated/types.ts';
 import type { CronField, CronSchedule } from '../../api/cron.ts';
 import { zoneOffsetS } from '../../api/time-zone.ts';
 
 const DAY_S = 86_400;
-const SECOND_US = 1_000_000;
 const YEARS_AHEAD = 5;
 /** Added to the requeue delay to allow for clock skew. */
 const PADDING_US = 100_000;

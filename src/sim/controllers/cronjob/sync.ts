@@ -1,6 +1,6 @@
 // One sync of a CronJob (models cronjob_controllerv2.go).
 import { compare } from '../../../base/order.ts';
-import { civilFromDays, formatTime, parseTime } from '../../../base/time.ts';
+import { SECOND_US, civilFromDays, formatTime, parseTime } from '../../../base/time.ts';
 import { parseCron } from '../../api/cron.ts';
 import type { CronJob, Job, ObjectReference } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
@@ -19,7 +19,6 @@ import { recentTime, untilNextUs } from './schedule.ts';
 import type { Timetable } from './schedule.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
-const SECOND_US = 1_000_000;
 
 export interface SyncInput {
   readonly key: string;

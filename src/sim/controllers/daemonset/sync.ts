@@ -1,4 +1,5 @@
 // One sync of a DaemonSet: ensures one pod on each eligible node (models daemon_controller.go).
+import { SECOND_US } from '../../../base/time.ts';
 import { compare } from '../../../base/order.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus, Node, Pod } from '../../api/generated/types.ts';
 import { keyFor, keyOf } from '../../api/meta.ts';
@@ -41,7 +42,6 @@ export interface SyncHost {
 }
 
 const BURST = 250;
-const SECOND_US = 1_000_000;
 
 export function syncDaemonSet(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
   const { matchLabels = {}, matchExpressions = [] } = input.set.spec?.selector ?? {};

@@ -1,5 +1,5 @@
 // The status of a Deployment and the progress of its rollout (models calculateStatus in sync.go, and progress.go).
-import { parseTime } from '../../../base/time.ts';
+import { SECOND_US, parseTime } from '../../../base/time.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '../../api/generated/types.ts';
 import type { Outcome } from '../steps.ts';
@@ -21,9 +21,6 @@ import type { Generations } from './revision.ts';
 import { desiredReplicas, maxUnavailable } from './sizes.ts';
 import { statusWrite } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
-
-/** A progress deadline less than this far away is rechecked with the queue's rate limit. */
-const SECOND_US = 1_000_000;
 
 function allOf({ current, old }: Generations): readonly ReplicaSet[] {
   return current ? [...old, current] : old;

@@ -1,5 +1,6 @@
 // One sync of a StatefulSet (models stateful_set_control.go): pods in the order of their ordinals, one after the other
 // unless podManagementPolicy is Parallel.
+import { SECOND_US } from '../../../base/time.ts';
 import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { PODS, STATEFUL_SETS } from '../../api/resources.ts';
@@ -45,7 +46,6 @@ export interface SyncCaches extends Omit<PodControlContext, 'steps'> {
 }
 
 const STATUS_TRIES = 5;
-const SECOND_US = 1_000_000;
 
 export function syncStatefulSet(input: SyncInput, steps: Steps, caches: SyncCaches): Outcome {
   return new Sync(input, steps, caches).run();

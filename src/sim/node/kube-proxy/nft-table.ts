@@ -1,4 +1,5 @@
 // An nftables table, and its text as the commands that create it.
+import { byKey } from '../../../base/order.ts';
 
 interface Container {
   readonly kind: 'set' | 'map';
@@ -58,9 +59,9 @@ export class NftTable {
   toString(): string {
     const add = (what: string, name: string, ...more: readonly string[]): string =>
       ['add', what, this.family, 'kube-proxy', name, ...more.filter((part) => part !== '')].join(' ');
-    const chains = [...this.chains].sort(byName);
+    const chains = [...this.chains].sort(byKey);
     const containers = [...this.containers].sort(([a, { kind }], [b, { kind: other }]) =>
-      kind === other ? byName([a], [b]) : kind === 'set' ? -1 : 1,
+      kind === other ? byKey([a], [b]) : kind === 'set' ? -1 : 1,
     );
     const elements = containers.flatMap(([name, each]) =>
       [...each.elements].map(([key, { comment, value }]) =>
@@ -77,5 +78,3 @@ export class NftTable {
     ].join('\n');
   }
 }
-
-const byName = ([a]: readonly [string, ...unknown[]], [b]: readonly [string, ...unknown[]]): number => (a < b ? -1 : 1);

@@ -1,6 +1,6 @@
 // The subset of systemctl needed to manage a node's services.
 import { readArgs } from '../../../shell/programs/args.ts';
-import { formatDate, formatTime } from '../../../base/time.ts';
+import { SECOND_US, formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { linesOf } from './journalctl.ts';
 import { SERVICES, sendServiceRequest } from './services.ts';
@@ -13,7 +13,6 @@ const NO_SUCH_UNIT = 4;
 const NOT_INSTALLED = 5;
 const UNITS = '/usr/lib/systemd/system';
 const STATUS_LINES = 10;
-const SECOND_US = 1_000_000;
 
 type Verb = Extract<Order, { readonly to: 'systemd' }>['verb'];
 const ACTIONS_BY_VERB: Readonly<Record<string, readonly Verb[]>> = {

@@ -57,12 +57,17 @@ function differenceOf({ expect: expected, ...step }: Step, answer: Answer, compa
     const found = comparison.difference(expected[part], answer[part], new Set(), part);
     if (found !== undefined) return found;
   }
-  return comparison.difference(withoutColumnTexts(step.unordered ? comparable(expected.body, step) : expected.body), withoutColumnTexts(body), new Set(step.ignore));
+  return comparison.difference(
+    withoutColumnTexts(step.unordered ? comparable(expected.body, step) : expected.body),
+    withoutColumnTexts(body),
+    new Set(step.ignore),
+  );
 }
 
 /** The descriptions of table columns are Kubernetes' prose, which the simulator does not serve. */
 function withoutColumnTexts(body: unknown): unknown {
-  if (typeof body === 'string') return body.includes('\ncolumnDefinitions:\n') ? body.replace(/^- description: .*(?:\n(?: {4}.*)?$)*/gm, '-') : body;
+  if (typeof body === 'string')
+    return body.includes('\ncolumnDefinitions:\n') ? body.replace(/^- description: .*(?:\n(?: {4}.*)?$)*/gm, '-') : body;
   const blank = (key: string, value: unknown): unknown =>
     key === 'columnDefinitions' && Array.isArray(value) ? value.map((column: object) => ({ ...column, description: '' })) : value;
   const text = JSON.stringify(body ?? null);
