@@ -23,7 +23,7 @@ const P99_MS = 1_000;
 /** The expected heap growth: 30,000 object versions, which etcd keeps until compaction, and the latest trace entries. */
 const GROWTH_MIB = 200;
 /** Makes the server print its live heap in MiB on SIGUSR2. */
-const TELLS_HEAP = "data:text/javascript,process.on('SIGUSR2',()=>{gc();console.log('heap',process.memoryUsage().heapUsed/2**20)})";
+const HEAP_REPORTER = "data:text/javascript,process.on('SIGUSR2',()=>{gc();console.log('heap',process.memoryUsage().heapUsed/2**20)})";
 
 const sleep = (ms: number): Promise<void> =>
   new Promise((resolve) => {
@@ -43,7 +43,7 @@ async function startServer(port: number): Promise<ChildProcess> {
   });
   const server = spawn(
     process.execPath,
-    ['--expose-gc', '--import', TELLS_HEAP, SERVER, '--port', String(port), '--components', 'apiserver'],
+    ['--expose-gc', '--import', HEAP_REPORTER, SERVER, '--port', String(port), '--components', 'apiserver'],
     { stdio: ['ignore', 'pipe', 'inherit'] },
   );
   await new Promise<void>((resolve, reject) => {
@@ -77,14 +77,14 @@ class Load {
 
   async prepare(): Promise<void> {
     for (let i = 0; i < NAMESPACES; i++) {
-      await this.ask(
+      await this.sendRequest(
         i,
         'POST',
         '/api/v1/namespaces',
         JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: `load-${i}` } }),
       );
       for (let j = 0; j < OBJECTS; j++)
-        await this.ask(
+        await this.sendRequest(
           i,
           'POST',
           configMaps(i),
@@ -144,7 +144,7 @@ class Load {
     else connection.send('GET', turn < WRITES + LISTS ? `${configMaps(namespace)}?limit=${OBJECTS}` : object, '', '', done);
   }
 
-  private ask(connection: number, method: string, path: string, body: string): Promise<void> {
+  private sendRequest(connection: number, method: string, path: string, body: string): Promise<void> {
     return new Promise((resolve, reject) => {
       this.connections[connection % CONNECTIONS]?.send(method, path, body, 'application/json', (status) =>
         status < 300 ? resolve() : reject(new Error(`${method} ${path}: ${status}`)),
@@ -166,7 +166,7 @@ async function measure(): Promise<Reading> {
     await sleep(SETTLE_MS);
     if (load.failures > 0) throw new Error(`${load.failures} requests failed`);
     const sorted = load.latenciesMs.sort((a, b) => a - b);
-    const at = (share: number): number => sorted[Math.floor(sorted.length * share)] ?? 0;
+    const latencyAt = (share: number): number => sorted[Math.floor(sorted.length * share)] ?? 0;
     return {
       value: (SECONDS * SENT_PER_SECOND) / (ms / 1000),
       further: [
@@ -177,8 +177,8 @@ async function measure(): Promise<Reading> {
           better: 'lower',
           value: load.lost(),
         },
-        { name: `${NAME}, median latency`, unit: 'ms', better: 'lower', value: at(0.5) },
-        { name: `${NAME}, latency of 99 %`, unit: 'ms', limit: P99_MS, better: 'lower', value: at(0.99) },
+        { name: `${NAME}, median latency`, unit: 'ms', better: 'lower', value: latencyAt(0.5) },
+        { name: `${NAME}, latency of 99 %`, unit: 'ms', limit: P99_MS, better: 'lower', value: latencyAt(0.99) },
         {
           name: `${NAME}, growth of the server's live heap`,
           unit: 'MiB',

@@ -12,7 +12,7 @@ const OUT_DIR = '.cache/bench/page';
 export const VIEWPORT = { width: 1440, height: 900 };
 const VISITS = 5;
 const FRAMES_MS = 10_000;
-export const PATIENCE_MS = 240_000;
+export const TIMEOUT_MS = 240_000;
 const FLAGS = [
   '--disable-gpu',
   '--disable-quic',
@@ -35,14 +35,15 @@ export async function withBrowser(work: (browser: Browser, url: string) => Promi
   }
 }
 
-const fact = (page: Page, name: string, text: string): Locator =>
+const factLocator = (page: Page, name: string, text: string): Locator =>
   page.getByTestId(`fact-${name}`).locator('dd').getByText(text, { exact: true });
 
 /** Waits until all nodes are Ready. */
-export const usable = (page: Page, nodes = 3): Promise<void> => fact(page, 'nodes', String(nodes)).waitFor({ timeout: PATIENCE_MS });
+export const waitUntilUsable = (page: Page, nodes = 3): Promise<void> =>
+  factLocator(page, 'nodes', String(nodes)).waitFor({ timeout: TIMEOUT_MS });
 
 /** Runs in the page and records when its three nodes are Ready. Polling from outside would be delayed by the editor loading. */
-function noteWhenUsable(): void {
+function recordUsableTime(): void {
   new MutationObserver((_, observer) => {
     if (document.querySelector('[data-testid=fact-nodes] dd')?.textContent !== '3') return;
     performance.mark('usable');
@@ -56,9 +57,9 @@ export function firstViewSeconds(): Promise<number> {
     const durations: number[] = [];
     for (let visit = 0; visit < VISITS; visit++) {
       const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-      await page.addInitScript(noteWhenUsable);
+      await page.addInitScript(recordUsableTime);
       await page.goto(url);
-      await usable(page);
+      await waitUntilUsable(page);
       durations.push(await page.evaluate(() => performance.getEntriesByName('usable')[0]?.startTime ?? NaN));
       await page.close();
     }
@@ -84,7 +85,7 @@ export function pageScriptKiB(): Promise<number> {
       );
     });
     await page.goto(url);
-    await usable(page);
+    await waitUntilUsable(page);
     let bytes = 0;
     for (const size of sizes.values()) bytes += await size;
     if (bytes === 0) throw new Error('the page asked for no script');
@@ -136,7 +137,7 @@ export function defaultSceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
     await page.goto(`${url}?view=${view}`);
-    await usable(page);
+    await waitUntilUsable(page);
     await page.getByTestId('apply').click();
     return percentile(await frameTimes(page, FRAMES_MS), 95);
   });
@@ -150,13 +151,13 @@ const MORE_PODS = 20;
 export function busySceneMs(view: ViewId): Promise<number> {
   return withBrowser(async (browser, url) => {
     const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-    page.setDefaultTimeout(PATIENCE_MS);
+    page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(`${url}?nodes=${NODES}&view=${view}`);
-    await usable(page, NODES);
+    await waitUntilUsable(page, NODES);
     const usual = await page.getByTestId('speed').inputValue();
     await setSpeed(page, 'realtime 10');
     await rollOut(page, PODS);
-    await fact(page, 'pods', String(PODS)).waitFor();
+    await factLocator(page, 'pods', String(PODS)).waitFor();
     await setSpeed(page, usual);
     await rollOut(page, PODS + MORE_PODS);
     return percentile(await frameTimes(page, FRAMES_MS), 95);

@@ -1,7 +1,7 @@
 // Measures the Scheduling view's picture in large clusters.
 import type { Browser, Page } from '@playwright/test';
 import { writeFile } from '../e2e/world.ts';
-import { frameTimes, PATIENCE_MS, usable, VIEWPORT, withBrowser } from './browser.ts';
+import { frameTimes, TIMEOUT_MS, waitUntilUsable, VIEWPORT, withBrowser } from './browser.ts';
 import { percentile } from './lib.ts';
 
 const CHANGES = 40;
@@ -24,9 +24,9 @@ spec:
 
 async function openDecision(browser: Browser, url: string, nodes: number): Promise<Page> {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
-  page.setDefaultTimeout(PATIENCE_MS);
+  page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(`${url}?nodes=${nodes}&view=scheduling`);
-  await usable(page, nodes);
+  await waitUntilUsable(page, nodes);
   await writeFile(page, POD);
   await page.getByTestId('apply').click();
   await page.getByTestId('decision').waitFor();

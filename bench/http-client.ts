@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 
 /** A serialized request. `done` receives the status code. */
-interface Waiting {
+interface PendingRequest {
   readonly text: string;
   done(status: number): void;
 }
@@ -13,8 +13,8 @@ const END_OF_HEADERS = Buffer.from('\r\n\r\n');
 /** One connection that is kept open, with one request at a time. */
 export class Connection {
   private readonly socket: Socket;
-  private readonly waiting: Waiting[] = [];
-  private current: Waiting | undefined;
+  private readonly waiting: PendingRequest[] = [];
+  private current: PendingRequest | undefined;
   private received: Buffer = Buffer.alloc(0);
 
   constructor(port: number) {
@@ -31,14 +31,14 @@ export class Connection {
   send(method: string, path: string, body: string, type: string, done: (status: number) => void): void {
     const length = body === '' ? '' : `Content-Type: ${type}\r\nContent-Length: ${Buffer.byteLength(body)}\r\n`;
     this.waiting.push({ text: `${method} ${path} HTTP/1.1\r\nHost: localhost\r\n${length}\r\n${body}`, done });
-    this.next();
+    this.sendNext();
   }
 
   close(): void {
     this.socket.destroy();
   }
 
-  private next(): void {
+  private sendNext(): void {
     if (this.current) return;
     this.current = this.waiting.shift();
     if (this.current) this.socket.write(this.current.text);
@@ -56,7 +56,7 @@ export class Connection {
     const done = this.current;
     this.current = undefined;
     done?.done(Number(head.slice(9, 12)));
-    this.next();
+    this.sendNext();
   }
 }
 

@@ -48,7 +48,7 @@ const SEEKS = 60;
 
 /** The longest of many seeks to random points of a session, in milliseconds. */
 function longestSeekMs(): number {
-  const { player: session } = played();
+  const { player: session } = recordedCluster();
   const random = Prng.stream(1, 'seek');
   const durations = Array.from({ length: SEEKS }, () => {
     const startMs = performance.now();
@@ -58,7 +58,7 @@ function longestSeekMs(): number {
   return Math.max(...durations);
 }
 
-function played(): MeasuredCluster<Session> {
+function recordedCluster(): MeasuredCluster<Session> {
   const cluster = new MeasuredCluster(NODES, (kernel) => new Session(kernel));
   cluster.rollOut(PODS);
   cluster.player.runUntil(SESSION_US);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deriveRow, formatTable, formatValue, judge, percentile, rowsOf } from './lib.ts';
+import { deriveRow, formatTable, formatValue, checkLimit, percentile, rowsOf } from './lib.ts';
 import type { Benchmark, Derived } from './lib.ts';
 
 const fast: Benchmark = { name: 'fast', unit: 's', limit: 2, better: 'lower', run: () => 1 };
@@ -8,10 +8,15 @@ const free: Benchmark = { name: 'free', unit: 's', better: 'lower', run: () => 1
 
 describe('benchmark results', () => {
   it('compares with the limit in the direction that is better', () => {
-    expect([judge(fast, 2).ok, judge(fast, 2.1).ok, judge(many, 1000).ok, judge(many, 999).ok]).toEqual([true, false, true, false]);
+    expect([checkLimit(fast, 2).ok, checkLimit(fast, 2.1).ok, checkLimit(many, 1000).ok, checkLimit(many, 999).ok]).toEqual([
+      true,
+      false,
+      true,
+      false,
+    ]);
   });
   it('passes when there is no limit', () => {
-    expect(judge(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
+    expect(checkLimit(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
   });
   it('adds a memory row when memory is limited', () => {
     const rows = rowsOf({ ...fast, memoryLimitMiB: 100 }, { value: 1, peakMiB: 101 });
@@ -22,8 +27,8 @@ describe('benchmark results', () => {
   });
   it('derives a figure only from measured inputs', () => {
     const ratio: Derived = { name: 'ratio', unit: '×', better: 'higher', from: ['fast', 'free'], compute: (a = NaN, b = NaN) => a / b };
-    expect(deriveRow(ratio, [judge(fast, 4), judge(free, 2)])?.value).toBe(2);
-    expect(deriveRow(ratio, [judge(fast, 4)])).toBeUndefined();
+    expect(deriveRow(ratio, [checkLimit(fast, 4), checkLimit(free, 2)])?.value).toBe(2);
+    expect(deriveRow(ratio, [checkLimit(fast, 4)])).toBeUndefined();
   });
 });
 
@@ -41,7 +46,7 @@ describe('percentiles', () => {
 describe('the table', () => {
   it('is aligned', () => {
     const better = new Map([fast, many, free].map((each) => [each.name, each.better]));
-    expect(formatTable([judge(fast, 1.2345), judge(many, 12), judge(free, 123_456)], better)).toBe(
+    expect(formatTable([checkLimit(fast, 1.2345), checkLimit(many, 12), checkLimit(free, 123_456)], better)).toBe(
       [
         '   benchmark    value  unit    limit',
         '✓  fast          1.23  s         ≤ 2',

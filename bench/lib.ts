@@ -17,7 +17,7 @@ export interface Benchmark {
 /** A run that shows several figures: each but the first has a row of its own. */
 export interface Reading {
   readonly value: number;
-  readonly further: readonly (Judged & { readonly value: number })[];
+  readonly further: readonly (Threshold & { readonly value: number })[];
 }
 
 /** A figure computed from others. It is omitted if any of them was not measured. */
@@ -45,9 +45,9 @@ export interface Measurement {
   readonly further?: Reading['further'];
 }
 
-type Judged = Pick<Benchmark, 'name' | 'unit' | 'limit' | 'better'>;
+type Threshold = Pick<Benchmark, 'name' | 'unit' | 'limit' | 'better'>;
 
-export function judge({ name, unit, limit, better }: Judged, value: number): Result {
+export function checkLimit({ name, unit, limit, better }: Threshold, value: number): Result {
   const ok = limit === undefined || (better === 'lower' ? value <= limit : value >= limit);
   return { name, value, unit, limit: limit ?? null, ok };
 }
@@ -61,7 +61,7 @@ export async function cpuSeconds(work: () => void | Promise<void>): Promise<numb
 }
 
 /** Runs a benchmark in this process. */
-export async function measureHere(benchmark: Benchmark): Promise<Measurement> {
+export async function measureInProcess(benchmark: Benchmark): Promise<Measurement> {
   const result = await benchmark.run();
   return { ...(typeof result === 'number' ? { value: result } : result), peakMiB: process.resourceUsage().maxRSS / 1024 };
 }
@@ -85,18 +85,18 @@ export function measureInChild(script: string, { name }: Benchmark): Promise<Mea
 
 /** The rows of one benchmark: its value, and its memory if that is limited. */
 export function rowsOf(benchmark: Benchmark, { value, peakMiB, further = [] }: Measurement): readonly Result[] {
-  const rows = [judge(benchmark, value), ...further.map((each) => judge(each, each.value))];
+  const rows = [checkLimit(benchmark, value), ...further.map((each) => checkLimit(each, each.value))];
   if (benchmark.memoryLimitMiB === undefined) return rows;
   return [
     ...rows,
-    judge({ name: `${benchmark.name}, peak memory`, unit: 'MiB', limit: benchmark.memoryLimitMiB, better: 'lower' }, peakMiB),
+    checkLimit({ name: `${benchmark.name}, peak memory`, unit: 'MiB', limit: benchmark.memoryLimitMiB, better: 'lower' }, peakMiB),
   ];
 }
 
 /** The row of a derived figure, if all that it follows from was measured. */
 export function deriveRow(derived: Derived, results: readonly Result[]): Result | undefined {
   const values = derived.from.map((name) => results.find((result) => result.name === name)?.value);
-  return values.every((value) => value !== undefined) ? judge(derived, derived.compute(...values)) : undefined;
+  return values.every((value) => value !== undefined) ? checkLimit(derived, derived.compute(...values)) : undefined;
 }
 
 /** Formats with three significant digits, or with all digits before the decimal point if there are more. */
@@ -123,12 +123,15 @@ export function formatTable(results: readonly Result[], better: ReadonlyMap<stri
     { title: 'limit', right: true, text: limitText },
   ];
   const widths = columns.map(({ title, text }) => Math.max(title.length, ...results.map((result) => text(result).length)));
-  const line = (cells: readonly string[]): string =>
+  const formatRow = (cells: readonly string[]): string =>
     cells
       .map((cell, index) => (columns[index]?.right ? cell.padStart(widths[index] ?? 0) : cell.padEnd(widths[index] ?? 0)))
       .join('  ')
       .trimEnd();
-  return [line(columns.map(({ title }) => title)), ...results.map((result) => line(columns.map(({ text }) => text(result))))].join('\n');
+  return [
+    formatRow(columns.map(({ title }) => title)),
+    ...results.map((result) => formatRow(columns.map(({ text }) => text(result)))),
+  ].join('\n');
 }
 
 export function median(values: readonly number[]): number {

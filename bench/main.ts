@@ -9,7 +9,7 @@ import { benchmarks as apiLoad } from './api-load.ts';
 import { benchmarks as cluster, derived as clusterDerived } from './cluster.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as kernel } from './kernel.ts';
-import { deriveRow, formatTable, measureHere, measureInChild, rowsOf } from './lib.ts';
+import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from './lib.ts';
 import type { Benchmark, Derived, Result } from './lib.ts';
 import { benchmarks as page } from './page.ts';
 import { benchmarks as peer, derived as peerDerived } from './peer.ts';
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   if (args.child !== undefined) {
     const benchmark = BENCHMARKS.find(({ name }) => name === args.child);
     if (!benchmark) throw new Error(`no benchmark "${args.child}"`);
-    const text = JSON.stringify(await measureHere(benchmark));
+    const text = JSON.stringify(await measureInProcess(benchmark));
     // The peer leaves timers behind that would keep the process alive.
     process.stdout.write(text, () => process.exit(0));
     return;

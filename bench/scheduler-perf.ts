@@ -58,9 +58,9 @@ function term(labels: Record<string, string>, topologyKey: string) {
   return { labelSelector: { matchLabels: labels }, topologyKey, namespaces: NAMESPACES };
 }
 
-const plain = (namespace: string) => (index: number) => pod(namespace, `plain-${index}`, {});
+const plainPod = (namespace: string) => (index: number) => pod(namespace, `plain-${index}`, {});
 const oneZone = () => 'zone1';
-const labelled = (namespace: string, labels: Record<string, string>, spec: () => Partial<PodSpec>) => (index: number) =>
+const labelledPod = (namespace: string, labels: Record<string, string>, spec: () => Partial<PodSpec>) => (index: number) =>
   pod(namespace, `pod-${index}`, labels, spec());
 
 function affine(
@@ -77,8 +77,8 @@ function affine(
     initPods,
     pods,
     zoneOf: oneZone,
-    initPod: labelled('sched-0', labels, spec),
-    pod: labelled('sched-1', labels, spec),
+    initPod: labelledPod('sched-0', labels, spec),
+    pod: labelledPod('sched-1', labels, spec),
   };
 }
 
@@ -89,8 +89,8 @@ export const SHAPES: readonly Shape[] = [
     initPods: 1000,
     pods: 10_000,
     zoneOf: oneZone,
-    initPod: plain('sched-0'),
-    pod: plain('sched-1'),
+    initPod: plainPod('sched-0'),
+    pod: plainPod('sched-1'),
   },
   affine('SchedulingNodeAffinity 5k/10k', 2000, 5000, 10_000, {}, () => ({
     affinity: {
@@ -113,8 +113,8 @@ export const SHAPES: readonly Shape[] = [
     initPods: 5000,
     pods: 5000,
     zoneOf: (index) => `moon-${(index % 3) + 1}`,
-    initPod: plain('sched-0'),
-    pod: labelled('sched-1', { color: 'blue' }, () => ({
+    initPod: plainPod('sched-0'),
+    pod: labelledPod('sched-1', { color: 'blue' }, () => ({
       topologySpreadConstraints: [
         { maxSkew: 5, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', labelSelector: { matchLabels: { color: 'blue' } } },
       ],
@@ -147,7 +147,7 @@ interface World {
 }
 
 /** Runs scheduling cycles until the pod has a node, evicting preemption victims immediately. */
-function place(world: World, waiting: Pod, random: Prng, framework: ReturnType<typeof defaultFramework>): void {
+function scheduleUntilBound(world: World, waiting: Pod, random: Prng, framework: ReturnType<typeof defaultFramework>): void {
   const { cache, nominated } = world.handle;
   let current = waiting;
   for (;;) {
@@ -183,10 +183,10 @@ export function measure(shape: Shape): BenchResult {
   const world: World = { handle: { cache, listers, nominated: new Nominator(), unixUs: 1_700_000_000_000_000 }, start: 0 };
   const random = Prng.stream(1, shape.name);
   const framework = defaultFramework();
-  for (let i = 0; i < shape.initPods; i++) place(world, shape.initPod(i), random, framework);
+  for (let i = 0; i < shape.initPods; i++) scheduleUntilBound(world, shape.initPod(i), random, framework);
   const pods = Array.from({ length: shape.pods }, (_, i) => shape.pod(i));
   const startMs = performance.now();
-  for (const waiting of pods) place(world, waiting, random, framework);
+  for (const waiting of pods) scheduleUntilBound(world, waiting, random, framework);
   const perSecond = Math.round(shape.pods / ((performance.now() - startMs) / 1000));
   return { name: shape.name, value: perSecond, unit: 'pods/s', limit: shape.limit, ok: perSecond >= shape.limit };
 }

@@ -62,13 +62,13 @@ const observer: Actor<ObserverState, Apply | ClientMessage | StartMessage> = {
   clone: (state) => ({ ...state, client: state.client.clone() }),
 };
 
-interface Conditioned {
+interface WithConditions {
   readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
   readonly spec?: { readonly taints?: readonly unknown[] };
 }
 
 function isReady(object: object | undefined): boolean {
-  const { status, spec } = (object ?? {}) as Conditioned;
+  const { status, spec } = (object ?? {}) as WithConditions;
   return (status?.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True') ?? false) && !spec?.taints?.length;
 }
 

@@ -48,11 +48,11 @@ export function preloadFirstView(): Plugin {
         const styles = new Set(
           chunks.filter(({ fileName }) => scripts.has(fileName)).flatMap((chunk) => [...(chunk.viteMetadata?.importedCss ?? [])]),
         );
-        const missing = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
+        const notInHtml = (files: Iterable<string>): string[] => [...files].filter((file) => !html.includes(file));
         return [
           // A stylesheet link would block the entry script.
-          ...missing(styles).map((file) => link({ rel: 'preload', as: 'style', href: base + file })),
-          ...missing(scripts).map((file) => link({ rel: 'modulepreload', href: base + file })),
+          ...notInHtml(styles).map((file) => link({ rel: 'preload', as: 'style', href: base + file })),
+          ...notInHtml(scripts).map((file) => link({ rel: 'modulepreload', href: base + file })),
         ];
       },
     },

@@ -1,10 +1,10 @@
-const HASHED = 8;
+const HASHED_CHARS = 8;
 
 /** Hashes only the end of the key, where similar names differ. This spreads keys well enough and is much cheaper. */
 function hashOf(key: string): number {
   const { length } = key;
   let hash = length;
-  for (let i = length > HASHED ? length - HASHED : 0; i < length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
+  for (let i = length > HASHED_CHARS ? length - HASHED_CHARS : 0; i < length; i++) hash = Math.imul(hash ^ key.charCodeAt(i), 0x01000193);
   return hash ^ (hash >>> 15);
 }
 

@@ -1,13 +1,13 @@
-const FIRST_CAPACITY = 1024;
+const INITIAL_CAPACITY = 1024;
 
 /**
  * A map from positive 31-bit integers to 32-bit integers by open addressing in typed arrays: no entry is an object, so that
  * millions of short-lived ids cost the garbage collector nothing.
  */
 export class IdMap {
-  private mask = FIRST_CAPACITY - 1;
-  private keys = new Int32Array(FIRST_CAPACITY);
-  private values = new Int32Array(FIRST_CAPACITY);
+  private mask = INITIAL_CAPACITY - 1;
+  private keys = new Int32Array(INITIAL_CAPACITY);
+  private values = new Int32Array(INITIAL_CAPACITY);
   private count = 0;
 
   get size(): number {

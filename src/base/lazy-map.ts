@@ -8,7 +8,7 @@ interface Box<K, V> {
   readonly entries: Map<K, V>;
 }
 /** Shared by all maps that were never written to, which is most of them in a large cluster. */
-const NOTHING: Box<never, never> = { owner: { owner: true }, entries: new Map<never, never>() };
+const EMPTY_BOX: Box<never, never> = { owner: { owner: true }, entries: new Map<never, never>() };
 
 /**
  * A map that clones in O(1): the entries are shared until one side writes, which then copies them all. For maps that
@@ -21,7 +21,7 @@ export class LazyMap<K, V> implements Iterable<[K, V]> {
 
   constructor(box?: Box<K, V>) {
     this.owner = { owner: true };
-    this.box = box ?? (NOTHING as Box<K, V>);
+    this.box = box ?? (EMPTY_BOX as Box<K, V>);
   }
 
   get size(): number {
@@ -46,7 +46,7 @@ export class LazyMap<K, V> implements Iterable<[K, V]> {
   }
 
   clear(): void {
-    this.box = NOTHING as Box<K, V>;
+    this.box = EMPTY_BOX as Box<K, V>;
   }
 
   keys(): IterableIterator<K> {

@@ -3,7 +3,7 @@ import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, parseDoc
 import { parseFieldPath, type PathStep } from './field-path.ts';
 import { rangeOf, type TextRange } from './text-range.ts';
 
-export interface Located extends TextRange {
+export interface FieldLocation extends TextRange {
   /** False where the field itself is not in the text and its nearest parent is marked. */
   readonly exact: boolean;
 }
@@ -37,7 +37,7 @@ export function splitDocuments(text: string): readonly Slice[] {
   return slices;
 }
 
-interface Found {
+interface NodeMatch {
   readonly node: Node | null;
   /** The key that leads to the node, absent for entries of lists and the root. */
   readonly key?: Node;
@@ -52,7 +52,7 @@ function matches(entry: unknown, fields: Readonly<Record<string, string>>): bool
 }
 
 /** One step down from a node; undefined where there is nothing of that name. */
-function step(node: Node | null, next: PathStep): Found | undefined {
+function step(node: Node | null, next: PathStep): NodeMatch | undefined {
   switch (next.kind) {
     case 'key': {
       if (!isMap(node)) return undefined;
@@ -71,7 +71,7 @@ function step(node: Node | null, next: PathStep): Found | undefined {
 }
 
 /** Picks the range to underline: a scalar value (unless the key is at fault), else the key, else the entry's first line. */
-function offsetsOf({ node, key }: Found, byName: boolean): readonly [number, number] | undefined {
+function offsetsOf({ node, key }: NodeMatch, byName: boolean): readonly [number, number] | undefined {
   if (!(byName && key) && (isScalar(node) || isAlias(node)) && node.range && node.range[1] > node.range[0])
     return [node.range[0], node.range[1]];
   const marked = key ?? node;
@@ -90,14 +90,14 @@ function firstLineOf(text: string, slice: Slice): readonly [number, number] {
  * `byName` is set. A missing field falls back to its nearest parent, then to the document's first line. Returns undefined only if the
  * document does not exist.
  */
-export function locateField(text: string, documentIndex: number, fieldPath: string, byName = false): Located | undefined {
+export function locateField(text: string, documentIndex: number, fieldPath: string, byName = false): FieldLocation | undefined {
   const slice = splitDocuments(text)[documentIndex];
   if (slice === undefined) return undefined;
   const wholeDocument = { ...rangeOf(text, firstLineOf(text, slice)), exact: fieldPath === '' };
   if (fieldPath === '' || slice.end - slice.start > PARSE_LIMIT) return wholeDocument;
   const { contents } = parseDocument(text.slice(slice.start, slice.end), { logLevel: 'silent', uniqueKeys: false });
-  let found: Found = { node: contents };
-  let best: Found | undefined;
+  let found: NodeMatch = { node: contents };
+  let best: NodeMatch | undefined;
   let exact = true;
   for (const next of parseFieldPath(fieldPath)) {
     const below = step(found.node, next);
@@ -142,7 +142,7 @@ export function locateObjects(text: string): readonly LocatedObject[] {
     const source = text.slice(slice.start, slice.end);
     const contents: unknown = parseDocument(source, { logLevel: 'silent', uniqueKeys: false }).contents;
     const lineAt = (offset: number): number => rangeOf(text, [slice.start + offset, slice.start + offset]).startLine;
-    const linesOf = ({ node, key }: Found): Lines => ({
+    const linesOf = ({ node, key }: NodeMatch): Lines => ({
       start: lineAt((key ?? node)?.range?.[0] ?? 0),
       end: lineAt(source.slice(0, node?.range?.[1]).trimEnd().length),
     });
@@ -152,7 +152,7 @@ export function locateObjects(text: string): readonly LocatedObject[] {
       const [kind, name, namespace] = [['kind'], ['metadata', 'name'], ['metadata', 'namespace']].map((path) => node.getIn(path));
       if (typeof kind !== 'string' || typeof name !== 'string') return [];
       const template = TEMPLATE_PATHS.map((path) =>
-        path.reduce<Found | undefined>((found, next) => found && step(found.node, next), { node }),
+        path.reduce<NodeMatch | undefined>((found, next) => found && step(found.node, next), { node }),
       ).find((found) => found !== undefined);
       return {
         kind,

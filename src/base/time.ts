@@ -27,7 +27,7 @@ export function daysFromCivil(year: number, month: number, day: number): number 
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-const two = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
+const padTwoDigits = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
 
 let lastSecond = Number.NaN;
 let lastText = '';
@@ -60,7 +60,7 @@ export function formatDate(unixUs: number): string {
 /** RFC 1123 format: `Mon, 05 Jan 2026 09:00:07 +0000`. */
 export function formatLongDate(unixUs: number): string {
   const { weekday, day, month, clock, year } = partsOf(unixUs);
-  return `${weekday}, ${two(day)} ${month} ${String(year).padStart(4, '0')} ${clock} +0000`;
+  return `${weekday}, ${padTwoDigits(day)} ${month} ${String(year).padStart(4, '0')} ${clock} +0000`;
 }
 
 function partsOf(unixUs: number): {
@@ -86,8 +86,8 @@ function formatSecond(second: number): string {
   const days = Math.floor(second / DAY_S);
   const rest = second - days * DAY_S;
   const [year, month, day] = civilFromDays(days);
-  const clock = `${two(Math.floor(rest / 3600))}:${two(Math.floor(rest / 60) % 60)}:${two(rest % 60)}`;
-  return `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}T${clock}`;
+  const clock = `${padTwoDigits(Math.floor(rest / 3600))}:${padTwoDigits(Math.floor(rest / 60) % 60)}:${padTwoDigits(rest % 60)}`;
+  return `${String(year).padStart(4, '0')}-${padTwoDigits(month)}-${padTwoDigits(day)}T${clock}`;
 }
 
 const RFC3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?([Zz]|[+-]\d\d:\d\d)$/;

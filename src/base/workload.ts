@@ -1,6 +1,6 @@
 // Identifies the application that an object belongs to, so that all of its parts get one colour.
 
-interface Owned {
+interface WithOwners {
   readonly metadata: {
     readonly name?: string;
     readonly namespace?: string;
@@ -13,7 +13,7 @@ interface Owned {
 const SCHEDULED_TIME = /-\d{8}$/;
 
 /** Returns `namespace/name` of the top-level workload: `default/web` for Deployment `web`, its ReplicaSets and their pods. */
-export function workloadOf({ metadata }: Owned): string {
+export function workloadOf({ metadata }: WithOwners): string {
   const { namespace = '', name = '', labels, ownerReferences } = metadata;
   const owner = ownerReferences?.find(({ controller }) => controller);
   if (!owner || owner.kind === 'Node') return `${namespace}/${name}`;

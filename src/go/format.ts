@@ -31,7 +31,7 @@ function escapeRune(c: string): string {
   return code < 0x10000 ? `\\u${code.toString(16).padStart(4, '0')}` : `\\U${code.toString(16).padStart(8, '0')}`;
 }
 
-const NAMED: Readonly<Record<string, string>> = {
+const NAMED_ESCAPES: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
   f: '\f',
@@ -52,7 +52,7 @@ export function goUnquote(text: string, quote: string): string | undefined {
     (_, x?: string, u?: string, U?: string, octal?: string, letter = '') => {
       const code = octal === undefined ? parseInt(x ?? u ?? U ?? '', 16) : parseInt(octal, 8);
       if (!Number.isNaN(code) && code <= 0x10ffff) return String.fromCodePoint(code);
-      const named = NAMED[letter];
+      const named = NAMED_ESCAPES[letter];
       isWrong ||= named === undefined || ((letter === "'" || letter === '"') && letter !== quote);
       return named ?? '';
     },

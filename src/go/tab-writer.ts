@@ -1,7 +1,7 @@
 // Aligns cells in columns (models Go's text/tabwriter). A column spans consecutive lines that have it, so a line without it separates two
 // tables. The last cell of a line belongs to no column.
 
-export interface TabLook {
+export interface TabOptions {
   /** Minimum column width, including padding. */
   readonly minWidth: number;
   readonly padding: number;
@@ -10,7 +10,7 @@ export interface TabLook {
 /** In Unicode code points, as Go counts them. */
 export const lengthOf = (text: string): number => Array.from(text).length;
 
-export function alignCells(lines: readonly (readonly string[])[], { minWidth, padding }: TabLook): readonly string[] {
+export function alignCells(lines: readonly (readonly string[])[], { minWidth, padding }: TabOptions): readonly string[] {
   const texts = lines.map(() => '');
   for (let column = 0, open = lines.map((_, i) => i); open.length > 0; column++) {
     const block: number[] = [];
@@ -38,7 +38,7 @@ export function alignCells(lines: readonly (readonly string[])[], { minWidth, pa
 }
 
 /** Like `alignCells`, for text with tab-terminated cells. */
-export function alignTabs(text: string, look: TabLook): string {
+export function alignTabs(text: string, look: TabOptions): string {
   return alignCells(
     text.split('\n').map((line) => line.split('\t')),
     look,

@@ -51,13 +51,13 @@ const daysInMonth = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 /** Walks the layout as time.Parse does; undefined if the text fits. */
 function layoutError(text: string, layout: string, micro: boolean): string | undefined {
   let rest = text;
-  const cannot = (value: string, element: string): string =>
+  const cannotParse = (value: string, element: string): string =>
     `parsing time ${JSON.stringify(text)} as ${JSON.stringify(layout)}: cannot parse ${JSON.stringify(value)} as ${JSON.stringify(element)}`;
   for (const step of [...dateSteps, ...(micro ? [microStep] : []), zoneStep]) {
-    if (!rest.startsWith(step.prefix)) return cannot(rest, step.prefix);
+    if (!rest.startsWith(step.prefix)) return cannotParse(rest, step.prefix);
     rest = rest.slice(step.prefix.length);
     const found = step.pattern.exec(rest)?.[0];
-    if (found === undefined) return cannot(rest, step.element);
+    if (found === undefined) return cannotParse(rest, step.element);
     if (step.what !== undefined && (Number(found) > (step.max ?? 0) || Number(found) < (step.min ?? 0))) {
       return `parsing time ${JSON.stringify(text)}: ${step.what} out of range`;
     }
@@ -65,10 +65,10 @@ function layoutError(text: string, layout: string, micro: boolean): string | und
     if (step.element === '05' && !micro) rest = rest.slice(fraction.exec(rest)?.[0].length ?? 0);
   }
   if (rest !== '') return `parsing time ${JSON.stringify(text)}: extra text: ${JSON.stringify(rest)}`;
-  return dayFits(text) ? undefined : `parsing time ${JSON.stringify(text)}: day out of range`;
+  return isValidDay(text) ? undefined : `parsing time ${JSON.stringify(text)}: day out of range`;
 }
 
-function dayFits(text: string): boolean {
+function isValidDay(text: string): boolean {
   const year = Number(text.slice(0, 4));
   const month = Number(text.slice(5, 7));
   const day = Number(text.slice(8, 10));

@@ -8,10 +8,10 @@ import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
 import { ADMINISTRATOR, DEFAULT_CONFIG } from './config.ts';
 import type { KubeConfig, User } from './config.ts';
 import type { Configure, RunCommand, RunOutput, StopCommand, TypeInto } from './messages.ts';
-import type { Dial, Dialled, NetDial, NetDialResponse } from '../sim/wire/network.ts';
+import type { Dial, DialResult, NetDial, NetDialResponse } from '../sim/wire/network.ts';
 import { LOOPBACK } from '../sim/node/network/reach.ts';
-import type { Login, LoginEnd, LoginInput, Sent, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
-import type { Ask, Brought, Connection, Happening } from './program.ts';
+import type { Login, LoginEnd, LoginInput, ClientData, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
+import type { Effect, StreamEvent, Connection, EffectEvent } from './program.ts';
 import { Run } from './run.ts';
 import type { End } from './run.ts';
 import { TERMINAL, receiveInTerminal } from './terminal.ts';
@@ -68,7 +68,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
       case 'kubectl-run': {
         const run = new Run(ctx.messageId, message, state.config, ctx.unixUs);
         state.runs.set(run.id, run);
-        return carryOut(state, run, run.begin(), ctx);
+        return runUntilBlocked(state, run, run.begin(), ctx);
       }
       case 'kubectl-stop':
         return stop(state, message.run, ctx);
@@ -77,7 +77,7 @@ export const kubectlActor: Actor<KubectlState, Message> = {
       case 'kubectl-timer':
         return onTimer(state, message, ctx);
       case 'kubectl-connected':
-        return bring(
+        return deliverStreamItem(
           state,
           state.runs.get(message.run),
           { type: 'connected', connection: message.connection, stream: message.stream },
@@ -115,19 +115,19 @@ export function isListening(state: KubectlState, messageId: number): boolean {
 }
 
 /** Performs a command's requests until it blocks or ends. */
-function carryOut(state: KubectlState, run: Run, asked: Ask | undefined, ctx: Context): void {
+function runUntilBlocked(state: KubectlState, run: Run, asked: Effect | undefined, ctx: Context): void {
   let ask = asked;
   while (ask) {
     const answer = begin(state, run, ask, ctx);
     if (!answer) return;
-    ask = run.go(answer, ctx.unixUs);
+    ask = run.deliver(answer, ctx.unixUs);
   }
   closeAll(run, ctx);
   state.config = run.config ?? state.config;
 }
 
 /** Starts a requested operation. Returns the result if it is available immediately. */
-function begin(state: KubectlState, run: Run, ask: Ask, ctx: Context): Happening | undefined {
+function begin(state: KubectlState, run: Run, ask: Effect, ctx: Context): EffectEvent | undefined {
   const timer: Timer = { type: 'kubectl-timer', run: run.id, step: run.step };
   switch (ask.type) {
     case 'request':
@@ -152,16 +152,21 @@ function begin(state: KubectlState, run: Run, ask: Ask, ctx: Context): Happening
       run.listen(ask.stream, ask.ports);
       return { type: 'done' };
     case 'reply':
-      onDialled(state, ask.to, { ...NOBODY, outcome: 'answered', name: 'localhost', addresses: ['127.0.0.1'], text: ask.text }, ctx);
+      onDialResult(
+        state,
+        ask.to,
+        { ...EMPTY_DIAL_RESULT, outcome: 'answered', name: 'localhost', addresses: ['127.0.0.1'], text: ask.text },
+        ctx,
+      );
       return { type: 'done' };
     case 'close':
       close(run, ask.stream, ctx);
       return { type: 'done' };
     case 'send':
-      sendInto(run.endOf(ask.stream), ask.sent, ctx);
+      sendStreamInput(run.endOf(ask.stream), ask.sent, ctx);
       return { type: 'done' };
     case 'next': {
-      const next = run.takeFrom(ask.stream);
+      const next = run.takeBufferedEvent(ask.stream);
       if (!next && Number.isFinite(ask.withinUs)) ctx.after(Math.max(0, ask.withinUs), timer);
       return next;
     }
@@ -169,14 +174,14 @@ function begin(state: KubectlState, run: Run, ask: Ask, ctx: Context): Happening
 }
 
 /** The source address of kubectl's connections, which come from outside the cluster: the gateway of the node network. */
-const OWN_ADDRESS = '172.18.0.1';
-const NOBODY = { addresses: [], missing: '', secure: false, text: '' };
+const CLIENT_ADDRESS = '172.18.0.1';
+const EMPTY_DIAL_RESULT = { addresses: [], missing: '', secure: false, text: '' };
 
 /** Latency between two programs on the same machine. */
 const LOOPBACK_US = 50;
 
 /** Only IP addresses are reachable: cluster DNS names do not resolve outside the cluster, and only kubectl listens on localhost. */
-function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Context): Happening | undefined {
+function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Context): EffectEvent | undefined {
   const { host, port, asked } = wanted;
   if (LOOPBACK.test(host))
     for (const listener of state.runs.values()) {
@@ -188,15 +193,15 @@ function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Cont
     }
   if (!isAddress(host) || host.startsWith('127.')) {
     const outcome = host === 'localhost' || isAddress(host) ? 'refused' : 'unresolved';
-    return { type: 'dialled', dialled: { ...NOBODY, outcome, name: host } };
+    return { type: 'dialled', dialled: { ...EMPTY_DIAL_RESULT, outcome, name: host } };
   }
   const message: NetDial = {
     type: 'net-dial',
-    requestId: run * STEPS_OF_A_RUN + step,
+    requestId: run * STEPS_PER_RUN + step,
     dial: wanted,
     pod: '',
     namespace: '',
-    client: OWN_ADDRESS,
+    client: CLIENT_ADDRESS,
     isTyped: true,
     outside: ctx.self,
   };
@@ -205,16 +210,16 @@ function dial(state: KubectlState, wanted: Dial, { run, step }: Timer, ctx: Cont
 }
 
 const isAddress = (host: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(host);
-const STEPS_OF_A_RUN = 1000;
+const STEPS_PER_RUN = 1000;
 
-function onDialled(state: KubectlState, to: Pick<Connection, 'run' | 'step'>, dialled: Dialled, ctx: Context): void {
+function onDialResult(state: KubectlState, to: Pick<Connection, 'run' | 'step'>, dialled: DialResult, ctx: Context): void {
   const run = state.runs.get(to.run);
   if (run?.step !== to.step || run.output.exitCode !== undefined) return;
-  carryOut(state, run, run.go({ type: 'dialled', dialled }, ctx.unixUs), ctx);
+  runUntilBlocked(state, run, run.deliver({ type: 'dialled', dialled }, ctx.unixUs), ctx);
 }
 
 function onNetwork(state: KubectlState, { requestId, ...dialled }: NetDialResponse, ctx: Context): void {
-  onDialled(state, { run: Math.floor(requestId / STEPS_OF_A_RUN), step: requestId % STEPS_OF_A_RUN }, dialled, ctx);
+  onDialResult(state, { run: Math.floor(requestId / STEPS_PER_RUN), step: requestId % STEPS_PER_RUN }, dialled, ctx);
 }
 
 const identityOf = (credentials: User): Identity => (credentials === ADMINISTRATOR ? IDENTITY : { ...IDENTITY, credentials });
@@ -247,10 +252,10 @@ function stop(state: KubectlState, id: number, ctx: Context): void {
 
 /** Sends typed input to the command's open stream. */
 function type(state: KubectlState, { run: id, sent }: TypeInto, ctx: Context): void {
-  sendInto(state.runs.get(id)?.typedInto(), sent, ctx);
+  sendStreamInput(state.runs.get(id)?.inputStream(), sent, ctx);
 }
 
-function sendInto(end: End | undefined, sent: Sent, ctx: Context): void {
+function sendStreamInput(end: End | undefined, sent: ClientData, ctx: Context): void {
   if (!end) return;
   const { requestId, machine } = end;
   const message: StreamSent | LoginInput =
@@ -260,21 +265,21 @@ function sendInto(end: End | undefined, sent: Sent, ctx: Context): void {
 
 function onTimer(state: KubectlState, { run: id, step }: Timer, ctx: Context): void {
   const run = state.runs.get(id);
-  if (run?.step === step && run.output.exitCode === undefined) carryOut(state, run, run.go(run.timedOut(), ctx.unixUs), ctx);
+  if (run?.step === step && run.output.exitCode === undefined) runUntilBlocked(state, run, run.deliver(run.timedOut(), ctx.unixUs), ctx);
 }
 
-function onStream(state: KubectlState, requestId: number, happening: Happening, ctx: Context): void {
+function onStream(state: KubectlState, requestId: number, happening: EffectEvent, ctx: Context): void {
   for (const run of state.runs.values()) {
     const stream = run.streamOf(requestId);
     if (stream === undefined) continue;
-    return bring(state, run, { ...happening, stream }, ctx);
+    return deliverStreamItem(state, run, { ...happening, stream }, ctx);
   }
 }
 
-function bring(state: KubectlState, run: Run | undefined, brought: Brought, ctx: Context): void {
+function deliverStreamItem(state: KubectlState, run: Run | undefined, brought: StreamEvent, ctx: Context): void {
   if (!run || run.output.exitCode !== undefined) return;
-  if (run.awaits(brought.stream)) carryOut(state, run, run.go(brought, ctx.unixUs), ctx);
-  else run.keep(brought);
+  if (run.isWaitingOn(brought.stream)) runUntilBlocked(state, run, run.deliver(brought, ctx.unixUs), ctx);
+  else run.bufferEvent(brought);
 }
 
 function onStreamEnd(state: KubectlState, { requestId }: WatchEnd, ctx: Context): void {
@@ -285,6 +290,6 @@ function onClient(state: KubectlState, message: ClientMessage, ctx: Context): vo
   for (const event of state.client.receive(ctx, message)) {
     const run = event.kind === 'response' ? state.runs.get(event.tag.run) : undefined;
     if (event.kind === 'response' && run?.output.exitCode === undefined && run)
-      carryOut(state, run, run.go({ type: 'response', response: event.response }, ctx.unixUs), ctx);
+      runUntilBlocked(state, run, run.deliver({ type: 'response', response: event.response }, ctx.unixUs), ctx);
   }
 }

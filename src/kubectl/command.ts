@@ -2,8 +2,8 @@
 import { KubectlError } from './errors.ts';
 import { bool, flag } from './flags.ts';
 import type { Flag } from './flags.ts';
-import type { Work } from './program.ts';
-import { alikeCommands } from './root-commands.ts';
+import type { Task } from './program.ts';
+import { suggestCommands } from './root-commands.ts';
 import type { Shell } from './shell.ts';
 
 /** A kubectl command. Each has a file in commands/ and an entry in its index. */
@@ -15,7 +15,7 @@ export interface Command {
   readonly about: string;
   readonly flags: readonly Flag[];
   /** A command that never waits need not be a generator. */
-  run(shell: Shell): Work | void;
+  run(shell: Shell): Task | void;
 }
 
 /** Every command has these. */
@@ -68,7 +68,7 @@ export function findCommand(all: readonly Command[], args: readonly string[]): F
   const rest = [...args];
   for (let path = ''; ;) {
     const command = all.find(({ name }) => name === path);
-    const at = firstWord(rest, command ? flagsOf(command) : GLOBAL_FLAGS);
+    const at = firstPositionalIndex(rest, command ? flagsOf(command) : GLOBAL_FLAGS);
     const word = rest[at];
     const next = word === undefined ? undefined : all.map((each) => pathBelow(each, path, word)).find((found) => found !== undefined);
     if (next === undefined) {
@@ -81,7 +81,7 @@ export function findCommand(all: readonly Command[], args: readonly string[]): F
 }
 
 function unknownCommand(word: string): KubectlError {
-  const alike = alikeCommands(word);
+  const alike = suggestCommands(word);
   return new KubectlError(
     `unknown command ${JSON.stringify(word)} for "kubectl"${alike.length === 0 ? '' : `\n\nDid you mean this?\n${alike.map((name) => `\t${name}\n`).join('')}`}`,
   );
@@ -97,7 +97,7 @@ function pathBelow({ name, aliases = [] }: Command, path: string, word: string):
 }
 
 /** The index of the first argument that is neither a flag nor a flag's value; -1 if there is none. */
-function firstWord(args: readonly string[], known: readonly Flag[]): number {
+function firstPositionalIndex(args: readonly string[], known: readonly Flag[]): number {
   for (let i = 0; i < args.length; i++) {
     const arg = args[i] ?? '';
     if (arg === '--') return -1;

@@ -116,13 +116,13 @@ export function checkConnection(config: KubeConfig, { server }: Context, flags: 
 
 const DISCOVERY_ATTEMPTS = 5;
 
-interface Listed {
+interface NamedEntry {
   readonly name: string;
 }
 interface File {
-  readonly clusters?: readonly (Listed & { readonly cluster: ClusterEntry | null })[] | null;
-  readonly users?: readonly (Listed & { readonly user: UserEntry | null })[] | null;
-  readonly contexts?: readonly (Listed & { readonly context: ContextEntry | null })[] | null;
+  readonly clusters?: readonly (NamedEntry & { readonly cluster: ClusterEntry | null })[] | null;
+  readonly users?: readonly (NamedEntry & { readonly user: UserEntry | null })[] | null;
+  readonly contexts?: readonly (NamedEntry & { readonly context: ContextEntry | null })[] | null;
   readonly 'current-context'?: string;
 }
 

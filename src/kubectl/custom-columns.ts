@@ -1,7 +1,7 @@
 // -o custom-columns: a table of paths (models kubectl's pkg/cmd/get/customcolumn.go).
 import type { Json } from '../sim/api/generated/types.ts';
 import { goValue } from '../go/format.ts';
-import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
+import { JsonPathError, evaluatePath, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 import { KubectlError } from './errors.ts';
 import { alignedLines } from './table-text.ts';
@@ -11,11 +11,11 @@ export interface PathColumn {
   readonly path: Path;
 }
 
-export const RELAXED = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/;
+export const RELAXED_PATH = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/;
 
 /** Normalizes a JSONPath such as `metadata.name` to `{.metadata.name}`. Throws KubectlError. */
 export function relaxedPath(text: string): string {
-  const match = RELAXED.exec(text);
+  const match = RELAXED_PATH.exec(text);
   if (!match && text !== '')
     throw new KubectlError("unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'");
   return match ? `{.${match[1] ?? match[2] ?? ''}}` : '';
@@ -66,7 +66,7 @@ export function customColumns(columns: readonly PathColumn[], headers: boolean):
     const { items } = object as { readonly items?: readonly Json[] };
     const rows = (items ?? [object as Json]).map((each) =>
       columns.map(({ path }) => {
-        const values = path.length === 0 ? [] : follow([each], path, true);
+        const values = path.length === 0 ? [] : evaluatePath([each], path, true);
         return values.length === 0 ? '<none>' : values.map(goValue).join(',');
       }),
     );

@@ -46,7 +46,7 @@ export class KubectlError extends Error {
   }
 
   /** Copies the error with some fields changed. */
-  but(changes: Partial<Pick<KubectlError, 'exitCode' | 'problems'>>): KubectlError {
+  copyWith(changes: Partial<Pick<KubectlError, 'exitCode' | 'problems'>>): KubectlError {
     const { message, status, exitCode, problems, isPlain } = this;
     return new KubectlError(message, { status, exitCode, problems, isPlain, ...changes });
   }
@@ -57,12 +57,12 @@ export function usageError(command: string, message: string): KubectlError {
   return new KubectlError(`${message}\nSee 'kubectl ${command} -h' for help and examples`);
 }
 
-export function isRefused({ code }: ApiResponse): boolean {
+export function isErrorResponse({ code }: ApiResponse): boolean {
   return code < 200 || code >= 300;
 }
 
 /** An error from the API server. `context` prefixes its message: `error when creating "shop.yaml": `. */
-export function refusal(response: ApiResponse, context = '', problems: readonly FieldProblem[] = []): KubectlError {
+export function serverError(response: ApiResponse, context = '', problems: readonly FieldProblem[] = []): KubectlError {
   const { code } = response;
   const status = statusOf(response) as Status;
   const message = `${context}${status.message ?? `unexpected code ${code}`}`;

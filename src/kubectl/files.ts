@@ -14,7 +14,7 @@ import type { Mapping } from './mapping.ts';
 import type { FileText } from './messages.ts';
 import type { FieldProblem } from './errors.ts';
 import { STDIN, fileNamed, filesIn } from './paths.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import { customKinds, printedName } from './resources.ts';
 import type { Item } from './resources.ts';
 import type { Shell } from './shell.ts';
@@ -55,11 +55,11 @@ export function problemsOf(item: Item, error: KubectlError): readonly FieldProbl
   const found = causes.length > 0 ? causes : strict;
   return found.length > 0
     ? found
-    : [problemAt(item, message === '' ? error.message : message, { ...at, field: fieldToBlame(item, details) })];
+    : [problemAt(item, message === '' ? error.message : message, { ...at, field: guessErrorField(item, details) })];
 }
 
 /** Picks a field for an error that names none: an undecodable value, the namespace or a missing name. */
-function fieldToBlame({ kind, name, object }: Item, details: NonNullable<KubectlError['status']>['details']): string {
+function guessErrorField({ kind, name, object }: Item, details: NonNullable<KubectlError['status']>['details']): string {
   if (name === '') return 'metadata.name';
   if (details?.kind === 'namespaces') return 'metadata.namespace';
   const decoded = kind.schema === undefined ? undefined : decodeValue(object, schemaOf(kind.schema), false);
@@ -113,7 +113,7 @@ function allFiles(shell: Shell, paths: readonly string[]): readonly FileText[] {
   return found;
 }
 
-export interface Reading {
+export interface ReadOptions {
   /** An object without a name but with generateName is fine. */
   readonly canBeUnnamed?: boolean;
   /** Validate the kind first, as create, apply and replace do unless validation is turned off. */
@@ -126,12 +126,12 @@ export interface Reading {
  * Reads the objects in the files and assigns their namespaces. All kinds are resolved up front, so a custom resource that follows its own
  * new CRD is not found, as with the real kubectl. Read errors are reported at the end, and the documents before an error are kept.
  */
-export function* fileItems(shell: Shell, reading: Reading = {}): Work<readonly Item[]> {
+export function* fileItems(shell: Shell, reading: ReadOptions = {}): Task<readonly Item[]> {
   const [paths, directory] = [shell.flags.all('filename'), shell.flags.text('kustomize')];
   if (directory !== '' && paths.length > 0) throw new KubectlError('only one of -f or -k can be specified');
   const items: Item[] = [];
   const { gathersErrors: isPlain = false } = reading;
-  const take = function* (document: ManifestDocument): Work {
+  const take = function* (document: ManifestDocument): Task {
     const found = yield* itemOf(shell, document, isPlain);
     if (found instanceof KubectlError) shell.errors.push(found);
     else items.push(found);
@@ -161,20 +161,20 @@ export function* fileItems(shell: Shell, reading: Reading = {}): Work<readonly I
 
 /** An error in apiVersion or kind that prevents schema validation. It stops the reading of the file. */
 function kindProblem({ object, ...place }: ManifestDocument): KubectlError | undefined {
-  const of = (name: 'apiVersion' | 'kind'): string | undefined =>
+  const requiredFieldProblem = (name: 'apiVersion' | 'kind'): string | undefined =>
     object[name] === undefined || object[name] === null
       ? `${name} not set`
       : typeof object[name] === 'string'
         ? undefined
         : `${name} isn't string type`;
-  const found = [of('apiVersion'), of('kind')].filter((each) => each !== undefined);
+  const found = [requiredFieldProblem('apiVersion'), requiredFieldProblem('kind')].filter((each) => each !== undefined);
   if (found.length === 0) return undefined;
   const message = `error validating "${place.file}": error validating data: ${found.length > 1 ? `[${found.join(', ')}]` : found.join('')}; if you choose to ignore these errors, turn validation off with --validate=false`;
   return new KubectlError(message, { problems: [problemAt(place, `error: ${message}`, { field: 'kind' })] });
 }
 
 /** Without an apiVersion, the kind is looked up in the core group and gets an empty version, which the server does not serve. */
-function versionless(kindName: string): Mapping | undefined {
+function mappingWithoutVersion(kindName: string): Mapping | undefined {
   const kind = mappingFor('v1', kindName, []);
   return kind && { ...kind, version: '' };
 }
@@ -187,30 +187,30 @@ function metadataProblem({ metadata = null }: JsonObject): { readonly message: s
   return { message: message.replace('ConfigMap.metadata', 'metadataOnlyObject.metadata'), field };
 }
 
-function* itemOf(shell: Shell, { object, ...place }: ManifestDocument, isPlain: boolean): Work<Item | KubectlError> {
+function* itemOf(shell: Shell, { object, ...place }: ManifestDocument, isPlain: boolean): Task<Item | KubectlError> {
   const { file } = place;
   const { kind: kindName, apiVersion = '' } = object;
-  const refuse = (message: string, field = ''): KubectlError =>
+  const objectError = (message: string, field = ''): KubectlError =>
     new KubectlError(message, { isPlain: isPlain && field !== '', problems: [problemAt(place, `error: ${message}`, { field })] });
   if (typeof kindName !== 'string' || kindName === '' || typeof apiVersion !== 'string')
-    return refuse(`unable to decode "${file}": Object 'Kind' is missing in '${goJson(sortedKeys(object))}'`, 'kind');
+    return objectError(`unable to decode "${file}": Object 'Kind' is missing in '${goJson(sortedKeys(object))}'`, 'kind');
   const misread = metadataProblem(object);
-  if (misread !== undefined) return refuse(`unable to decode "${file}": ${misread.message}`, misread.field);
+  if (misread !== undefined) return objectError(`unable to decode "${file}": ${misread.message}`, misread.field);
   const metadata = (object['metadata'] ?? {}) as JsonObject;
-  const text = (value: unknown): string => (typeof value === 'string' ? value : '');
-  const name = text(metadata['name']);
+  const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');
+  const name = stringOrEmpty(metadata['name']);
   const kind =
     apiVersion === ''
-      ? versionless(kindName)
+      ? mappingWithoutVersion(kindName)
       : (mappingFor(apiVersion, kindName, shell.custom ?? []) ?? mappingFor(apiVersion, kindName, yield* customKinds(shell)));
   if (!kind)
-    return refuse(
-      `resource mapping not found for name: "${name}" namespace: "${text(metadata['namespace'])}" from "${file}": no matches for kind "${kindName}" in version "${apiVersion}"\nensure CRDs are installed first`,
+    return objectError(
+      `resource mapping not found for name: "${name}" namespace: "${stringOrEmpty(metadata['namespace'])}" from "${file}": no matches for kind "${kindName}" in version "${apiVersion}"\nensure CRDs are installed first`,
       'kind',
     );
-  const own = text(metadata['namespace']);
+  const own = stringOrEmpty(metadata['namespace']);
   if (kind.namespaced && shell.isNamespaceGiven && own !== '' && own !== shell.namespace) {
-    return refuse(
+    return objectError(
       `the namespace from the provided object "${own}" does not match the namespace "${shell.namespace}". You must pass '--namespace=${own}' to perform this operation.`,
     );
   }

@@ -58,7 +58,7 @@ export class Flags {
   }
 
   /** cobra's error for missing required flags. */
-  missing(): KubectlError | undefined {
+  requiredFlagsError(): KubectlError | undefined {
     const names = [...this.known.values()]
       .filter((each) => each.required && !this.has(each.name))
       .map(({ name }) => JSON.stringify(name))
@@ -75,7 +75,7 @@ export class Flags {
   }
 
   /** Whether the flag has this shorthand. */
-  isCalled(name: string, short: string): boolean {
+  hasShorthand(name: string, short: string): boolean {
     return this.known.get(name)?.short === short;
   }
 
@@ -111,13 +111,13 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
   let written = '';
   const given = new Map<string, readonly string[]>();
   // For diff, exit code 1 means that there is a difference, so usage errors use 2.
-  const complain = (message: string): KubectlError =>
+  const flagError = (message: string): KubectlError =>
     command === 'diff'
-      ? usageError(command, message).but({ exitCode: 2 })
+      ? usageError(command, message).copyWith({ exitCode: 2 })
       : new KubectlError(`${message}\nSee 'kubectl ${command}${command === '' ? '' : ' '}--help' for usage.`);
   const add = (found: Flag, value: string, shown: string): void => {
     const problem = problemOf(found, value);
-    if (problem !== undefined) throw complain(`invalid argument ${JSON.stringify(value)} for ${JSON.stringify(shown)} flag: ${problem}`);
+    if (problem !== undefined) throw flagError(`invalid argument ${JSON.stringify(value)} for ${JSON.stringify(shown)} flag: ${problem}`);
     written += ` --${found.name}=${value}`;
     given.set(found.name, [
       ...(given.get(found.name) ?? []),
@@ -142,10 +142,10 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
     const equals = arg.indexOf('=');
     const name = equals < 0 ? arg.slice(2) : arg.slice(2, equals);
     const found = known.find((each) => each.name === name);
-    if (!found) throw complain(`unknown flag: --${name}`);
+    if (!found) throw flagError(`unknown flag: --${name}`);
     const value = equals < 0 ? bareValue(found) : arg.slice(equals + 1);
-    if (value === undefined && next === undefined) throw complain(`flag needs an argument: --${name}`);
-    add(found, value ?? next ?? '', shownName(found));
+    if (value === undefined && next === undefined) throw flagError(`flag needs an argument: --${name}`);
+    add(found, value ?? next ?? '', displayName(found));
     return Number(value === undefined);
   }
 
@@ -154,13 +154,13 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
     for (let rest = arg.slice(1); rest !== '';) {
       const letter = rest.charAt(0);
       const found = known.find((each) => each.short === letter);
-      if (!found) throw complain(`unknown shorthand flag: '${letter}' in ${arg}`);
+      if (!found) throw flagError(`unknown shorthand flag: '${letter}' in ${arg}`);
       rest = rest.slice(1);
       const joined =
         rest.length > 1 && rest.startsWith('=') ? rest.slice(1) : bareValue(found) === undefined && rest !== '' ? rest : undefined;
       const value = joined ?? bareValue(found);
-      if (value === undefined && next === undefined) throw complain(`flag needs an argument: '${letter}' in ${arg}`);
-      add(found, value ?? next ?? '', shownName(found));
+      if (value === undefined && next === undefined) throw flagError(`flag needs an argument: '${letter}' in ${arg}`);
+      add(found, value ?? next ?? '', displayName(found));
       if (value === undefined) return 1;
       if (joined !== undefined) return 0;
     }
@@ -169,7 +169,7 @@ export function parseFlags(args: readonly string[], known: readonly Flag[], comm
 }
 
 const bareValue = ({ type, bare }: Flag): string | undefined => (type === 'bool' ? 'true' : bare);
-const shownName = ({ name, short }: Flag): string => (short === undefined ? `--${name}` : `-${short}, --${name}`);
+const displayName = ({ name, short }: Flag): string => (short === undefined ? `--${name}` : `-${short}, --${name}`);
 
 const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 const BOOLEANS = new Set([...TRUE, '0', 'f', 'F', 'false', 'FALSE', 'False']);

@@ -4,16 +4,16 @@ import type { Command } from './command.ts';
 import type { Flag } from './flags.ts';
 import { ROOT_GROUPS } from './root-commands.ts';
 
-const LEAST_WIDTH = 11;
+const MIN_WIDTH = 11;
 const FOOTER = 'Use "kubectl options" for a list of global command-line options (applies to all commands).\n';
 
-type Listed = readonly (readonly [name: string, short: string])[];
-const widthOf = (commands: Listed): number => Math.max(LEAST_WIDTH, ...commands.map(([name]) => name.length));
-const listed = (title: string, commands: Listed, width = widthOf(commands)): string =>
+type CommandList = readonly (readonly [name: string, short: string])[];
+const widthOf = (commands: CommandList): number => Math.max(MIN_WIDTH, ...commands.map(([name]) => name.length));
+const formatCommandList = (title: string, commands: CommandList, width = widthOf(commands)): string =>
   `${title}\n${commands.map(([name, short]) => `  ${name.padEnd(width)}   ${short}\n`).join('')}\n`;
 
 export const rootUsage =
-  (): string => `${ROOT_GROUPS.map(({ title, commands }) => listed(title, commands, widthOf(ROOT_GROUPS.flatMap((each) => each.commands)))).join('')}Usage:
+  (): string => `${ROOT_GROUPS.map(({ title, commands }) => formatCommandList(title, commands, widthOf(ROOT_GROUPS.flatMap((each) => each.commands)))).join('')}Usage:
   kubectl [flags] [options]
 
 Use "kubectl <command> --help" for more information about a given command.
@@ -34,7 +34,7 @@ export function helpOf(command: Command, all: readonly Command[]): string {
     `${about}\n\n`,
     aliases.length > 0 ? `Aliases:\n${[name.split(' ').at(-1) ?? '', ...aliases].join(', ')}\n\n` : '',
     below.length > 0
-      ? listed(
+      ? formatCommandList(
           'Available Commands:',
           below.map((each) => [each.name.slice(name.length + 1), each.about.replace(/\.(?:\s.*)?$/s, '')]),
         )

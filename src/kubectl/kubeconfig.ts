@@ -8,18 +8,18 @@ import { fileNamed } from './paths.ts';
 
 const EMPTY = configOf({});
 /** Matches `.kube/config` under any home directory. */
-const OWN = CONFIG_FILE.slice(CONFIG_FILE.indexOf('.kube'));
-const isOwn = (path: string): boolean => path.endsWith(OWN);
+const DEFAULT_PATH_SUFFIX = CONFIG_FILE.slice(CONFIG_FILE.indexOf('.kube'));
+const isDefaultPath = (path: string): boolean => path.endsWith(DEFAULT_PATH_SUFFIX);
 
 /** `named`: the value of --kubeconfig. */
 export function kubeconfigAt(own: KubeConfig, named: string, files: readonly FileText[]): KubeConfig {
   const paths = named.split(':').filter((path) => path !== '');
-  if (paths.length === 0 || (paths.length === 1 && isOwn(paths[0] ?? ''))) return own;
+  if (paths.length === 0 || (paths.length === 1 && isDefaultPath(paths[0] ?? ''))) return own;
   return paths
     .map((path): KubeConfig => {
-      const file = isOwn(path) ? undefined : fileNamed({ files }, path);
+      const file = isDefaultPath(path) ? undefined : fileNamed({ files }, path);
       if (file) return configOf(parseManifest(file, false).documents[0]?.object);
-      return isOwn(path) ? own : (own.files?.[path] ?? EMPTY);
+      return isDefaultPath(path) ? own : (own.files?.[path] ?? EMPTY);
     })
     .reduce((first, next) => ({
       clusters: { ...next.clusters, ...first.clusters },
@@ -32,5 +32,5 @@ export function kubeconfigAt(own: KubeConfig, named: string, files: readonly Fil
 /** The user's kubeconfig state after a command has written to it or to the named file. */
 export function withWritten(own: KubeConfig, named: string, written: KubeConfig): KubeConfig {
   const [path = ''] = named.split(':').filter((each) => each !== '');
-  return path === '' || isOwn(path) ? written : { ...own, files: { ...own.files, [path]: written } };
+  return path === '' || isDefaultPath(path) ? written : { ...own, files: { ...own.files, [path]: written } };
 }

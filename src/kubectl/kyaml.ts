@@ -27,7 +27,7 @@ export function kyamlText(value: unknown): string {
 }
 
 function nodeText(value: unknown, depth: number): string {
-  if (typeof value === 'string') return quoted(value, depth + 1);
+  if (typeof value === 'string') return quoteString(value, depth + 1);
   if (typeof value !== 'object' || value === null) return String(value);
   if (Array.isArray(value)) return sequence(value as readonly unknown[], depth);
   const members = Object.entries(value).filter(([, member]) => member !== undefined);
@@ -35,7 +35,7 @@ function nodeText(value: unknown, depth: number): string {
   const inner = INDENT.repeat(depth + 1);
   const lines = members.map(
     ([key, member]) =>
-      `${inner}${BARE.test(key) && !AMBIGUOUS.test(key) ? key : `"${escaped(key).replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`}: ${nodeText(member, depth + 1)},\n`,
+      `${inner}${BARE.test(key) && !AMBIGUOUS.test(key) ? key : `"${escapeString(key).replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`}: ${nodeText(member, depth + 1)},\n`,
   );
   return `{\n${lines.join('')}${INDENT.repeat(depth)}}`;
 }
@@ -47,7 +47,7 @@ function sequence(items: readonly unknown[], depth: number): string {
   return `[\n${items.map((item) => `${INDENT.repeat(depth + 1)}${nodeText(item, depth + 1)},\n`).join('')}${INDENT.repeat(depth)}]`;
 }
 
-const escaped = (text: string): string =>
+const escapeString = (text: string): string =>
   Array.from(text, (character) => {
     const code = character.codePointAt(0) ?? 0;
     return (
@@ -57,10 +57,10 @@ const escaped = (text: string): string =>
   }).join('');
 
 /** Multi-line strings are folded over several lines. */
-function quoted(text: string, depth: number): string {
-  if (!text.includes('\n')) return `"${escaped(text)}"`;
+function quoteString(text: string, depth: number): string {
+  if (!text.includes('\n')) return `"${escapeString(text)}"`;
   const indent = INDENT.repeat(depth);
-  const lines = escaped(text).split('\n');
+  const lines = escapeString(text).split('\n');
   const last = lines.pop() ?? '';
   // Leading whitespace is only preserved after a backslash.
   const begin = (line: string): string => `${indent}${/^\s/.test(line) ? '\\' : ' '}${line}`;

@@ -14,7 +14,7 @@ const OPERATORS: Readonly<Record<string, Expression['operator'] | undefined>> = 
   '!': 'DoesNotExist',
 };
 
-function parsed(text: string): Selector {
+function parseSelectorOrFail(text: string): Selector {
   try {
     return parseSelector(text);
   } catch (error) {
@@ -27,7 +27,7 @@ function parsed(text: string): Selector {
 export function labelSelector(text: string): LabelSelector {
   const matchLabels: Record<string, string> = {};
   const matchExpressions: Expression[] = [];
-  for (const { key, operator, values } of parsed(text).requirements) {
+  for (const { key, operator, values } of parseSelectorOrFail(text).requirements) {
     const named = OPERATORS[operator];
     if (named) matchExpressions.push({ key, operator: named, ...(values.length > 0 && { values: [...values].sort() }) });
     else if (operator === '=' || operator === '==') matchLabels[key] = [...values][0] ?? '';

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { goJson } from '../go/format.ts';
 import { sortedKeys } from './templates.ts';
-import { typed } from './typed.ts';
+import { inGoFieldOrder } from './go-field-order.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -26,7 +26,7 @@ export function withTypedLastApplied(object: JsonObject): JsonObject {
     ...object,
     metadata: {
       ...metadata,
-      annotations: { ...(metadata['annotations'] as JsonObject | undefined), [LAST_APPLIED]: `${goJson(typed(object))}\n` },
+      annotations: { ...(metadata['annotations'] as JsonObject | undefined), [LAST_APPLIED]: `${goJson(inGoFieldOrder(object))}\n` },
     },
   };
 }

@@ -22,7 +22,7 @@ export const DISCOVERY: RequestSpec = {
 };
 
 /** The parts of an APIGroupDiscoveryList (apidiscovery.k8s.io/v2) that matter here. */
-export interface Discovered {
+export interface DiscoveryList {
   readonly items?: readonly { readonly metadata: { readonly name?: string }; readonly versions: readonly DiscoveredVersion[] }[];
 }
 interface DiscoveredVersion {
@@ -42,7 +42,7 @@ export interface DiscoveredResource {
 
 /** The custom kinds in an answer to DISCOVERY, preferred versions first. */
 export function customMappings(body: unknown): readonly Mapping[] {
-  const all = ((body as Discovered).items ?? []).flatMap(({ metadata: { name = '' }, versions }) =>
+  const all = ((body as DiscoveryList).items ?? []).flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) => resources.map((each) => mappingOf(name, version, each))),
   );
   return all.filter(({ group, version, kind }) => !byKind(apiVersionOf(group, version), kind));
@@ -68,7 +68,7 @@ function mappingOf(
 }
 
 /** Kinds of the core group that the API serves without storing them. */
-const UNSTORED: readonly Mapping[] = [
+const VIRTUAL_KINDS: readonly Mapping[] = [
   {
     group: '',
     version: 'v1',
@@ -100,7 +100,7 @@ export function mappingFor(apiVersion: string, kind: string, custom: readonly Ma
 }
 
 /** The built-in mapping for an object's apiVersion and kind. */
-export function ownMapping({ apiVersion, kind }: JsonObject): Mapping | undefined {
+export function builtInMapping({ apiVersion, kind }: JsonObject): Mapping | undefined {
   return typeof apiVersion === 'string' && typeof kind === 'string' ? byKind(apiVersion, kind) : undefined;
 }
 
@@ -110,7 +110,7 @@ export function ownMapping({ apiVersion, kind }: JsonObject): Mapping | undefine
  */
 export function mappingNamed(text: string, custom: readonly Mapping[]): Mapping | undefined {
   const [word = '', ...rest] = text.toLowerCase().split('.');
-  const all = [...allKinds, ...UNSTORED, ...custom];
+  const all = [...allKinds, ...VIRTUAL_KINDS, ...custom];
   const named = all.filter(({ plural, singular }) => plural === word || singular === word);
   const found = named.length > 0 ? named : all.filter(({ shortNames }) => shortNames.includes(word));
   if (rest.length === 0) return found[0];
@@ -123,7 +123,7 @@ export function mappingNamed(text: string, custom: readonly Mapping[]): Mapping 
 }
 
 /** Other resources that share the short name that matched. */
-export function hiddenBy(found: Mapping, word: string, custom: readonly Mapping[]): readonly Mapping[] {
+export function shadowedMappings(found: Mapping, word: string, custom: readonly Mapping[]): readonly Mapping[] {
   const alike = found.shortNames.includes(word)
     ? [...allKinds, ...custom].filter(
         ({ shortNames, group, plural }) => shortNames.includes(word) && (group !== found.group || plural !== found.plural),

@@ -1,5 +1,5 @@
 import type { ApiObject } from '../sim/api/meta.ts';
-import type { Sent } from '../sim/wire/streams.ts';
+import type { ClientData } from '../sim/wire/streams.ts';
 import type { KubeConfig } from './config.ts';
 import type { FieldProblem } from './errors.ts';
 
@@ -31,7 +31,7 @@ export interface StopCommand {
 export interface TypeInto {
   readonly type: 'kubectl-type';
   readonly run: number;
-  readonly sent: Sent;
+  readonly sent: ClientData;
 }
 /** Replaces the kubeconfig. */
 export interface Configure {

@@ -6,9 +6,9 @@ import { schemaOf } from '../sim/api/schema.ts';
 import { KubectlError } from './errors.ts';
 import { flag } from './flags.ts';
 import type { Flag } from './flags.ts';
-import { ownMapping } from './mapping.ts';
+import { builtInMapping } from './mapping.ts';
 import type { Shell } from './shell.ts';
-import { typed } from './typed.ts';
+import { inGoFieldOrder } from './go-field-order.ts';
 
 export const OVERRIDE_FLAGS: readonly Flag[] = [flag('overrides'), flag('override-type', 'string', { initial: 'merge' })];
 
@@ -21,12 +21,12 @@ export function overridden({ flags }: Shell, object: JsonObject): JsonObject {
   if (!parsed.ok) throw new KubectlError(type === 'merge' ? 'Invalid JSON Patch' : parsed.message);
   const patch = parsed.document.value as Json;
   try {
-    return typed(
+    return inGoFieldOrder(
       type === 'json'
         ? applyJsonPatch(object, patch)
         : type === 'merge'
           ? applyMergePatch(object, patch)
-          : applyStrategicMergePatch(object, patch, schemaOf(ownMapping(object)?.schema ?? '')),
+          : applyStrategicMergePatch(object, patch, schemaOf(builtInMapping(object)?.schema ?? '')),
     );
   } catch (error) {
     if (error instanceof PatchError) throw new KubectlError(error.message);

@@ -26,7 +26,7 @@ export function filesIn({ files }: Pick<CommandLine, 'files'>, path: string, dee
 }
 
 /** The text of a file that a flag names. */
-export function textOf(shell: Pick<CommandLine, 'files'>, path: string, refusal: (problem: string) => string): string {
+export function readFileText(shell: Pick<CommandLine, 'files'>, path: string, refusal: (problem: string) => string): string {
   const file = fileNamed(shell, path);
   if (!file) throw new KubectlError(refusal('no such file or directory'));
   return file.text;

@@ -14,15 +14,15 @@ const PATHS: Readonly<Record<string, readonly string[] | undefined>> = {
   ),
 };
 
-function changed(value: unknown, [key, ...rest]: readonly string[], change: (spec: PodSpec) => PodSpec): unknown {
+function updateAtPath(value: unknown, [key, ...rest]: readonly string[], change: (spec: PodSpec) => PodSpec): unknown {
   if (key === undefined) return change(value as PodSpec);
   const object = (value ?? {}) as JsonObject;
-  return { ...object, [key]: changed(object[key], rest, change) };
+  return { ...object, [key]: updateAtPath(object[key], rest, change) };
 }
 
 /** Applies a change to the object's pod spec. */
 export function withPodSpec({ kind, schema, version }: Mapping, object: JsonObject, change: (spec: PodSpec) => PodSpec): JsonObject {
   const path = schema === undefined ? undefined : PATHS[kind];
   if (!path) throw new KubectlError(`the object is not a pod or does not have a pod template: *${version}.${kind}`);
-  return changed(object, path, change) as JsonObject;
+  return updateAtPath(object, path, change) as JsonObject;
 }

@@ -4,9 +4,9 @@ import { parseTime } from '../base/time.ts';
 import type { Container, EphemeralContainer, LabelSelector, Pod } from '../sim/api/generated/types.ts';
 import { formatLabelSelector } from '../sim/api/selectors.ts';
 import { listRequest, watchRequest } from '../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from './errors.ts';
+import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import { requireKnown } from './mapping.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import { getObject, targets } from './resources.ts';
 import type { Target } from './resources.ts';
 import { fetch } from './shell.ts';
@@ -37,7 +37,7 @@ export function containerOf(shell: Shell, pod: Pod, wanted: string, isQuiet: boo
   if (!found)
     throw new KubectlError(`${context}container ${name} is not valid for pod ${pod.metadata.name ?? ''} out of: ${allNames(pod)}`);
   if (name === '' && !isQuiet && containersOf(pod).length > 1)
-    shell.note(`Defaulted container ${JSON.stringify(found.name)} out of: ${allNames(pod)}`);
+    shell.printStderr(`Defaulted container ${JSON.stringify(found.name)} out of: ${allNames(pod)}`);
   return found;
 }
 
@@ -47,13 +47,13 @@ export interface NamedObject {
 }
 
 /** Fetches the object named by `POD` or `TYPE/NAME`. Throws KubectlError. */
-export function* objectNamed(shell: Shell, words: readonly string[], namespace = ''): Work<NamedObject> {
+export function* objectNamed(shell: Shell, words: readonly string[], namespace = ''): Task<NamedObject> {
   const [first = '', ...rest] = words;
   const [named] = yield* targets(shell, rest.length > 0 ? words : [first.includes('/') ? first : `pods/${first}`], false);
   if (!named) throw new KubectlError('expected a resource');
   const target = namespace === '' ? named : { ...named, namespace };
   const response = yield* getObject(shell, target);
-  if (isRefused(response)) throw refusal(response);
+  if (isErrorResponse(response)) throw serverError(response);
   requireKnown(target.kind);
   return { target, object: response.body as unknown as Pod };
 }
@@ -73,7 +73,7 @@ export function podSelector({ target: { kind, name }, object }: NamedObject, ref
 }
 
 /** The pods of a selector, the best first; waits for the first one if there is none. Throws KubectlError. */
-export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: Pod) => number): Work<readonly Pod[]> {
+export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: Pod) => number): Task<readonly Pod[]> {
   const { namespace } = shell;
   const list = yield* fetch<ListOf<Pod> & { readonly metadata: { readonly resourceVersion?: string } }>(
     shell,
@@ -90,7 +90,7 @@ export function* podsBehind(shell: Shell, selector: string, order: (a: Pod, b: P
 }
 
 /** The named pod, or the best pod of the named object. */
-export function* podToTalkTo(shell: Shell, words: readonly string[], namespace = ''): Work<Pod> {
+export function* resolvePod(shell: Shell, words: readonly string[], namespace = ''): Task<Pod> {
   const found = yield* objectNamed(shell, words, namespace);
   if (found.target.kind.kind === 'Pod') return found.object;
   const [pod] = yield* podsBehind(shell, podSelector(found, 'cannot attach to'), (a, b) => comparePods(a, b, true));

@@ -2,7 +2,7 @@
 import type { PolicyRule } from '../sim/api/generated/types.ts';
 
 /** A rule for one resource, or for one verb on one URL. */
-interface Line {
+interface RuleRow {
   readonly verbs: readonly string[];
   readonly groups: readonly string[];
   readonly resources: readonly string[];
@@ -10,13 +10,13 @@ interface Line {
   readonly urls: readonly string[];
 }
 
-const listed = (words: readonly string[]): string => `[${words.join(' ')}]`;
+const formatList = (words: readonly string[]): string => `[${words.join(' ')}]`;
 
 export const RULE_COLUMNS = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
 
 /** Splits rules and regroups them by resource or URL, sorted by their Go string form. */
 export function ruleRows(rules: readonly Partial<PolicyRule>[]): readonly (readonly string[])[] {
-  const lines = new Map<string, Line>();
+  const lines = new Map<string, RuleRow>();
   for (const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs = [] } of rules) {
     for (const group of apiGroups)
       for (const resource of resources)
@@ -33,21 +33,21 @@ export function ruleRows(rules: readonly Partial<PolicyRule>[]): readonly (reado
     for (const url of nonResourceURLs)
       for (const verb of verbs) lines.set(`${lines.size} ${url}`, { verbs: [verb], groups: [], resources: [], names: [], urls: [url] });
   }
-  const text = ({ verbs, groups, resources, names, urls }: Line): string =>
-    `Verbs:${listed(verbs)},APIGroups:${listed(groups)},Resources:${listed(resources)},ResourceNames:${listed(names)},NonResourceURLs:${listed(urls)},`;
+  const formatRule = ({ verbs, groups, resources, names, urls }: RuleRow): string =>
+    `Verbs:${formatList(verbs)},APIGroups:${formatList(groups)},Resources:${formatList(resources)},ResourceNames:${formatList(names)},NonResourceURLs:${formatList(urls)},`;
   return [...lines.values()]
-    .map((line) => ({ line, key: text(line) }))
+    .map((line) => ({ line, key: formatRule(line) }))
     .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
     .map(({ line: { verbs, groups, resources, names, urls } }) => [
-      qualified(resources[0] ?? '', groups[0] ?? ''),
-      listed(urls),
-      listed(names),
-      listed(verbs),
+      qualifyResource(resources[0] ?? '', groups[0] ?? ''),
+      formatList(urls),
+      formatList(names),
+      formatList(verbs),
     ]);
 }
 
 /** `deployments.apps/scale` */
-function qualified(resource: string, group: string): string {
+function qualifyResource(resource: string, group: string): string {
   const [name = '', ...subresource] = resource.split('/');
   return [group === '' ? name : `${name}.${group}`, ...subresource].join('/');
 }

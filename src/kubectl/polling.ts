@@ -1,9 +1,9 @@
 // Polling (models apimachinery's wait.PollUntilContextTimeout, which checks immediately and then at intervals).
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
 
 /** Polls until `look` returns a value. Returns undefined on timeout. */
-export function* poll<T>(shell: Shell, everyUs: number, forUs: number, look: () => Work<T | undefined>): Work<T | undefined> {
+export function* poll<T>(shell: Shell, everyUs: number, forUs: number, look: () => Task<T | undefined>): Task<T | undefined> {
   const untilUs = shell.unixUs + forUs;
   for (;;) {
     const found = yield* look();

@@ -6,7 +6,7 @@ import type { Flag } from './flags.ts';
 import { printerOf } from './printers.ts';
 import { printedKind } from './resources.ts';
 import type { Shell } from './shell.ts';
-import { typed } from './typed.ts';
+import { inGoFieldOrder } from './go-field-order.ts';
 
 export const DRY_RUN: Flag = flag('dry-run', 'string', { initial: 'none', bare: 'unchanged' });
 export const OUTPUT_FLAGS: readonly Flag[] = [
@@ -30,35 +30,35 @@ export function dryRunOf({ flags }: Shell): DryRun {
 const SUFFIXES: Readonly<Record<DryRun, string>> = { none: '', server: ' (server dry run)', client: ' (dry run)' };
 export const dryRunSuffix = (shell: Shell): string => SUFFIXES[dryRunOf(shell)];
 
-interface Named {
+interface NamedResource {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: { readonly name?: string };
 }
 
 /** `deployment.apps/web`, from the object's own apiVersion, kind and name. */
-function ownName(object: unknown): string {
-  const { apiVersion = '', kind = '<unknown>', metadata } = object as Named;
+function resourceName(object: unknown): string {
+  const { apiVersion = '', kind = '<unknown>', metadata } = object as NamedResource;
   const group = apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
   return `${printedKind({ kind, group })}/${metadata?.name || '<unknown>'}`;
 }
 
 /** Prints the result for an object, such as `deployment.apps/web created` with any dry-run suffix, or the -o format. */
 export function report(shell: Shell, word: string, object: unknown, isTyped = false): void {
-  say(shell, `${word}${dryRunSuffix(shell)}`, object, isTyped);
+  printResult(shell, `${word}${dryRunSuffix(shell)}`, object, isTyped);
 }
 
 /** Like `report`, without the dry-run suffix. `isTyped` prints the object as its Go type. */
-export function say(shell: Shell, word: string, object: unknown, isTyped = false): void {
+export function printResult(shell: Shell, word: string, object: unknown, isTyped = false): void {
   const printer = printerOf(shell, { isTyped });
-  if (!printer) return shell.print(`${ownName(object)} ${word}`.trimEnd());
+  if (!printer) return shell.print(`${resourceName(object)} ${word}`.trimEnd());
   if (shell.flags.text('output') === 'yaml' && shell.hasPrinted) shell.print('---');
-  shell.stdout += printer(isTyped ? typed(object as JsonObject) : object);
+  shell.stdout += printer(isTyped ? inGoFieldOrder(object as JsonObject) : object);
   shell.hasPrinted = true;
 }
 
 /** Resets the printer, for commands that create one per object and so print no separators. */
-export function afresh(shell: Shell): Shell {
+export function resetPrinter(shell: Shell): Shell {
   shell.hasPrinted = false;
   return shell;
 }

@@ -37,7 +37,7 @@ const FORMATTERS: Readonly<Record<string, ((object: unknown) => string) | undefi
   kyaml: kyamlText,
 };
 
-interface Printing {
+interface PrinterOptions {
   /** Formats that only this command has. */
   readonly also?: readonly string[];
   /** The complete list of formats, for a command that lacks some of the standard ones. */
@@ -47,7 +47,7 @@ interface Printing {
 }
 
 /** The printer for `-o` and `--template`; undefined for the default message or table. */
-export function printerOf(shell: Shell, { also = [], only, isTyped = false }: Printing = {}): Printer | undefined {
+export function printerOf(shell: Shell, { also = [], only, isTyped = false }: PrinterOptions = {}): Printer | undefined {
   const { flags } = shell;
   const output = flags.text('output') || (flags.text('template') === '' ? '' : 'go-template');
   const formats = only ?? [...FORMATS, ...also].sort();
@@ -56,7 +56,7 @@ export function printerOf(shell: Shell, { also = [], only, isTyped = false }: Pr
   if (formatter)
     return (object) => {
       const printed = flags.on('show-managed-fields') ? object : withoutManagedFields(object);
-      return formatter(isTyped ? typed(printed) : sortedKeys(printed));
+      return formatter(isTyped ? withTypeMetaFirst(printed) : sortedKeys(printed));
     };
   if (output.toLowerCase() === 'name') return namesOf;
   const [format = '', ...rest] = output.split('=');
@@ -71,8 +71,8 @@ export function printerOf(shell: Shell, { also = [], only, isTyped = false }: Pr
 }
 
 /** Go types serialize kind and apiVersion first. */
-function typed(object: unknown): object {
-  const { kind, apiVersion, ...rest } = object as Named;
+function withTypeMetaFirst(object: unknown): object {
+  const { kind, apiVersion, ...rest } = object as PrintableObject;
   return { kind, apiVersion, ...rest };
 }
 
@@ -83,7 +83,7 @@ function templatePrinter(shell: Shell, format: string, template: string, formats
     throw new KubectlError(
       isColumns ? 'custom-columns format specified but no custom columns given' : 'template format specified but no template given',
     );
-  const text = (): string => {
+  const readTemplate = (): string => {
     if (!format.endsWith('file')) return template;
     const file = shell.files.find(({ name }) => name === template);
     if (!file)
@@ -94,23 +94,23 @@ function templatePrinter(shell: Shell, format: string, template: string, formats
   };
   if (isColumns)
     return customColumns(
-      format === 'custom-columns' ? columnsIn(text()) : columnsInFile(text()),
+      format === 'custom-columns' ? columnsIn(readTemplate()) : columnsInFile(readTemplate()),
       format !== 'custom-columns' || !shell.flags.on('no-headers'),
     );
   const allowsMissing = shell.flags.on('allow-missing-template-keys');
   return format.startsWith('jsonpath')
-    ? jsonPathPrinter(text(), allowsMissing, format === 'jsonpath-as-json')
-    : goTemplatePrinter(shell, text(), allowsMissing);
+    ? jsonPathPrinter(readTemplate(), allowsMissing, format === 'jsonpath-as-json')
+    : goTemplatePrinter(shell, readTemplate(), allowsMissing);
 }
 
 function jsonPathPrinter(template: string, allowsMissing: boolean, asJson: boolean): Printer {
-  const fill = reading(
+  const fill = wrapTemplateErrors(
     JsonPathError,
     () => jsonPathTemplate(template, allowsMissing, asJson),
     (message) => `error parsing jsonpath ${template}, ${message}`,
   );
   return (object) =>
-    reading(
+    wrapTemplateErrors(
       JsonPathError,
       () => fill(object as Json),
       (message) =>
@@ -119,7 +119,7 @@ function jsonPathPrinter(template: string, allowsMissing: boolean, asJson: boole
 }
 
 function goTemplatePrinter(shell: Shell, template: string, allowsMissing: boolean): Printer {
-  const fill = reading(
+  const fill = wrapTemplateErrors(
     TemplateError,
     () => goTemplate(template, allowsMissing),
     (message) => `error parsing template ${template}, ${message}`,
@@ -136,7 +136,7 @@ function goTemplatePrinter(shell: Shell, template: string, allowsMissing: boolea
   };
 }
 
-function reading<T>(type: typeof JsonPathError | typeof TemplateError, work: () => T, say: (message: string) => string): T {
+function wrapTemplateErrors<T>(type: typeof JsonPathError | typeof TemplateError, work: () => T, say: (message: string) => string): T {
   try {
     return work();
   } catch (error) {
@@ -145,16 +145,16 @@ function reading<T>(type: typeof JsonPathError | typeof TemplateError, work: () 
   }
 }
 
-interface Named {
+interface PrintableObject {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: { readonly name?: string; readonly managedFields?: unknown };
-  readonly items?: readonly Named[];
+  readonly items?: readonly PrintableObject[];
 }
 
 /** `deployment.apps/web`; one line per item for a list. */
 function namesOf(object: unknown): string {
-  const { apiVersion = '', kind = '', metadata, items } = object as Named;
+  const { apiVersion = '', kind = '', metadata, items } = object as PrintableObject;
   if (items) return items.map(namesOf).join('');
   const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0] ?? ''}` : '';
   return `${kind.toLowerCase()}${group}/${metadata?.name ?? '<unknown>'}\n`;
@@ -162,7 +162,7 @@ function namesOf(object: unknown): string {
 
 /** Removes managedFields from an object or a list's items, as kubectl does by default. */
 export function withoutManagedFields(object: unknown): unknown {
-  const { metadata, items } = object as Named;
+  const { metadata, items } = object as PrintableObject;
   if (items) return { ...(object as object), items: items.map(withoutManagedFields) };
   if (metadata?.managedFields === undefined) return object;
   const { managedFields: _, ...kept } = metadata;

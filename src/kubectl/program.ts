@@ -2,13 +2,13 @@
 // responses so far, so a suspended command can always be rebuilt by replay.
 import type { ApiResponse, WatchEvent } from '../sim/wire/api.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import type { HttpAsked } from '../sim/wire/http.ts';
-import type { Dial, Dialled } from '../sim/wire/network.ts';
-import type { Login, Sent, StreamChunk } from '../sim/wire/streams.ts';
+import type { RawHttpRequest } from '../sim/wire/http.ts';
+import type { Dial, DialResult } from '../sim/wire/network.ts';
+import type { Login, ClientData, StreamChunk } from '../sim/wire/streams.ts';
 import type { User } from './config.ts';
 
 /** An operation that a command waits for. The command numbers its own streams (watches, logs, shells). */
-export type Ask =
+export type Effect =
   | { readonly type: 'request'; readonly request: RequestSpec; readonly user: User }
   /** Opens a stream and returns immediately. Use 'next' to read from it. */
   | { readonly type: 'open'; readonly stream: number; readonly request: RequestSpec; readonly user: User }
@@ -16,7 +16,7 @@ export type Ask =
   | { readonly type: 'login'; readonly stream: number; readonly login: Pick<Login, 'machine' | 'user' | 'command' | 'stdin' | 'tty'> }
   | { readonly type: 'close'; readonly stream: number }
   /** Sends text to a process or bytes to a port; returns immediately. */
-  | { readonly type: 'send'; readonly stream: number; readonly sent: Sent }
+  | { readonly type: 'send'; readonly stream: number; readonly sent: ClientData }
   /** Waits for the next item on a stream (0 for any stream). Returns 'time' after `withinUs` without one. */
   | { readonly type: 'next'; readonly stream: number; readonly withinUs: number }
   /** A connection that is not to the API server. */
@@ -32,21 +32,21 @@ export interface Connection {
   readonly run: number;
   readonly step: number;
   readonly port: number;
-  readonly asked: HttpAsked | undefined;
+  readonly asked: RawHttpRequest | undefined;
 }
 
-export type Happening =
+export type EffectEvent =
   | { readonly type: 'response'; readonly response: ApiResponse }
   | { readonly type: 'event'; readonly event: WatchEvent }
   | { readonly type: 'chunk'; readonly chunk: StreamChunk }
   | { readonly type: 'connected'; readonly connection: Connection }
-  | { readonly type: 'dialled'; readonly dialled: Dialled }
+  | { readonly type: 'dialled'; readonly dialled: DialResult }
   | { readonly type: 'ended' | 'time' | 'done' };
 /** An item received on a stream. */
-export type Brought = Happening & { readonly stream: number };
+export type StreamEvent = EffectEvent & { readonly stream: number };
 
 /** A result with its time (microseconds since 1970) and the stream that it came from. */
-export type Answer = Happening & { readonly unixUs: number; readonly stream?: number };
+export type EffectResult = EffectEvent & { readonly unixUs: number; readonly stream?: number };
 
 /** A part of a command that may wait any number of times, then returns a `T`. Call it with `yield*`. */
-export type Work<T = void> = Generator<Ask, T, Answer>;
+export type Task<T = void> = Generator<Effect, T, EffectResult>;

@@ -2,22 +2,22 @@
 import { goYaml } from '../go/yaml.ts';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
-import { present } from '../sim/rest/present.ts';
+import { toHttpResponse } from '../sim/rest/present.ts';
 import { translate } from '../sim/rest/request.ts';
-import { isRefused, refusal } from './errors.ts';
-import type { Work } from './program.ts';
+import { isErrorResponse, serverError } from './errors.ts';
+import type { Task } from './program.ts';
 import { send } from './shell.ts';
 import type { ListOf, Shell } from './shell.ts';
-import { typed } from './typed.ts';
+import { inGoFieldOrder } from './go-field-order.ts';
 
 /** Orders keys as the API server writes them. */
-function inOrder(body: JsonObject): JsonObject {
+function orderKeys(body: JsonObject): JsonObject {
   const { kind, apiVersion, items, ...rest } = body as JsonObject & Partial<ListOf<JsonObject>>;
-  return items ? { kind, apiVersion, ...rest, items: items.map(typed) } : typed(body);
+  return items ? { kind, apiVersion, ...rest, items: items.map(inGoFieldOrder) } : inGoFieldOrder(body);
 }
 
 /** GET of a path with its query; prints what comes back. */
-export function* getRaw(shell: Shell, url: string): Work {
+export function* getRaw(shell: Shell, url: string): Task {
   const translated = translate({ method: 'GET', url, headers: { accept: 'application/json' }, body: '', credentials: shell.user }, () => ({
     ok: false,
     message: '',
@@ -27,9 +27,9 @@ export function* getRaw(shell: Shell, url: string): Work {
     presentation,
   } = translated;
   const response = yield* send(shell, { verb, gvr: { group, version, resource }, subresource, namespace, name, options, patchType, body });
-  if (isRefused(response)) throw refusal(response);
-  shell.stdout += present(
-    { ...response, body: inOrder(response.body as JsonObject) },
+  if (isErrorResponse(response)) throw serverError(response);
+  shell.stdout += toHttpResponse(
+    { ...response, body: orderKeys(response.body as JsonObject) },
     presentation,
     byResource(group, version, resource),
     shell.unixUs / 1000,

@@ -30,7 +30,7 @@ function bodyText(body: unknown): string {
   return plainText ?? goJson(body);
 }
 
-function shortened(text: string, verbosity: number): string {
+function truncateBody(text: string, verbosity: number): string {
   const max = BODY_MAX[verbosity] ?? Infinity;
   return text.length <= max ? text : `${text.slice(0, max)} [truncated ${text.length - max} chars]`;
 }
@@ -64,25 +64,25 @@ export function exchangeLines({ server, user, request, response, beganUs, endedU
   const where = `verb="${method}" url="${url}"`;
   const status = `status="${response.code} ${reasonOf(response.code)}"`;
   const took = `milliseconds=${Math.floor((endedUs - beganUs) / 1000)}`;
-  const line = (unixUs: number, source: string, text: string): string => klogLine('I', unixUs, 1, source, text);
-  if (verbosity === 6) return [line(endedUs, 'round_trippers.go:632', `"Response" ${where} ${status} ${took}`)];
+  const infoLine = (unixUs: number, source: string, text: string): string => klogLine('I', unixUs, 1, source, text);
+  if (verbosity === 6) return [infoLine(endedUs, 'round_trippers.go:632', `"Response" ${where} ${status} ${took}`)];
 
   const sent = requestHeaders(request, user);
   const curl = `curl -v -X${method}  ${sent.map((header) => `-H ${goQuote(header)}`).join(' ')} '${url}'\n`;
-  const asked = line(
+  const asked = infoLine(
     beganUs,
     'round_trippers.go:527',
     `"Request" ${verbosity === 7 || verbosity === 8 ? `${where} headers=${headersOf(sent)}` : `curlCommand=${valueOf(curl)}`}`,
   );
-  if (verbosity === 7) return [asked, line(endedUs, 'round_trippers.go:632', `"Response" ${status} ${took}`)];
+  if (verbosity === 7) return [asked, infoLine(endedUs, 'round_trippers.go:632', `"Response" ${status} ${took}`)];
 
   const body = `${bodyText(response.body)}\n`;
   const received = `headers=${headersOf(responseHeaders(response, body.length, endedUs))}`;
-  const shown = (text: string): string => `body=${valueOf(shortened(text, verbosity))}`;
+  const formatBody = (text: string): string => `body=${valueOf(truncateBody(text, verbosity))}`;
   return [
-    line(beganUs, 'helper.go:105', `"Request Body" ${shown(bodyText(request.body))}`),
+    infoLine(beganUs, 'helper.go:105', `"Request Body" ${formatBody(bodyText(request.body))}`),
     asked,
-    line(endedUs, 'round_trippers.go:632', `"Response" ${verbosity === 8 ? '' : `${where} `}${status} ${received} ${took}`),
-    line(endedUs, 'helper.go:105', `"Response Body" ${shown(body)}`),
+    infoLine(endedUs, 'round_trippers.go:632', `"Response" ${verbosity === 8 ? '' : `${where} `}${status} ${received} ${took}`),
+    infoLine(endedUs, 'helper.go:105', `"Response Body" ${formatBody(body)}`),
   ];
 }

@@ -6,13 +6,13 @@ import type { ApiObject } from '../sim/api/meta.ts';
 import { apiVersionOf } from '../sim/api/meta.ts';
 import type { ApiResponse, RequestOptions } from '../sim/wire/api.ts';
 import { getRequest, listRequest } from '../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from './errors.ts';
+import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import { bool, flag } from './flags.ts';
 import type { Flag } from './flags.ts';
-import { DISCOVERY, customMappings, hiddenBy, mappingNamed, mappingsIn } from './mapping.ts';
+import { DISCOVERY, customMappings, shadowedMappings, mappingNamed, mappingsIn } from './mapping.ts';
 import type { Mapping } from './mapping.ts';
 import type { FieldProblem } from './errors.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import { send } from './shell.ts';
 import type { Shell } from './shell.ts';
 
@@ -37,31 +37,31 @@ export const printedKind = ({ kind, group }: Pick<Mapping, 'kind' | 'group'>): s
 export const printedName = ({ kind, name }: Target): string => `${printedKind(kind)}/${name}`;
 
 /** The custom kinds. Discovery runs at most once per command, and only for a name that is not built in. */
-export function* customKinds(shell: Shell): Work<readonly Mapping[]> {
+export function* customKinds(shell: Shell): Task<readonly Mapping[]> {
   if (shell.custom) return shell.custom;
   const response = yield* send(shell, DISCOVERY);
-  if (isRefused(response)) throw refusal(response);
+  if (isErrorResponse(response)) throw serverError(response);
   return (shell.custom = customMappings(response.body));
 }
 
 /** Resolves a resource name. Warns if other resources share the short name. */
-function* lookUp(shell: Shell, word: string): Work<Mapping | undefined> {
+function* resolveResource(shell: Shell, word: string): Task<Mapping | undefined> {
   const kind = mappingNamed(word, shell.custom ?? []) ?? mappingNamed(word, yield* customKinds(shell));
   if (kind)
-    for (const { plural, group } of hiddenBy(kind, word, shell.custom ?? []))
+    for (const { plural, group } of shadowedMappings(kind, word, shell.custom ?? []))
       shell.warn(`short name ${goQuote(word)} could also match lower priority resource ${plural}.${group}`);
   return kind;
 }
 
-export function* kindNamed(shell: Shell, word: string): Work<Mapping> {
-  const kind = yield* lookUp(shell, word);
+export function* kindNamed(shell: Shell, word: string): Task<Mapping> {
+  const kind = yield* resolveResource(shell, word);
   if (!kind) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(word.split('.')[0])}`);
   return kind;
 }
 
-/** Like `lookUp`, for commands that do not use cli-runtime's builder and so have a different error message. */
-export function* resourceNamed(shell: Shell, word: string): Work<Mapping> {
-  const kind = yield* lookUp(shell, word);
+/** Like `resolveResource`, for commands that do not use cli-runtime's builder and so have a different error message. */
+export function* resourceNamed(shell: Shell, word: string): Task<Mapping> {
+  const kind = yield* resolveResource(shell, word);
   if (kind) return kind;
   const [resource = '', ...group] = word.toLowerCase().split('.');
   throw new KubectlError(
@@ -71,7 +71,7 @@ export function* resourceNamed(shell: Shell, word: string): Work<Mapping> {
 }
 
 /** All kinds that a word refers to. A category such as `all` has several, possibly including custom ones. */
-function* kindsNamed(shell: Shell, word: string): Work<readonly Mapping[]> {
+function* kindsNamed(shell: Shell, word: string): Task<readonly Mapping[]> {
   if (!mappingNamed(word, shell.custom ?? []) && !mappingNamed(word, yield* customKinds(shell))) {
     const all = mappingsIn(word, yield* customKinds(shell));
     if (all.length > 0) return all;
@@ -79,23 +79,23 @@ function* kindsNamed(shell: Shell, word: string): Work<readonly Mapping[]> {
   return [yield* kindNamed(shell, word)];
 }
 
-const isEverywhere = ({ flags }: Shell): boolean => flags.on('all-namespaces');
-export const namespaceFor = (shell: Shell, kind: Mapping): string => (kind.namespaced && !isEverywhere(shell) ? shell.namespace : '');
+const isAllNamespaces = ({ flags }: Shell): boolean => flags.on('all-namespaces');
+export const namespaceFor = (shell: Shell, kind: Mapping): string => (kind.namespaced && !isAllNamespaces(shell) ? shell.namespace : '');
 
 /** The value of -l. A --selector flag without that shorthand applies to the created object and does not select anything. */
-export const labelsWanted = ({ flags }: Shell): string => (flags.isCalled('selector', 'l') ? flags.text('selector') : '');
+export const labelSelectorFlag = ({ flags }: Shell): string => (flags.hasShorthand('selector', 'l') ? flags.text('selector') : '');
 
 /** The label and field selectors of the command line. */
 export function selectors(shell: Shell): RequestOptions {
   const { flags } = shell;
   return {
-    ...(labelsWanted(shell) !== '' && { labelSelector: labelsWanted(shell) }),
+    ...(labelSelectorFlag(shell) !== '' && { labelSelector: labelSelectorFlag(shell) }),
     ...(flags.has('field-selector') && { fieldSelector: flags.text('field-selector') }),
   };
 }
-const hasSelector = (shell: Shell): boolean => labelsWanted(shell) !== '' || shell.flags.text('field-selector') !== '';
+const hasSelector = (shell: Shell): boolean => labelSelectorFlag(shell) !== '' || shell.flags.text('field-selector') !== '';
 
-const NOTHING_NAMED = `You must provide one or more resources by argument or filename.
+const NO_RESOURCES_GIVEN = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -105,26 +105,26 @@ const TYPE_TWICE =
   "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
 
 /** Parses `pods`, `pods,svc`, `pod a b` or `pod/a svc/b`. With `everything`, a bare type selects all its objects. */
-export function* targets(shell: Shell, given: readonly string[], everything: boolean): Work<readonly Target[]> {
+export function* targets(shell: Shell, given: readonly string[], everything: boolean): Task<readonly Target[]> {
   const words = withEachType(given);
-  if (words.some((word) => word.includes('/'))) return yield* pairs(shell, words);
+  if (words.some((word) => word.includes('/'))) return yield* parseTypeNamePairs(shell, words);
   const [types = '', ...names] = words;
   if (words.length === 0)
-    throw new KubectlError(hasSelector(shell) ? 'at least one resource must be specified to use a selector' : NOTHING_NAMED);
+    throw new KubectlError(hasSelector(shell) ? 'at least one resource must be specified to use a selector' : NO_RESOURCES_GIVEN);
   const kinds: Mapping[] = [];
   for (const type of new Set(types.split(','))) kinds.push(...(yield* kindsNamed(shell, type)));
-  const each = (name: string): readonly Target[] => kinds.map((kind) => ({ kind, namespace: namespaceFor(shell, kind), name }));
+  const targetsForName = (name: string): readonly Target[] => kinds.map((kind) => ({ kind, namespace: namespaceFor(shell, kind), name }));
   if (names.length === 0) {
     if (!everything && !hasSelector(shell)) throw new KubectlError('resource(s) were provided, but no name was specified');
-    return each('');
+    return targetsForName('');
   }
   if (hasSelector(shell)) throw new KubectlError('name cannot be provided when a selector is specified');
   if (kinds.length > 1) throw new KubectlError('you must specify only one resource');
-  if (isEverywhere(shell) && kinds[0]?.namespaced) throw new KubectlError(NOT_EVERYWHERE);
-  return names.flatMap(each);
+  if (isAllNamespaces(shell) && kinds[0]?.namespaced) throw new KubectlError(NAME_WITH_ALL_NAMESPACES);
+  return names.flatMap(targetsForName);
 }
 
-const NOT_EVERYWHERE = 'a resource cannot be retrieved by name across all namespaces';
+const NAME_WITH_ALL_NAMESPACES = 'a resource cannot be retrieved by name across all namespaces';
 
 /** `pods,svc a b` means each of the names in each of the types. */
 function withEachType(words: readonly string[]): readonly string[] {
@@ -133,7 +133,7 @@ function withEachType(words: readonly string[]): readonly string[] {
   return names.length > 0 && types.length > 1 ? types.flatMap((type) => names.map((name) => `${type}/${name}`)) : words;
 }
 
-function* pairs(shell: Shell, words: readonly string[]): Work<readonly Target[]> {
+function* parseTypeNamePairs(shell: Shell, words: readonly string[]): Task<readonly Target[]> {
   if (words.some((word) => !word.includes('/'))) throw new KubectlError(TYPE_TWICE);
   for (const word of words) {
     const [type = '', name = '', ...more] = word.split('/');
@@ -146,14 +146,14 @@ function* pairs(shell: Shell, words: readonly string[]): Work<readonly Target[]>
   for (const word of words) {
     const [type = '', name = ''] = word.split('/');
     const kind = yield* kindNamed(shell, type);
-    if (isEverywhere(shell) && kind.namespaced) throw new KubectlError(NOT_EVERYWHERE);
+    if (isAllNamespaces(shell) && kind.namespaced) throw new KubectlError(NAME_WITH_ALL_NAMESPACES);
     found.push({ kind, namespace: namespaceFor(shell, kind), name });
   }
   return found;
 }
 
 /** Gets one object. If its namespace is also missing, returns that error instead (models resource.Info.Get). */
-export function* getObject(shell: Shell, { kind, namespace, name }: Target, subresource = ''): Work<ApiResponse> {
+export function* getObject(shell: Shell, { kind, namespace, name }: Target, subresource = ''): Task<ApiResponse> {
   const response = yield* send(shell, { ...getRequest(gvrOf(kind), namespace, name), subresource });
   if (response.code !== 404 || namespace === '' || namespace === 'default') return response;
   const parent = yield* send(shell, getRequest({ group: '', version: 'v1', resource: 'namespaces' }, '', namespace));
@@ -161,18 +161,18 @@ export function* getObject(shell: Shell, { kind, namespace, name }: Target, subr
 }
 
 /** Fetches the targets from the API server. Errors are reported at the end. */
-export function* liveItems(shell: Shell, wanted: readonly Target[]): Work<readonly Item[]> {
+export function* liveItems(shell: Shell, wanted: readonly Target[]): Task<readonly Item[]> {
   const items: Item[] = [];
   for (const target of wanted) items.push(...(yield* liveItem(shell, target)));
   return items;
 }
 
-function* liveItem(shell: Shell, target: Target): Work<readonly Item[]> {
+function* liveItem(shell: Shell, target: Target): Task<readonly Item[]> {
   const { kind, namespace, name } = target;
   const response =
     name === '' ? yield* send(shell, listRequest(gvrOf(kind), namespace, selectors(shell))) : yield* getObject(shell, target);
-  if (isRefused(response)) {
-    shell.errors.push(refusal(response, refusalContext(shell, target, response.code)));
+  if (isErrorResponse(response)) {
+    shell.errors.push(serverError(response, listErrorPrefix(shell, target, response.code)));
     return [];
   }
   return objectsIn(response.body, kind).map((object) => ({
@@ -186,12 +186,12 @@ function* liveItem(shell: Shell, target: Target): Work<readonly Item[]> {
 }
 
 /** Lists in pages of `chunkSize` and joins them; 0 disables paging. */
-export function* listObjects(shell: Shell, { kind, namespace }: Target, chunkSize: number): Work<ApiResponse> {
+export function* listObjects(shell: Shell, { kind, namespace }: Target, chunkSize: number): Task<ApiResponse> {
   const options = { ...selectors(shell), ...(chunkSize > 0 && { limit: chunkSize }) };
   const items: ApiObject[] = [];
   for (let next = ''; ;) {
     const response = yield* send(shell, listRequest(gvrOf(kind), namespace, next === '' ? options : { ...options, continue: next }));
-    if (isRefused(response)) return response;
+    if (isErrorResponse(response)) return response;
     const body = response.body as unknown as { readonly items: readonly ApiObject[]; readonly metadata: { readonly continue?: string } };
     next = body.metadata.continue ?? '';
     items.push(...body.items);
@@ -201,7 +201,7 @@ export function* listObjects(shell: Shell, { kind, namespace }: Target, chunkSiz
 }
 
 /** The error prefix for a rejected list request, which names the resource and selectors. */
-export function refusalContext(shell: Shell, { kind: { group, version, plural }, name }: Target, code: number): string {
+export function listErrorPrefix(shell: Shell, { kind: { group, version, plural }, name }: Target, code: number): string {
   if (name !== '' || (code !== 400 && code !== 404)) return '';
   const { labelSelector = '', fieldSelector = '' } = selectors(shell);
   if (labelSelector === '' && fieldSelector === '') return `Unable to list "${group}/${version}, Resource=${plural}": `;

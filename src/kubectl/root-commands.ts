@@ -1,9 +1,9 @@
 // The command names and summaries in kubectl's top-level help.
 import { editDistance } from '../base/edit-distance.ts';
 
-type Listed = readonly (readonly [name: string, short: string])[];
+type CommandList = readonly (readonly [name: string, short: string])[];
 
-export const ROOT_GROUPS: readonly { readonly title: string; readonly commands: Listed }[] = [
+export const ROOT_GROUPS: readonly { readonly title: string; readonly commands: CommandList }[] = [
   {
     title: 'Basic Commands (Beginner):',
     commands: [
@@ -90,7 +90,7 @@ export const ROOT_GROUPS: readonly { readonly title: string; readonly commands: 
 ];
 
 /** Common wrong guesses, mapped to the intended command. */
-const MEANT: Readonly<Record<string, string>> = {
+const SUGGESTIONS: Readonly<Record<string, string>> = {
   list: 'get',
   ls: 'get',
   inspect: 'describe',
@@ -100,11 +100,13 @@ const MEANT: Readonly<Record<string, string>> = {
 };
 const CLOSE = 2;
 /** Commands without a help group, in suggestion order. */
-const OTHERS = ['config', 'plugin', 'version', 'api-versions', 'api-resources', 'options', 'kuberc', 'help'];
+const UNGROUPED_COMMANDS = ['config', 'plugin', 'version', 'api-versions', 'api-resources', 'options', 'kuberc', 'help'];
 
 /** Suggestions for an unknown command, as cobra computes them. */
-export function alikeCommands(word: string): readonly string[] {
+export function suggestCommands(word: string): readonly string[] {
   const typed = word.toLowerCase();
   const names = ROOT_GROUPS.slice(0, -1).flatMap(({ commands }) => commands.map(([name]) => name));
-  return [...names, ...OTHERS].filter((name) => editDistance(typed, name) <= CLOSE || name.startsWith(typed) || MEANT[typed] === name);
+  return [...names, ...UNGROUPED_COMMANDS].filter(
+    (name) => editDistance(typed, name) <= CLOSE || name.startsWith(typed) || SUGGESTIONS[typed] === name,
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from './run-to-end.ts';
+import { runToEnd } from './run-to-completion.ts';
 import { TestCluster } from '../testing/clusters.ts';
 import { outputOf } from './actor.ts';
 import type { KubectlState } from './actor.ts';

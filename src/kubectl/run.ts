@@ -1,4 +1,4 @@
-import { runBeside } from './beside.ts';
+import { runLocalProgram } from './local-programs.ts';
 import { GLOBAL_FLAGS, findCommand, flagsOf } from './command.ts';
 import type { FoundCommand } from './command.ts';
 import { COMMANDS } from './commands/index.ts';
@@ -8,13 +8,13 @@ import { parseFlags } from './flags.ts';
 import { helpOf, rootHelp, rootUsage } from './help.ts';
 import { kubeconfigAt, withWritten } from './kubeconfig.ts';
 import type { RunCommand, RunOutput } from './messages.ts';
-import type { Answer, Ask, Brought, Happening, Work } from './program.ts';
+import type { EffectResult, Effect, StreamEvent, EffectEvent, Task } from './program.ts';
 import { Shell } from './shell.ts';
 import { ssh } from './ssh.ts';
 
-const NOTHING: RunOutput = { stdout: '', stderr: '', exitCode: undefined, problems: [], diffs: [] };
+const EMPTY_OUTPUT: RunOutput = { stdout: '', stderr: '', exitCode: undefined, problems: [], diffs: [] };
 /** The shell's exit code for a program ended by Ctrl-C. */
-const INTERRUPTED = 130;
+const EXIT_CODE_INTERRUPTED = 130;
 
 /** The other end of a stream. */
 export type End = Pick<Stream, 'requestId' | 'machine' | 'ports'>;
@@ -24,7 +24,7 @@ interface Stream {
   readonly machine: string;
   /** Set for a listener, which has no peer: the local ports that it listens on. */
   readonly ports?: readonly number[];
-  readonly waiting: readonly Brought[];
+  readonly waiting: readonly StreamEvent[];
   readonly isOpen: boolean;
 }
 
@@ -34,7 +34,7 @@ interface Stream {
  */
 export class Run {
   readonly id: number;
-  output = NOTHING;
+  output = EMPTY_OUTPUT;
   /** The kubeconfig that the finished command wrote. Undefined if it only read it, so that another command's write is not overwritten. */
   config: KubeConfig | undefined;
   private readonly command: RunCommand;
@@ -43,11 +43,11 @@ export class Run {
   /** The --kubeconfig value, and the configuration that was read from it. */
   private kubeconfig = '';
   private read: KubeConfig | undefined;
-  private answers: Answer[] = [];
+  private answers: EffectResult[] = [];
   private streams: ReadonlyMap<number, Stream> = new Map();
-  private program: Work | undefined;
+  private program: Task | undefined;
   private shell: Shell | undefined;
-  private asked: Ask | undefined;
+  private asked: Effect | undefined;
   private help = rootHelp;
 
   constructor(id: number, command: RunCommand, config: KubeConfig, startUs: number) {
@@ -63,19 +63,19 @@ export class Run {
   }
 
   /** Runs until the first wait; undefined if the command has ended. */
-  begin(): Ask | undefined {
+  begin(): Effect | undefined {
     try {
       const { program: beside } = this.command;
       if (beside) {
         this.shell = new Shell(parseFlags([], GLOBAL_FLAGS, ''), this.command, this.before, this.startUs);
-        this.program = beside === 'ssh' ? ssh(this.command.args, this.shell) : runBeside(beside, this.command.args, this.shell);
-        return this.proceed(undefined);
+        this.program = beside === 'ssh' ? ssh(this.command.args, this.shell) : runLocalProgram(beside, this.command.args, this.shell);
+        return this.advance(undefined);
       }
       const { command, args } = commandOf(this.command.args);
       this.help = () => (command ? helpOf(command, COMMANDS) : rootHelp());
       const line = parseFlags(args, command ? flagsOf(command) : GLOBAL_FLAGS, command?.name ?? '');
       if (!command || line.flags.on('help')) return this.end(this.help(), [], this.before);
-      const missing = line.flags.missing();
+      const missing = line.flags.requiredFlagsError();
       if (missing) throw missing;
       this.kubeconfig = line.flags.text('kubeconfig');
       this.read = kubeconfigAt(this.before, this.kubeconfig, this.command.files);
@@ -86,19 +86,19 @@ export class Run {
     } catch (error) {
       return this.end(this.shell?.stdout ?? '', [...(this.shell?.errors ?? []), asError(error)], this.before);
     }
-    return this.proceed(undefined);
+    return this.advance(undefined);
   }
 
   /** Resumes the command with a response. */
-  go(happening: Happening | Brought, unixUs: number): Ask | undefined {
+  deliver(happening: EffectEvent | StreamEvent, unixUs: number): Effect | undefined {
     if (!this.program) this.resume();
     const answer = { ...happening, unixUs };
     this.answers.push(answer);
-    return this.proceed(answer);
+    return this.advance(answer);
   }
 
   interrupt(): void {
-    this.output = { ...this.output, exitCode: INTERRUPTED };
+    this.output = { ...this.output, exitCode: EXIT_CODE_INTERRUPTED };
     this.forget();
   }
 
@@ -116,7 +116,7 @@ export class Run {
 
   /** Opens a stream; returns its request id. */
   open(stream: number, machine = ''): number {
-    const requestId = -(this.id * STREAMS_OF_A_RUN + stream);
+    const requestId = -(this.id * STREAMS_PER_RUN + stream);
     this.streams = new Map(this.streams).set(stream, { requestId, machine, waiting: [], isOpen: true });
     return requestId;
   }
@@ -151,7 +151,7 @@ export class Run {
   }
 
   /** Where typed text goes: the newest stream. */
-  typedInto(): End | undefined {
+  inputStream(): End | undefined {
     return this.endOf(this.openStreams().at(-1) ?? 0);
   }
 
@@ -160,7 +160,7 @@ export class Run {
   }
 
   /** The result to deliver when the current wait times out. */
-  timedOut(): Happening {
+  timedOut(): EffectEvent {
     const { asked } = this;
     if (asked?.type !== 'dial') return { type: 'time' };
     const { host: name } = asked.dial;
@@ -173,16 +173,16 @@ export class Run {
     return this.output.exitCode === undefined && (asked?.type === 'sleep' || (asked?.type === 'next' && Number.isFinite(asked.withinUs)));
   }
 
-  awaits(stream: number): boolean {
+  isWaitingOn(stream: number): boolean {
     return this.asked?.type === 'next' && (this.asked.stream === 0 || this.asked.stream === stream);
   }
 
-  keep(brought: Brought): void {
+  bufferEvent(brought: StreamEvent): void {
     const found = this.streams.get(brought.stream);
     if (found) this.streams = new Map(this.streams).set(brought.stream, { ...found, waiting: [...found.waiting, brought] });
   }
 
-  takeFrom(asked: number): Brought | undefined {
+  takeBufferedEvent(asked: number): StreamEvent | undefined {
     const stream = asked === 0 ? ([...this.streams].find(([, { waiting }]) => waiting.length > 0)?.[0] ?? 0) : asked;
     const found = this.streams.get(stream);
     const [next, ...waiting] = found?.waiting ?? [];
@@ -199,20 +199,20 @@ export class Run {
     this.begin();
     for (const answer of answers) {
       this.answers.push(answer);
-      this.proceed(answer);
+      this.advance(answer);
     }
   }
 
-  private proceed(answer: Answer | undefined): Ask | undefined {
+  private advance(answer: EffectResult | undefined): Effect | undefined {
     const { program, shell } = this;
     if (!program || !shell) return undefined;
     if (answer) shell.unixUs = answer.unixUs;
     try {
       // The first call takes no value.
-      const next = answer ? program.next(answer) : (program as Iterator<Ask, void, undefined>).next();
+      const next = answer ? program.next(answer) : (program as Iterator<Effect, void, undefined>).next();
       if (next.done) return this.end(shell.stdout, [...shell.errors, ...warningsAsErrors(shell)], shell.config);
       this.asked = next.value;
-      this.output = shell.soFar();
+      this.output = shell.partialOutput();
       return this.asked;
     } catch (error) {
       return this.end(shell.stdout, [...shell.errors, asError(error)], shell.config);
@@ -244,7 +244,7 @@ export class Run {
   }
 }
 
-const STREAMS_OF_A_RUN = 1000;
+const STREAMS_PER_RUN = 1000;
 
 /** --warnings-as-errors only affects a command that otherwise succeeded. */
 function warningsAsErrors({ flags, errors, warnings }: Shell): readonly KubectlError[] {

@@ -4,13 +4,13 @@ import { CONNECTION_REFUSED } from '../sim/apiserver/process.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { checkConnection, contextOf } from './config.ts';
 import type { Context, KubeConfig, User } from './config.ts';
-import { KubectlError, isRefused, refusal } from './errors.ts';
+import { KubectlError, isErrorResponse, serverError } from './errors.ts';
 import type { Status } from './errors.ts';
 import type { Flags, ParsedLine } from './flags.ts';
 import type { Mapping } from './mapping.ts';
 import type { FileText, ObjectDiff, Progress, RunCommand, RunOutput } from './messages.ts';
 import { fileNamed } from './paths.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import { exchangeLines } from './request-log.ts';
 
 export class Shell {
@@ -56,7 +56,7 @@ export class Shell {
     this.unixUs = unixUs;
     this.isNamespaceGiven = flags.text('namespace') !== '';
     this.verbosity = Number(flags.text('v'));
-    for (const line of flags.deprecations) this.note(line);
+    for (const line of flags.deprecations) this.printStderr(line);
   }
 
   /** The effective context. Resolved lazily, when the command first needs the API server. */
@@ -88,12 +88,12 @@ export class Shell {
   }
 
   /** A line on stderr that is no error. */
-  note(line: string): void {
+  printStderr(line: string): void {
     this.stderr += `${line}\n`;
   }
 
   warn(text: string): void {
-    this.note(`Warning: ${text}`);
+    this.printStderr(`Warning: ${text}`);
   }
 
   nextStream(): number {
@@ -101,14 +101,14 @@ export class Shell {
   }
 
   /** The output so far of a running command. Errors are only reported when it ends. */
-  soFar(): RunOutput {
+  partialOutput(): RunOutput {
     const { stdout, stderr, progress } = this;
     return { stdout, stderr, exitCode: undefined, problems: [], diffs: [], ...(progress && { progress }) };
   }
 }
 
 /** Sends a request to the API server and prints each distinct warning. */
-export function* send(shell: Shell, request: RequestSpec): Work<ApiResponse> {
+export function* send(shell: Shell, request: RequestSpec): Task<ApiResponse> {
   const { unixUs: beganUs } = shell;
   const answer = yield { type: 'request', request, user: shell.user };
   if (answer.type !== 'response') throw new KubectlError(`no response but ${answer.type}`);
@@ -119,7 +119,7 @@ export function* send(shell: Shell, request: RequestSpec): Work<ApiResponse> {
   }
   if (shell.verbosity >= 6) {
     const exchange = { server: shell.server, user: shell.user, request, response: answer.response, beganUs, endedUs: answer.unixUs };
-    for (const line of exchangeLines(exchange, shell.verbosity)) shell.note(line);
+    for (const line of exchangeLines(exchange, shell.verbosity)) shell.printStderr(line);
   }
   for (const warning of answer.response.warnings) {
     if (shell.stderr.includes(`Warning: ${warning}\n`)) continue;
@@ -130,13 +130,13 @@ export function* send(shell: Shell, request: RequestSpec): Work<ApiResponse> {
 }
 
 /** Sends a request and returns the body, or the error if it is rejected. */
-export function* attempt<T>(shell: Shell, request: RequestSpec): Work<T | KubectlError> {
+export function* attempt<T>(shell: Shell, request: RequestSpec): Task<T | KubectlError> {
   const response = yield* send(shell, request);
-  return isRefused(response) ? refusal(response) : (response.body as T);
+  return isErrorResponse(response) ? serverError(response) : (response.body as T);
 }
 
 /** Sends a request and returns the body. Throws if it is rejected. */
-export function* fetch<T>(shell: Shell, request: RequestSpec): Work<T> {
+export function* fetch<T>(shell: Shell, request: RequestSpec): Task<T> {
   const found = yield* attempt<T>(shell, request);
   if (found instanceof KubectlError) throw found;
   return found;

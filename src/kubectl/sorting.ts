@@ -2,25 +2,25 @@
 import { compare } from '../base/order.ts';
 import type { Json } from '../sim/api/generated/types.ts';
 import { goQuote } from '../go/format.ts';
-import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
+import { JsonPathError, evaluatePath, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 import { compareQuantities, parseQuantity, quantityError } from '../sim/api/quantity.ts';
-import { RELAXED, pathOf, relaxedPath } from './custom-columns.ts';
+import { RELAXED_PATH, pathOf, relaxedPath } from './custom-columns.ts';
 import { KubectlError } from './errors.ts';
 import type { Shell } from './shell.ts';
 import { logLine } from './writes.ts';
 
 /** Throws KubectlError if none of the objects has such a field, or if it cannot be sorted by. */
-export function sortedBy<T>(shell: Shell, objects: readonly T[], field: string): readonly T[] {
-  return sorted(shell, objects, relaxedPath(field), pathOf(relaxedPath(field)), '*unstructured.Unstructured');
+export function sortByField<T>(shell: Shell, objects: readonly T[], field: string): readonly T[] {
+  return sortByPath(shell, objects, relaxedPath(field), pathOf(relaxedPath(field)), '*unstructured.Unstructured');
 }
 
 /** Sorts the rows of a table. If that fails, kubectl silently prints no rows. */
 export function sortedRows<T>(shell: Shell, rows: readonly T[], field: string): readonly T[] {
   if (rows.length < 2) return rows;
-  const relaxed = RELAXED.test(field) ? relaxedPath(field) : field;
+  const relaxed = RELAXED_PATH.test(field) ? relaxedPath(field) : field;
   try {
-    return sorted(shell, rows, relaxed, parseJsonTemplate(relaxed)[0] ?? [], '[][][]reflect.Value');
+    return sortByPath(shell, rows, relaxed, parseJsonTemplate(relaxed)[0] ?? [], '[][][]reflect.Value');
   } catch (error) {
     if (error instanceof JsonPathError || error instanceof MissingField) return [];
     throw error;
@@ -30,14 +30,14 @@ export function sortedRows<T>(shell: Shell, rows: readonly T[], field: string): 
 class MissingField extends KubectlError {}
 
 /** Also the error for several tables, whatever their rows contain, because kubectl then looks for the field in the tables themselves. */
-export const fieldMissing = (field: string): KubectlError => missing(relaxedPath(field));
+export const fieldMissing = (field: string): KubectlError => missingFieldError(relaxedPath(field));
 
-const missing = (relaxed: string): MissingField =>
+const missingFieldError = (relaxed: string): MissingField =>
   new MissingField(`couldn't find any field with path ${goQuote(relaxed)} in the list of objects`);
 
-function sorted<T>(shell: Shell, objects: readonly T[], relaxed: string, path: Path, listed: string): readonly T[] {
+function sortByPath<T>(shell: Shell, objects: readonly T[], relaxed: string, path: Path, listed: string): readonly T[] {
   const keyed = objects.map((object) => ({ object, key: keyOf(object as Json, path) }));
-  if (keyed.length > 0 && keyed.every(({ key }) => key === undefined)) throw missing(relaxed);
+  if (keyed.length > 0 && keyed.every(({ key }) => key === undefined)) throw missingFieldError(relaxed);
   const compareKeys = (a: Json | undefined, b: Json | undefined): number => {
     if (a === undefined || b === undefined) return Number(b === undefined) - Number(a === undefined);
     const order = compareValues(a, b);
@@ -52,7 +52,7 @@ function sorted<T>(shell: Shell, objects: readonly T[], relaxed: string, path: P
 
 function keyOf(object: Json, path: Path): Json | undefined {
   try {
-    return follow([object], path, true)[0];
+    return evaluatePath([object], path, true)[0];
   } catch (error) {
     if (error instanceof JsonPathError) throw new KubectlError(error.message);
     throw error;

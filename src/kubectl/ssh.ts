@@ -2,11 +2,11 @@
 import { SYN_TIMEOUT_US } from '../sim/node/network/reach.ts';
 import { DENIED, UNKNOWN_NAME } from '../sim/wire/streams.ts';
 import { KubectlError } from './errors.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
-import { pipedInput, show } from './talking.ts';
+import { pipedInput, writeChunk } from './pod-streams.ts';
 
-const FAILED = 255;
+const EXIT_CODE_SSH_ERROR = 255;
 const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYyZ] [-B bind_interface] [-b bind_address]
            [-c cipher_spec] [-D [bind_address:]port] [-E log_file]
            [-e escape_char] [-F configfile] [-I pkcs11] [-i identity_file]
@@ -16,9 +16,9 @@ const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYyZ] [-B bind_interface] [-b bi
            destination [command [argument ...]]
        ssh [-Q query_option]`;
 /** Options that take the next argument as their value, unless it is attached. */
-const VALUED = /^-[a-zA-Z0-9]*[BDEFIJLOPQRSWbceilmopw]$/;
+const OPTION_WITH_VALUE = /^-[a-zA-Z0-9]*[BDEFIJLOPQRSWbceilmopw]$/;
 
-interface Line {
+interface SshArgs {
   readonly user: string;
   readonly host: string;
   readonly command: string | undefined;
@@ -27,59 +27,60 @@ interface Line {
 }
 
 /** Options may also follow the destination, up to the first word of the command. */
-function readLine(args: readonly string[]): Line {
+function readLine(args: readonly string[]): SshArgs {
   let [options, user, destination] = ['', 'root', ''];
   for (let i = 0; i < args.length; i++) {
     const word = args[i] ?? '';
     if (word.startsWith('-')) {
       options += word;
-      if (VALUED.test(word)) i++;
+      if (OPTION_WITH_VALUE.test(word)) i++;
       if (word === '-l') user = args[i] ?? '';
     } else if (destination === '') destination = word;
-    else return { ...placeOf(destination, user), command: args.slice(i).join(' '), options };
+    else return { ...parseDestination(destination, user), command: args.slice(i).join(' '), options };
   }
-  return { ...placeOf(destination, user), command: undefined, options };
+  return { ...parseDestination(destination, user), command: undefined, options };
 }
 
-function placeOf(destination: string, user: string): Pick<Line, 'user' | 'host'> {
+function parseDestination(destination: string, user: string): Pick<SshArgs, 'user' | 'host'> {
   const at = destination.lastIndexOf('@');
   return { user: at < 0 ? user : destination.slice(0, at), host: destination.slice(at + 1) };
 }
 
 /** Whether this is an interactive login rather than a single command. */
-export const isSession = (args: readonly string[]): boolean => readLine(args).command === undefined;
+export const isInteractive = (args: readonly string[]): boolean => readLine(args).command === undefined;
 
-const failed = (message: string): KubectlError => new KubectlError(message, { exitCode: FAILED, isPlain: true });
+const sshError = (message: string): KubectlError => new KubectlError(message, { exitCode: EXIT_CODE_SSH_ERROR, isPlain: true });
 
-export function* ssh(args: readonly string[], shell: Shell): Work {
+export function* ssh(args: readonly string[], shell: Shell): Task {
   const { user, host, command, options } = readLine(args);
-  if (host === '') throw failed(USAGE);
+  if (host === '') throw sshError(USAGE);
   const input = pipedInput(shell);
   const tty = input === undefined && !options.includes('T') && (command === undefined || options.includes('t'));
-  if (input !== undefined && command === undefined) shell.note('Pseudo-terminal will not be allocated because stdin is not a terminal.');
+  if (input !== undefined && command === undefined)
+    shell.printStderr('Pseudo-terminal will not be allocated because stdin is not a terminal.');
   const stream = shell.nextStream();
   yield { type: 'login', stream, login: { machine: host, user, command, stdin: true, tty } };
   const first = yield { type: 'next', stream, withinUs: SYN_TIMEOUT_US };
-  if (first.type !== 'chunk') throw failed(`ssh: connect to host ${host} port 22: Connection timed out`);
+  if (first.type !== 'chunk') throw sshError(`ssh: connect to host ${host} port 22: Connection timed out`);
   const { text: why, done } = first.chunk;
-  if (done && why === UNKNOWN_NAME) throw failed(`ssh: Could not resolve hostname ${host}: ${why}`);
-  if (done && why === DENIED) throw failed(`${user}@${host}: ${why}`);
-  if (done) throw failed(`ssh: connect to host ${host} port 22: ${why}`);
+  if (done && why === UNKNOWN_NAME) throw sshError(`ssh: Could not resolve hostname ${host}: ${why}`);
+  if (done && why === DENIED) throw sshError(`${user}@${host}: ${why}`);
+  if (done) throw sshError(`ssh: connect to host ${host} port 22: ${why}`);
   if (input !== undefined) yield { type: 'send', stream, sent: { connection: 0, port: 0, text: input, end: true } };
-  const exitCode = yield* follow(shell, stream, host);
+  const exitCode = yield* printUntilExit(shell, stream, host);
   // A terminal merges stdout and stderr. Displays that separate them show stderr first on success and last on failure.
-  if (tty) shell[exitCode === 0 ? 'print' : 'note'](`Connection to ${host} closed.`);
+  if (tty) shell[exitCode === 0 ? 'print' : 'printStderr'](`Connection to ${host} closed.`);
   if (exitCode !== 0) throw new KubectlError('', { exitCode });
 }
 
 /** Prints the stream's output until it ends; returns the exit code. */
-function* follow(shell: Shell, stream: number, host: string): Work<number> {
+function* printUntilExit(shell: Shell, stream: number, host: string): Task<number> {
   for (;;) {
     const next = yield { type: 'next', stream, withinUs: Infinity };
-    if (next.type !== 'chunk') return FAILED;
+    if (next.type !== 'chunk') return EXIT_CODE_SSH_ERROR;
     const { chunk } = next;
-    if (chunk.closes) shell.note(`Read from remote host ${host}: ${chunk.text}`);
-    else show(shell, chunk);
+    if (chunk.closes) shell.printStderr(`Read from remote host ${host}: ${chunk.text}`);
+    else writeChunk(shell, chunk);
     if (chunk.done) return chunk.exitCode;
   }
 }

@@ -6,7 +6,7 @@ import { alignCells, lengthOf } from '../go/tab-writer.ts';
 /** Aligns rows in columns, as cli-runtime's printers do. */
 export const alignedLines = (rows: readonly (readonly string[])[]): readonly string[] => alignCells(rows, { minWidth: 6, padding: 3 });
 
-export interface TableLook {
+export interface TableFormat {
   readonly wide: boolean;
   readonly headers: boolean;
   readonly withNamespace: boolean;
@@ -19,7 +19,7 @@ export interface TableLook {
   readonly event?: string;
 }
 
-export function tableHeader({ columns }: Pick<Kind, 'columns'>, look: TableLook): readonly string[] {
+export function tableHeader({ columns }: Pick<Kind, 'columns'>, look: TableFormat): readonly string[] {
   return [
     ...(look.event === undefined ? [] : ['EVENT']),
     ...(look.withNamespace ? ['NAMESPACE'] : []),
@@ -33,7 +33,7 @@ export function tableHeader({ columns }: Pick<Kind, 'columns'>, look: TableLook)
 export function tableRows(
   table: Pick<Kind, 'columns' | 'row'>,
   objects: readonly ApiObject[],
-  look: TableLook,
+  look: TableFormat,
   nowMs: number,
 ): readonly (readonly string[])[] {
   // Label columns follow all of a row's cells, and some kinds have more cells than columns.

@@ -10,13 +10,13 @@ import { apiVersionOf } from '../sim/api/meta.ts';
 import { age, columnsOf } from '../sim/api/printing.ts';
 import { scalePrinter } from '../sim/rest/table.ts';
 import { getRequest } from '../sim/client/requests.ts';
-import { isRefused } from './errors.ts';
+import { isErrorResponse } from './errors.ts';
 import type { Mapping } from './mapping.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import { printedKind } from './resources.ts';
 import { send } from './shell.ts';
 import type { Shell } from './shell.ts';
-import type { TableLook } from './table-text.ts';
+import type { TableFormat } from './table-text.ts';
 
 /** The output formats that `get` supports in addition to the common ones. */
 export const GET_FORMATS = ['custom-columns', 'custom-columns-file', 'wide'];
@@ -51,7 +51,7 @@ const plainTable: Table = {
 };
 
 /** The table for a kind or for a subresource's response. A custom resource's columns come from its CRD. */
-export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping, answered: string): Work<Table> {
+export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping, answered: string): Task<Table> {
   if (shell.flags.text('server-print') === 'false') return plainTable;
   if (answered === 'Scale') return scalePrinter;
   if (kind === 'ComponentStatus') return componentStatusTable;
@@ -59,12 +59,12 @@ export function* tableOf(shell: Shell, { group, version, kind, plural }: Mapping
   const builtIn = byKind(apiVersionOf(group, version), kind);
   if (builtIn) return builtIn;
   const response = yield* send(shell, getRequest(DEFINITIONS, '', `${plural}.${group}`));
-  const definition = isRefused(response) ? undefined : (response.body as CustomResourceDefinition);
+  const definition = isErrorResponse(response) ? undefined : (response.body as CustomResourceDefinition);
   return tableOfKind(definition?.spec.versions.find(({ name }) => name === version)?.additionalPrinterColumns);
 }
 
 /** The table options from the flags of `get`. */
-export function lookOf({ flags }: Shell, kind: Mapping, withKind: boolean): TableLook {
+export function tableFormatOf({ flags }: Shell, kind: Mapping, withKind: boolean): TableFormat {
   return {
     wide: flags.text('output') === 'wide',
     headers: !flags.on('no-headers'),

@@ -1,20 +1,20 @@
 // -o jsonpath: literal text, paths and ranges (models client-go/util/jsonpath's Execute).
 import type { Json } from '../sim/api/generated/types.ts';
 import { goJson, goValue } from '../go/format.ts';
-import { JsonPathError, follow, parseJsonTemplate } from '../sim/api/json-path.ts';
+import { JsonPathError, evaluatePath, parseJsonTemplate } from '../sim/api/json-path.ts';
 import type { Path } from '../sim/api/json-path.ts';
 
-type Part = { readonly path: Path; /** Undefined but for a range. */ readonly parts: readonly Part[] | undefined };
+type TemplatePart = { readonly path: Path; /** Undefined but for a range. */ readonly parts: readonly TemplatePart[] | undefined };
 
 /** Parses a template and returns a function that executes it. Both throw JsonPathError. `asJson` prints each result as a JSON array. */
 export function jsonPathTemplate(template: string, allowsMissing: boolean, asJson: boolean): (value: Json) => string {
   const paths = parseJsonTemplate(template);
-  const fill = (all: readonly Part[], value: Json): string =>
+  const fill = (all: readonly TemplatePart[], value: Json): string =>
     all
       .map(({ path, parts: inner }) => {
-        const found = follow([value], path, allowsMissing);
+        const found = evaluatePath([value], path, allowsMissing);
         if (inner) return found.map((each) => fill(inner, each)).join('');
-        return asJson ? `${goJson(found.map(sortedKeys), 4)}\n` : found.map(shown).join(' ');
+        return asJson ? `${goJson(found.map(sortedKeys), 4)}\n` : found.map(formatValue).join(' ');
       })
       .join('');
   return (value) => fill(partsFrom(paths, 0, false).parts, value);
@@ -23,8 +23,12 @@ export function jsonPathTemplate(template: string, allowsMissing: boolean, asJso
 const isWord = (path: Path, name: string): boolean => path[0]?.kind === 'word' && path[0].word === name;
 
 /** Up to the range's end, or the template's. */
-function partsFrom(paths: readonly Path[], from: number, isInRange: boolean): { readonly parts: readonly Part[]; readonly next: number } {
-  const parts: Part[] = [];
+function partsFrom(
+  paths: readonly Path[],
+  from: number,
+  isInRange: boolean,
+): { readonly parts: readonly TemplatePart[]; readonly next: number } {
+  const parts: TemplatePart[] = [];
   for (let i = from; i < paths.length; i++) {
     const path = paths[i] ?? [];
     if (isWord(path, 'end')) {
@@ -42,7 +46,7 @@ function partsFrom(paths: readonly Path[], from: number, isInRange: boolean): { 
   return { parts, next: paths.length };
 }
 
-export const shown = (value: Json): string =>
+export const formatValue = (value: Json): string =>
   value === null ? 'null' : typeof value === 'object' ? goJson(sortedKeys(value)) : goValue(value);
 
 /** Sorts keys recursively, as Go does when it serializes maps. */

@@ -2,7 +2,7 @@
 // client. Responses are read from the trace, so the actor has no state.
 import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiRequest, WatchStop } from '../sim/wire/api.ts';
-import type { Sent, StreamSent } from '../sim/wire/streams.ts';
+import type { ClientData, StreamSent } from '../sim/wire/streams.ts';
 import type { Body, Context } from '../sim/kernel/actor.ts';
 
 /** A separate client from the page's own kubectl. */
@@ -23,7 +23,7 @@ export interface TerminalStop {
 export interface TerminalSent {
   readonly type: 'terminal-sent';
   readonly requestId: number;
-  readonly sent: Sent;
+  readonly sent: ClientData;
 }
 
 export function receiveInTerminal(message: Body | TerminalRequest | TerminalSent | TerminalStop, ctx: Context): void {

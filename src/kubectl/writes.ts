@@ -18,7 +18,7 @@ export const writeFlags = (manager: string): readonly Flag[] => [...OUTPUT_FLAGS
 export const RECORD: Flag = { ...bool('record'), deprecated: '--record will be removed in the future' };
 
 /** With --record, adds the change-cause annotation to an object or a patch. */
-export function recorded({ flags, written }: Shell, object: JsonObject): JsonObject {
+export function withChangeCause({ flags, written }: Shell, object: JsonObject): JsonObject {
   if (!flags.on('record')) return object;
   const metadata = object['metadata'] as JsonObject | undefined;
   return {
@@ -44,7 +44,7 @@ export function logLine({ unixUs }: Shell, severity: 'W' | 'F', place: string, t
 }
 
 export function logWarning(shell: Shell, place: string, text: string): void {
-  shell.note(logLine(shell, 'W', place, text));
+  shell.printStderr(logLine(shell, 'W', place, text));
 }
 
 /** --dry-run was once a boolean. */
@@ -78,7 +78,7 @@ export function validationOf({ flags }: Shell): 'Strict' | 'Warn' | 'Ignore' {
 }
 
 /** Adds the write options to a request: field manager, field validation and dry run. */
-export function writing(shell: Shell, request: RequestSpec, options: RequestOptions = {}): RequestSpec {
+export function withWriteOptions(shell: Shell, request: RequestSpec, options: RequestOptions = {}): RequestSpec {
   const { flags } = shell;
   const fieldManager = flags.text('field-manager');
   return {

@@ -1,6 +1,6 @@
 // Commands from the page, and the envelopes in which commands and replies travel.
 import type { HttpRequest } from '../sim/rest/request.ts';
-import type { Sent } from '../sim/wire/streams.ts';
+import type { ClientData } from '../sim/wire/streams.ts';
 import type { UserInput, WorldConfig } from './inputs.ts';
 import type { Answer, Query } from './queries.ts';
 import type { SavedSession } from './session.ts';
@@ -16,7 +16,7 @@ export type Command =
   /** An external client's request, handled at the latest moment. The response arrives in an update. */
   | { readonly type: 'request'; readonly connection: string; readonly http: HttpRequest }
   /** Data sent on a stream that such a request opened. */
-  | { readonly type: 'send'; readonly connection: string; readonly sent: Sent }
+  | { readonly type: 'send'; readonly connection: string; readonly sent: ClientData }
   | { readonly type: 'hangUp'; readonly connection: string }
   /** Forgets the last input and everything after it. */
   | { readonly type: 'undo' }

@@ -1,5 +1,5 @@
 // "Be the scheduler": the student places a queue of pods on a practice cluster.
-import type { Collision } from '../sim/scheduler/framework/attempt.ts';
+import type { FilterConflict } from '../sim/scheduler/framework/attempt.ts';
 import type { AttemptNode, FoundAttempt } from './scheduling.ts';
 
 /** The namespace of the practice pods. It is not a valid name, so no workload of the user's shares it. */
@@ -17,7 +17,7 @@ export interface GameQuery {
 export interface GameObjection {
   readonly plugin: string;
   readonly reason: string;
-  readonly collision: Collision | undefined;
+  readonly collision: FilterConflict | undefined;
 }
 
 export interface GameMove {

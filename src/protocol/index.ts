@@ -4,7 +4,7 @@ export type { CommandLine, FileText, ObjectDiff, Progress, RunOutput } from '../
 export type { FieldProblem } from '../kubectl/errors.ts';
 export type { HttpResponse } from '../sim/rest/present.ts';
 export type { HttpRequest } from '../sim/rest/request.ts';
-export type { Sent } from '../sim/wire/streams.ts';
+export type { ClientData } from '../sim/wire/streams.ts';
 
 export type * from './apps.ts';
 export type * from './causes.ts';

@@ -2,7 +2,7 @@
 import type { CommandLine } from '../kubectl/messages.ts';
 import type { HttpRequest } from '../sim/rest/request.ts';
 import type { MachineSpec } from '../sim/wire/machine.ts';
-import type { Sent } from '../sim/wire/streams.ts';
+import type { ClientData } from '../sim/wire/streams.ts';
 
 /** The configuration of a cluster before the first input. */
 export interface WorldConfig {
@@ -23,7 +23,7 @@ export type UserInput =
   /** Control-C for a command, by its index in Update.inputs. */
   | { readonly type: 'kubectlStop'; readonly inputIndex: number }
   /** Keyboard input for an interactive command, such as a shell in a container. */
-  | { readonly type: 'kubectlType'; readonly inputIndex: number; readonly sent: Sent }
+  | { readonly type: 'kubectlType'; readonly inputIndex: number; readonly sent: ClientData }
   | { readonly type: 'nodeStop' | 'nodeStart' | 'nodeRemove' | 'kubeletStop' | 'kubeletStart'; readonly node: string }
   | { readonly type: 'nodeAdd'; readonly node: MachineSpec }
   | { readonly type: 'componentStop' | 'componentStart'; readonly component: string }
@@ -43,7 +43,7 @@ export type UserInput =
   | { readonly type: 'schedulerConfigure'; readonly yaml: string }
   /** An external client's API request, stream data or disconnection. `messageId` identifies the message that carried the request. */
   | { readonly type: 'request'; readonly http: HttpRequest }
-  | { readonly type: 'requestSend'; readonly messageId: number; readonly sent: Sent }
+  | { readonly type: 'requestSend'; readonly messageId: number; readonly sent: ClientData }
   | { readonly type: 'requestEnd'; readonly messageId: number };
 
 /** Whether undo skips this input: it is read-only, or it continues an earlier request. */

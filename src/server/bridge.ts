@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../sim/api/generated/types.ts';
 import { plainJson } from '../go/json.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import type { HttpRequest } from '../sim/rest/request.ts';
-import type { Sent, StreamChunk } from '../sim/wire/streams.ts';
+import type { ClientData, StreamChunk } from '../sim/wire/streams.ts';
 import type { TerminalAnswer } from '../protocol/index.ts';
 import { upgrade } from './upgrade.ts';
 import { writeChunk } from './exchange.ts';
@@ -116,7 +116,7 @@ export class Bridge {
     const stop = (): void => {
       if (this.waiting.delete(connection)) page.send('wheelhouse:gone', { connection });
     };
-    const send = (sent: Sent): void => {
+    const send = (sent: ClientData): void => {
       if (this.waiting.has(connection)) page.send('wheelhouse:sent', { connection, sent });
     };
     return { stop, send, timeoutSeconds: undefined };

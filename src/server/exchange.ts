@@ -1,7 +1,7 @@
 // One request and its response, independent of the transport.
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { Kind } from '../sim/api/kind.ts';
-import { present, presentEvent, presentStatus } from '../sim/rest/present.ts';
+import { toHttpResponse, presentEvent, presentStatus } from '../sim/rest/present.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import { translate } from '../sim/rest/request.ts';
 import type { HttpRequest, Presentation } from '../sim/rest/request.ts';
@@ -45,7 +45,7 @@ export function exchange(world: WorldServer, http: HttpRequest, sink: ResponseSi
       case 'api-response':
         isOpen = false;
         if (sink.openApi && presentation.info.path === '/openapi/v2' && output.code === 200) return sink.openApi(output.body as JsonObject);
-        return sink.answer(present(output, presentation, kind, nowMs(world), goYaml));
+        return sink.answer(toHttpResponse(output, presentation, kind, nowMs(world), goYaml));
       case 'watch-open':
         return sink.line('', 'application/json');
       case 'watch-end':

@@ -1,6 +1,6 @@
 import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiClosed, ApiRequest, ApiResponse, FromApiServer, WatchEnd, WatchEvent, WatchStop } from '../sim/wire/api.ts';
-import type { Sent, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
+import type { ClientData, StreamChunk, StreamSent } from '../sim/wire/streams.ts';
 import type { Actor, Context, StartMessage } from '../sim/kernel/actor.ts';
 
 /** A request from an external HTTP client. */
@@ -11,7 +11,7 @@ export interface GatewayRequest {
 export interface GatewaySent {
   readonly type: 'gateway-sent';
   readonly requestId: number;
-  readonly sent: Sent;
+  readonly sent: ClientData;
 }
 export interface GatewayStop {
   readonly type: 'gateway-stop';

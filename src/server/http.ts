@@ -4,7 +4,7 @@ import { gzip } from 'node:zlib';
 import type { JsonObject } from '../sim/api/generated/types.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import type { HttpRequest } from '../sim/rest/request.ts';
-import type { Sent } from '../sim/wire/streams.ts';
+import type { ClientData } from '../sim/wire/streams.ts';
 import { credentialsOf } from './credentials.ts';
 import type { ResponseSink } from './exchange.ts';
 import { OPENAPI_V2_ANSWER, OPENAPI_V2_PROTOBUF, openApiV2Protobuf } from './openapi-protobuf.ts';
@@ -21,7 +21,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 /** An open stream: a watch, a followed log, exec or attach, or a port-forward. */
 export interface OpenExchange {
   stop(): void;
-  send(sent: Sent): void;
+  send(sent: ClientData): void;
   readonly timeoutSeconds: number | undefined;
 }
 

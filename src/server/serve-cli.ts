@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { parseArgs } from 'node:util';
-import { DEFAULT_CONFIG, ownServiceAddress, withFlags } from '../sim/apiserver/config.ts';
+import { DEFAULT_CONFIG, kubernetesServiceIp, withFlags } from '../sim/apiserver/config.ts';
 import { API_SERVER } from '../sim/wire/actors.ts';
 import { flagsFor } from '../sim/cluster.ts';
 import type { Component } from '../sim/cluster.ts';
@@ -175,7 +175,7 @@ async function main(): Promise<void> {
   const { files, options: given } = splitFiles(readSettings(values.set));
   const tokens = [...readTokenFile(files.tokens ?? ''), ...readTokens(values.token)];
   const options = { ...addressFlags(values), ...state?.options, ...unknownImagesOptions(values['unknown-images']), ...given };
-  const ownAddress = ownServiceAddress(withFlags(DEFAULT_CONFIG, { flags: flagsFor(API_SERVER, options) }));
+  const ownAddress = kubernetesServiceIp(withFlags(DEFAULT_CONFIG, { flags: flagsFor(API_SERVER, options) }));
   const access = values.tls
     ? await makeAccess([values.host, ownAddress], [ADMIN, ...values.user.map((text) => parseUser(text, 'user'))], files)
     : undefined;

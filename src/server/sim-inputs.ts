@@ -83,10 +83,10 @@ function checkContainer(kernel: Kernel, kill: Extract<Fault, { readonly type: 'c
 }
 
 /** Parses `{"to": "cluster", "body": …}` into a fault. Returns undefined and adds to `errors` if it is invalid. */
-export function readInput(kernel: Kernel, wish: unknown, errors: Errors): Fault | undefined {
-  object({ to: oneOf([CLUSTER]), body: byType(faultsOf(kernel)) })(wish, undefined, errors);
+export function readInput(kernel: Kernel, payload: unknown, errors: Errors): Fault | undefined {
+  object({ to: oneOf([CLUSTER]), body: byType(faultsOf(kernel)) })(payload, undefined, errors);
   if (errors.length > 0) return undefined;
-  const { body } = wish as { readonly body: Fault };
+  const { body } = payload as { readonly body: Fault };
   if (body.type === 'container-kill') checkContainer(kernel, body, errors);
   if (body.type === 'node-add') validateTaints(body.node.taints ?? [], BODY.child('node').child('taints'), errors);
   return errors.length > 0 ? undefined : body;

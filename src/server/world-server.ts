@@ -27,7 +27,7 @@ import type { BackendState } from './backend-actor.ts';
 import { gatewayActor } from './gateway.ts';
 import type { ServerConfig } from '../sim/apiserver/config.ts';
 import { isStream } from '../sim/rest/query-options.ts';
-import type { Sent } from '../sim/wire/streams.ts';
+import type { ClientData } from '../sim/wire/streams.ts';
 import type { GatewayOutput, GatewayRequest, GatewaySent, GatewayState, GatewayStop } from './gateway.ts';
 
 const TABLE_NODES_MAX = 12;
@@ -180,7 +180,7 @@ export class WorldServer {
   }
 
   /** Sends more client data on an open stream. */
-  sendToStream(requestId: number, sent: Sent): void {
+  sendToStream(requestId: number, sent: ClientData): void {
     const request = this.open.get(requestId)?.request;
     if (!request) return;
     const message: GatewaySent = { type: 'gateway-sent', requestId, sent };

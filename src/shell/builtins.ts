@@ -1,14 +1,14 @@
 // The built-in commands that need neither files nor time, and so work the same on every host.
 import { globOf } from './globs.ts';
 import { linearPattern } from './programs/linear-pattern.ts';
-import { unescaped } from './programs/printf.ts';
+import { decodeEscapes } from './programs/printf.ts';
 import type { Variables } from './variables.ts';
 
 export function echoText(args: readonly string[]): string {
   const first = args.findIndex((word) => !/^-[neE]+$/.test(word));
   const options = args.slice(0, first < 0 ? undefined : first).join('');
   const text = args.slice(first < 0 ? args.length : first).join(' ');
-  return (options.includes('e') ? unescaped(text) : text) + (options.includes('n') ? '' : '\n');
+  return (options.includes('e') ? decodeEscapes(text) : text) + (options.includes('n') ? '' : '\n');
 }
 
 const nameAndValue = (word: string): [string, string] => word.split(/=(.*)/s) as [string, string];

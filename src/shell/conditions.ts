@@ -1,6 +1,6 @@
 // `test` and `expr`.
 import { COMPARISONS } from './programs/comparisons.ts';
-import type { Filtered } from './programs/filters.ts';
+import type { FilterResult } from './programs/filters.ts';
 import { expressionSource } from './programs/sed.ts';
 
 class UsageError extends Error {}
@@ -11,7 +11,7 @@ type FileTest = (operator: string, path: string) => boolean;
 
 const OF_FILES = /^-[efdrswxL]$/;
 
-function compared(first: string, operator: string, second: string | undefined): boolean {
+function compareOperands(first: string, operator: string, second: string | undefined): boolean {
   const compare = Object.hasOwn(COMPARISONS, operator) ? COMPARISONS[operator] : undefined;
   if (!compare) throw new UsageError(`${operator}: unknown operand`);
   if (second === undefined) throw new UsageError(`${operator}: argument expected`);
@@ -31,21 +31,21 @@ class Condition {
     this.testFile = testFile;
   }
 
-  holds(): boolean {
+  evaluate(): boolean {
     if (this.words.length === 0) return false;
-    const holds = this.either();
+    const holds = this.parseOr();
     const rest = this.words[this.at];
     if (rest !== undefined) throw new UsageError(`${rest}: unknown operand`);
     return holds;
   }
 
-  private either(): boolean {
-    let holds = this.both();
-    while (this.take('-o')) holds = this.both() || holds;
+  private parseOr(): boolean {
+    let holds = this.parseAnd();
+    while (this.take('-o')) holds = this.parseAnd() || holds;
     return holds;
   }
 
-  private both(): boolean {
+  private parseAnd(): boolean {
     let holds = this.single();
     while (this.take('-a')) holds = this.single() && holds;
     return holds;
@@ -66,13 +66,13 @@ class Condition {
     }
     if (!isCompared && first === '(' && second !== undefined) {
       this.at++;
-      const holds = this.either();
+      const holds = this.parseOr();
       if (!this.take(')')) throw new UsageError('closing paren expected');
       return holds;
     }
     if (isCompared) {
       this.at += 3;
-      return compared(first, second, third);
+      return compareOperands(first, second, third);
     }
     if (second !== undefined && /^-[nz]$/.test(first)) {
       this.at += 2;
@@ -88,11 +88,11 @@ class Condition {
 }
 
 /** `name` is `test`, `[` or `[[`. */
-export function evaluateTest(name: string, args: readonly string[], testFile: FileTest): Filtered {
+export function evaluateTest(name: string, args: readonly string[], testFile: FileTest): FilterResult {
   const closer = name === '[' ? ']' : name === '[[' ? ']]' : undefined;
   try {
     if (closer !== undefined && args.at(-1) !== closer) throw new UsageError(`missing ${closer}`);
-    return { text: '', exitCode: new Condition(closer === undefined ? args : args.slice(0, -1), testFile).holds() ? 0 : 1 };
+    return { text: '', exitCode: new Condition(closer === undefined ? args : args.slice(0, -1), testFile).evaluate() ? 0 : 1 };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { text: '', exitCode: EXIT_CODE_USAGE, error: `sh: ${error.message}` };
@@ -101,22 +101,22 @@ export function evaluateTest(name: string, args: readonly string[], testFile: Fi
 
 const LEVELS: readonly (readonly string[])[] = [['|'], ['&'], ['=', '==', '!=', '<', '<=', '>', '>='], ['+', '-'], ['*', '/', '%'], [':']];
 
-const isNothing = (value: string): boolean => value === '' || value === '0';
+const isNullOrZero = (value: string): boolean => value === '' || value === '0';
 
 function numberOf(word: string): number {
   if (!/^-?\d+$/.test(word)) throw new UsageError('non-numeric argument');
   return Number(word);
 }
 
-function matched(text: string, pattern: string): string {
+function matchAnchored(text: string, pattern: string): string {
   const found = new RegExp(`^(?:${expressionSource(pattern, false)})`).exec(text);
   return found && found.length > 1 ? (found[1] ?? '') : String(found?.[0].length ?? (/\\\(/.test(pattern) ? '' : 0));
 }
 
-function calculated(a: string, operator: string, b: string): string {
-  if (operator === ':') return matched(a, b);
-  if (operator === '|') return isNothing(a) ? b : a;
-  if (operator === '&') return isNothing(a) || isNothing(b) ? '0' : a;
+function applyOperator(a: string, operator: string, b: string): string {
+  if (operator === ':') return matchAnchored(a, b);
+  if (operator === '|') return isNullOrZero(a) ? b : a;
+  if (operator === '&') return isNullOrZero(a) || isNullOrZero(b) ? '0' : a;
   if (/[=<>]/.test(operator)) {
     const isNumber = /^-?\d+$/.test(a) && /^-?\d+$/.test(b);
     const order = isNumber ? Number(a) - Number(b) : a < b ? -1 : Number(a > b);
@@ -132,7 +132,7 @@ function calculated(a: string, operator: string, b: string): string {
 }
 
 /** `expr 2 \* 3 + 1`: each operator is a word. */
-export function evaluateExpr(args: readonly string[]): Filtered {
+export function evaluateExpr(args: readonly string[]): FilterResult {
   let at = 0;
   const operand = (): string => {
     const word = args[at++];
@@ -155,13 +155,13 @@ export function evaluateExpr(args: readonly string[]): Filtered {
     const operators = LEVELS[rank];
     if (!operators) return operand();
     let value = level(rank + 1);
-    while (operators.includes(args[at] ?? '')) value = calculated(value, args[at++] ?? '', level(rank + 1));
+    while (operators.includes(args[at] ?? '')) value = applyOperator(value, args[at++] ?? '', level(rank + 1));
     return value;
   };
   try {
     const value = level(0);
     if (at < args.length) throw new UsageError('syntax error');
-    return { text: `${value}\n`, exitCode: isNothing(value) ? 1 : 0 };
+    return { text: `${value}\n`, exitCode: isNullOrZero(value) ? 1 : 0 };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { text: '', exitCode: EXIT_CODE_USAGE, error: `expr: ${error.message}` };

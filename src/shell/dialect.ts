@@ -8,8 +8,8 @@ export type Dialect = 'bash' | 'container';
 const PLAIN_SUBSTITUTION = /\$\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)|`[^`]*`/.source;
 
 /** Matches text with balanced parentheses, ignoring those in quotes. */
-function balanced(depth: number): string {
-  const nested = depth === 0 ? '' : `|\\(${balanced(depth - 1)}\\)`;
+function balancedPattern(depth: number): string {
+  const nested = depth === 0 ? '' : `|\\(${balancedPattern(depth - 1)}\\)`;
   return `(?:[^()'"\\\\]|'[^']*'|"(?:\\\\.|[^"\\\\])*"|\\\\.${nested})*`;
 }
 
@@ -17,7 +17,7 @@ const NESTING_MAX = 8;
 
 /** Builds a value for each dialect from its pattern for a command substitution. */
 export function perDialect<T>(build: (substitution: string, dialect: Dialect) => T): Readonly<Record<Dialect, T>> {
-  const quoteAware = `\\$\\(${balanced(NESTING_MAX)}\\)`;
+  const quoteAware = `\\$\\(${balancedPattern(NESTING_MAX)}\\)`;
   return {
     // The fallback is for a lone quote in a comment or here-document. The lookahead prevents backtracking between the two.
     bash: build(`${quoteAware}|(?!${quoteAware})(?:${PLAIN_SUBSTITUTION})`, 'bash'),

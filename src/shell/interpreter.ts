@@ -74,9 +74,9 @@ function* interpret(node: ShellNode, host: InterpreterHost): Steps<number> {
     case 'sequence':
       return yield* list(node, host);
     case 'not':
-      return (yield* holds(node.node, host)) ? 1 : 0;
+      return (yield* evaluateCondition(node.node, host)) ? 1 : 0;
     case 'if': {
-      const branch = (yield* holds(node.condition, host)) ? node.body : node.otherwise;
+      const branch = (yield* evaluateCondition(node.condition, host)) ? node.body : node.otherwise;
       return branch ? yield* resultOf(host.run(branch)) : 0;
     }
     case 'while':
@@ -94,7 +94,7 @@ function* interpret(node: ShellNode, host: InterpreterHost): Steps<number> {
 }
 
 /** A condition that fails does not end a script that has `set -e`. */
-function* holds(condition: ShellNode, host: InterpreterHost): Steps<boolean> {
+function* evaluateCondition(condition: ShellNode, host: InterpreterHost): Steps<boolean> {
   host.conditionDepth++;
   const code = yield host.run(condition);
   host.conditionDepth--;
@@ -128,7 +128,7 @@ function takeBreak(host: InterpreterHost): boolean {
 function* whileLoop(node: NodeOf<'while'>, host: InterpreterHost): Steps<number> {
   const control = host.beginLoop?.(node);
   for (let iteration = 0; control?.proceed(iteration) ?? true; iteration++) {
-    if ((yield* holds(node.condition, host)) === node.until || host.over) break;
+    if ((yield* evaluateCondition(node.condition, host)) === node.until || host.over) break;
     yield host.run(node.body);
     if (takeBreak(host) || host.over) break;
   }

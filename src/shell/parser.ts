@@ -5,7 +5,7 @@ import type { Redirects, ShellNode } from './syntax.ts';
 import { isUnfinished, tokenize } from './tokens.ts';
 
 const NO_REDIRECTS: Redirects = { input: undefined, output: undefined, errors: undefined, errorsToOutput: false, outputToErrors: false };
-const NOTHING: ShellNode = { kind: 'sequence', items: [] };
+const EMPTY_SEQUENCE: ShellNode = { kind: 'sequence', items: [] };
 
 const CLOSERS = new Set(['do', 'done', 'then', 'else', 'elif', 'fi', 'esac', ';;', ')', '}']);
 const SEPARATORS = new Set([';', '&', '&&', '||', '|']);
@@ -28,7 +28,7 @@ class Parser {
 
   script(): ShellNode {
     const node = this.sequence();
-    if (this.at < this.tokens.length) this.unexpected();
+    if (this.at < this.tokens.length) this.failUnexpected();
     return node;
   }
 
@@ -41,7 +41,7 @@ class Parser {
       const token = this.peek();
       if (SEPARATORS.has(token)) {
         const joins = JOINING.has(token);
-        if (joins && !hasCommand) this.unexpected();
+        if (joins && !hasCommand) this.failUnexpected();
         this.at++;
         if (joins) when = token === '&&' ? 'ok' : 'failed';
         hasCommand = false;
@@ -51,7 +51,7 @@ class Parser {
       when = 'always';
       hasCommand = true;
     }
-    if (when !== 'always') this.unexpected();
+    if (when !== 'always') this.failUnexpected();
     return { kind: 'sequence', items };
   }
 
@@ -62,7 +62,7 @@ class Parser {
     while (this.peek() === '|') {
       this.at++;
       this.skip(';');
-      if (this.at >= this.tokens.length || ENDS.has(this.peek())) this.unexpected();
+      if (this.at >= this.tokens.length || ENDS.has(this.peek())) this.failUnexpected();
       nodes.push(this.statement());
     }
     return { kind: 'pipe', nodes };
@@ -190,11 +190,11 @@ class Parser {
     let redirects = NO_REDIRECTS;
     for (; this.at < this.tokens.length && !ENDS.has(this.peek()); this.at++) {
       const token = this.peek();
-      if (this.isBash && token === '(') this.unexpected();
+      if (this.isBash && token === '(') this.failUnexpected();
       if (REDIRECT.test(token)) redirects = this.redirect(token, redirects);
       else words.push(token);
     }
-    if (words.length === 0 && redirects === NO_REDIRECTS) return NOTHING;
+    if (words.length === 0 && redirects === NO_REDIRECTS) return EMPTY_SEQUENCE;
     return { kind: 'command', words, redirects, background: this.peek() === '&' };
   }
 
@@ -220,13 +220,13 @@ class Parser {
     return this.tokens[this.at] ?? '';
   }
 
-  private unexpected(expected = ''): never {
+  private failUnexpected(expected = ''): never {
     const token = this.tokens[this.at];
     throw new ShellSyntaxError(`unexpected ${token === undefined ? 'end of file' : nameOf(token)}${expected}`, token);
   }
 
   private expect(token: string): void {
-    if (this.peek() !== token) this.unexpected(` (expecting "${token}")`);
+    if (this.peek() !== token) this.failUnexpected(` (expecting "${token}")`);
     this.at++;
   }
 }

@@ -80,8 +80,8 @@ class Tokenizer {
     this.dialect = dialect;
   }
 
-  all(): readonly string[] {
-    while (this.at < this.text.length && this.next());
+  readAll(): readonly string[] {
+    while (this.at < this.text.length && this.readToken());
     if (this.pendingDocuments.length > 0) this.readDocuments();
     return this.tokens;
   }
@@ -94,7 +94,7 @@ class Tokenizer {
   }
 
   /** Returns false if no token is left. */
-  private next(): boolean {
+  private readToken(): boolean {
     const { text, tokens, dialect } = this;
     const condition = this.match(CONDITION);
     if (condition) return tokens.push(...conditionTokens(condition[1] ?? '', dialect)) > 0;
@@ -152,5 +152,5 @@ class Tokenizer {
 
 /** Throws ShellSyntaxError. */
 export function tokenize(script: string, dialect: Dialect): readonly string[] {
-  return new Tokenizer(script, dialect).all();
+  return new Tokenizer(script, dialect).readAll();
 }

@@ -7,7 +7,7 @@ const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 const PLACES = 39;
 
-function placeOf(name: string): number {
+function hashBucketOf(name: string): number {
   let sum = name.charCodeAt(0) * 16;
   for (let i = 0; i < name.length; i++) sum += name.charCodeAt(i);
   return sum % PLACES;
@@ -52,9 +52,9 @@ export class Variables {
   }
 
   get point(): VariablesPoint {
-    const listed = (variables: ReadonlyMap<string, string>): readonly Variable[] =>
+    const toVariableList = (variables: ReadonlyMap<string, string>): readonly Variable[] =>
       [...variables].map(([name, value]) => ({ name, value }));
-    return { environment: listed(this.environment), own: listed(this.own), arguments: this.arguments };
+    return { environment: toVariableList(this.environment), own: toVariableList(this.own), arguments: this.arguments };
   }
 
   static at({ environment, own, arguments: given }: VariablesPoint): Variables {
@@ -88,9 +88,9 @@ export class Variables {
   }
 
   /** The environment of a child process, in the order of ash's hash table. */
-  get handedDown(): ReadonlyMap<string, string> {
+  get childEnvironment(): ReadonlyMap<string, string> {
     if (!this.isShell) return this.environment;
-    const places = new Map([...this.environment.keys()].map((name) => [name, placeOf(name)]));
+    const places = new Map([...this.environment.keys()].map((name) => [name, hashBucketOf(name)]));
     return new Map([...this.environment].sort(([a], [b]) => (places.get(a) ?? 0) - (places.get(b) ?? 0)));
   }
 
@@ -108,7 +108,7 @@ export class Variables {
   }
 
   /** The variables of a child shell, which drops invalid names. */
-  handedOn(folder: string): Variables {
+  forChildShell(folder: string): Variables {
     const environment = this.point.environment.filter(({ name }) => /^[A-Za-z_]\w*$/.test(name));
     const shell = Variables.at({ environment, own: [], arguments: [] });
     shell.environment.set('SHLVL', String(Number(this.environment.get('SHLVL') ?? 0) + 1));

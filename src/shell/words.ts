@@ -36,10 +36,10 @@ export function expandWord(word: string, scope: ShellScope): readonly string[] {
   let current: string | undefined;
   for (const [, single, double, escaped, expansion, plain = ''] of withHome(word).matchAll(PATTERNS[scope.dialect].part)) {
     if (expansion === undefined) {
-      current = (current ?? '') + (single ?? (double === undefined ? (escaped ?? plain) : insideQuotes(double, scope)));
+      current = (current ?? '') + (single ?? (double === undefined ? (escaped ?? plain) : expandQuoted(double, scope)));
       continue;
     }
-    const value = expanded(expansion, scope);
+    const value = expandSubstitution(expansion, scope);
     const [first = '', ...more] = value.split(/[ \t\n]+/);
     if (first !== '' || current !== undefined) current = (current ?? '') + first;
     for (const next of more) {
@@ -56,20 +56,20 @@ export function expandText(word: string, scope: ShellScope): string {
   return [...withHome(word).matchAll(PATTERNS[scope.dialect].part)]
     .map(([, single, double, escaped, expansion, plain = '']) =>
       expansion === undefined
-        ? (single ?? (double === undefined ? (escaped ?? plain) : insideQuotes(double, scope)))
-        : expanded(expansion, scope),
+        ? (single ?? (double === undefined ? (escaped ?? plain) : expandQuoted(double, scope)))
+        : expandSubstitution(expansion, scope),
     )
     .join('');
 }
 
-function insideQuotes(text: string, scope: ShellScope): string {
+function expandQuoted(text: string, scope: ShellScope): string {
   return text.replaceAll(
     PATTERNS[scope.dialect].insideQuotes,
-    (_, escaped: string | undefined, expansion: string) => escaped ?? expanded(expansion, scope),
+    (_, escaped: string | undefined, expansion: string) => escaped ?? expandSubstitution(expansion, scope),
   );
 }
 
-function expanded(text: string, scope: ShellScope): string {
+function expandSubstitution(text: string, scope: ShellScope): string {
   if (text.startsWith('$((')) return String(arithmetic(text.slice(3, -2), scope));
   if (text.startsWith('$(')) return scope.outputOf(text.slice(2, -1));
   if (text.startsWith('`')) return scope.outputOf(text.slice(1, -1));
@@ -81,9 +81,9 @@ function expanded(text: string, scope: ShellScope): string {
   if (length) return String((value ?? '').length);
   if (!/^:?[-+=?]$/.test(operator)) return value === undefined ? unset(name, scope) : partOf(value, operator, rest, scope);
   const isThere = value !== undefined && !(operator.startsWith(':') && value === '');
-  if (operator.endsWith('+')) return isThere ? insideQuotes(rest, scope) : '';
+  if (operator.endsWith('+')) return isThere ? expandQuoted(rest, scope) : '';
   if (isThere) return value;
-  const other = insideQuotes(rest.replace(/^(["'])(.*)\1$/s, '$2'), scope);
+  const other = expandQuoted(rest.replace(/^(["'])(.*)\1$/s, '$2'), scope);
   if (operator.endsWith('=')) scope.assign(name, other);
   if (operator.endsWith('?')) scope.fail(`${name}: ${other || 'parameter not set'}`);
   return other;
@@ -187,7 +187,7 @@ function arithmetic(expression: string, scope: ShellScope): number {
     if (token === '+') return operand();
     if (token === '!') return Number(operand() === 0);
     if (token === undefined || !/^[\w(]/.test(token)) problem = 'arithmetic syntax error';
-    if (token !== '(') return /^\d/.test(token ?? '') ? numberOf(token ?? '') : counted(token ?? '', scope);
+    if (token !== '(') return /^\d/.test(token ?? '') ? numberOf(token ?? '') : postIncrement(token ?? '', scope);
     const value = level(0);
     at++;
     return value;
@@ -221,7 +221,7 @@ function arithmetic(expression: string, scope: ShellScope): number {
 const numberOf = (digits: string): number => Number.parseInt(digits, digits.startsWith('0x') ? 16 : digits.startsWith('0') ? 8 : 10);
 
 /** Returns the value of `i`, and applies `i++` or `i--` afterwards. */
-function counted(token: string, scope: ShellScope): number {
+function postIncrement(token: string, scope: ShellScope): number {
   const name = token.replace(/[-+]+$/, '');
   const value = Number(scope.variable(name) ?? 0) || 0;
   if (name !== token) scope.assign(name, String(value + (token.endsWith('+') ? 1 : -1)));

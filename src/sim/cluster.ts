@@ -25,7 +25,7 @@ import type { Install } from './installer.ts';
 import type { Actor, ActorId, Body, Context, LinkFault } from './kernel/actor.ts';
 import { internalIpOf } from './node/args.ts';
 import type { NetDial } from './wire/network.ts';
-import { NO_ROUTE, UNKNOWN_NAME, brokenOff } from './wire/streams.ts';
+import { NO_ROUTE, UNKNOWN_NAME, errorChunk } from './wire/streams.ts';
 import type { LoginMessage } from './wire/streams.ts';
 
 export type Component =
@@ -296,7 +296,7 @@ function carryLogin({ machines }: ClusterState, message: LoginMessage, ctx: Cont
   const { machine: asked, client, requestId, type } = message;
   const [name, machine] = [...machines].find(([each, { index }]) => each === asked || internalIpOf(index) === asked) ?? [];
   if (name !== undefined && machine?.up) return send(ctx, runtimeId(name), message);
-  if (type !== 'login-end') ctx.send(client, brokenOff(requestId, machine ? NO_ROUTE : UNKNOWN_NAME), machine ? ADDRESS_US : 0);
+  if (type !== 'login-end') ctx.send(client, errorChunk(requestId, machine ? NO_ROUTE : UNKNOWN_NAME), machine ? ADDRESS_US : 0);
 }
 
 function send(ctx: Context, to: ActorId, body: Message): void {

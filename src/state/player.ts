@@ -118,10 +118,11 @@ export class Player {
     const { mode, speed } = this.hurried ? FASTEST : this.pace();
     const startedMs = this.port.nowMs();
     try {
-      const told = mode === 'beats' ? await this.beats(speed) : await this.realtime(speed, startedMs);
+      const stepResult = mode === 'beats' ? await this.beats(speed) : await this.realtime(speed, startedMs);
       if (generation !== this.generation) return;
-      if (mode === 'beats' && told.quiet) return this.pause('quiet');
-      const showMs = mode === 'beats' && told.beats > 0 ? Math.max(0, told.beats * beatMs(speed) - (this.port.nowMs() - startedMs)) : 0;
+      if (mode === 'beats' && stepResult.quiet) return this.pause('quiet');
+      const showMs =
+        mode === 'beats' && stepResult.beats > 0 ? Math.max(0, stepResult.beats * beatMs(speed) - (this.port.nowMs() - startedMs)) : 0;
       this.isWaiting = true;
       this.forget = this.port.schedule(() => void this.runLoop(generation), showMs < FRAME_MS ? 0 : showMs);
     } catch {

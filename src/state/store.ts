@@ -1,6 +1,6 @@
 // `world` is everything that the page can do to the open cluster. clusters/open.ts opens and saves clusters.
 import { isQuiet } from '../protocol/index.ts';
-import type { HttpRequest, Sent, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
+import type { HttpRequest, ClientData, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
 import { createCluster, currentCluster, isReplaying, restartCluster, saveCluster, undoDuringReplay } from './clusters/open.ts';
 import { DEFAULT_CONFIG, withCurrentDefaults } from './config.ts';
 import { pauseForInteraction, playback, player, captionPacer } from './playback.ts';
@@ -55,7 +55,7 @@ export const world = {
     return isGiven && held;
   },
   /** Forwards data that an outside client sends on an open connection. */
-  async sendOn(connection: string, sent: Sent): Promise<void> {
+  async sendOn(connection: string, sent: ClientData): Promise<void> {
     commitUpdate(await worker().update({ type: 'send', connection, sent }), 0);
     if (!useWorld.getState().held) player.play();
   },

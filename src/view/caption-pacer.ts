@@ -27,7 +27,7 @@ const CONFIRMATIONS: ReadonlySet<string> = new Set([
 ]);
 
 export class CaptionPacer {
-  private readonly told = new Set<string>();
+  private readonly shownCodes = new Set<string>();
   private upBeats = 0;
 
   weigh(narration: Narration): CaptionWeight {
@@ -38,14 +38,14 @@ export class CaptionPacer {
 
   /** Call after a new user input, so that its effects are captioned as new. */
   restart(): void {
-    this.told.clear();
+    this.shownCodes.clear();
   }
 
   private weightOf({ code, params }: Narration): CaptionWeight {
     const confirms = CONFIRMATIONS.has(code);
     const sentence = confirms ? code : [code, params['toKind'], params['controller'], params['kind']].join(' ');
-    if (!this.told.has(sentence)) {
-      this.told.add(sentence);
+    if (!this.shownCodes.has(sentence)) {
+      this.shownCodes.add(sentence);
       return NEW;
     }
     return confirms || this.upBeats < MIN_VISIBLE_BEATS ? SKIPPED : REPEATED;

@@ -98,8 +98,8 @@ export function applyUpdate(model: Model, update: Update): Model {
 /** Merges command outputs by input index. Newer output replaces the earlier one. */
 function outputsAfter(before: readonly CommandOutput[], news: readonly CommandOutput[]): readonly CommandOutput[] {
   if (news.length === 0) return before;
-  const told = new Set(news.map((output) => output.inputIndex));
-  return [...before.filter((output) => !told.has(output.inputIndex)), ...news].sort((a, b) => a.inputIndex - b.inputIndex);
+  const updatedIndexes = new Set(news.map((output) => output.inputIndex));
+  return [...before.filter((output) => !updatedIndexes.has(output.inputIndex)), ...news].sort((a, b) => a.inputIndex - b.inputIndex);
 }
 
 const NO_KEYS: ReadonlySet<string> = new Set();

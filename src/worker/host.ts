@@ -36,7 +36,7 @@ import type {
   PictureChange,
   Reply,
   RunOutput,
-  Sent,
+  ClientData,
   SavedSession,
   SessionInput,
   StoryMove,
@@ -65,7 +65,7 @@ export class WorldHost {
   private inputMessages: number[] = [];
   /** The inputs and command outputs last reported to the page. */
   private toldInputs: readonly SessionInput[] | undefined;
-  private toldOutputs: (CommandOutput | undefined)[] = [];
+  private sentOutputs: (CommandOutput | undefined)[] = [];
   private picture = new Picture();
   private reportedPosition = 0;
   /** The latest virtual time reached, including the idle time after the last message. */
@@ -294,7 +294,7 @@ export class WorldHost {
   }
 
   /** Records an external client's keystrokes or forwarded bytes as an input, like the request that opened the stream. */
-  private sendToConnection(connection: string, sent: Sent): Update {
+  private sendToConnection(connection: string, sent: ClientData): Update {
     const messageId = this.terminal.isOpen(connection);
     if (messageId !== undefined && !this.isInPast)
       this.atLatestMoment(() => this.submitAtPlayhead({ type: 'requestSend', messageId, sent }));
@@ -419,22 +419,25 @@ export class WorldHost {
 
   /** Skips finished commands, whose output cannot change, so that updates do not get slower as the session grows. */
   private outputs(all: boolean): readonly CommandOutput[] {
-    if (all) this.toldOutputs = [];
+    if (all) this.sentOutputs = [];
     return this.inputs.flatMap((given, inputIndex) => {
-      const told = this.toldOutputs[inputIndex];
-      const output = told?.exitCode === undefined ? this.story.output(given, this.outputOf(inputIndex)) : undefined;
-      if (!output || (told && isSame(output, told))) return [];
+      const sentOutput = this.sentOutputs[inputIndex];
+      const output = sentOutput?.exitCode === undefined ? this.story.output(given, this.outputOf(inputIndex)) : undefined;
+      if (!output || (sentOutput && isSame(output, sentOutput))) return [];
       const next = { inputIndex, ...output };
-      this.toldOutputs[inputIndex] = next;
+      this.sentOutputs[inputIndex] = next;
       return [next];
     });
   }
 }
 
 /** Whether a command's output and status are unchanged since the last report. */
-function isSame(output: RunOutput, told: RunOutput): boolean {
+function isSame(output: RunOutput, sentOutput: RunOutput): boolean {
   return (
-    output.exitCode === undefined && output.progress === told.progress && output.stdout === told.stdout && output.stderr === told.stderr
+    output.exitCode === undefined &&
+    output.progress === sentOutput.progress &&
+    output.stdout === sentOutput.stdout &&
+    output.stderr === sentOutput.stderr
   );
 }
 

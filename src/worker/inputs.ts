@@ -22,52 +22,54 @@ export type TranslatedInput = { readonly to: ActorId; readonly body: Body } | { 
  * Translates a user input into a message for an actor, or into an error code for the page. `given` holds the message ids of earlier inputs.
  */
 export function translate(input: UserInput, session: Session, given: readonly MessageId[]): TranslatedInput {
-  const give = <B extends Body>(to: ActorId, body: B): TranslatedInput => ({ to, body });
+  const inputTo = <B extends Body>(to: ActorId, body: B): TranslatedInput => ({ to, body });
   switch (input.type) {
     case 'kubectl':
       return isServed(session.kernel)
-        ? give(KUBECTL, { type: 'kubectl-run', args: input.args, files: input.files, ...(input.program && { program: input.program }) })
+        ? inputTo(KUBECTL, { type: 'kubectl-run', args: input.args, files: input.files, ...(input.program && { program: input.program }) })
         : { problem: 'notOpen' };
     case 'kubectlStop':
-      return give(KUBECTL, { type: 'kubectl-stop', run: given[input.inputIndex] ?? 0 });
+      return inputTo(KUBECTL, { type: 'kubectl-stop', run: given[input.inputIndex] ?? 0 });
     case 'kubectlType':
-      return give(KUBECTL, { type: 'kubectl-type', run: given[input.inputIndex] ?? 0, sent: input.sent });
+      return inputTo(KUBECTL, { type: 'kubectl-type', run: given[input.inputIndex] ?? 0, sent: input.sent });
     case 'nodeStop':
-      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-stop', node: input.node });
+      return checkNodeExists(session, input.node) ?? inputTo(CLUSTER, { type: 'node-stop', node: input.node });
     case 'nodeStart':
-      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-start', node: input.node });
+      return checkNodeExists(session, input.node) ?? inputTo(CLUSTER, { type: 'node-start', node: input.node });
     case 'nodeRemove':
-      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'node-remove', node: input.node });
+      return checkNodeExists(session, input.node) ?? inputTo(CLUSTER, { type: 'node-remove', node: input.node });
     case 'kubeletStop':
-      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'kubelet-stop', node: input.node });
+      return checkNodeExists(session, input.node) ?? inputTo(CLUSTER, { type: 'kubelet-stop', node: input.node });
     case 'kubeletStart':
-      return checkNodeExists(session, input.node) ?? give(CLUSTER, { type: 'kubelet-start', node: input.node });
+      return checkNodeExists(session, input.node) ?? inputTo(CLUSTER, { type: 'kubelet-start', node: input.node });
     case 'nodeAdd':
-      return checkNodeExists(session, input.node.name) ? give(CLUSTER, { type: 'node-add', node: input.node }) : { problem: 'nodeExists' };
+      return checkNodeExists(session, input.node.name)
+        ? inputTo(CLUSTER, { type: 'node-add', node: input.node })
+        : { problem: 'nodeExists' };
     case 'componentStop':
     case 'componentStart':
       return partsOfPlane((session.kernel.stateOf(CLUSTER) as ClusterState).boot).includes(input.component)
-        ? give(CLUSTER, { type: input.type === 'componentStop' ? 'component-stop' : 'component-start', component: input.component })
+        ? inputTo(CLUSTER, { type: input.type === 'componentStop' ? 'component-stop' : 'component-start', component: input.component })
         : { problem: 'noSuchComponent' };
     case 'containerKill':
       return translateKill(session, input.namespace, input.pod, input.container);
     case 'imageRemove':
     case 'imageRestore':
-      return give(CLUSTER, { type: input.type === 'imageRemove' ? 'image-remove' : 'image-restore', image: fullName(input.image) });
+      return inputTo(CLUSTER, { type: input.type === 'imageRemove' ? 'image-remove' : 'image-restore', image: fullName(input.image) });
     case 'link':
-      return give(CLUSTER, { ...input });
+      return inputTo(CLUSTER, { ...input });
     case 'linkRestore':
-      return give(CLUSTER, { type: 'link-restore', a: input.a, b: input.b });
+      return inputTo(CLUSTER, { type: 'link-restore', a: input.a, b: input.b });
     case 'schedulerConfigure':
       return translateConfiguration(input.yaml);
     case 'request': {
       const message = terminalRequest(input.http);
-      return message ? give(TERMINAL, message) : { problem: 'other', detail: input.http.url };
+      return message ? inputTo(TERMINAL, message) : { problem: 'other', detail: input.http.url };
     }
     case 'requestSend':
-      return give(TERMINAL, { type: 'terminal-sent', requestId: input.messageId, sent: input.sent });
+      return inputTo(TERMINAL, { type: 'terminal-sent', requestId: input.messageId, sent: input.sent });
     case 'requestEnd':
-      return give(TERMINAL, { type: 'terminal-stop', requestId: input.messageId });
+      return inputTo(TERMINAL, { type: 'terminal-stop', requestId: input.messageId });
     default:
       // A saved session may have a kind of input that this version does not know.
       return { problem: 'other', detail: (input satisfies never as UserInput).type };

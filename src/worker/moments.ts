@@ -3,11 +3,11 @@ import type { MessageId } from '../sim/kernel/actor.ts';
 import type { AttemptExplanation, SchedulerState } from '../sim/scheduler/actor.ts';
 import { NAME } from '../sim/scheduler/state.ts';
 import { nextPod } from '../sim/scheduler/what-if.ts';
-import type { Moment } from '../sim/scheduler/what-if.ts';
+import type { CycleSnapshot } from '../sim/scheduler/what-if.ts';
 import type { LoggedInput, Session } from '../sim/session.ts';
 
 /** A past scheduling attempt, and the scheduler's state just before it. */
-export interface AttemptMoment extends Moment {
+export interface AttemptMoment extends CycleSnapshot {
   readonly messageId: MessageId;
   readonly atUs: number;
   readonly explanation: AttemptExplanation;

@@ -3,10 +3,10 @@
 import { byResource } from '../sim/api/kinds/index.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { parseGoJson } from '../go/json.ts';
-import { present, presentEvent, presentStatus } from '../sim/rest/present.ts';
+import { toHttpResponse, presentEvent, presentStatus } from '../sim/rest/present.ts';
 import type { HttpResponse } from '../sim/rest/present.ts';
 import { translate } from '../sim/rest/request.ts';
-import type { HttpRequest, Presentation, Translated } from '../sim/rest/request.ts';
+import type { HttpRequest, Presentation, TranslatedRequest } from '../sim/rest/request.ts';
 import type { YamlReader } from '../sim/api/yaml.ts';
 import { API_SERVER } from '../sim/wire/actors.ts';
 import type { ApiClosed, ApiRequest, ApiResponse, WatchEnd, WatchEvent } from '../sim/wire/api.ts';
@@ -27,7 +27,7 @@ const readJson: YamlReader = (text) => {
 };
 const writeJson = (value: unknown): string => JSON.stringify(value);
 
-export function translateHttp(http: HttpRequest): Translated {
+export function translateHttp(http: HttpRequest): TranslatedRequest {
   return translate(http, readJson);
 }
 
@@ -70,7 +70,7 @@ export class Terminal {
     kernel: Kernel,
     messageId: number,
     connection: string,
-    { request, presentation }: Extract<Translated, { readonly ok: true }>,
+    { request, presentation }: Extract<TranslatedRequest, { readonly ok: true }>,
   ): void {
     this.open.set(messageId, { connection, request, presentation, kind: kindOf(kernel, presentation), first: true });
   }
@@ -143,7 +143,7 @@ export class Terminal {
     switch (message.type) {
       case 'api-response':
         this.open.delete(message.requestId);
-        this.answer(connection, present(message, presentation, kind, nowMs, writeJson));
+        this.answer(connection, toHttpResponse(message, presentation, kind, nowMs, writeJson));
         return;
       case 'watch-event':
         if (kind)
@@ -178,14 +178,14 @@ function kindOf(kernel: Kernel, { info: { isResource, group, version, resource }
   return byResource(group, version, resource) ?? apiServerOf(kernel)?.scheme.find(group, version, resource)?.kind;
 }
 
-export function errorResponse(translated: Extract<Translated, { readonly ok: false }>): HttpResponse {
+export function errorResponse(translated: Extract<TranslatedRequest, { readonly ok: false }>): HttpResponse {
   return presentStatus(translated.status, translated.presentation, writeJson);
 }
 
 const RESPONSE_TIMEOUT_US = 34_000_000;
 
 /** Runs a request on a copy of the cluster, advancing the copy until it responds. */
-export function requestOnCopy(kernel: Kernel, translated: Extract<Translated, { readonly ok: true }>): HttpResponse {
+export function requestOnCopy(kernel: Kernel, translated: Extract<TranslatedRequest, { readonly ok: true }>): HttpResponse {
   // The API server does not exist at the very start of a simulation.
   if (kernel.stateOf(API_SERVER) === undefined) return UNAVAILABLE('the API server does not answer');
   const copy = kernel.copy();
@@ -195,7 +195,7 @@ export function requestOnCopy(kernel: Kernel, translated: Extract<Translated, { 
   while (copy.nextTimeUs() <= untilUs) {
     const body = copy.trace.get(copy.step())?.body as ServerMessage | undefined;
     if (body?.type === 'api-response' && body.requestId === messageId)
-      return present(
+      return toHttpResponse(
         body,
         translated.presentation,
         kindOf(copy, translated.presentation),

@@ -2,14 +2,14 @@
 import type { PolicyRule } from '../../sim/api/generated/types.ts';
 import { createRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { mappingNamed } from '../mapping.ts';
 import type { Mapping } from '../mapping.ts';
 import { RULE_COLUMNS, ruleRows } from '../policy-rules.ts';
 import { OUTPUT_FLAGS } from '../print.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, customKinds } from '../resources.ts';
 import { fetch, send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
@@ -60,7 +60,7 @@ const RESOURCE_VERBS = new Set([
 ]);
 const URL_VERBS = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
 /** These resources are not in discovery, but can be impersonated. */
-const UNDISCOVERED = new Set(['users', 'groups']);
+const IMPERSONATION_RESOURCES = new Set(['users', 'groups']);
 
 const canI: Command = {
   name: 'auth can-i',
@@ -95,7 +95,7 @@ function urlAttributes(shell: Shell, verb: string, path: string): object {
   return { verb, path };
 }
 
-function* resourceAttributes(shell: Shell, verb: string, what: string): Work<object> {
+function* resourceAttributes(shell: Shell, verb: string, what: string): Task<object> {
   const slash = what.indexOf('/');
   const word = slash < 0 ? what : what.slice(0, slash);
   const kind = word === '*' ? undefined : yield* resourceFor(shell, word);
@@ -113,16 +113,16 @@ function* resourceAttributes(shell: Shell, verb: string, what: string): Work<obj
   };
 }
 
-function* resourceFor(shell: Shell, word: string): Work<Mapping | undefined> {
+function* resourceFor(shell: Shell, word: string): Task<Mapping | undefined> {
   const kind = mappingNamed(word, []) ?? mappingNamed(word, yield* customKinds(shell));
   if (kind) return kind;
   const [resource = '', ...rest] = word.toLowerCase().split('.');
-  if (!UNDISCOVERED.has(word.toLowerCase()))
+  if (!IMPERSONATION_RESOURCES.has(word.toLowerCase()))
     shell.warn(`the server doesn't have a resource type '${resource}'${rest.length === 0 ? '' : ` in group '${rest.join('.')}'`}\n`);
   return undefined;
 }
 
-function* listRules(shell: Shell): Work {
+function* listRules(shell: Shell): Task {
   const { flags, words } = shell;
   if (words.length > 0) throw new KubectlError('list option must be specified with no arguments');
   if (flags.on('quiet') || flags.on('all-namespaces') || flags.text('subresource') !== '')
@@ -153,7 +153,7 @@ const whoAmI: Command = {
     const response = yield* send(shell, request);
     if (response.code === 403)
       throw new KubectlError('the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it');
-    if (isRefused(response)) throw refusal(response);
+    if (isErrorResponse(response)) throw serverError(response);
     const review = response.body as SubjectReview;
     if (printer) {
       shell.stdout += printer(review);

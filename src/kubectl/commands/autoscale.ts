@@ -6,13 +6,13 @@ import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { afresh, dryRunOf, report } from '../print.ts';
-import type { Work } from '../program.ts';
+import { resetPrinter, dryRunOf, report } from '../print.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { visit } from '../selection.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, checkWriteFlags, writeFlags } from '../writes.ts';
-import { createMade } from './create/generator.ts';
+import { createGenerated } from './create/generator.ts';
 
 export const autoscale: Command = {
   name: 'autoscale',
@@ -69,7 +69,7 @@ function metric(name: 'cpu' | 'memory', given: string): JsonObject {
   return { resource: { name, target }, type: 'Resource' };
 }
 
-function* autoscaleItem(shell: Shell, { kind, name }: Item, spec: JsonObject): Work {
+function* autoscaleItem(shell: Shell, { kind, name }: Item, spec: JsonObject): Task {
   const apiVersion = apiVersionOf(kind.group, kind.version);
   if (!kind.subresources.includes('scale'))
     throw new KubectlError(
@@ -82,13 +82,13 @@ function* autoscaleItem(shell: Shell, { kind, name }: Item, spec: JsonObject): W
     spec: { ...spec, scaleTargetRef: { apiVersion, kind: kind.kind, name } },
     status: { currentMetrics: null, desiredReplicas: 0 },
   };
-  report(afresh(shell), dryRunOf(shell) === 'client' ? 'created' : 'autoscaled', yield* createAny(shell, scaler), true);
+  report(resetPrinter(shell), dryRunOf(shell) === 'client' ? 'created' : 'autoscaled', yield* createAny(shell, scaler), true);
 }
 
 /** If the server rejects the object, retries with the older API version, provided that it can express the spec. */
-function* createAny(shell: Shell, scaler: JsonObject): Work<JsonObject> {
+function* createAny(shell: Shell, scaler: JsonObject): Task<JsonObject> {
   try {
-    return yield* createMade(shell, scaler);
+    return yield* createGenerated(shell, scaler);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
     const [cpu, memory] = [shell.flags.text('cpu').trim(), shell.flags.text('memory')];
@@ -98,6 +98,11 @@ function* createAny(shell: Shell, scaler: JsonObject): Work<JsonObject> {
       );
     }
     const { metrics: _, ...spec } = scaler['spec'] as JsonObject;
-    return yield* createMade(shell, { ...scaler, apiVersion: 'autoscaling/v1', spec, status: { currentReplicas: 0, desiredReplicas: 0 } });
+    return yield* createGenerated(shell, {
+      ...scaler,
+      apiVersion: 'autoscaling/v1',
+      spec,
+      status: { currentReplicas: 0, desiredReplicas: 0 },
+    });
   }
 }

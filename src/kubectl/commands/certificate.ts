@@ -5,11 +5,11 @@ import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { getRequest, updateRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool } from '../flags.ts';
-import { OUTPUT_FLAGS, requirePrinter, say } from '../print.ts';
-import type { Work } from '../program.ts';
+import { OUTPUT_FLAGS, requirePrinter, printResult } from '../print.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { visit } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
@@ -26,7 +26,7 @@ interface Condition {
 
 const MAX_CONFLICTS = 10;
 
-const deciding = (verb: 'approve' | 'deny', decision: Decision): Command => ({
+const decisionCommand = (verb: 'approve' | 'deny', decision: Decision): Command => ({
   name: `certificate ${verb}`,
   about: `${verb === 'approve' ? 'Approve' : 'Deny'} a certificate signing request.`,
   flags: [...FILE_FLAGS, ...OUTPUT_FLAGS, bool('force')],
@@ -44,7 +44,7 @@ const deciding = (verb: 'approve' | 'deny', decision: Decision): Command => ({
   },
 });
 
-function* decide(shell: Shell, item: Item, verb: 'approve' | 'deny', decision: Decision): Work {
+function* decide(shell: Shell, item: Item, verb: 'approve' | 'deny', decision: Decision): Task {
   if (item.kind.kind !== 'CertificateSigningRequest')
     throw new KubectlError(
       `can only handle CertificateSigningRequest.certificates.k8s.io objects, got ${item.kind.kind}${item.kind.group === '' ? '' : `.${item.kind.group}`}`,
@@ -65,11 +65,11 @@ function* decide(shell: Shell, item: Item, verb: 'approve' | 'deny', decision: D
     };
     const next = isDecided ? request : { ...request, status: { ...request.status, conditions: [...conditions, condition] } };
     const response = yield* send(shell, updateRequest(gvrOf(item.kind), next as ApiObject, 'approval'));
-    if (!isRefused(response)) break;
-    if (response.code !== 409 || i >= MAX_CONFLICTS) throw refusal(response);
+    if (!isErrorResponse(response)) break;
+    if (response.code !== 409 || i >= MAX_CONFLICTS) throw serverError(response);
   }
-  say(shell, decision.toLowerCase(), item.object);
+  printResult(shell, decision.toLowerCase(), item.object);
 }
 
-export const approve = deciding('approve', 'Approved');
-export const deny = deciding('deny', 'Denied');
+export const approve = decisionCommand('approve', 'Approved');
+export const deny = decisionCommand('deny', 'Denied');

@@ -5,16 +5,16 @@ import { goJson } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { getRequest, listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { OUTPUT_FLAGS } from '../print.ts';
 import { containersOf } from '../pods.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES } from '../resources.ts';
 import { attempt, fetch, send } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
-import { podRequest } from '../talking.ts';
+import { podRequest } from '../pod-streams.ts';
 
 const clusterInfo: Command = {
   name: 'cluster-info',
@@ -49,7 +49,7 @@ function linkTo({ metadata: { name = '', namespace = '' }, spec, status }: Servi
 }
 
 /** The resources that are dumped for each namespace. */
-const DUMPED = [
+const DUMPED_RESOURCES = [
   ['', 'events'],
   ['', 'replicationcontrollers'],
   ['', 'services'],
@@ -85,13 +85,13 @@ const dump: Command = {
     const named = flags.all('namespaces').length > 0 ? flags.all('namespaces') : ['kube-system', namespace];
     for (const each of everywhere?.items.map(({ metadata }) => metadata.name ?? '') ?? named) {
       let pods: readonly Pod[] = [];
-      for (const [group, resource] of DUMPED) pods = yield* printList(shell, group, resource, each) as Work<readonly Pod[]>;
+      for (const [group, resource] of DUMPED_RESOURCES) pods = yield* printList(shell, group, resource, each) as Task<readonly Pod[]>;
       for (const pod of pods) for (const { name } of containersOf(pod)) yield* dumpLog(shell, pod, name);
     }
   },
 };
 
-function* printList(shell: Shell, group: string, resource: string, namespace: string): Work<readonly ApiObject[]> {
+function* printList(shell: Shell, group: string, resource: string, namespace: string): Task<readonly ApiObject[]> {
   const list = yield* fetch<ListOf<ApiObject>>(shell, listRequest({ group, version: 'v1', resource }, namespace, {}));
   const items = list.items.map(({ kind: _kind, apiVersion: _version, ...object }) => object);
   const separator = shell.flags.text('output') === 'yaml' && shell.stdout !== '' ? '---\n' : '';
@@ -99,11 +99,11 @@ function* printList(shell: Shell, group: string, resource: string, namespace: st
   return list.items;
 }
 
-function* dumpLog(shell: Shell, pod: Pod, container: string): Work {
+function* dumpLog(shell: Shell, pod: Pod, container: string): Task {
   const of = `container ${container} of pod ${pod.metadata.namespace ?? ''}/${pod.metadata.name ?? ''} ====`;
   const response = yield* send(shell, podRequest(pod, 'log', { container }));
-  const text = isRefused(response)
-    ? `Request log error: ${refusal(response).message}\n`
+  const text = isErrorResponse(response)
+    ? `Request log error: ${serverError(response).message}\n`
     : (response.body as unknown as { readonly plainText: string }).plainText;
   shell.stdout += `==== START logs for ${of}\n${text}==== END logs for ${of}\n`;
 }

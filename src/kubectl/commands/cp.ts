@@ -6,12 +6,12 @@ import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { fileNamed, filesIn } from '../paths.ts';
-import { containerOf, podToTalkTo } from '../pods.ts';
-import type { Work } from '../program.ts';
+import { containerOf, resolvePod } from '../pods.ts';
+import type { Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
-import { podRequest, talk } from '../talking.ts';
+import { podRequest, runStream } from '../pod-streams.ts';
 
-interface Place {
+interface FileSpec {
   readonly namespace: string;
   readonly pod: string;
   readonly path: string;
@@ -24,11 +24,11 @@ export const cp: Command = {
   *run(shell) {
     const [from = '', to = ''] = shell.words;
     if (shell.words.length !== 2) throw new KubectlError('source and destination are required');
-    const [source, destination] = [placeOf(from), placeOf(to)];
+    const [source, destination] = [parseFileSpec(from), parseFileSpec(to)];
     if (source.pod !== '' && destination.pod !== '') throw new KubectlError('one of src or dest must be a local file specification');
     if (source.path === '' || destination.path === '') throw new KubectlError('filepath can not be empty');
     if (source.pod === '' && destination.pod === '') throw new KubectlError('one of src or dest must be a remote file specification');
-    if (source.pod === '') return yield* copyIn(shell, source.path, destination);
+    if (source.pod === '') return yield* copyToPod(shell, source.path, destination);
     const {
       metadata: { name = '', namespace = '' },
     } = yield* podAt(shell, source);
@@ -39,7 +39,7 @@ export const cp: Command = {
 };
 
 /** `[[namespace/]pod:]path` */
-function placeOf(text: string): Place {
+function parseFileSpec(text: string): FileSpec {
   const [, before, after = ''] = /^([^:]*):(.*)$/s.exec(text) ?? [];
   if (before === undefined) return { namespace: '', pod: '', path: text.replace(/(?<=.)\/$/, '') };
   const parts = before.split('/');
@@ -51,15 +51,15 @@ function placeOf(text: string): Place {
   };
 }
 
-function* podAt(shell: Shell, { namespace, pod }: Place): Work<Pod> {
-  const found = yield* podToTalkTo(shell, [pod], namespace);
+function* podAt(shell: Shell, { namespace, pod }: FileSpec): Task<Pod> {
+  const found = yield* resolvePod(shell, [pod], namespace);
   const phase = found.status?.phase ?? '';
   if (phase === 'Succeeded' || phase === 'Failed')
     throw new KubectlError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   return found;
 }
 
-function* copyIn(shell: Shell, source: string, destination: Place): Work {
+function* copyToPod(shell: Shell, source: string, destination: FileSpec): Task {
   const file = fileNamed(shell, source);
   const folder = file ? undefined : filesIn(shell, source, true);
   if (!file && !folder) throw new KubectlError(`${source} doesn't exist in local filesystem`);
@@ -67,13 +67,13 @@ function* copyIn(shell: Shell, source: string, destination: Place): Work {
   const container = containerOf(shell, pod, shell.flags.text('container'), false).name;
   const request = (command: readonly string[], stdin: boolean): ReturnType<typeof podRequest> =>
     podRequest(pod, 'exec', { container, command, streams: { stdin, tty: false } });
-  const isFolder = (yield* talk(shell, request(['test', '-d', destination.path], false), () => undefined)) === 0;
+  const isFolder = (yield* runStream(shell, request(['test', '-d', destination.path], false), () => undefined)) === 0;
   const target = isFolder ? `${destination.path}/${source.split('/').at(-1) ?? ''}` : destination.path;
   const [directory, name] = [target.slice(0, Math.max(0, target.lastIndexOf('/'))), target.slice(target.lastIndexOf('/') + 1)];
-  const inside = (path: string): string => `${name}/${path.slice(source === '.' ? 0 : source.length + 1)}`;
+  const destinationPath = (path: string): string => `${name}/${path.slice(source === '.' ? 0 : source.length + 1)}`;
   const entries: readonly TarEntry[] = file
     ? [{ name, content: file.text }]
-    : [{ name, content: undefined }, ...(folder ?? []).map((each) => ({ name: inside(each.name), content: each.text }))];
+    : [{ name, content: undefined }, ...(folder ?? []).map((each) => ({ name: destinationPath(each.name), content: each.text }))];
   const unpack = [
     'tar',
     ...(shell.flags.on('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : []),
@@ -81,7 +81,7 @@ function* copyIn(shell: Shell, source: string, destination: Place): Work {
     '-',
     ...(directory === '' ? [] : ['-C', directory]),
   ];
-  const exitCode = yield* talk(
+  const exitCode = yield* runStream(
     shell,
     request(unpack, true),
     ({ text, to }) => {

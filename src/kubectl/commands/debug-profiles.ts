@@ -13,15 +13,15 @@ interface Profile {
   readonly sharesHost: boolean;
 }
 
-const adding =
+const addCapabilities =
   (...names: readonly string[]) =>
   (before: SecurityContext | undefined): SecurityContext => ({
     ...before,
     capabilities: { ...before?.capabilities, add: [...(before?.capabilities?.add ?? []), ...names] } satisfies Capabilities,
   });
-const asItIs = (before: SecurityContext | undefined): SecurityContext | undefined => before;
-const none = (): undefined => undefined;
-const restricted = (): SecurityContext => ({
+const keepContext = (before: SecurityContext | undefined): SecurityContext | undefined => before;
+const noContext = (): undefined => undefined;
+const restrictedContext = (): SecurityContext => ({
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
   runAsNonRoot: true,
@@ -29,15 +29,15 @@ const restricted = (): SecurityContext => ({
 });
 
 const PROFILES: Readonly<Record<string, Profile | undefined>> = {
-  legacy: { security: asItIs, seesFiles: true, sharesHost: true },
+  legacy: { security: keepContext, seesFiles: true, sharesHost: true },
   general: {
-    security: (before, style) => (style === 'node' ? undefined : adding('SYS_PTRACE')(before)),
+    security: (before, style) => (style === 'node' ? undefined : addCapabilities('SYS_PTRACE')(before)),
     seesFiles: true,
     sharesHost: true,
   },
-  baseline: { security: none, seesFiles: false, sharesHost: false },
-  restricted: { security: restricted, seesFiles: false, sharesHost: false },
-  netadmin: { security: adding('NET_ADMIN', 'NET_RAW'), seesFiles: false, sharesHost: true },
+  baseline: { security: noContext, seesFiles: false, sharesHost: false },
+  restricted: { security: restrictedContext, seesFiles: false, sharesHost: false },
+  netadmin: { security: addCapabilities('NET_ADMIN', 'NET_RAW'), seesFiles: false, sharesHost: true },
   sysadmin: { security: (before) => ({ ...before, privileged: true }), seesFiles: true, sharesHost: true },
 };
 
@@ -48,7 +48,7 @@ export function profileOf(flags: Flags): Profile {
   return profile;
 }
 
-export function secured<C extends Pick<Container, 'securityContext'>>(container: C, { security }: Profile, style: Style): C {
+export function withSecurityContext<C extends Pick<Container, 'securityContext'>>(container: C, { security }: Profile, style: Style): C {
   const { securityContext: before, ...rest } = container;
   const securityContext = security(before, style);
   return { ...rest, ...(securityContext && { securityContext }) } as C;
@@ -57,7 +57,7 @@ export function secured<C extends Pick<Container, 'securityContext'>>(container:
 const HOST_FILES = 'host-root';
 
 /** Gives a node debugging pod the host access that the profile allows. */
-export function onHost(spec: PodSpec, { seesFiles, sharesHost }: Profile): PodSpec {
+export function withHostAccess(spec: PodSpec, { seesFiles, sharesHost }: Profile): PodSpec {
   const containers = seesFiles
     ? spec.containers.map((container) => ({ ...container, volumeMounts: [{ name: HOST_FILES, mountPath: '/host' }] }))
     : spec.containers;
@@ -70,27 +70,27 @@ export function onHost(spec: PodSpec, { seesFiles, sharesHost }: Profile): PodSp
 }
 
 /** Strips labels, probes and similar fields from a pod copy, unless a flag keeps them, so that it is not treated as the original. */
-export function withoutTies({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
+export function stripPodCopy({ metadata, spec, ...pod }: Pod, flags: Flags): Pod {
   const { labels, annotations, ...named } = metadata;
   const isLegacy = flags.text('profile') === 'legacy';
-  const keeps = (what: string): boolean => isLegacy || flags.on(`keep-${what}`);
+  const shouldKeep = (what: string): boolean => isLegacy || flags.on(`keep-${what}`);
   const { containers = [], initContainers, ...rest } = spec ?? {};
   return {
     ...pod,
     metadata: {
       ...named,
       ...(labels && !isLegacy && flags.on('keep-labels') && { labels }),
-      ...(annotations && keeps('annotations') && { annotations }),
+      ...(annotations && shouldKeep('annotations') && { annotations }),
     },
     spec: {
       ...(!isLegacy && { shareProcessNamespace: true }),
       ...rest,
-      ...(initContainers && keeps('init-containers') && { initContainers }),
+      ...(initContainers && shouldKeep('init-containers') && { initContainers }),
       containers: containers.map(({ livenessProbe, readinessProbe, startupProbe, ...container }) => ({
         ...container,
-        ...(livenessProbe && keeps('liveness') && { livenessProbe }),
-        ...(readinessProbe && keeps('readiness') && { readinessProbe }),
-        ...(startupProbe && keeps('startup') && { startupProbe }),
+        ...(livenessProbe && shouldKeep('liveness') && { livenessProbe }),
+        ...(readinessProbe && shouldKeep('readiness') && { readinessProbe }),
+        ...(startupProbe && shouldKeep('startup') && { startupProbe }),
       })),
     },
   };

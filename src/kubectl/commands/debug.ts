@@ -11,13 +11,13 @@ import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { parseYaml } from '../../sim/api/yaml.ts';
-import { textOf } from '../paths.ts';
+import { readFileText } from '../paths.ts';
 import { containersOf, objectNamed } from '../pods.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { attachWhenRunning } from './attaching.ts';
-import { onHost, profileOf, secured, withoutTies } from './debug-profiles.ts';
+import { attachWhenRunning } from './attach-when-running.ts';
+import { withHostAccess, profileOf, withSecurityContext, stripPodCopy } from './debug-profiles.ts';
 import type { Style } from './debug-profiles.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods' };
@@ -66,10 +66,10 @@ export const debug: Command = {
       if (kind.kind !== 'Pod' && kind.kind !== 'Node')
         throw new KubectlError(`"${kind.group === '' ? '' : `${kind.group}/`}${kind.version}, Kind=${kind.kind}" not supported by debug`);
       const made = yield* kind.kind === 'Node'
-        ? besideNode(shell, object.metadata.name ?? '')
+        ? debugNode(shell, object.metadata.name ?? '')
         : shell.flags.text('copy-to') === ''
-          ? inPod(shell, object)
-          : inCopy(shell, object);
+          ? debugInPod(shell, object)
+          : debugPodCopy(shell, object);
       const isAttached = shell.flags.on('attach') || (!shell.flags.has('attach') && shell.flags.on('stdin'));
       if (isAttached && made.container !== '') yield* attachWhenRunning(shell, made.pod, made.container);
     }
@@ -111,18 +111,18 @@ function check(shell: Shell, names: readonly string[]): void {
   const target = flags.text('target');
   refuse(target !== '' && copy !== '', '--target is incompatible with --copy-to. Use --share-processes instead.');
   if (target !== '')
-    say(
+    printUnlessQuiet(
       shell,
       `Targeting container ${JSON.stringify(target)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
   refuse(flags.on('tty') && !flags.on('stdin'), '-i/--stdin is required for containers with -t/--tty=true');
   if (flags.text('profile') === 'legacy')
-    shell.note(
+    shell.printStderr(
       '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
     );
 }
 
-const say = (shell: Shell, text: string): void => {
+const printUnlessQuiet = (shell: Shell, text: string): void => {
   if (!shell.flags.on('quiet')) shell.print(text);
 };
 
@@ -143,12 +143,12 @@ function nameFor(shell: Shell, pod: Pod): string {
   const given = shell.flags.text('container');
   if (given !== '') return given;
   const name = `debugger-${suffix(shell, pod)}`;
-  say(shell, `Defaulting debug container name to ${name}.`);
+  printUnlessQuiet(shell, `Defaulting debug container name to ${name}.`);
   return name;
 }
 
 /** Overrides a container's fields from the command line. */
-function filled(shell: Shell, before: Container): Container {
+function withFlagOverrides(shell: Shell, before: Container): Container {
   const { flags } = shell;
   const [args, image, pull] = [argumentsOf(shell), flags.text('image'), flags.text('image-pull-policy')];
   const env = pairsOf(flags.all('env')).map(([name, value]) => ({ name, value }));
@@ -167,11 +167,11 @@ function filled(shell: Shell, before: Container): Container {
 }
 
 /** Applies the profile's security settings, then the --custom overrides. */
-function finished<C extends Container | EphemeralContainer>(shell: Shell, container: C, style: Style): C {
-  const made = secured(container, profileOf(shell.flags), style);
+function applyProfile<C extends Container | EphemeralContainer>(shell: Shell, container: C, style: Style): C {
+  const made = withSecurityContext(container, profileOf(shell.flags), style);
   const file = shell.flags.text('custom');
   if (file === '') return made;
-  const text = textOf(shell, file, (problem) => `must pass a container spec json file for custom profile: open ${file}: ${problem}`);
+  const text = readFileText(shell, file, (problem) => `must pass a container spec json file for custom profile: open ${file}: ${problem}`);
   const parsed = parseYaml(text);
   if (parsed.problem || !isObject(parsed.value))
     throw new KubectlError(`${file} does not contain a valid container spec: ${parsed.problem?.message ?? 'expected a map of fields'}`);
@@ -181,17 +181,17 @@ function finished<C extends Container | EphemeralContainer>(shell: Shell, contai
   return applyStrategicMergePatch(made as unknown as JsonObject, custom, schemaOf('io.k8s.api.core.v1.Container')) as unknown as C;
 }
 
-interface Made {
+interface DebugTarget {
   readonly pod: Pod;
   readonly container: string;
 }
 
-function* inPod(shell: Shell, pod: Pod): Work<Made> {
+function* debugInPod(shell: Shell, pod: Pod): Task<DebugTarget> {
   const name = nameFor(shell, pod);
   const target = shell.flags.text('target');
-  const container = finished<EphemeralContainer>(
+  const container = applyProfile<EphemeralContainer>(
     shell,
-    { ...filled(shell, { name, terminationMessagePolicy: 'File' }), ...(target !== '' && { targetContainerName: target }) },
+    { ...withFlagOverrides(shell, { name, terminationMessagePolicy: 'File' }), ...(target !== '' && { targetContainerName: target }) },
     'ephemeral',
   );
   const order = [...(pod.spec?.ephemeralContainers ?? []), container].map((each) => ({ name: each.name }));
@@ -203,7 +203,7 @@ function* inPod(shell: Shell, pod: Pod): Work<Made> {
   };
 }
 
-function* inCopy(shell: Shell, pod: Pod): Work<Made> {
+function* debugPodCopy(shell: Shell, pod: Pod): Task<DebugTarget> {
   const { flags } = shell;
   const { namespace = '', labels, annotations } = pod.metadata;
   const { ephemeralContainers: _, nodeName, ...spec } = pod.spec ?? { containers: [] };
@@ -229,7 +229,7 @@ function* inCopy(shell: Shell, pod: Pod): Work<Made> {
 }
 
 /** Adds a debug container to the pod copy, or modifies the named container. Throws KubectlError. */
-function withDebugger(shell: Shell, copied: Pod): Made {
+function withDebugger(shell: Shell, copied: Pod): DebugTarget {
   const { containers } = copied.spec ?? { containers: [] };
   const wanted = shell.flags.text('container');
   const known = containers.find(({ name }) => name === wanted);
@@ -238,20 +238,20 @@ function withDebugger(shell: Shell, copied: Pod): Made {
     throw new KubectlError('you must specify image when creating new container');
   }
   const before = known ?? { name: nameFor(shell, copied), terminationMessagePolicy: 'File' };
-  const free = withoutTies({ ...copied, spec: { ...copied.spec, containers: known ? containers : [...containers, before] } }, shell.flags);
+  const free = stripPodCopy({ ...copied, spec: { ...copied.spec, containers: known ? containers : [...containers, before] } }, shell.flags);
   const changed = (free.spec?.containers ?? []).map((each) =>
-    each.name === before.name ? finished(shell, filled(shell, each), 'copy') : each,
+    each.name === before.name ? applyProfile(shell, withFlagOverrides(shell, each), 'copy') : each,
   );
   return { pod: { ...free, spec: { ...free.spec, containers: changed } }, container: before.name };
 }
 
-function* besideNode(shell: Shell, node: string): Work<Made> {
+function* debugNode(shell: Shell, node: string): Task<DebugTarget> {
   const container = shell.flags.text('container') || 'debugger';
   const name = `node-debugger-${node}-${suffix(shell)}`;
-  say(shell, `Creating debugging pod ${name} with container ${container} on node ${node}.`);
-  const spec = onHost(
+  printUnlessQuiet(shell, `Creating debugging pod ${name} with container ${container} on node ${node}.`);
+  const spec = withHostAccess(
     {
-      containers: [finished(shell, filled(shell, { name: container, terminationMessagePolicy: 'File' }), 'node')],
+      containers: [applyProfile(shell, withFlagOverrides(shell, { name: container, terminationMessagePolicy: 'File' }), 'node')],
       nodeName: node,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],

@@ -3,19 +3,19 @@ import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { deleteRequest, getRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS, fileItems, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import type { Flag } from '../flags.ts';
 import { STDIN } from '../paths.ts';
 import { DRY_RUN, dryRunOf, dryRunSuffix } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, SELECTOR_FLAGS, liveItems, printedKind, printedName, targets } from '../resources.ts';
 import type { Target } from '../resources.ts';
-import { labelled } from '../selection.ts';
+import { filterByLabels } from '../selection.ts';
 import { send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { follow } from '../watching.ts';
+import { watchUntil } from '../watch-until.ts';
 
 const IMMEDIATE =
   'Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.';
@@ -47,7 +47,7 @@ export const remove: Command = {
   *run(shell) {
     const { flags } = shell;
     const options = deleteOptions(shell);
-    const wanted = yield* named(shell);
+    const wanted = yield* resolveTargets(shell);
     const output = flags.text('output');
     if (output !== '' && output !== 'name') throw new KubectlError(`unexpected -o output mode: ${output}. We only support '-o name'`);
     if (flags.on('force') && options.gracePeriodSeconds !== 0)
@@ -60,16 +60,16 @@ export const remove: Command = {
   },
 };
 
-interface Deleted extends Target {
+interface DeleteTarget extends Target {
   /** The file that names it. */ readonly file?: string;
 }
 
 /** The objects to delete. Named objects need no lookup; selectors need a list request. */
-function* named(shell: Shell): Work<readonly Deleted[]> {
+function* resolveTargets(shell: Shell): Task<readonly DeleteTarget[]> {
   const { flags } = shell;
   if (flags.on('all') && (flags.text('selector') !== '' || flags.text('field-selector') !== ''))
     throw new KubectlError("setting 'all' parameter but found a non empty selector. ");
-  if (hasFiles(shell)) return labelled(shell, yield* fileItems(shell));
+  if (hasFiles(shell)) return filterByLabels(shell, yield* fileItems(shell));
   if (flags.on('all') && shell.words.length === 0) throw new KubectlError('at least one resource must be specified to use a selector');
   const found = yield* targets(shell, shell.words, flags.on('all'));
   if (flags.on('all') && found.some(({ name }) => name !== '')) {
@@ -96,7 +96,7 @@ function isConfirmed(shell: Shell, all: readonly Target[]): boolean {
 }
 
 /** Deletes the objects in order, then waits until they are gone unless --wait=false. */
-export function* deleteAll(shell: Shell, all: readonly Deleted[], options: DeleteOptions, canBeMissing = false): Work {
+export function* deleteAll(shell: Shell, all: readonly DeleteTarget[], options: DeleteOptions, canBeMissing = false): Task {
   const { flags } = shell;
   const deleted = new Map<Target, string | undefined>();
   const ignoresMissing =
@@ -108,17 +108,17 @@ export function* deleteAll(shell: Shell, all: readonly Deleted[], options: Delet
     shell.warn('deleting cluster-scoped resources, not scoped to the provided namespace');
   for (const target of all) {
     if (dryRunOf(shell) === 'client') {
-      tell(shell, target, options);
+      printDeleted(shell, target, options);
       continue;
     }
     const request = deleteRequest(gvrOf(target.kind), target.namespace, target.name, options);
     const response = yield* send(shell, dryRunOf(shell) === 'server' ? { ...request, options: { dryRun: true } } : request);
     if (response.code === 404 && ignoresMissing) continue;
-    if (isRefused(response)) {
-      shell.errors.push(refusal(response, target.file ? `error when deleting "${target.file}": ` : ''));
+    if (isErrorResponse(response)) {
+      shell.errors.push(serverError(response, target.file ? `error when deleting "${target.file}": ` : ''));
       continue;
     }
-    tell(shell, target, options);
+    printDeleted(shell, target, options);
     const { metadata, details } = response.body as {
       readonly metadata?: { readonly uid?: string };
       readonly details?: { readonly uid?: string };
@@ -126,12 +126,12 @@ export function* deleteAll(shell: Shell, all: readonly Deleted[], options: Delet
     deleted.set(target, details?.uid ?? metadata?.uid);
   }
   if (!flags.on('wait') || shell.errors.length > failures || dryRunOf(shell) !== 'none') return;
-  yield* untilGone(shell, deleted);
+  yield* waitForDeletion(shell, deleted);
 }
 
 const WEEK_US = 7 * 24 * 3600 * 1_000_000;
 
-function* untilGone(shell: Shell, deleted: ReadonlyMap<Target, string | undefined>): Work {
+function* waitForDeletion(shell: Shell, deleted: ReadonlyMap<Target, string | undefined>): Task {
   const timeoutUs = shell.flags.durationUs('timeout');
   // A negative or zero timeout means one week.
   const untilUs = shell.unixUs + (timeoutUs > 0 ? timeoutUs : WEEK_US);
@@ -140,10 +140,10 @@ function* untilGone(shell: Shell, deleted: ReadonlyMap<Target, string | undefine
     if (response.code === 404) continue;
     // Without permission to get the object, skip waiting.
     if (response.code === 403) return;
-    if (isRefused(response)) throw refusal(response);
+    if (isErrorResponse(response)) throw serverError(response);
     if (uid !== undefined && (response.body as ApiObject).metadata.uid !== uid) continue;
     let isThere = false;
-    const isGone = yield* follow(shell, target, untilUs, (event, object) => {
+    const isGone = yield* watchUntil(shell, target, untilUs, (event, object) => {
       isThere ||= event === 'ADDED' && (uid === undefined || object.metadata.uid === uid);
       return event === 'DELETED' || (event === 'BOOKMARK' && !isThere) ? true : undefined;
     });
@@ -151,7 +151,7 @@ function* untilGone(shell: Shell, deleted: ReadonlyMap<Target, string | undefine
   }
 }
 
-function tell(shell: Shell, target: Target, { gracePeriodSeconds }: DeleteOptions): void {
+function printDeleted(shell: Shell, target: Target, { gracePeriodSeconds }: DeleteOptions): void {
   const { kind, namespace, name } = target;
   if (shell.flags.text('output') === 'name') return shell.print(printedName(target));
   const from = kind.namespaced ? ` from ${namespace} namespace` : '';
@@ -181,7 +181,7 @@ export function deleteOptions(shell: Shell): DeleteOptions {
   const propagationPolicy = PROPAGATION[cascade];
   if (!propagationPolicy) throw new KubectlError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
   if (cascade === 'true' || cascade === 'false')
-    shell.note(
+    shell.printStderr(
       `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${propagationPolicy.toLowerCase()}.`,
     );
   const given = flags.number('grace-period');

@@ -8,7 +8,7 @@ import { pageText } from '../describe/page.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS, fileItems, hasFiles } from '../files.ts';
 import { flag } from '../flags.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, LABEL_SELECTOR, liveItems, targets } from '../resources.ts';
 import type { Target } from '../resources.ts';
 import { fetch } from '../shell.ts';
@@ -43,12 +43,12 @@ export const describe: Command = {
     }
     shell.stdout += text;
     if (items.length === 0 && !failed)
-      shell.note(flags.on('all-namespaces') ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
+      shell.printStderr(flags.on('all-namespaces') ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
   },
 };
 
 /** If no object has the exact name, treats it as a name prefix. */
-function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boolean): Work {
+function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boolean): Task {
   const [type = '', prefix = ''] = shell.words;
   shell.errors.splice(shell.errors.indexOf(notFound), 1);
   const all = yield* targets(shell, [type], true);
@@ -59,7 +59,7 @@ function* describeMatching(shell: Shell, notFound: KubectlError, withEvents: boo
 }
 
 /** Returns '' if the object cannot be described. The error is reported once, at the end. */
-function* pageOf(shell: Shell, target: Target, withEvents: boolean): Work<string> {
+function* pageOf(shell: Shell, target: Target, withEvents: boolean): Task<string> {
   try {
     return yield* describeOne(shell, target, withEvents);
   } catch (error) {
@@ -69,7 +69,7 @@ function* pageOf(shell: Shell, target: Target, withEvents: boolean): Work<string
   }
 }
 
-function* describeOne(shell: Shell, { kind, namespace, name }: Target, withEvents: boolean): Work<string> {
+function* describeOne(shell: Shell, { kind, namespace, name }: Target, withEvents: boolean): Task<string> {
   const describer = describerOf(kind);
   const version = describer.kind === '' ? kind.version : (describer.version ?? 'v1');
   const stored = yield* fetch<ApiObject>(shell, getRequest({ group: kind.group, version, resource: kind.plural }, namespace, name));

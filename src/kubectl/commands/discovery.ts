@@ -4,9 +4,9 @@ import type { Command } from '../command.ts';
 import { KubectlError, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { DISCOVERY } from '../mapping.ts';
-import type { Discovered, DiscoveredResource } from '../mapping.ts';
+import type { DiscoveryList, DiscoveredResource } from '../mapping.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 import { alignedLines } from '../table-text.ts';
@@ -14,14 +14,14 @@ import { alignedLines } from '../table-text.ts';
 /** GET /api: discovery of the core group. */
 const LEGACY = { ...DISCOVERY, ...getRequest({ group: '', version: '', resource: '' }, '', '/api'), options: DISCOVERY.options };
 
-interface Served extends DiscoveredResource {
+interface ServedResource extends DiscoveredResource {
   readonly group: string;
   readonly version: string;
 }
 
-function* groups(shell: Shell): Work<NonNullable<Discovered['items']>> {
-  const { items: legacy = [] } = yield* fetch<Discovered>(shell, LEGACY);
-  const { items = [] } = yield* fetch<Discovered>(shell, DISCOVERY);
+function* groups(shell: Shell): Task<NonNullable<DiscoveryList['items']>> {
+  const { items: legacy = [] } = yield* fetch<DiscoveryList>(shell, LEGACY);
+  const { items = [] } = yield* fetch<DiscoveryList>(shell, DISCOVERY);
   return [...legacy, ...items];
 }
 
@@ -30,7 +30,7 @@ const noArguments = ({ words }: Shell, name: string): void => {
 };
 
 const FORMATS = ['json', 'kyaml', 'name', 'wide', 'yaml'];
-const apiVersionOf = ({ group, version }: Served): string => (group === '' ? version : `${group}/${version}`);
+const apiVersionOf = ({ group, version }: ServedResource): string => (group === '' ? version : `${group}/${version}`);
 
 const apiResources: Command = {
   name: 'api-resources',
@@ -52,9 +52,10 @@ const apiResources: Command = {
     const printer = printerOf(shell, { only: FORMATS, isTyped: true });
     const sortBy = flags.text('sort-by');
     if (!['', 'name', 'kind'].includes(sortBy)) throw new KubectlError('--sort-by accepts only name or kind');
-    const key = (each: Served): string => (sortBy === 'name' ? each.resource : sortBy === 'kind' ? each.responseKind.kind : each.group);
-    const served = preferred(yield* groups(shell))
-      .filter((each) => isWanted(shell, each))
+    const key = (each: ServedResource): string =>
+      sortBy === 'name' ? each.resource : sortBy === 'kind' ? each.responseKind.kind : each.group;
+    const served = preferredResources(yield* groups(shell))
+      .filter((each) => matchesFilters(shell, each))
       .sort((a, b) => (key(a) === key(b) ? compare(a.resource, b.resource) : compare(key(a), key(b))));
     if (flags.text('output') === 'name')
       return served.forEach(({ resource, group }) => shell.print(group === '' ? resource : `${resource}.${group}`));
@@ -72,14 +73,14 @@ const apiResources: Command = {
 const compare = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
 /** Each resource once, in the first version that has it. */
-function preferred(all: NonNullable<Discovered['items']>): readonly Served[] {
+function preferredResources(all: NonNullable<DiscoveryList['items']>): readonly ServedResource[] {
   return all.flatMap(({ metadata: { name: group = '' }, versions }) => {
-    const found = versions.flatMap(({ version, resources }) => resources.map((each): Served => ({ ...each, group, version })));
+    const found = versions.flatMap(({ version, resources }) => resources.map((each): ServedResource => ({ ...each, group, version })));
     return found.filter(({ resource }, i) => found.findIndex((each) => each.resource === resource) === i);
   });
 }
 
-function isWanted({ flags }: Shell, { group, scope, verbs, categories = [] }: Served): boolean {
+function matchesFilters({ flags }: Shell, { group, scope, verbs, categories = [] }: ServedResource): boolean {
   return (
     verbs.length > 0 &&
     (!flags.has('api-group') || flags.text('api-group') === group) &&
@@ -89,7 +90,17 @@ function isWanted({ flags }: Shell, { group, scope, verbs, categories = [] }: Se
   );
 }
 
-function entryOf({ resource, singularResource, scope, group, version, responseKind, verbs, shortNames, categories }: Served): object {
+function entryOf({
+  resource,
+  singularResource,
+  scope,
+  group,
+  version,
+  responseKind,
+  verbs,
+  shortNames,
+  categories,
+}: ServedResource): object {
   return {
     name: resource,
     singularName: singularResource,
@@ -103,7 +114,7 @@ function entryOf({ resource, singularResource, scope, group, version, responseKi
   };
 }
 
-function printTable(shell: Shell, served: readonly Served[]): void {
+function printTable(shell: Shell, served: readonly ServedResource[]): void {
   const isWide = shell.flags.text('output') === 'wide';
   const rows = served.map((each) => [
     each.resource,

@@ -13,7 +13,7 @@ export const noEditor = (): KubectlError =>
     'there is no text editor here: get the object with -o yaml, change it in a file, and apply that file; or use kubectl patch, set, label, annotate or scale',
   );
 
-const refusing = (name: string, about: string): Command => ({
+const unsupportedCommand = (name: string, about: string): Command => ({
   name,
   about,
   flags: [
@@ -33,8 +33,8 @@ const refusing = (name: string, about: string): Command => ({
   },
 });
 
-export const edit = refusing('edit', 'Edit a resource from the default editor.');
-export const editLastApplied = refusing(
+export const edit = unsupportedCommand('edit', 'Edit a resource from the default editor.');
+export const editLastApplied = unsupportedCommand(
   'apply edit-last-applied',
   'Edit the latest last-applied-configuration annotations of resources from the default editor.',
 );

@@ -12,13 +12,13 @@ import { KubectlError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { OUTPUT_FLAGS } from '../print.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, resourceNamed } from '../resources.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 import { GrowingTable } from '../table-text.ts';
-import { typed } from '../typed.ts';
-import { watch } from '../watching.ts';
+import { inGoFieldOrder } from '../go-field-order.ts';
+import { watch } from '../watch-until.ts';
 
 export const events: Command = {
   name: 'events',
@@ -36,27 +36,27 @@ export const events: Command = {
     const { flags } = shell;
     const options = flags.text('for') === '' ? {} : yield* optionsFor(shell, flags.text('for'));
     const types = flags.all('types').map((type) => type.toLowerCase());
-    const show = showing(shell);
+    const show = eventPrinter(shell);
     if (types.some((type) => type !== 'normal' && type !== 'warning')) throw new KubectlError('valid --types are Normal or Warning');
-    const isWanted = ({ type = '' }: Event): boolean => types.length === 0 || types.includes(type.toLowerCase());
+    const matchesTypes = ({ type = '' }: Event): boolean => types.length === 0 || types.includes(type.toLowerCase());
     const namespace = flags.on('all-namespaces') ? '' : shell.namespace;
     if (flags.on('watch')) {
       return yield* watch(shell, watchRequest(EVENTS, namespace, options), ({ event, object }) => {
         const found = object as unknown as Event;
-        if (event !== 'DELETED' && isWanted(found)) show([found], false);
+        if (event !== 'DELETED' && matchesTypes(found)) show([found], false);
       });
     }
-    const found = (yield* fetch<ListOf<Event>>(shell, listRequest(EVENTS, namespace, options))).items.filter(isWanted);
+    const found = (yield* fetch<ListOf<Event>>(shell, listRequest(EVENTS, namespace, options))).items.filter(matchesTypes);
     if (found.length > 0)
       show(
         found.toSorted((a, b) => lastSeenUs(a) - lastSeenUs(b)),
         true,
       );
-    else shell.note(namespace === '' ? 'No events found.' : `No events found in ${namespace} namespace.`);
+    else shell.printStderr(namespace === '' ? 'No events found.' : `No events found in ${namespace} namespace.`);
   },
 };
 
-function* optionsFor(shell: Shell, text: string): Work<RequestOptions> {
+function* optionsFor(shell: Shell, text: string): Task<RequestOptions> {
   const [type = '', name, ...more] = text.split('/');
   if (more.length > 0) throw new KubectlError('arguments in resource/name form may not have more than one slash');
   if (name === undefined) throw new KubectlError('--for must be in resource/name form');
@@ -74,9 +74,9 @@ function* optionsFor(shell: Shell, text: string): Work<RequestOptions> {
 const lastSeenUs = ({ series, lastTimestamp, eventTime }: Event): number =>
   parseTime((series ? series.lastObservedTime : (lastTimestamp ?? eventTime)) ?? '') ?? -Infinity;
 
-const inOrder = (event: Event): unknown => typed({ ...event, kind: 'Event', apiVersion: 'v1' } as unknown as JsonObject);
+const toTypedEvent = (event: Event): unknown => inGoFieldOrder({ ...event, kind: 'Event', apiVersion: 'v1' } as unknown as JsonObject);
 
-function showing(shell: Shell): (events: readonly Event[], asList: boolean) => void {
+function eventPrinter(shell: Shell): (events: readonly Event[], asList: boolean) => void {
   const { flags } = shell;
   const printer = printerOf(shell, { isTyped: true });
   if (printer) {
@@ -86,7 +86,9 @@ function showing(shell: Shell): (events: readonly Event[], asList: boolean) => v
       const separator = shell.stdout !== '' && flags.text('output') === 'yaml' ? '---\n' : '';
       shell.stdout +=
         separator +
-        printer(asList ? { kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(inOrder) } : inOrder(found[0] as Event));
+        printer(
+          asList ? { kind: 'EventList', apiVersion: 'v1', metadata: {}, items: found.map(toTypedEvent) } : toTypedEvent(found[0] as Event),
+        );
     };
   }
   const table = new GrowingTable();

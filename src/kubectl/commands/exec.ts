@@ -5,10 +5,10 @@ import { KubectlError, usageError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import type { Flag } from '../flags.ts';
-import { containerOf, podToTalkTo } from '../pods.ts';
-import type { Work } from '../program.ts';
+import { containerOf, resolvePod } from '../pods.ts';
+import type { Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
-import { announce, canBeTerminal, session } from '../talking.ts';
+import { printSessionNotice, canUseTty, session } from '../pod-streams.ts';
 
 const STREAM_FLAGS: readonly Flag[] = [
   flag('container', 'string', { short: 'c' }),
@@ -18,7 +18,7 @@ const STREAM_FLAGS: readonly Flag[] = [
   flag('pod-running-timeout', 'duration', { initial: '1m0s' }),
 ];
 
-function refuseEnded({ status }: Pod, what: string): void {
+function requireNotCompleted({ status }: Pod, what: string): void {
   const phase = status?.phase ?? '';
   if (phase === 'Succeeded' || phase === 'Failed')
     throw new KubectlError(`cannot ${what} a container in a completed pod; current phase is ${phase}`);
@@ -36,9 +36,9 @@ export const exec: Command = {
     const [name] = dash === 0 ? [] : words;
     if (name === undefined) throw new KubectlError('pod, type/name or --filename must be specified');
     if (command.length === 0) throw new KubectlError('you must specify at least one command for the container');
-    const pod = yield* podToTalkTo(shell, [name]);
-    refuseEnded(pod, 'exec into');
-    yield* session(shell, pod, containerOf(shell, pod, flags.text('container'), flags.on('quiet')), canBeTerminal(shell), command);
+    const pod = yield* resolvePod(shell, [name]);
+    requireNotCompleted(pod, 'exec into');
+    yield* session(shell, pod, containerOf(shell, pod, flags.text('container'), flags.on('quiet')), canUseTty(shell), command);
   },
 };
 
@@ -52,27 +52,27 @@ export const attach: Command = {
     if (words.length > 2)
       throw new KubectlError(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${words.length}: [${words.join(' ')}]`);
     if (flags.durationUs('pod-running-timeout') <= 0) throw new KubectlError('--pod-running-timeout must be higher than zero');
-    const pod = yield* podToTalkTo(shell, words);
-    refuseEnded(pod, 'attach');
+    const pod = yield* resolvePod(shell, words);
+    requireNotCompleted(pod, 'attach');
     const container = containerOf(shell, pod, flags.text('container'), flags.on('quiet'), 'cannot attach to the container: ');
     yield* attachTo(shell, pod, container);
   },
 };
 
 /** Attaches to the container's main process, then prints how to reattach. */
-export function* attachTo(shell: Shell, pod: Pod, container: Container | EphemeralContainer): Work {
+export function* attachTo(shell: Shell, pod: Pod, container: Container | EphemeralContainer): Task {
   const isQuiet = shell.flags.on('quiet');
   const hasTerminal = container.tty ?? false;
   if (shell.flags.on('tty') && !hasTerminal && !isQuiet)
-    shell.note(`error: Unable to use a TTY - container ${container.name} did not allocate one`);
-  const isTerminal = hasTerminal && canBeTerminal(shell);
-  announce(shell);
+    shell.printStderr(`error: Unable to use a TTY - container ${container.name} did not allocate one`);
+  const isTerminal = hasTerminal && canUseTty(shell);
+  printSessionNotice(shell);
   yield* session(shell, pod, container, isTerminal, undefined);
-  if (isTerminal) tellTheWayBack(shell, pod, container.name);
+  if (isTerminal) printResumeHint(shell, pod, container.name);
 }
 
 /** Prints how to resume after a TTY session with the container's main process. */
-export function tellTheWayBack(shell: Shell, pod: Pod, container: string): void {
+export function printResumeHint(shell: Shell, pod: Pod, container: string): void {
   if (shell.flags.on('quiet')) return;
   const { name = '', namespace = '' } = pod.metadata;
   const command = `'kubectl attach ${name} -c ${container} -n ${namespace} -i -t'`;

@@ -6,15 +6,15 @@ import type { RequestSpec } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
 import { KubectlError } from '../errors.ts';
 import { Explainer } from '../explain/plain-text.ts';
-import { explainVersionTwo } from '../explain/version-two.ts';
+import { explainVersionTwo } from '../explain/openapi-v2.ts';
 import { bool, flag } from '../flags.ts';
 import type { Mapping } from '../mapping.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { customKinds, resourceNamed } from '../resources.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
 
-interface Wanted extends Pick<Mapping, 'group' | 'version' | 'kind' | 'plural'> {
+interface ExplainTarget extends Pick<Mapping, 'group' | 'version' | 'kind' | 'plural'> {
   readonly path: readonly string[];
 }
 
@@ -32,7 +32,7 @@ export const explain: Command = {
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       );
     if (more.length > 0) throw new KubectlError('We accept only this format: explain RESOURCE');
-    const wanted = yield* wantedBy(shell, text.replace(/\.$/, ''));
+    const wanted = yield* parseExplainTarget(shell, text.replace(/\.$/, ''));
     if (flags.text('output') === 'plaintext-openapiv2') {
       shell.stdout += explainVersionTwo(
         yield* fetch<JsonObject>(shell, documentAt('/openapi/v2')),
@@ -49,7 +49,7 @@ export const explain: Command = {
 const documentAt = (path: string): RequestSpec => getRequest({ group: '', version: '', resource: '' }, '', path);
 
 /** Parses `pods.spec.containers`, `deploy.spec` or `deployments.apps.spec`. A plural may be followed by its group. */
-function* wantedBy(shell: Shell, text: string): Work<Wanted> {
+function* parseExplainTarget(shell: Shell, text: string): Task<ExplainTarget> {
   if (/[^\w.-]|^\.|\.\./.test(text)) throw new KubectlError('invalid jsonpath syntax, first node must be field node');
   const [word = '', ...path] = text.split('.');
   const asked = shell.flags.text('api-version');
@@ -74,7 +74,7 @@ function* wantedBy(shell: Shell, text: string): Work<Wanted> {
   return { ...found, path };
 }
 
-function* explainVersionThree(shell: Shell, { group, version, kind, plural, path }: Wanted): Work {
+function* explainVersionThree(shell: Shell, { group, version, kind, plural, path }: ExplainTarget): Task {
   const { paths } = yield* fetch<{ readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string } | undefined>> }>(
     shell,
     documentAt('/openapi/v3'),

@@ -7,12 +7,12 @@ import { bool, flag } from '../flags.ts';
 import { OVERRIDE_FLAGS, overridden } from '../overrides.ts';
 import { withPodSpec } from '../pod-templates.ts';
 import { dryRunOf, report } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { visit } from '../selection.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, checkWriteFlags, writeFlags } from '../writes.ts';
-import { createMade } from './create/generator.ts';
+import { createGenerated } from './create/generator.ts';
 
 type Labels = Readonly<Record<string, string>>;
 interface Port {
@@ -52,7 +52,7 @@ export const expose: Command = {
 const EXPOSABLE = ['/ReplicationController', '/Service', '/Pod', 'apps/Deployment', 'apps/ReplicaSet'];
 const MAX_NAME_LENGTH = 63;
 
-function* exposeItem(shell: Shell, item: Item): Work {
+function* exposeItem(shell: Shell, item: Item): Task {
   const {
     kind: { group, kind },
     name,
@@ -69,7 +69,12 @@ function* exposeItem(shell: Shell, item: Item): Work {
   const labels = flags.text('labels') === '' ? own : parseLabels(flags.text('labels'));
   const ports = portList(given === '' ? numbers : given.split(','), flags.text('protocol'), present);
   const service = serviceOf(shell, flags.text('name') || name.slice(0, MAX_NAME_LENGTH), selector, labels, ports);
-  report(shell, 'exposed', yield* createMade(shell, overridden(shell, service), { isNamespaceLate: true }), dryRunOf(shell) === 'client');
+  report(
+    shell,
+    'exposed',
+    yield* createGenerated(shell, overridden(shell, service), { isNamespaceLate: true }),
+    dryRunOf(shell) === 'client',
+  );
 }
 
 /** `a=b,c=d`. */
@@ -86,24 +91,26 @@ export function parseLabels(text: string): Labels {
 
 /** The Service selector for an object's pods. */
 function selectorOf({ kind: { kind }, object }: Item): Labels {
-  const none = (why: string): KubectlError => new KubectlError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
+  const noSelectorError = (why: string): KubectlError =>
+    new KubectlError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   const spec = (object['spec'] ?? {}) as { readonly selector?: unknown };
   if (kind === 'Pod') {
     const { labels = {} } = object['metadata'] as { readonly labels?: Labels };
-    if (Object.keys(labels).length === 0) throw none('the pod has no labels and cannot be exposed');
+    if (Object.keys(labels).length === 0) throw noSelectorError('the pod has no labels and cannot be exposed');
     return labels;
   }
-  if (kind === 'Service' && !spec.selector) throw none('the service has no pod selector set');
+  if (kind === 'Service' && !spec.selector) throw noSelectorError('the service has no pod selector set');
   if (kind === 'Service' || kind === 'ReplicationController') return (spec.selector ?? {}) as Labels;
   const { matchLabels = {}, matchExpressions = [] } = (spec.selector ?? {}) as {
     readonly matchLabels?: Labels;
     readonly matchExpressions?: readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[];
   };
-  if (Object.keys(matchLabels).length === 0) throw none(`invalid ${kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
+  if (Object.keys(matchLabels).length === 0)
+    throw noSelectorError(`invalid ${kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
   const shown = matchExpressions
     .map(({ key, operator, values = [] }) => `{Key:${key} Operator:${operator} Values:[${values.join(' ')}]}`)
     .join(' ');
-  if (matchExpressions.length > 0) throw none(`couldn't convert expressions - "[${shown}]" to map-based selector format`);
+  if (matchExpressions.length > 0) throw noSelectorError(`couldn't convert expressions - "[${shown}]" to map-based selector format`);
   return matchLabels;
 }
 

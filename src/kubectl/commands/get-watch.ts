@@ -4,34 +4,34 @@ import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { WatchEventType } from '../../sim/wire/api.ts';
 import { watchRequest } from '../../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import type { Mapping } from '../mapping.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
-import { getObject, listObjects, objectsIn, refusalContext, selectors } from '../resources.ts';
+import type { Task } from '../program.ts';
+import { getObject, listObjects, objectsIn, listErrorPrefix, selectors } from '../resources.ts';
 import type { Target } from '../resources.ts';
 import type { Shell } from '../shell.ts';
 import { sortedRows } from '../sorting.ts';
 import { GrowingTable, tableHeader, tableRows } from '../table-text.ts';
-import { GET_FORMATS, inRowOrder, lookOf, tableOf } from '../tables.ts';
+import { GET_FORMATS, inRowOrder, tableFormatOf, tableOf } from '../tables.ts';
 import type { Table } from '../tables.ts';
-import { watch } from '../watching.ts';
+import { watch } from '../watch-until.ts';
 
-type Show = (event: WatchEventType, objects: readonly ApiObject[]) => void;
+type WatchPrinter = (event: WatchEventType, objects: readonly ApiObject[]) => void;
 
-export function* watchTarget(shell: Shell, wanted: readonly Target[]): Work {
+export function* watchTarget(shell: Shell, wanted: readonly Target[]): Task {
   const [target] = wanted;
   if (!target || new Set(wanted.map(({ kind }) => kind)).size > 1) throw new KubectlError('you may only specify a single resource type');
   const { kind, namespace, name } = target;
   const response = name === '' ? yield* listObjects(shell, target, shell.flags.number('chunk-size')) : yield* getObject(shell, target);
   if (response.code === 404 && shell.flags.on('ignore-not-found')) return;
-  if (isRefused(response)) throw refusal(response, refusalContext(shell, target, response.code));
+  if (isErrorResponse(response)) throw serverError(response, listErrorPrefix(shell, target, response.code));
   if (wanted.length > 1)
     throw new KubectlError(
       `watch is only supported on individual resources and resource collections - ${wanted.length} resources were found`,
     );
   const table = yield* tableOf(shell, kind, '');
-  const show = showing(shell, kind, table);
+  const show = watchPrinter(shell, kind, table);
   const objects = objectsIn(response.body, kind);
   const sortBy = shell.flags.text('sort-by');
   if (!shell.flags.on('watch-only'))
@@ -47,7 +47,7 @@ export function* watchTarget(shell: Shell, wanted: readonly Target[]): Work {
 }
 
 /** The printer for both the initial list and the watch events. */
-function showing(shell: Shell, kind: Mapping, table: Table): Show {
+function watchPrinter(shell: Shell, kind: Mapping, table: Table): WatchPrinter {
   const { flags } = shell;
   const withEvents = flags.on('output-watch-events');
   const printer = printerOf(shell, { also: GET_FORMATS });
@@ -66,7 +66,7 @@ function showing(shell: Shell, kind: Mapping, table: Table): Show {
   let needsHeader = !flags.on('no-headers');
   return (event, objects) => {
     if (objects.length === 0) return;
-    const look = { ...lookOf(shell, kind, false), ...(withEvents && { event }) };
+    const look = { ...tableFormatOf(shell, kind, false), ...(withEvents && { event }) };
     const rows = tableRows(table, objects, look, shell.unixUs / 1000);
     for (const line of lines.linesOf(needsHeader ? [tableHeader(table, look), ...rows] : rows)) shell.print(line);
     needsHeader = false;

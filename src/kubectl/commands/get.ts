@@ -2,27 +2,27 @@
 import { goQuote } from '../../go/format.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import type { Mapping } from '../mapping.ts';
 import { OUTPUT_FLAGS } from '../print.ts';
 import { STDIN, fileNamed } from '../paths.ts';
 import { printerOf } from '../printers.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { getRaw } from '../raw.ts';
-import { ALL_NAMESPACES, SELECTOR_FLAGS, getObject, listObjects, objectsIn, refusalContext } from '../resources.ts';
+import { ALL_NAMESPACES, SELECTOR_FLAGS, getObject, listObjects, objectsIn, listErrorPrefix } from '../resources.ts';
 import type { Target } from '../resources.ts';
-import { named } from '../selection.ts';
+import { namedTargets } from '../selection.ts';
 import type { Shell } from '../shell.ts';
-import { fieldMissing, sortedBy, sortedRows } from '../sorting.ts';
+import { fieldMissing, sortByField, sortedRows } from '../sorting.ts';
 import { alignedLines, tableHeader, tableRows } from '../table-text.ts';
-import { GET_FORMATS, inRowOrder, lookOf, tableOf } from '../tables.ts';
+import { GET_FORMATS, inRowOrder, tableFormatOf, tableOf } from '../tables.ts';
 import type { Table } from '../tables.ts';
 import { watchTarget } from './get-watch.ts';
 
 /** The result of one request. */
-interface Found {
+interface FetchResult {
   readonly kind: Mapping;
   readonly table: Table;
   readonly objects: readonly ApiObject[];
@@ -54,11 +54,11 @@ export const get: Command = {
     const { flags } = shell;
     check(shell);
     if (flags.text('raw') !== '') return yield* getRaw(shell, flags.text('raw'));
-    const wanted = yield* named(shell, shell.words, { everything: true, gathersErrors: !printerOf(shell, { also: GET_FORMATS }) });
+    const wanted = yield* namedTargets(shell, shell.words, { everything: true, gathersErrors: !printerOf(shell, { also: GET_FORMATS }) });
     if (flags.on('watch') || flags.on('watch-only')) return yield* watchTarget(shell, wanted);
-    const found: Found[] = [];
+    const found: FetchResult[] = [];
     for (const target of wanted) {
-      const objects = yield* ask(shell, target);
+      const objects = yield* fetchTarget(shell, target);
       if (objects) found.push({ kind: target.kind, table: yield* tableOf(shell, target.kind, objects[0]?.kind ?? ''), objects });
     }
     if (printerOf(shell, { also: GET_FORMATS })) printObjects(shell, wanted, found);
@@ -71,11 +71,13 @@ function check(shell: Shell): void {
   const [isRaw, output, isWatch] = [flags.text('raw') !== '', flags.text('output'), flags.on('watch') || flags.on('watch-only')];
   if (isRaw && words.length > 0) throw new KubectlError('arguments may not be passed when --raw is specified');
   if (isWatch && flags.has('sort-by'))
-    shell.note(
+    shell.printStderr(
       `warning: --watch${flags.on('watch') ? '' : '-only'} requested, --sort-by will be ignored${flags.on('watch') ? ' for watch events received' : ''}`,
     );
   if (!isRaw && !isWatch && words.length === 0 && !hasFiles(shell)) {
-    shell.note('You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n');
+    shell.printStderr(
+      'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n',
+    );
     throw usageError(
       'get',
       'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
@@ -93,7 +95,7 @@ function check(shell: Shell): void {
 }
 
 /** Fetches a target. Errors are reported at the end. */
-function* ask(shell: Shell, target: Target): Work<readonly ApiObject[] | undefined> {
+function* fetchTarget(shell: Shell, target: Target): Task<readonly ApiObject[] | undefined> {
   const { flags } = shell;
   const subresource = flags.text('subresource');
   if (target.name === '' && subresource !== '') throw new KubectlError('subresource cannot be used when bulk resources are specified');
@@ -101,15 +103,15 @@ function* ask(shell: Shell, target: Target): Work<readonly ApiObject[] | undefin
     target.name === ''
       ? yield* listObjects(shell, target, flags.has('sort-by') ? 0 : flags.number('chunk-size'))
       : yield* getObject(shell, target, subresource);
-  if (!isRefused(response)) return subresource === '' ? objectsIn(response.body, target.kind) : [response.body as ApiObject];
+  if (!isErrorResponse(response)) return subresource === '' ? objectsIn(response.body, target.kind) : [response.body as ApiObject];
   if (response.code === 404 && flags.on('ignore-not-found')) return undefined;
-  const error = refusal(response, refusalContext(shell, target, response.code));
+  const error = serverError(response, listErrorPrefix(shell, target, response.code));
   if (!shell.errors.some(({ message }) => message === error.message)) shell.errors.push(error);
   return undefined;
 }
 
 /** A single object requested by name is printed alone; anything else is printed as a List. */
-function printObjects(shell: Shell, wanted: readonly Target[], found: readonly Found[]): void {
+function printObjects(shell: Shell, wanted: readonly Target[], found: readonly FetchResult[]): void {
   const { flags } = shell;
   const objects = found.flatMap((each) => each.objects);
   const [file, ...more] = flags.all('filename');
@@ -118,7 +120,7 @@ function printObjects(shell: Shell, wanted: readonly Target[], found: readonly F
       ? wanted.length === 1 && wanted[0]?.name !== ''
       : more.length === 0 && file !== STDIN && fileNamed(shell, file) !== undefined;
   if ((isSingle && shell.errors.length > 0) || (objects.length === 0 && flags.on('ignore-not-found'))) return;
-  const items = flags.text('sort-by') === '' || objects.length === 0 ? objects : sortedBy(shell, objects, flags.text('sort-by'));
+  const items = flags.text('sort-by') === '' || objects.length === 0 ? objects : sortByField(shell, objects, flags.text('sort-by'));
   const printer = printerOf(shell, { also: GET_FORMATS });
   if (printer)
     shell.stdout += printer(
@@ -126,12 +128,12 @@ function printObjects(shell: Shell, wanted: readonly Target[], found: readonly F
     );
 }
 
-function printTables(shell: Shell, wanted: readonly Target[], all: readonly Found[]): void {
+function printTables(shell: Shell, wanted: readonly Target[], all: readonly FetchResult[]): void {
   const { flags } = shell;
   const withKinds = new Set(all.map(({ kind }) => `${kind.group}/${kind.kind}`)).size > 1;
   const sortBy = flags.text('sort-by');
   if (sortBy !== '' && all.length > 1 && flags.on('server-print')) throw fieldMissing(sortBy);
-  const groups: Found[] = [];
+  const groups: FetchResult[] = [];
   for (const found of all) {
     const objects = sortBy === '' ? inRowOrder(found.table, found.objects) : sortedRows(shell, found.objects, sortBy);
     if (objects.length === 0) continue;
@@ -142,14 +144,15 @@ function printTables(shell: Shell, wanted: readonly Target[], all: readonly Foun
   }
   groups.forEach(({ kind, table, objects }, i) => {
     if (i > 0 && !flags.on('no-headers')) shell.print('');
-    const look = lookOf(shell, kind, withKinds);
+    const look = tableFormatOf(shell, kind, withKinds);
     const rows = tableRows(table, objects, look, shell.unixUs / 1000);
     for (const line of alignedLines(look.headers ? [tableHeader(table, look), ...rows] : rows)) shell.print(line);
   });
-  if (groups.length === 0 && shell.errors.length === 0 && !flags.on('ignore-not-found')) shell.note(nothingFound(shell, wanted));
+  if (groups.length === 0 && shell.errors.length === 0 && !flags.on('ignore-not-found'))
+    shell.printStderr(noResourcesMessage(shell, wanted));
 }
 
-function nothingFound({ flags, namespace }: Shell, wanted: readonly Target[]): string {
+function noResourcesMessage({ flags, namespace }: Shell, wanted: readonly Target[]): string {
   return wanted.every(({ kind }) => kind.namespaced) && !flags.on('all-namespaces')
     ? `No resources found in ${namespace} namespace.`
     : 'No resources found';

@@ -81,7 +81,7 @@ const kustomize: Command = {
   },
 };
 
-export const OWN_COMMANDS: readonly Command[] = [
+export const LOCAL_COMMANDS: readonly Command[] = [
   alpha,
   group('kuberc', 'Manage user preferences (kuberc) file.'),
   kubercView,

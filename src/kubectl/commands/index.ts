@@ -20,8 +20,8 @@ import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
 import { group } from './groups.ts';
-import { OWN_COMMANDS } from './help.ts';
-import { portForward, proxy } from './listening.ts';
+import { LOCAL_COMMANDS } from './help.ts';
+import { portForward, proxy } from './port-forward.ts';
 import { logs } from './logs.ts';
 import { annotate, label } from './metadata.ts';
 import { cordon, uncordon } from './nodes/cordon.ts';
@@ -97,5 +97,5 @@ export const COMMANDS: readonly Command[] = [
   ...CLUSTER_COMMANDS,
   ...DISCOVERY_COMMANDS,
   ...CONFIG_COMMANDS,
-  ...OWN_COMMANDS,
+  ...LOCAL_COMMANDS,
 ];

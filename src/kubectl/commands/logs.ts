@@ -4,15 +4,15 @@ import type { Pod } from '../../sim/api/generated/types.ts';
 import type { LogOptions } from '../../sim/wire/streams.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
 import { comparePods, containerOf, containersOf, objectNamed, podSelector, podsBehind } from '../pods.ts';
 import type { NamedObject } from '../pods.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { LABEL_SELECTOR } from '../resources.ts';
 import { send } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
-import { podRequest } from '../talking.ts';
+import { podRequest } from '../pod-streams.ts';
 
 const USAGE = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";
 /** The default number of lines per log when a selector is used. */
@@ -52,7 +52,7 @@ export const logs: Command = {
     if (words.length > 2 || (words.length === 0 && selector === '')) throw usageError('logs', USAGE);
     if (words.length === 1 && selector !== '') throw usageError('logs', 'only a selector (-l) or a POD name is allowed');
     const options = optionsOf(shell);
-    const pods = selector === '' ? yield* podsOf(shell) : yield* selected(shell, selector);
+    const pods = selector === '' ? yield* podsOf(shell) : yield* listSelectedPods(shell, selector);
     check(shell);
     const all = pods.flatMap((pod) => logsOf(shell, pod));
     const most = flags.number('max-log-requests');
@@ -97,21 +97,21 @@ function check({ flags, words }: Shell): void {
   if (flags.number('tail') < -1) throw new KubectlError('--tail must be greater than or equal to -1');
 }
 
-function* selected(shell: Shell, labelSelector: string): Work<readonly Pod[]> {
+function* listSelectedPods(shell: Shell, labelSelector: string): Task<readonly Pod[]> {
   const response = yield* send(shell, listRequest({ group: '', version: 'v1', resource: 'pods' }, shell.namespace, { labelSelector }));
-  if (isRefused(response))
-    throw refusal(
+  if (isErrorResponse(response))
+    throw serverError(
       response,
       response.code === 400
         ? `Unable to find "/v1, Resource=pods" that match label selector ${JSON.stringify(labelSelector)}, field selector "": `
         : '',
     );
   const { items } = response.body as unknown as ListOf<Pod>;
-  if (items.length === 0) shell.note(`No resources found in ${shell.namespace} namespace.`);
+  if (items.length === 0) shell.printStderr(`No resources found in ${shell.namespace} namespace.`);
   return items;
 }
 
-function* named(shell: Shell): Work<NamedObject> {
+function* getNamedObject(shell: Shell): Task<NamedObject> {
   try {
     return yield* objectNamed(shell, shell.words.slice(0, 1));
   } catch (error) {
@@ -121,12 +121,12 @@ function* named(shell: Shell): Work<NamedObject> {
 }
 
 /** The named pod, or the pods of the named object. */
-function* podsOf(shell: Shell): Work<readonly Pod[]> {
-  const found = yield* named(shell);
+function* podsOf(shell: Shell): Task<readonly Pod[]> {
+  const found = yield* getNamedObject(shell);
   if (found.target.kind.kind === 'Pod') return [found.object];
   const pods = yield* podsBehind(shell, podSelector(found, 'cannot get the logs from'), comparePods);
   if (shell.flags.on('all-pods') || pods.length < 2) return pods;
-  shell.note(`Found ${pods.length} pods, using pod/${pods[0]?.metadata.name ?? ''}`);
+  shell.printStderr(`Found ${pods.length} pods, using pod/${pods[0]?.metadata.name ?? ''}`);
   return pods.slice(0, 1);
 }
 
@@ -137,7 +137,7 @@ function logsOf(shell: Shell, pod: Pod): readonly Log[] {
 }
 
 /** Prefixes each line with its source if requested, buffering incomplete lines. */
-function prefixed({ flags }: Shell, { pod, container }: Log): (text: string, isLast: boolean) => string {
+function linePrefixer({ flags }: Shell, { pod, container }: Log): (text: string, isLast: boolean) => string {
   if (!flags.on('prefix') && !flags.on('all-pods')) return (text) => text;
   const prefix = `[pod/${pod.metadata.name ?? ''}/${container}] `;
   let rest = '';
@@ -151,22 +151,22 @@ function prefixed({ flags }: Shell, { pod, container }: Log): (text: string, isL
   };
 }
 
-function* printLog(shell: Shell, log: Log, options: LogOptions): Work {
+function* printLog(shell: Shell, log: Log, options: LogOptions): Task {
   const response = yield* send(shell, podRequest(log.pod, 'log', { container: log.container, log: options }));
-  if (!isRefused(response)) {
-    shell.stdout += prefixed(shell, log)((response.body as unknown as { readonly plainText: string }).plainText, true);
+  if (!isErrorResponse(response)) {
+    shell.stdout += linePrefixer(shell, log)((response.body as unknown as { readonly plainText: string }).plainText, true);
     return;
   }
-  if (!shell.flags.on('ignore-errors')) throw refusal(response);
-  shell.print(`error: ${refusal(response).message}`);
+  if (!shell.flags.on('ignore-errors')) throw serverError(response);
+  shell.print(`error: ${serverError(response).message}`);
 }
 
 /** Follows all logs concurrently. A rejected request is retried every second, since the container may be about to start. */
-function* followAll(shell: Shell, all: readonly Log[], options: LogOptions): Work {
+function* followAll(shell: Shell, all: readonly Log[], options: LogOptions): Task {
   const followed = new Map<number, { readonly log: Log; readonly show: (text: string, isLast: boolean) => string }>();
-  function* open(log: Log): Work {
+  function* open(log: Log): Task {
     const stream = shell.nextStream();
-    followed.set(stream, { log, show: prefixed(shell, log) });
+    followed.set(stream, { log, show: linePrefixer(shell, log) });
     yield { type: 'open', stream, request: podRequest(log.pod, 'log', { container: log.container, log: options }), user: shell.user };
   }
   const beganUs = shell.unixUs;
@@ -177,19 +177,19 @@ function* followAll(shell: Shell, all: readonly Log[], options: LogOptions): Wor
     const one = followed.get(stream);
     if (next.type === 'chunk') shell.stdout += one?.show(next.chunk.text, next.chunk.done) ?? '';
     if (next.type !== 'chunk' || next.chunk.done) followed.delete(stream);
-    if (next.type !== 'response' || !isRefused(next.response)) continue;
-    const { message } = refusal(next.response);
+    if (next.type !== 'response' || !isErrorResponse(next.response)) continue;
+    const { message } = serverError(next.response);
     if (shell.flags.on('ignore-errors')) shell.print(`error: ${message}`);
     else {
-      shell.note(message);
-      yield* untilNextTry(shell, beganUs);
+      shell.printStderr(message);
+      yield* waitForRetry(shell, beganUs);
       if (one) yield* open(one.log);
     }
   }
 }
 
 /** Waits for the next one-second retry, failing after --pod-running-timeout. */
-function* untilNextTry(shell: Shell, beganUs: number): Work {
+function* waitForRetry(shell: Shell, beganUs: number): Task {
   const sinceUs = (Math.floor((shell.unixUs - beganUs) / SECOND_US) + 1) * SECOND_US;
   if (sinceUs > shell.flags.durationUs('pod-running-timeout')) throw new KubectlError('context deadline exceeded');
   yield { type: 'sleep', us: beganUs + sinceUs - shell.unixUs };

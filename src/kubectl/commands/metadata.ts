@@ -9,16 +9,16 @@ import { FILE_FLAGS, hasFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { parsePairs, splitPairs } from '../pairs.ts';
 import type { Changes } from '../pairs.ts';
-import { afresh, dryRunOf, report, requirePrinter } from '../print.ts';
-import type { Work } from '../program.ts';
+import { resetPrinter, dryRunOf, report, requirePrinter } from '../print.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, SELECTOR_FLAGS } from '../resources.ts';
 import type { Item } from '../resources.ts';
 import { attempt, selectedItems, visit } from '../selection.ts';
 import { fetch } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { RECORD, recorded, writeFlags, writing } from '../writes.ts';
+import { RECORD, withChangeCause, writeFlags, withWriteOptions } from '../writes.ts';
 
-type Texts = Readonly<Record<string, string>>;
+type StringMap = Readonly<Record<string, string>>;
 
 interface Field {
   readonly name: 'label' | 'annotate';
@@ -27,14 +27,14 @@ interface Field {
   readonly about: string;
   parse(pairs: readonly string[]): Changes;
   /** Errors for keys that cannot be overwritten. */
-  readonly taken: (present: Texts, set: Texts) => readonly string[];
+  readonly taken: (present: StringMap, set: StringMap) => readonly string[];
   /** The result message for a change from `present` to `next`. */
-  said(present: Texts, next: Texts): string;
+  resultMessage(present: StringMap, next: StringMap): string;
   /** Whether to send the patch even if nothing changes. */
   readonly isAlwaysSent: boolean;
 }
 
-function changing(of: Field): Command {
+function metadataCommand(of: Field): Command {
   const { name, about, what } = of;
   return {
     name,
@@ -90,10 +90,10 @@ function checkFlags(shell: Shell, names: readonly string[], { set, remove }: Cha
   requirePrinter(shell);
 }
 
-const textsOf = ({ object }: Item, field: Field['field']): Texts =>
-  (object['metadata'] as { readonly labels?: Texts; readonly annotations?: Texts })[field] ?? {};
+const textsOf = ({ object }: Item, field: Field['field']): StringMap =>
+  (object['metadata'] as { readonly labels?: StringMap; readonly annotations?: StringMap })[field] ?? {};
 
-function nextTexts(shell: Shell, present: Texts, { set, remove }: Changes, { taken }: Field): Texts {
+function nextTexts(shell: Shell, present: StringMap, { set, remove }: Changes, { taken }: Field): StringMap {
   const problems = shell.flags.on('overwrite') ? [] : taken(present, set).map((problem) => new KubectlError(problem));
   const last = problems.pop();
   shell.errors.push(...problems);
@@ -111,7 +111,7 @@ function list(shell: Shell, item: Item, changes: Changes, of: Field, isSingle: b
     shell.print(`${isSingle ? '' : ' '}${key}=${text}`);
 }
 
-function* change(shell: Shell, item: Item, changes: Changes, of: Field): Work {
+function* change(shell: Shell, item: Item, changes: Changes, of: Field): Task {
   const isHere = dryRunOf(shell) === 'client' || shell.flags.on('local');
   const present = textsOf(item, of.field);
   if (of.field === 'labels' && !isHere)
@@ -125,7 +125,7 @@ function* change(shell: Shell, item: Item, changes: Changes, of: Field): Work {
   const isChanged = Object.keys(changed).length > 0;
   const object = isChanged ? { ...item.object, metadata: { ...(item.object['metadata'] as JsonObject), [of.field]: next } } : item.object;
   if (isHere || (!isChanged && !of.isAlwaysSent))
-    return report(of.field === 'labels' ? afresh(shell) : shell, of.said(present, next), object);
+    return report(of.field === 'labels' ? resetPrinter(shell) : shell, of.resultMessage(present, next), object);
   const resourceVersion = shell.flags.text('resource-version');
   const metadata = { ...(isChanged && { [of.field]: changed }), ...(resourceVersion !== '' && { resourceVersion }) };
   const patch = patchRequest(
@@ -133,18 +133,18 @@ function* change(shell: Shell, item: Item, changes: Changes, of: Field): Work {
     item.namespace,
     item.name,
     'merge',
-    recorded(shell, Object.keys(metadata).length > 0 ? { metadata } : {}),
+    withChangeCause(shell, Object.keys(metadata).length > 0 ? { metadata } : {}),
   );
-  const patched = yield* fetch<JsonObject>(shell, writing(shell, patch));
+  const patched = yield* fetch<JsonObject>(shell, withWriteOptions(shell, patch));
   // `label` prints the locally modified object, not the server's response.
-  if (of.field === 'labels') report(afresh(shell), of.said(present, next), object);
-  else report(shell, of.said(present, next), patched);
+  if (of.field === 'labels') report(resetPrinter(shell), of.resultMessage(present, next), object);
+  else report(shell, of.resultMessage(present, next), patched);
 }
 
-const takenKeys = (present: Texts, set: Texts): readonly string[] =>
+const conflictingKeys = (present: StringMap, set: StringMap): readonly string[] =>
   Object.keys(set).filter((key) => present[key] !== undefined && present[key] !== set[key]);
 
-export const label = changing({
+export const label = metadataCommand({
   name: 'label',
   field: 'labels',
   what: 'label',
@@ -163,8 +163,8 @@ export const label = changing({
     return changes;
   },
   taken: (present, set) =>
-    takenKeys(present, set).map((key) => `'${key}' already has a value (${present[key] ?? ''}), and --overwrite is false`),
-  said(present, next) {
+    conflictingKeys(present, set).map((key) => `'${key}' already has a value (${present[key] ?? ''}), and --overwrite is false`),
+  resultMessage(present, next) {
     const isAdded = Object.keys(next).some((key) => present[key] !== next[key]);
     const isRemoved = Object.keys(present).some((key) => next[key] === undefined);
     return isAdded ? (isRemoved ? 'modified' : 'labeled') : isRemoved ? 'unlabeled' : 'not labeled';
@@ -173,13 +173,13 @@ export const label = changing({
 
 const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
-export const annotate = changing({
+export const annotate = metadataCommand({
   name: 'annotate',
   field: 'annotations',
   what: 'annotation',
   about: 'Update the annotations on one or more resources.',
   isAlwaysSent: true,
-  said: () => 'annotated',
+  resultMessage: () => 'annotated',
   parse(pairs) {
     const changes = parsePairs(pairs, 'annotation', true);
     const both = changes.remove.filter((key) => key in changes.set);
@@ -188,7 +188,7 @@ export const annotate = changing({
     return changes;
   },
   taken(present, set) {
-    const all = takenKeys(present, set)
+    const all = conflictingKeys(present, set)
       .filter((key) => key !== CHANGE_CAUSE)
       .map((key) => `'${key}' already has a value (${present[key] ?? ''})`);
     return all.length === 0 ? [] : [`--overwrite is false but found the following declared annotation(s): ${all.join('; ')}`];

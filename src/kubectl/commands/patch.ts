@@ -7,19 +7,19 @@ import { schemaOf } from '../../sim/api/schema.ts';
 import type { PatchType } from '../../sim/wire/api.ts';
 import { patchRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { parseYaml } from '../../sim/api/yaml.ts';
-import { textOf } from '../paths.ts';
-import { afresh, dryRunOf, requirePrinter, say } from '../print.ts';
-import type { Work } from '../program.ts';
+import { readFileText } from '../paths.ts';
+import { resetPrinter, dryRunOf, requirePrinter, printResult } from '../print.ts';
+import type { Task } from '../program.ts';
 import { getObject } from '../resources.ts';
 import type { Item } from '../resources.ts';
 import { visit } from '../selection.ts';
 import { send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { RECORD, recorded, writeFlags, writing } from '../writes.ts';
+import { RECORD, withChangeCause, writeFlags, withWriteOptions } from '../writes.ts';
 import { formatProblem } from '../../sim/api/yaml-problem.ts';
 
 const TYPES: Readonly<Record<string, PatchType | undefined>> = { json: 'json', merge: 'merge', strategic: 'strategic' };
@@ -56,7 +56,7 @@ export const patch: Command = {
     if (!type) throw new KubectlError(`--type must be one of [json merge strategic], not ${JSON.stringify(typeName)}`);
     const read = readerOf(
       text,
-      file === '' ? text : textOf(shell, file, (problem) => `unable to read patch file: open ${file}: ${problem}`),
+      file === '' ? text : readFileText(shell, file, (problem) => `unable to read patch file: open ${file}: ${problem}`),
       type,
     );
     requirePrinter(shell);
@@ -82,36 +82,36 @@ function readerOf(shown: string, text: string, type: PatchType): (isHere: boolea
   return () => parsed.value;
 }
 
-function* patchItem(shell: Shell, item: Item, type: PatchType, read: (isHere: boolean) => Json): Work {
+function* patchItem(shell: Shell, item: Item, type: PatchType, read: (isHere: boolean) => Json): Task {
   const { kind, namespace, name } = item;
   const subresource = shell.flags.text('subresource');
   const before = subresource === '' ? item.object : ((yield* getObject(shell, item, subresource)).body as JsonObject);
   const isHere = shell.flags.on('local') || dryRunOf(shell) === 'client';
   const body = read(isHere);
-  const after = isHere ? patchedHere(item, before, type, body) : yield* patchedThere();
-  say(afresh(shell), jsonEqual(before, after) ? 'patched (no change)' : 'patched', after);
+  const after = isHere ? patchLocally(item, before, type, body) : yield* patchedThere();
+  printResult(resetPrinter(shell), jsonEqual(before, after) ? 'patched (no change)' : 'patched', after);
 
-  function* patchedThere(): Work<JsonObject> {
-    const response = yield* send(shell, writing(shell, patchRequest(gvrOf(kind), namespace, name, type, body, subresource)));
+  function* patchedThere(): Task<JsonObject> {
+    const response = yield* send(shell, withWriteOptions(shell, patchRequest(gvrOf(kind), namespace, name, type, body, subresource)));
     if (response.code === 415) {
       const { group, version } = kind;
       throw new KubectlError(
-        `${MEDIA_TYPES[type]} is not supported by ${group}/${version}, Kind=${kind.kind}: ${refusal(response).message}`,
+        `${MEDIA_TYPES[type]} is not supported by ${group}/${version}, Kind=${kind.kind}: ${serverError(response).message}`,
       );
     }
-    if (isRefused(response)) throw refusal(response);
+    if (isErrorResponse(response)) throw serverError(response);
     return (yield* record(shell, item)) ?? (response.body as JsonObject);
   }
 }
 
 /** Implements --record as a separate patch afterwards, ignoring server errors. */
-export function* record(shell: Shell, { kind, namespace, name }: Item): Work<JsonObject | undefined> {
+export function* record(shell: Shell, { kind, namespace, name }: Item): Task<JsonObject | undefined> {
   if (!shell.flags.on('record')) return undefined;
-  const response = yield* send(shell, patchRequest(gvrOf(kind), namespace, name, 'merge', recorded(shell, {})));
-  return isRefused(response) ? undefined : (response.body as JsonObject);
+  const response = yield* send(shell, patchRequest(gvrOf(kind), namespace, name, 'merge', withChangeCause(shell, {})));
+  return isErrorResponse(response) ? undefined : (response.body as JsonObject);
 }
 
-function patchedHere({ kind: { schema, group, version, kind } }: Item, object: JsonObject, type: PatchType, body: Json): JsonObject {
+function patchLocally({ kind: { schema, group, version, kind } }: Item, object: JsonObject, type: PatchType, body: Json): JsonObject {
   if (type === 'strategic' && schema === undefined)
     throw new KubectlError(`strategic merge patch is not supported for ${group}/${version}, Kind=${kind} locally, try --type merge`);
   try {

@@ -2,14 +2,14 @@
 import type { ClusterRole, JsonObject, PolicyRule, RoleBinding, Subject } from '../../sim/api/generated/types.ts';
 import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
-import { breakdown, covers } from '../../sim/apiserver/escalation.ts';
+import { breakdown, ruleCovers } from '../../sim/apiserver/escalation.ts';
 import { createRequest, deleteRequest, getRequest, updateRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS, fileItems, requireFiles } from '../files.ts';
 import { bool } from '../flags.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, report, requirePrinter } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { attempt } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
@@ -40,10 +40,10 @@ export const reconcile: Command = {
   },
 };
 
-function* reconcileItem(shell: Shell, item: Item): Work {
+function* reconcileItem(shell: Shell, item: Item): Task {
   const gvr = gvrOf(item.kind);
   const response = yield* send(shell, getRequest(gvr, item.namespace, item.name));
-  if (isRefused(response) && response.code !== 404) throw refusal(response);
+  if (isErrorResponse(response) && response.code !== 404) throw serverError(response);
   const live = response.code === 404 ? undefined : (response.body as JsonObject);
   const removes = shell.flags.on(isBinding(item) ? 'remove-extra-subjects' : 'remove-extra-permissions');
   const { change, object, missing, extra } = isBinding(item)
@@ -57,24 +57,24 @@ function* reconcileItem(shell: Shell, item: Item): Work {
   report(shell, 'reconciled', object);
   if (!change) return;
   const what = isBinding(item) ? 'subjects' : 'rules';
-  shell.note(`\treconciliation required ${change}`);
-  if (missing.length > 0) shell.note(`\tmissing ${what} added:\n${missing.map((text) => `\t\t${text}`).join('\n')}`);
-  if (removes && extra.length > 0) shell.note(`\textra ${what} removed:\n${extra.map((text) => `\t\t${text}`).join('\n')}`);
+  shell.printStderr(`\treconciliation required ${change}`);
+  if (missing.length > 0) shell.printStderr(`\tmissing ${what} added:\n${missing.map((text) => `\t\t${text}`).join('\n')}`);
+  if (removes && extra.length > 0) shell.printStderr(`\textra ${what} removed:\n${extra.map((text) => `\t\t${text}`).join('\n')}`);
 }
 
-const listed = (words: readonly string[] = []): string => `[${words.join(' ')}]`;
+const formatList = (words: readonly string[] = []): string => `[${words.join(' ')}]`;
 const ruleText = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string =>
-  `{Verbs:${listed(verbs)} APIGroups:${listed(apiGroups)} Resources:${listed(resources)} ResourceNames:${listed(resourceNames)} NonResourceURLs:${listed(nonResourceURLs)}}`;
+  `{Verbs:${formatList(verbs)} APIGroups:${formatList(apiGroups)} Resources:${formatList(resources)} ResourceNames:${formatList(resourceNames)} NonResourceURLs:${formatList(nonResourceURLs)}}`;
 
 /** The individual permissions in `rules` that `by` does not cover. */
-const uncovered = (rules: readonly PolicyRule[], by: readonly PolicyRule[]): readonly PolicyRule[] =>
-  rules.flatMap(breakdown).filter((rule) => !by.some((each) => covers(each, rule)));
+const uncoveredRules = (rules: readonly PolicyRule[], by: readonly PolicyRule[]): readonly PolicyRule[] =>
+  rules.flatMap(breakdown).filter((rule) => !by.some((each) => ruleCovers(each, rule)));
 
 function roleDifference(wanted: JsonObject, live: JsonObject | undefined, removes: boolean): Difference {
   const { rules = [] } = wanted as unknown as ClusterRole;
   if (!live) return { change: 'create', object: wanted, missing: (rules ?? []).map(ruleText), extra: [] };
   const held = (live as unknown as ClusterRole).rules ?? [];
-  const [missing, extra] = [uncovered(rules ?? [], held), uncovered(held, rules ?? [])];
+  const [missing, extra] = [uncoveredRules(rules ?? [], held), uncoveredRules(held, rules ?? [])];
   const isChanged = missing.length > 0 || (removes && extra.length > 0);
   const object = { ...live, rules: removes ? rules : [...held, ...missing] } as unknown as JsonObject;
   return {
@@ -96,12 +96,12 @@ function bindingDifference(wanted: JsonObject, live: JsonObject | undefined, rem
   if (!live || isOther)
     return { change: live ? 'recreate' : 'create', object: wanted, missing: (live ? [] : subjects).map(subjectText), extra: [] };
   const held = before?.subjects ?? [];
-  const without = (some: readonly Subject[], others: readonly Subject[]): readonly Subject[] =>
+  const subtractSubjects = (some: readonly Subject[], others: readonly Subject[]): readonly Subject[] =>
     some.filter((each) => !others.some((other) => subjectText(other) === subjectText(each)));
   const normal = subjects.map((subject) =>
     subject.apiGroup === undefined && subject.kind !== 'ServiceAccount' ? { ...subject, apiGroup: 'rbac.authorization.k8s.io' } : subject,
   );
-  const [missing, extra] = [without(normal, held), without(held, normal)];
+  const [missing, extra] = [subtractSubjects(normal, held), subtractSubjects(held, normal)];
   const isChanged = missing.length > 0 || (removes && extra.length > 0);
   const object = { ...live, subjects: removes ? normal : [...held, ...missing] } as unknown as JsonObject;
   return {

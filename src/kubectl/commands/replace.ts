@@ -5,18 +5,18 @@ import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { createRequest, getRequest, updateRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS, hasFiles, requireFiles } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { withLastApplied } from '../last-applied.ts';
 import { poll } from '../polling.ts';
 import { dryRunOf, report } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { attempt, selectedItems, visit } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { VALIDATE, checkWriteFlags, validationOf, writeFlags, writing } from '../writes.ts';
+import { VALIDATE, checkWriteFlags, validationOf, writeFlags, withWriteOptions } from '../writes.ts';
 import { deleteAll, deleteOptions, deletionFlags } from './delete.ts';
 
 export const replace: Command = {
@@ -37,27 +37,30 @@ export const replace: Command = {
   },
 };
 
-const noted = ({ flags }: Shell, { object }: Item): JsonObject => (flags.on('save-config') ? withLastApplied(object) : object);
+const withSavedConfig = ({ flags }: Shell, { object }: Item): JsonObject => (flags.on('save-config') ? withLastApplied(object) : object);
 
 /** Replaces unconditionally: the object takes the live resourceVersion unless it specifies one. */
-function* replaceItem(shell: Shell, item: Item): Work {
-  const object = noted(shell, item);
+function* replaceItem(shell: Shell, item: Item): Task {
+  const object = withSavedConfig(shell, item);
   if (dryRunOf(shell) === 'client') return report(shell, 'replaced', object);
   const { resourceVersion = '' } = object['metadata'] as { readonly resourceVersion?: string };
   const subresource = shell.flags.text('subresource');
   const live =
     resourceVersion === '' ? yield* send(shell, { ...getRequest(gvrOf(item.kind), item.namespace, item.name), subresource }) : undefined;
-  const version = live && !isRefused(live) ? (live.body as ApiObject).metadata.resourceVersion : resourceVersion;
+  const version = live && !isErrorResponse(live) ? (live.body as ApiObject).metadata.resourceVersion : resourceVersion;
   const versioned = version === '' ? object : { ...object, metadata: { ...(object['metadata'] as JsonObject), resourceVersion: version } };
-  const response = yield* send(shell, writing(shell, updateRequest(gvrOf(item.kind), versioned as unknown as ApiObject, subresource)));
-  if (isRefused(response)) throw refusal(response, `error when replacing "${item.file}": `);
+  const response = yield* send(
+    shell,
+    withWriteOptions(shell, updateRequest(gvrOf(item.kind), versioned as unknown as ApiObject, subresource)),
+  );
+  if (isErrorResponse(response)) throw serverError(response, `error when replacing "${item.file}": `);
   report(shell, 'replaced', response.body);
 }
 
-const PATIENCE_US = 300 * SECOND_US;
+const DELETE_TIMEOUT_US = 300 * SECOND_US;
 
 /** Deletes all objects, waits until they are gone, and recreates them. */
-function* replaceByForce(shell: Shell): Work {
+function* replaceByForce(shell: Shell): Task {
   const items = yield* selectedItems(shell, [], { validates: validationOf(shell) !== 'Ignore' });
   const { gracePeriodSeconds, ...options } = deleteOptions(shell);
   yield* deleteAll(
@@ -70,7 +73,7 @@ function* replaceByForce(shell: Shell): Work {
   );
   if (shell.errors.length > 0) return;
   for (const item of items) {
-    const isGone = yield* poll(shell, SECOND_US, shell.flags.durationUs('timeout') || PATIENCE_US, function* () {
+    const isGone = yield* poll(shell, SECOND_US, shell.flags.durationUs('timeout') || DELETE_TIMEOUT_US, function* () {
       const response = yield* send(shell, getRequest(gvrOf(item.kind), item.namespace, item.name));
       return response.code === 404 ? true : undefined;
     });
@@ -78,7 +81,11 @@ function* replaceByForce(shell: Shell): Work {
   }
   for (const item of items) {
     yield* attempt(shell, item, function* () {
-      report(shell, 'replaced', yield* fetch(shell, writing(shell, createRequest(gvrOf(item.kind), noted(shell, item), item.namespace))));
+      report(
+        shell,
+        'replaced',
+        yield* fetch(shell, withWriteOptions(shell, createRequest(gvrOf(item.kind), withSavedConfig(shell, item), item.namespace))),
+      );
     });
   }
   if (items.length === 0) throw new KubectlError('no objects passed to replace');

@@ -4,15 +4,15 @@ import type { JsonObject, Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { KubectlError } from '../errors.ts';
 import { mappingFor } from '../mapping.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Target } from '../resources.ts';
 import type { Shell } from '../shell.ts';
-import { announce, canBeTerminal, pipedInput, podRequest, show, talk } from '../talking.ts';
-import { orLog, podWhen, tellLog } from './attaching.ts';
+import { printSessionNotice, canUseTty, pipedInput, podRequest, writeChunk, runStream } from '../pod-streams.ts';
+import { withLogFallback, waitForPod, printEarlierLog } from './attach-when-running.ts';
 import { deleteAll, deleteOptions } from './delete.ts';
-import { tellTheWayBack } from './exec.ts';
+import { printResumeHint } from './exec.ts';
 
-export function* runAttached(shell: Shell, created: readonly JsonObject[]): Work {
+export function* runAttached(shell: Shell, created: readonly JsonObject[]): Task {
   const targets = created.map((object): Target => {
     const { apiVersion, kind, metadata } = object as unknown as ApiObject & { readonly apiVersion: string; readonly kind: string };
     const mapping = mappingFor(apiVersion, kind, []);
@@ -27,17 +27,17 @@ export function* runAttached(shell: Shell, created: readonly JsonObject[]): Work
   }
 }
 
-function* attach(shell: Shell, target: Target): Work {
+function* attach(shell: Shell, target: Target): Task {
   const { flags } = shell;
-  const until = (isSo: (pod: Pod) => boolean): Work<Pod> =>
-    podWhen(shell, target, shell.unixUs + flags.durationUs('pod-running-timeout'), isSo);
+  const until = (isSo: (pod: Pod) => boolean): Task<Pod> =>
+    waitForPod(shell, target, shell.unixUs + flags.durationUs('pod-running-timeout'), isSo);
   const before = yield* until(
     (pod) =>
       hasEnded(pod) ||
       (pod.status?.phase === 'Running' && (pod.status.conditions ?? []).some(({ type, status }) => type === 'Ready' && status === 'True')),
   );
-  yield* tellLog(shell, before, target.name);
-  if (!hasEnded(before)) yield* orLog(shell, before, target.name, converse(shell, before));
+  yield* printEarlierLog(shell, before, target.name);
+  if (!hasEnded(before)) yield* withLogFallback(shell, before, target.name, streamUntilExit(shell, before));
   const restart = flags.text('restart');
   if (restart === 'Always' || flags.on('leave-stdin-open')) return;
   const after = yield* until((pod) => (restart === 'OnFailure' ? pod.status?.phase === 'Succeeded' : hasEnded(pod)));
@@ -52,17 +52,17 @@ function* attach(shell: Shell, target: Target): Work {
 const hasEnded = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
 /** Streams until the process exits or closes its streams. The exit status is read from the pod. */
-function* converse(shell: Shell, pod: Pod): Work {
+function* streamUntilExit(shell: Shell, pod: Pod): Task {
   const stdin = shell.flags.on('stdin');
-  const request = podRequest(pod, 'attach', { container: pod.metadata.name ?? '', streams: { stdin, tty: canBeTerminal(shell) } });
-  announce(shell);
-  yield* talk(
+  const request = podRequest(pod, 'attach', { container: pod.metadata.name ?? '', streams: { stdin, tty: canUseTty(shell) } });
+  printSessionNotice(shell);
+  yield* runStream(
     shell,
     request,
     (chunk) => {
-      show(shell, chunk);
+      writeChunk(shell, chunk);
     },
     stdin ? pipedInput(shell) : undefined,
   );
-  if (stdin && canBeTerminal(shell)) tellTheWayBack(shell, pod, pod.metadata.name ?? '');
+  if (stdin && canUseTty(shell)) printResumeHint(shell, pod, pod.metadata.name ?? '');
 }

@@ -7,11 +7,11 @@ import { bool, flag } from '../flags.ts';
 import { OVERRIDE_FLAGS, overridden } from '../overrides.ts';
 import { parsePairs } from '../pairs.ts';
 import { dryRunOf, report } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
 import { RECORD, checkWriteFlags, writeFlags } from '../writes.ts';
 import { variableProblems } from './create/data.ts';
-import { createMade } from './create/generator.ts';
+import { createGenerated } from './create/generator.ts';
 import { deletionFlags } from './delete.ts';
 import { parseLabels } from './expose.ts';
 import { runAttached } from './run-attached.ts';
@@ -49,7 +49,7 @@ export const run: Command = {
     const [name, ...args] = shell.words;
     if (name === undefined) throw usageError('run', 'NAME is required for run');
     checkFlags(shell);
-    const pod = yield* createMade(shell, overridden(shell, podOf(shell, name, args)), LATE);
+    const pod = yield* createGenerated(shell, overridden(shell, podOf(shell, name, args)), LATE);
     const service = shell.flags.on('expose') ? yield* exposePod(shell, name) : undefined;
     if (isAttached(shell)) yield* runAttached(shell, service ? [pod, service] : [pod]);
     else report(shell, 'created', pod, true);
@@ -63,18 +63,18 @@ const isAttached = ({ flags }: Shell): boolean => flags.on('attach') || (!flags.
 
 function checkFlags(shell: Shell): void {
   const { flags } = shell;
-  const wrong = (message: string): KubectlError => usageError('run', message);
+  const runUsageError = (message: string): KubectlError => usageError('run', message);
   const [image, restart, pull] = [flags.text('image'), flags.text('restart'), flags.text('image-pull-policy')];
-  if (flags.durationUs('pod-running-timeout') <= 0) throw wrong('--pod-running-timeout must be higher than zero');
+  if (flags.durationUs('pod-running-timeout') <= 0) throw runUsageError('--pod-running-timeout must be higher than zero');
   if (image === '') throw new KubectlError('--image is required');
   if (!parseImageName(image)) throw new KubectlError(`Invalid image name ${JSON.stringify(image)}: invalid reference format`);
-  if (flags.on('tty') && !flags.on('stdin')) throw wrong('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.on('expose') && flags.text('port') === '') throw wrong('--port must be set when exposing a service');
-  if (!RESTART_POLICIES.includes(restart)) throw wrong(`invalid restart policy: ${restart}`);
-  if (flags.on('rm') && !isAttached(shell)) throw wrong('--rm should only be used for attached containers');
+  if (flags.on('tty') && !flags.on('stdin')) throw runUsageError('-i/--stdin is required for containers with -t/--tty=true');
+  if (flags.on('expose') && flags.text('port') === '') throw runUsageError('--port must be set when exposing a service');
+  if (!RESTART_POLICIES.includes(restart)) throw runUsageError(`invalid restart policy: ${restart}`);
+  if (flags.on('rm') && !isAttached(shell)) throw runUsageError('--rm should only be used for attached containers');
   if (isAttached(shell) && dryRunOf(shell) !== 'none')
-    throw wrong("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
-  if (!PULL_POLICIES.includes(pull)) throw wrong(`invalid image pull policy: ${pull}`);
+    throw runUsageError("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
+  if (!PULL_POLICIES.includes(pull)) throw runUsageError(`invalid image pull policy: ${pull}`);
 }
 
 function portOf({ flags }: Shell): number | undefined {
@@ -118,7 +118,7 @@ function podOf(shell: Shell, name: string, args: readonly string[]): JsonObject 
 }
 
 /** Creates a Service with the pod's name and port. It is reported before the pod. */
-function* exposePod(shell: Shell, name: string): Work<JsonObject | undefined> {
+function* exposePod(shell: Shell, name: string): Task<JsonObject | undefined> {
   const text = shell.flags.text('labels');
   const port = portOf(shell) ?? 0;
   const service = {
@@ -129,7 +129,7 @@ function* exposePod(shell: Shell, name: string): Work<JsonObject | undefined> {
     status: { loadBalancer: {} },
   };
   try {
-    const created = yield* createMade(shell, service, LATE);
+    const created = yield* createGenerated(shell, service, LATE);
     report(shell, 'created', created, true);
     if (shell.flags.text('output') === 'yaml') shell.print('---');
     return created;

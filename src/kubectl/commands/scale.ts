@@ -5,17 +5,17 @@ import { gvrOf } from '../../sim/api/kind.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { getRequest, patchRequest, updateRequest } from '../../sim/client/requests.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
 import { poll } from '../polling.ts';
 import { DRY_RUN, OUTPUT_FLAGS, dryRunOf, report, requirePrinter } from '../print.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Item } from '../resources.ts';
 import { selectedItems } from '../selection.ts';
 import { fetch, send } from '../shell.ts';
 import type { Shell } from '../shell.ts';
-import { RECORD, writing } from '../writes.ts';
+import { RECORD, withWriteOptions } from '../writes.ts';
 import { record } from './patch.ts';
 
 export const scale: Command = {
@@ -50,11 +50,11 @@ export const scale: Command = {
   },
 };
 
-function* scaleItem(shell: Shell, item: Item): Work {
+function* scaleItem(shell: Shell, item: Item): Task {
   const replicas = shell.flags.number('replicas');
   const set = dryRunOf(shell) === 'client' ? replicas : yield* poll(shell, SECOND_US, 300 * SECOND_US, () => resize(shell, item, replicas));
   if (set === undefined) throw new KubectlError('context deadline exceeded');
-  if (dryRunOf(shell) === 'none') yield* untilSized(shell, item, replicas);
+  if (dryRunOf(shell) === 'none') yield* waitForReplicas(shell, item, replicas);
   if (dryRunOf(shell) !== 'client') yield* record(shell, item);
   const { group } = item.kind;
   report(
@@ -70,7 +70,7 @@ const scaleOf = ({ kind, namespace, name }: Item): ReturnType<typeof getRequest>
 });
 
 /** Returns the resulting replica count, or undefined after a conflict, which needs a retry. */
-function* resize(shell: Shell, item: Item, replicas: number): Work<number | undefined> {
+function* resize(shell: Shell, item: Item, replicas: number): Task<number | undefined> {
   const { flags } = shell;
   const [size, version] = [flags.number('current-replicas'), flags.text('resource-version')];
   const isConditional = size !== -1 || version !== '';
@@ -86,14 +86,14 @@ function* resize(shell: Shell, item: Item, replicas: number): Work<number | unde
         name: item.name,
       }
     : patchRequest(gvrOf(item.kind), item.namespace, item.name, 'merge', { spec: { replicas } }, 'scale');
-  const response = yield* send(shell, writing(shell, request));
+  const response = yield* send(shell, withWriteOptions(shell, request));
   if (response.code === 409) return undefined;
-  if (isRefused(response)) throw refusal(response);
+  if (isErrorResponse(response)) throw serverError(response);
   return (response.body as unknown as Scale).spec?.replicas ?? 0;
 }
 
 /** --timeout: waits until the requested number of replicas exist. */
-function* untilSized(shell: Shell, item: Item, replicas: number): Work {
+function* waitForReplicas(shell: Shell, item: Item, replicas: number): Task {
   const forUs = shell.flags.durationUs('timeout');
   if (forUs === 0) return;
   const isSized = yield* poll(shell, SECOND_US, forUs, function* () {

@@ -1,20 +1,20 @@
 // kubectl wait (models kubectl's pkg/cmd/wait).
 import type { Json, JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
-import { JsonPathError, follow as followPath } from '../../sim/api/json-path.ts';
+import { JsonPathError, evaluatePath as followPath } from '../../sim/api/json-path.ts';
 import type { WatchEventType } from '../../sim/wire/api.ts';
 import type { Command } from '../command.ts';
 import { pathOf, relaxedPath } from '../custom-columns.ts';
 import { KubectlError } from '../errors.ts';
 import { FILE_FLAGS } from '../files.ts';
 import { bool, flag } from '../flags.ts';
-import { OUTPUT_FLAGS, requirePrinter, say } from '../print.ts';
-import type { Work } from '../program.ts';
+import { OUTPUT_FLAGS, requirePrinter, printResult } from '../print.ts';
+import type { Task } from '../program.ts';
 import { ALL_NAMESPACES, SELECTOR_FLAGS, getObject } from '../resources.ts';
 import type { Item, Target } from '../resources.ts';
 import { selectedItems } from '../selection.ts';
 import type { Shell } from '../shell.ts';
-import { follow } from '../watching.ts';
+import { watchUntil } from '../watch-until.ts';
 
 /** Whether an object meets the condition. Throws KubectlError if the condition cannot be evaluated. */
 type Check = (object: JsonObject) => boolean;
@@ -45,14 +45,14 @@ export const wait: Command = {
     const timeoutUs = flags.durationUs('timeout');
     const untilUs = shell.unixUs + (timeoutUs < 0 ? WEEK_US : timeoutUs);
     const isForDelete = conditions.includes('delete');
-    const items = conditions.includes('create') ? yield* created(shell, untilUs) : yield* found(shell);
+    const items = conditions.includes('create') ? yield* waitForCreation(shell, untilUs) : yield* findItems(shell);
     if (isForDelete) forgetMissing(shell);
     for (const item of items) yield* waitFor(shell, item, conditions, timeoutUs === 0 ? 0 : untilUs);
     if (items.length === 0 && shell.errors.length === 0 && !isForDelete) throw new KubectlError('no matching resources found');
   },
 };
 
-const found = (shell: Shell): Work<readonly Item[]> =>
+const findItems = (shell: Shell): Task<readonly Item[]> =>
   selectedItems(shell, shell.words, { everything: shell.flags.on('all'), latest: true });
 
 /** Drops NotFound errors, since a missing object is already deleted. */
@@ -60,9 +60,9 @@ function forgetMissing({ errors }: Shell): void {
   errors.splice(0, errors.length, ...errors.filter(({ status }) => status?.code !== 404));
 }
 
-function* created(shell: Shell, untilUs: number): Work<readonly Item[]> {
+function* waitForCreation(shell: Shell, untilUs: number): Task<readonly Item[]> {
   for (;;) {
-    const items = yield* found(shell);
+    const items = yield* findItems(shell);
     const isMissing = shell.errors.every(({ status }) => status?.code === 404);
     if (!isMissing || (items.length > 0 && shell.errors.length === 0)) return items;
     forgetMissing(shell);
@@ -72,10 +72,10 @@ function* created(shell: Shell, untilUs: number): Work<readonly Item[]> {
 }
 
 /** Waits for each condition in turn. Failures are reported at the end and do not stop the wait for other objects. */
-function* waitFor(shell: Shell, item: Item, conditions: readonly Condition[], untilUs: number): Work {
+function* waitFor(shell: Shell, item: Item, conditions: readonly Condition[], untilUs: number): Task {
   try {
     for (const condition of conditions)
-      say(shell, 'condition met', condition === 'create' ? item.object : yield* met(shell, item, condition, untilUs));
+      printResult(shell, 'condition met', condition === 'create' ? item.object : yield* waitForCondition(shell, item, condition, untilUs));
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
     shell.errors.push(error);
@@ -83,7 +83,12 @@ function* waitFor(shell: Shell, item: Item, conditions: readonly Condition[], un
 }
 
 /** Returns the object once it meets the condition. If `untilUs` is 0, checks only once. */
-function* met(shell: Shell, item: Target & { readonly object: JsonObject }, condition: 'delete' | Check, untilUs: number): Work<unknown> {
+function* waitForCondition(
+  shell: Shell,
+  item: Target & { readonly object: JsonObject },
+  condition: 'delete' | Check,
+  untilUs: number,
+): Task<unknown> {
   const {
     kind: { plural },
     name,
@@ -95,19 +100,19 @@ function* met(shell: Shell, item: Target & { readonly object: JsonObject }, cond
     throw new KubectlError(`condition not met for ${plural}/${name}`);
   }
   let isThere = false;
-  const look = (event: WatchEventType, object: unknown): unknown => {
-    if (event === 'BOOKMARK') return isThere ? undefined : missing(item, condition);
+  const checkEvent = (event: WatchEventType, object: unknown): unknown => {
+    if (event === 'BOOKMARK') return isThere ? undefined : onObjectMissing(item, condition);
     isThere ||= event !== 'DELETED';
     if (condition === 'delete') return event === 'DELETED' ? object : undefined;
     return event !== 'DELETED' && condition(object as JsonObject) ? object : undefined;
   };
-  const object = yield* follow(shell, item, untilUs, look);
+  const object = yield* watchUntil(shell, item, untilUs, checkEvent);
   if (object === undefined) throw new KubectlError(`${TIMED_OUT} on ${plural}/${name}`);
   return { apiVersion: item.object['apiVersion'], kind: item.object['kind'], ...(object as object) };
 }
 
 /** Handles an object that was deleted between two checks. */
-function missing(
+function onObjectMissing(
   { kind: { plural, group }, name, object }: Target & { readonly object: JsonObject },
   condition: 'delete' | Check,
 ): unknown {
@@ -127,7 +132,7 @@ function conditionOf(text: string): Condition {
   throw new KubectlError(`unrecognized condition: ${JSON.stringify(text)}`);
 }
 
-interface Conditioned {
+interface WithConditions {
   readonly metadata?: { readonly generation?: number };
   readonly status?: {
     readonly observedGeneration?: number;
@@ -138,7 +143,7 @@ interface Conditioned {
 /** A condition only counts if the controller has observed the current generation. */
 function statusCondition(name: string, value: string): Check {
   return (object) => {
-    const { metadata, status } = object as Conditioned;
+    const { metadata, status } = object as WithConditions;
     const condition = status?.conditions?.find(({ type }) => type?.toLowerCase() === name.toLowerCase());
     const seen = condition?.observedGeneration ?? status?.observedGeneration;
     if (!condition || (seen !== undefined && seen < (metadata?.generation ?? 0))) return false;

@@ -4,7 +4,7 @@ import type { Describer } from './describer.ts';
 import { date } from './page.ts';
 import type { Lines } from './page.ts';
 import { readRequest } from './x509.ts';
-import type { Requested } from './x509.ts';
+import type { CertificateRequest } from './x509.ts';
 
 const SUBJECT: readonly (readonly [title: string, type: string])[] = [
   ['Organization', '2.5.4.10'],
@@ -44,20 +44,21 @@ function statusText(conditions: readonly string[], certificate: string | undefin
   return `${decision}${conditions.includes('Failed') ? ',Failed' : ''}${certificate ? ',Issued' : ''}`;
 }
 
-const listed = (title: string, values: readonly string[]): Lines => values.map((value, i) => `\t${i === 0 ? `${title}:` : ''}\t${value}`);
+const titledLines = (title: string, values: readonly string[]): Lines =>
+  values.map((value, i) => `\t${i === 0 ? `${title}:` : ''}\t${value}`);
 
-function requestLines({ subject, names }: Requested): Lines {
+function requestLines({ subject, names }: CertificateRequest): Lines {
   const { dns, email, uri, ip } = names;
-  const all = (type: string): readonly string[] => subject.filter((each) => each.type === type).map(({ value }) => value);
+  const subjectValues = (type: string): readonly string[] => subject.filter((each) => each.type === type).map(({ value }) => value);
   return [
     'Subject:',
-    `\tCommon Name:\t${all(COMMON_NAME).at(-1) ?? ''}`,
-    `\tSerial Number:\t${all(SERIAL_NUMBER).at(-1) ?? ''}`,
-    ...SUBJECT.flatMap(([title, type]) => listed(title, all(type))),
+    `\tCommon Name:\t${subjectValues(COMMON_NAME).at(-1) ?? ''}`,
+    `\tSerial Number:\t${subjectValues(SERIAL_NUMBER).at(-1) ?? ''}`,
+    ...SUBJECT.flatMap(([title, type]) => titledLines(title, subjectValues(type))),
     ...(dns.length + email.length + uri.length + ip.length === 0 ? [] : ['Subject Alternative Names:']),
-    ...listed('DNS Names', dns),
-    ...listed('Email Addresses', email),
-    ...listed('URIs', uri),
-    ...listed('IP Addresses', ip),
+    ...titledLines('DNS Names', dns),
+    ...titledLines('Email Addresses', email),
+    ...titledLines('URIs', uri),
+    ...titledLines('IP Addresses', ip),
   ];
 }

@@ -27,7 +27,7 @@ export function claimLines(claim: ClaimLike, nowMs?: number): Lines {
   return [
     ...(nowMs === undefined ? [] : [`Name:\t${metadata.name ?? ''}`, `Namespace:\t${metadata.namespace ?? ''}`]),
     `StorageClass:\t${classOf(claim)}`,
-    ...(nowMs === undefined ? [] : [`Status:\t${leavingOr(metadata, status?.phase, nowMs)}`]),
+    ...(nowMs === undefined ? [] : [`Status:\t${phaseOrTerminating(metadata, status?.phase, nowMs)}`]),
     `Volume:\t${spec?.volumeName ?? ''}`,
     ...metaLines(metadata, nowMs !== undefined),
     ...(nowMs === undefined ? [] : [`Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]`]),
@@ -54,6 +54,6 @@ function metaLines({ labels, annotations }: ObjectMeta, exists: boolean): readon
 }
 
 /** Shows Terminating instead of the phase for an object that is being deleted. */
-export function leavingOr({ deletionTimestamp }: ObjectMeta, phase: string | undefined, nowMs: number): string {
+export function phaseOrTerminating({ deletionTimestamp }: ObjectMeta, phase: string | undefined, nowMs: number): string {
   return deletionTimestamp ? `Terminating (lasts ${age(deletionTimestamp, nowMs)})` : (phase ?? '');
 }

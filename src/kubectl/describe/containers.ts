@@ -17,13 +17,13 @@ import { amountLines, date, yesOrNo } from './page.ts';
 import type { Lines } from './page.ts';
 
 /** The containers' owner. A pod supplies statuses and fieldRef values; a template's lines are prefixed with `space`. */
-export interface Of {
+export interface ContainerOwner {
   readonly pod?: Pod;
   readonly statuses?: readonly ContainerStatus[] | undefined;
   readonly space: string;
 }
 
-export function containerLines(title: string, containers: readonly Container[], of: Of): Lines {
+export function containerLines(title: string, containers: readonly Container[], of: ContainerOwner): Lines {
   return [
     `${of.space}${title}:${containers.length === 0 ? ' <none>' : ''}`,
     containers.flatMap((container) => [

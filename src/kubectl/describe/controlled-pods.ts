@@ -4,12 +4,12 @@ import { controllerOf } from '../../sim/api/meta.ts';
 import { PODS } from '../../sim/api/resources.ts';
 import { formatSelector, selectorOf } from '../../sim/api/selectors.ts';
 import { listRequest } from '../../sim/client/requests.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 
 /** `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`, of the pods that an object controls. */
-export function* podCounts(shell: Shell, { metadata }: ApiObject, selector: LabelSelector | undefined): Work<string> {
+export function* podCounts(shell: Shell, { metadata }: ApiObject, selector: LabelSelector | undefined): Task<string> {
   const { items } = yield* fetch<ListOf<Pod>>(
     shell,
     listRequest(PODS, metadata.namespace ?? '', { labelSelector: formatSelector(selectorOf(selector)) }),

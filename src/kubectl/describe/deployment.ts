@@ -45,9 +45,9 @@ export const deployment: Describer<Deployment, readonly ReplicaSet[]> = {
 function replicaSetLines(object: Deployment, sets: readonly ReplicaSet[]): Lines {
   if (sets.length === 0) return [];
   const { current, old } = splitByTemplate(object, sets);
-  const text = (some: readonly ReplicaSet[]): string =>
+  const formatReplicaSets = (some: readonly ReplicaSet[]): string =>
     some
       .map(({ metadata, spec, status }) => `${metadata.name ?? ''} (${status?.replicas ?? 0}/${spec?.replicas ?? 0} replicas created)`)
       .join(', ') || '<none>';
-  return [`OldReplicaSets:\t${text(old)}`, `NewReplicaSet:\t${text(current ? [current] : [])}`];
+  return [`OldReplicaSets:\t${formatReplicaSets(old)}`, `NewReplicaSet:\t${formatReplicaSets(current ? [current] : [])}`];
 }

@@ -1,5 +1,5 @@
 import type { ApiObject } from '../../sim/api/meta.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
 import type { Reference } from './events.ts';
 import type { Lines } from './page.ts';
@@ -11,7 +11,7 @@ export interface Describer<T = ApiObject, More = unknown> {
   /** The API version to fetch, regardless of the one named; defaults to v1. */
   readonly version?: string;
   /** Fetches related data from the API server. */
-  more?(shell: Shell, object: T): Work<More>;
+  more?(shell: Shell, object: T): Task<More>;
   lines(object: T, more: More, nowMs: number): Lines;
   /** The objects whose events are shown; defaults to the object itself. Some kinds show none. */
   events?(object: T): readonly Reference[];

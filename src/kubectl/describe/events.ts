@@ -7,7 +7,7 @@ import { EVENTS } from '../../sim/api/resources.ts';
 import { formatFieldSelector } from '../../sim/api/selectors.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import { KubectlError } from '../errors.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { attempt } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 import type { Lines } from './page.ts';
@@ -25,7 +25,7 @@ export function referenceTo({ kind, metadata: { name = '', namespace = '', uid =
 }
 
 /** Returns no events if listing them is forbidden. */
-export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Reference): Work<readonly Event[]> {
+export function* eventsAbout(shell: Shell, { name, namespace, kind, uid }: Reference): Task<readonly Event[]> {
   const fields = Object.entries({ kind, name, namespace, uid }).filter(
     ([field, value]) => value !== undefined && (field !== 'uid' || value !== ''),
   );

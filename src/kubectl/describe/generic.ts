@@ -5,7 +5,7 @@ import type { Describer } from './describer.ts';
 import { annotationLines, labelLines } from './page.ts';
 import type { Lines } from './page.ts';
 
-const SHOWN_ABOVE: ReadonlySet<string> = new Set([
+const HEADER_FIELDS: ReadonlySet<string> = new Set([
   '.metadata.managedFields',
   '.metadata.name',
   '.metadata.namespace',
@@ -31,7 +31,7 @@ export const generic: Describer = {
 function fieldLines(object: JsonObject, path: string): Lines {
   return Object.keys(object)
     .sort()
-    .filter((name) => !SHOWN_ABOVE.has(`${path}.${name}`))
+    .filter((name) => !HEADER_FIELDS.has(`${path}.${name}`))
     .flatMap((name): Lines => {
       const value = object[name] ?? null;
       const title = titleOf(name);

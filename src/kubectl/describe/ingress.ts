@@ -3,7 +3,7 @@ import { balancerCell } from '../../sim/api/kinds/service.ts';
 import { SERVICES } from '../../sim/api/resources.ts';
 import { getRequest } from '../../sim/client/requests.ts';
 import { KubectlError } from '../errors.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 import type { Describer } from './describer.ts';
@@ -59,7 +59,7 @@ function ruleLines(rules: readonly IngressRule[], backends: Backends, fallback: 
   ]);
 }
 
-function* backendText(shell: Shell, namespace: string, { service, resource }: IngressBackend): Work<string> {
+function* backendText(shell: Shell, namespace: string, { service, resource }: IngressBackend): Task<string> {
   if (!service) return resource ? `APIGroup: ${resource.apiGroup ?? '<none>'}, Kind: ${resource.kind}, Name: ${resource.name}` : '';
   const { name, port: { number = 0, name: portName = '' } = {} } = service;
   const text = `${name}:${number === 0 ? portName : number}`;

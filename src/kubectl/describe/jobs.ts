@@ -35,13 +35,13 @@ export const job: Describer<Job> = {
       ...(startTime && completionTime ? [`Duration:\t${humanDuration(elapsedMs(startTime, completionTime))}`] : []),
       ...ifAny('Active Deadline Seconds', spec.activeDeadlineSeconds, 's'),
       `Pods Statuses:\t${active} Active ${ready === undefined ? '' : `(${ready} Ready) `}/ ${succeeded} Succeeded / ${failed} Failed`,
-      ...(spec.completionMode === 'Indexed' ? [`Completed Indexes:\t${capped(completedIndexes) || '<none>'}`] : []),
+      ...(spec.completionMode === 'Indexed' ? [`Completed Indexes:\t${truncateIndexes(completedIndexes) || '<none>'}`] : []),
       ...templateLines(spec.template),
     ];
   },
 };
 
-function capped(indexes: string): string {
+function truncateIndexes(indexes: string): string {
   const comma = indexes.indexOf(',', INDEXES_LENGTH);
   return comma < 0 ? indexes : `${indexes.slice(0, comma + 1)}...`;
 }

@@ -4,7 +4,7 @@ import { formatQuantity, parseQuantity, quantityFromValue, quantityValue } from 
 import type { QuantityText } from '../../sim/api/quantity.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import { KubectlError } from '../errors.ts';
-import type { Work } from '../program.ts';
+import type { Task } from '../program.ts';
 import { attempt } from '../shell.ts';
 import type { ListOf, Shell } from '../shell.ts';
 import { NO_EVENTS } from './describer.ts';
@@ -76,7 +76,7 @@ export function datedConditionLines(conditions: readonly DatedCondition[]): Line
 }
 
 /** undefined: the server has no such resource. */
-function* listIn<T>(shell: Shell, name: string, resource: string): Work<readonly T[] | undefined> {
+function* listIn<T>(shell: Shell, name: string, resource: string): Task<readonly T[] | undefined> {
   const found = yield* attempt<ListOf<T>>(shell, listRequest({ group: '', version: 'v1', resource }, name, {}));
   if (!(found instanceof KubectlError)) return found.items;
   if (found.status?.code === 404) return undefined;

@@ -13,13 +13,13 @@ import type { Lines } from './page.ts';
 import { metaLines } from './workloads.ts';
 
 /** Objects related to a node. `pods` is undefined if the user may not list them. */
-interface Known {
+interface RelatedObjects {
   readonly pods: readonly Pod[] | undefined;
   readonly lease: Lease | KubectlError;
   readonly slices: readonly ResourceSlice[];
 }
 
-export const node: Describer<Node, Known> = {
+export const node: Describer<Node, RelatedObjects> = {
   kind: 'Node',
   *more(shell, { metadata: { name = '' } }) {
     const pods = yield* attempt<ListOf<Pod>>(

@@ -12,17 +12,17 @@ const MAX_ANNOTATION_LENGTH = 140;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Control characters must not reach a terminal (cli-runtime's terminalEscaper). */
-const escaped = (text: string): string => text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r');
+const escapeTerminal = (text: string): string => text.replaceAll('\u001b', '^[').replaceAll('\r', '\\r');
 
 export function pageText(lines: Lines): string {
   return alignTabs(rawText(lines), { minWidth: 0, padding: 2 });
 }
 
 /** Renders the lines without expanding their tabs. */
-export const rawText = (lines: Lines): string => escaped(indented(lines, ''));
+export const rawText = (lines: Lines): string => escapeTerminal(indentLines(lines, ''));
 
-function indented(lines: Lines, indent: string): string {
-  return lines.map((line) => (typeof line === 'string' ? `${indent}${line}\n` : indented(line, indent + INDENT))).join('');
+function indentLines(lines: Lines, indent: string): string {
+  return lines.map((line) => (typeof line === 'string' ? `${indent}${line}\n` : indentLines(line, indent + INDENT))).join('');
 }
 
 /** `Title:` with the first value beside it and the others below that. */
@@ -35,19 +35,19 @@ export function ifAny(title: string, value: string | number | boolean | undefine
   return value === undefined || value === '' ? [] : [`${title}:\t${value}${unit}`];
 }
 
-type Texts = Readonly<Record<string, string>> | undefined;
+type StringMap = Readonly<Record<string, string>> | undefined;
 
 export const sortedEntries = <T>(members: Readonly<Record<string, T>> | undefined): readonly (readonly [string, T])[] =>
   Object.entries(members ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
 
-export function labelLines(title: string, labels: Texts): readonly string[] {
+export function labelLines(title: string, labels: StringMap): readonly string[] {
   return column(
     title,
     sortedEntries(labels).map(([key, value]) => `${key}=${value}`),
   );
 }
 
-export function annotationLines(title: string, annotations: Texts): readonly string[] {
+export function annotationLines(title: string, annotations: StringMap): readonly string[] {
   return column(
     title,
     sortedEntries(annotations)
@@ -57,12 +57,12 @@ export function annotationLines(title: string, annotations: Texts): readonly str
         const isShort = bytesOfText(key + value).length + 2 <= MAX_ANNOTATION_LENGTH && !value.includes('\n');
         return isShort
           ? [`${key}: ${value}`]
-          : [`${key}:`, ...value.split('\n').map((line) => `  ${shortened(line, MAX_ANNOTATION_LENGTH - 2)}`)];
+          : [`${key}:`, ...value.split('\n').map((line) => `  ${truncateBytes(line, MAX_ANNOTATION_LENGTH - 2)}`)];
       }),
   );
 }
 
-export function shortened(text: string, maxBytes: number): string {
+export function truncateBytes(text: string, maxBytes: number): string {
   const bytes = bytesOfText(text);
   return bytes.length > maxBytes ? `${utf8Text(bytes.slice(0, maxBytes))}...` : text;
 }

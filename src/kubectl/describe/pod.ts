@@ -2,7 +2,7 @@ import type { Pod } from '../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../sim/api/meta.ts';
 import { controllerOf } from '../../sim/api/meta.ts';
 import { qosClass } from '../../sim/api/qos.ts';
-import { leavingOr } from './claim-lines.ts';
+import { phaseOrTerminating } from './claim-lines.ts';
 import { containerLines, resourceLines, seccompLines } from './containers.ts';
 import type { Describer } from './describer.ts';
 import { referenceTo } from './events.ts';
@@ -15,7 +15,7 @@ const MIRROR = 'kubernetes.io/config.mirror';
 
 export const pod: Describer<Pod> = {
   kind: 'Pod',
-  lines: (object, _, nowMs) => [...headLines(object, nowMs), ...addressLines(object), ...partLines(object), ...placeLines(object)],
+  lines: (object, _, nowMs) => [...headLines(object, nowMs), ...addressLines(object), ...partLines(object), ...placementLines(object)],
   /** Events of a static pod use the UID of the kubelet's copy, not that of the mirror pod. */
   events(object) {
     const { kind: _, uid, ...rest } = referenceTo(object);
@@ -42,7 +42,7 @@ function headLines({ metadata, spec, status }: Pod, nowMs: number): Lines {
     ...(startTime ? [`Start Time:\t${date(startTime)}`] : []),
     ...labelLines('Labels', metadata.labels),
     ...annotationLines('Annotations', metadata.annotations),
-    `Status:\t${isLeaving ? leavingOr(metadata, phase, nowMs) : phase}`,
+    `Status:\t${isLeaving ? phaseOrTerminating(metadata, phase, nowMs) : phase}`,
     ...(isLeaving ? [`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`] : []),
     ...ifAny('Reason', reason),
     ...ifAny('Message', message),
@@ -75,7 +75,7 @@ function partLines(object: Pod): Lines {
   ];
 }
 
-function placeLines({ spec, status }: Pod): Lines {
+function placementLines({ spec, status }: Pod): Lines {
   const { readinessGates = [], volumes, nodeSelector, tolerations, schedulingGroup } = spec ?? { containers: [] };
   const conditions = status?.conditions ?? [];
   const statusOf = (type: string): string => conditions.find((each) => each.type === type)?.status ?? '<none>';

@@ -6,7 +6,7 @@ import type { Describer } from './describer.ts';
 import { table } from './page.ts';
 import { metaLines } from './workloads.ts';
 
-const ofRole = (kind: string): Describer<Role | ClusterRole> => ({
+const roleDescriber = (kind: string): Describer<Role | ClusterRole> => ({
   kind: `${kind}.rbac.authorization.k8s.io`,
   lines: (object) => [
     `Name:\t${object.metadata.name ?? ''}`,
@@ -17,7 +17,7 @@ const ofRole = (kind: string): Describer<Role | ClusterRole> => ({
   ...NO_EVENTS,
 });
 
-const ofBinding = (kind: string): Describer<RoleBinding | ClusterRoleBinding> => ({
+const bindingDescriber = (kind: string): Describer<RoleBinding | ClusterRoleBinding> => ({
   kind: `${kind}.rbac.authorization.k8s.io`,
   lines: (object) => [
     `Name:\t${object.metadata.name ?? ''}`,
@@ -33,4 +33,9 @@ const ofBinding = (kind: string): Describer<RoleBinding | ClusterRoleBinding> =>
   ...NO_EVENTS,
 });
 
-export const roles = [ofRole('Role'), ofRole('ClusterRole'), ofBinding('RoleBinding'), ofBinding('ClusterRoleBinding')];
+export const roles = [
+  roleDescriber('Role'),
+  roleDescriber('ClusterRole'),
+  bindingDescriber('RoleBinding'),
+  bindingDescriber('ClusterRoleBinding'),
+];

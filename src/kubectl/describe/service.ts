@@ -13,7 +13,7 @@ import type { Lines } from './page.ts';
 import { metaLines, nameLines } from './workloads.ts';
 
 /** The maximum number of endpoints to list. */
-const MAX_SHOWN = 3;
+const MAX_ENDPOINTS = 3;
 
 export const slicesRequest = (namespace: string, service: string): RequestSpec =>
   listRequest(ENDPOINT_SLICES, namespace, { labelSelector: `kubernetes.io/service-name=${service}` });
@@ -83,12 +83,12 @@ export function endpointsText(slices: readonly EndpointSlice[], portName: string
         conditions,
       } of endpoints ?? []) {
         // Even an endpoint that is not ready makes the real kubectl report that there are more.
-        isMore ||= shown.length === MAX_SHOWN;
+        isMore ||= shown.length === MAX_ENDPOINTS;
         if (conditions?.ready === false) continue;
         ready++;
         if (!isMore) shown.push(port ? `${address.includes(':') ? `[${address}]` : address}:${port.port ?? 0}` : address);
       }
     }
   }
-  return isMore ? `${shown.join(',')} + ${ready - MAX_SHOWN} more...` : shown.join(',');
+  return isMore ? `${shown.join(',')} + ${ready - MAX_ENDPOINTS} more...` : shown.join(',');
 }

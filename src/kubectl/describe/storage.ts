@@ -14,7 +14,7 @@ import { PODS } from '../../sim/api/resources.ts';
 import { listRequest } from '../../sim/client/requests.ts';
 import { fetch } from '../shell.ts';
 import type { ListOf } from '../shell.ts';
-import { claimLines, classOf, leavingOr } from './claim-lines.ts';
+import { claimLines, classOf, phaseOrTerminating } from './claim-lines.ts';
 import type { Describer } from './describer.ts';
 import { column, date, yesOrNo } from './page.ts';
 import type { Lines } from './page.ts';
@@ -31,7 +31,7 @@ export const persistentVolume: Describer<PersistentVolume> = {
       ...metaLines(object),
       `Finalizers:\t[${(metadata.finalizers ?? []).join(' ')}]`,
       `StorageClass:\t${classOf(object)}`,
-      `Status:\t${leavingOr(metadata, status?.phase, nowMs)}`,
+      `Status:\t${phaseOrTerminating(metadata, status?.phase, nowMs)}`,
       `Claim:\t${claimRef ? `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}` : ''}`,
       `Reclaim Policy:\t${spec.persistentVolumeReclaimPolicy ?? ''}`,
       `Access Modes:\t${accessModes(spec.accessModes)}`,

@@ -3,7 +3,7 @@ import type { Json, JsonObject, PersistentVolumeSpec, ProjectedVolumeSource, Vol
 import { goValue } from '../../go/format.ts';
 import { milliValue } from '../../sim/api/quantity.ts';
 import { claimLines } from './claim-lines.ts';
-import { column, shortened, sortedEntries } from './page.ts';
+import { column, truncateBytes, sortedEntries } from './page.ts';
 import type { Lines } from './page.ts';
 
 /** A title, a field name and the value to show if it is absent (Go's zero value or a placeholder); or a function for custom lines. */
@@ -15,9 +15,9 @@ interface Source {
 
 /** The text for a missing reference. */
 const NO_REFERENCE = 'nil';
-const text = (title: string, member: string): Field => [title, member, ''];
+const stringField = (title: string, member: string): Field => [title, member, ''];
 const readOnly: Field = ['ReadOnly', 'readOnly', false];
-const fsType = text('FSType', 'fsType');
+const fsType = stringField('FSType', 'fsType');
 const secretRef: Field = ['SecretRef', 'secretRef', NO_REFERENCE];
 const optional: Field = ['Optional', 'optional', false];
 
@@ -25,31 +25,31 @@ const attributes = ({ volumeAttributes }: JsonObject): Lines =>
   column(
     'VolumeAttributes',
     sortedEntries(volumeAttributes as Readonly<Record<string, string>> | undefined).map(
-      ([key, value]) => `    ${shortened(`${key}=${value}`, 140)}`,
+      ([key, value]) => `    ${truncateBytes(`${key}=${value}`, 140)}`,
     ),
   );
 
 const glusterfs: Source = {
   type: "Glusterfs (a Glusterfs mount on the host that shares a pod's lifetime)",
-  fields: [text('EndpointsName', 'endpoints'), text('Path', 'path'), readOnly],
+  fields: [stringField('EndpointsName', 'endpoints'), stringField('Path', 'path'), readOnly],
 };
 const azureFile: Source = {
   type: 'AzureFile (an Azure File Service mount on the host and bind mount to the pod)',
-  fields: [text('SecretName', 'secretName'), text('ShareName', 'shareName'), readOnly],
+  fields: [stringField('SecretName', 'secretName'), stringField('ShareName', 'shareName'), readOnly],
 };
 const csi: Source = {
   type: 'CSI (a Container Storage Interface (CSI) volume source)',
-  fields: [text('Driver', 'driver'), fsType, readOnly, attributes],
+  fields: [stringField('Driver', 'driver'), fsType, readOnly, attributes],
 };
 const scaleIO: Source = {
   type: 'ScaleIO (a persistent volume backed by a block device in ScaleIO)',
   fields: [
-    text('Gateway', 'gateway'),
-    text('System', 'system'),
-    text('Protection Domain', 'protectionDomain'),
-    text('Storage Pool', 'storagePool'),
-    text('Storage Mode', 'storageMode'),
-    text('VolumeName', 'volumeName'),
+    stringField('Gateway', 'gateway'),
+    stringField('System', 'system'),
+    stringField('Protection Domain', 'protectionDomain'),
+    stringField('Storage Pool', 'storagePool'),
+    stringField('Storage Mode', 'storageMode'),
+    stringField('VolumeName', 'volumeName'),
     fsType,
     readOnly,
   ],
@@ -57,36 +57,39 @@ const scaleIO: Source = {
 
 /** In the order in which kubectl checks them. */
 const SOURCES: Readonly<Record<string, Source>> = {
-  hostPath: { type: 'HostPath (bare host directory volume)', fields: [text('Path', 'path'), ['HostPathType', 'type', '<none>']] },
+  hostPath: { type: 'HostPath (bare host directory volume)', fields: [stringField('Path', 'path'), ['HostPathType', 'type', '<none>']] },
   emptyDir: {
     type: "EmptyDir (a temporary directory that shares a pod's lifetime)",
     fields: [
-      text('Medium', 'medium'),
+      stringField('Medium', 'medium'),
       ({ sizeLimit = '0' }) => [`SizeLimit:\t${milliValue(sizeLimit as string) > 0 ? goValue(sizeLimit) : '<unset>'}`],
     ],
   },
   gcePersistentDisk: {
     type: 'GCEPersistentDisk (a Persistent Disk resource in Google Compute Engine)',
-    fields: [text('PDName', 'pdName'), fsType, ['Partition', 'partition', 0], readOnly],
+    fields: [stringField('PDName', 'pdName'), fsType, ['Partition', 'partition', 0], readOnly],
   },
   awsElasticBlockStore: {
     type: 'AWSElasticBlockStore (a Persistent Disk resource in AWS)',
-    fields: [text('VolumeID', 'volumeID'), fsType, ['Partition', 'partition', 0], readOnly],
+    fields: [stringField('VolumeID', 'volumeID'), fsType, ['Partition', 'partition', 0], readOnly],
   },
   gitRepo: {
     type: 'GitRepo (a volume that is pulled from git when the pod is created)',
-    fields: [text('Repository', 'repository'), text('Revision', 'revision')],
+    fields: [stringField('Repository', 'repository'), stringField('Revision', 'revision')],
   },
-  secret: { type: 'Secret (a volume populated by a Secret)', fields: [text('SecretName', 'secretName'), optional] },
-  configMap: { type: 'ConfigMap (a volume populated by a ConfigMap)', fields: [text('Name', 'name'), optional] },
-  nfs: { type: 'NFS (an NFS mount that lasts the lifetime of a pod)', fields: [text('Server', 'server'), text('Path', 'path'), readOnly] },
+  secret: { type: 'Secret (a volume populated by a Secret)', fields: [stringField('SecretName', 'secretName'), optional] },
+  configMap: { type: 'ConfigMap (a volume populated by a ConfigMap)', fields: [stringField('Name', 'name'), optional] },
+  nfs: {
+    type: 'NFS (an NFS mount that lasts the lifetime of a pod)',
+    fields: [stringField('Server', 'server'), stringField('Path', 'path'), readOnly],
+  },
   iscsi: {
     type: "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod)",
     fields: [
-      text('TargetPortal', 'targetPortal'),
-      text('IQN', 'iqn'),
+      stringField('TargetPortal', 'targetPortal'),
+      stringField('IQN', 'iqn'),
       ['Lun', 'lun', 0],
-      text('ISCSIInterface', 'iscsiInterface'),
+      stringField('ISCSIInterface', 'iscsiInterface'),
       fsType,
       readOnly,
       ['Portals', 'portals', []],
@@ -99,7 +102,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   glusterfs,
   persistentVolumeClaim: {
     type: 'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
-    fields: [text('ClaimName', 'claimName'), readOnly],
+    fields: [stringField('ClaimName', 'claimName'), readOnly],
   },
   ephemeral: {
     type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
@@ -112,56 +115,59 @@ const SOURCES: Readonly<Record<string, Source>> = {
     type: "RBD (a Rados Block Device mount on the host that shares a pod's lifetime)",
     fields: [
       ['CephMonitors', 'monitors', []],
-      text('RBDImage', 'image'),
+      stringField('RBDImage', 'image'),
       fsType,
-      text('RBDPool', 'pool'),
-      text('RadosUser', 'user'),
-      text('Keyring', 'keyring'),
+      stringField('RBDPool', 'pool'),
+      stringField('RadosUser', 'user'),
+      stringField('Keyring', 'keyring'),
       secretRef,
       readOnly,
     ],
   },
   quobyte: {
     type: "Quobyte (a Quobyte mount on the host that shares a pod's lifetime)",
-    fields: [text('Registry', 'registry'), text('Volume', 'volume'), readOnly],
+    fields: [stringField('Registry', 'registry'), stringField('Volume', 'volume'), readOnly],
   },
   downwardAPI: { type: 'DownwardAPI (a volume populated by information about the pod)', fields: [downwardItems] },
   azureDisk: {
     type: 'AzureDisk (an Azure Data Disk mount on the host and bind mount to the pod)',
     fields: [
-      text('DiskName', 'diskName'),
-      text('DiskURI', 'diskURI'),
+      stringField('DiskName', 'diskName'),
+      stringField('DiskURI', 'diskURI'),
       ['Kind', 'kind', ''],
       fsType,
-      text('CachingMode', 'cachingMode'),
+      stringField('CachingMode', 'cachingMode'),
       readOnly,
     ],
   },
   vsphereVolume: {
     type: 'vSphereVolume (a Persistent Disk resource in vSphere)',
-    fields: [text('VolumePath', 'volumePath'), fsType, text('StoragePolicyName', 'storagePolicyName')],
+    fields: [stringField('VolumePath', 'volumePath'), fsType, stringField('StoragePolicyName', 'storagePolicyName')],
   },
-  cinder: { type: 'Cinder (a Persistent Disk resource in OpenStack)', fields: [text('VolumeID', 'volumeID'), fsType, readOnly, secretRef] },
+  cinder: {
+    type: 'Cinder (a Persistent Disk resource in OpenStack)',
+    fields: [stringField('VolumeID', 'volumeID'), fsType, readOnly, secretRef],
+  },
   photonPersistentDisk: {
     type: 'PhotonPersistentDisk (a Persistent Disk resource in photon platform)',
-    fields: [text('PdID', 'pdID'), fsType],
+    fields: [stringField('PdID', 'pdID'), fsType],
   },
-  portworxVolume: { type: 'PortworxVolume (a Portworx Volume resource)', fields: [text('VolumeID', 'volumeID')] },
+  portworxVolume: { type: 'PortworxVolume (a Portworx Volume resource)', fields: [stringField('VolumeID', 'volumeID')] },
   scaleIO,
   cephfs: {
     type: "CephFS (a CephFS mount on the host that shares a pod's lifetime)",
     fields: [
       ['Monitors', 'monitors', []],
-      text('Path', 'path'),
-      text('User', 'user'),
-      text('SecretFile', 'secretFile'),
+      stringField('Path', 'path'),
+      stringField('User', 'user'),
+      stringField('SecretFile', 'secretFile'),
       secretRef,
       readOnly,
     ],
   },
   storageos: {
     type: 'StorageOS (a StorageOS Persistent Disk resource)',
-    fields: [text('VolumeName', 'volumeName'), text('VolumeNamespace', 'volumeNamespace'), fsType, readOnly],
+    fields: [stringField('VolumeName', 'volumeName'), stringField('VolumeNamespace', 'volumeNamespace'), fsType, readOnly],
   },
   fc: {
     type: 'FC (a Fibre Channel disk)',
@@ -175,28 +181,31 @@ const SOURCES: Readonly<Record<string, Source>> = {
   azureFile,
   flexVolume: {
     type: 'FlexVolume (a generic volume resource that is provisioned/attached using an exec based plugin)',
-    fields: [text('Driver', 'driver'), fsType, secretRef, readOnly, ['Options', 'options', {}]],
+    fields: [stringField('Driver', 'driver'), fsType, secretRef, readOnly, ['Options', 'options', {}]],
   },
   flocker: {
     type: 'Flocker (a Flocker volume mounted by the Flocker agent)',
-    fields: [text('DatasetName', 'datasetName'), text('DatasetUUID', 'datasetUUID')],
+    fields: [stringField('DatasetName', 'datasetName'), stringField('DatasetUUID', 'datasetUUID')],
   },
   projected: {
     type: 'Projected (a volume that contains injected data from multiple sources)',
     fields: [(source) => projectedLines(source as unknown as ProjectedVolumeSource)],
   },
   csi,
-  image: { type: 'Image (a container image or OCI artifact)', fields: [text('Reference', 'reference'), text('PullPolicy', 'pullPolicy')] },
+  image: {
+    type: 'Image (a container image or OCI artifact)',
+    fields: [stringField('Reference', 'reference'), stringField('PullPolicy', 'pullPolicy')],
+  },
 };
 
 /** Adds the sources that are specific to PersistentVolumes or show more detail for them. */
 const PERSISTENT_SOURCES: Readonly<Record<string, Source>> = {
   ...SOURCES,
-  local: { type: 'LocalVolume (a persistent volume backed by local storage on a node)', fields: [text('Path', 'path')] },
+  local: { type: 'LocalVolume (a persistent volume backed by local storage on a node)', fields: [stringField('Path', 'path')] },
   glusterfs: { ...glusterfs, fields: glusterfs.fields.toSpliced(1, 0, ['EndpointsNamespace', 'endpointsNamespace', '<unset>']) },
-  azureFile: { ...azureFile, fields: azureFile.fields.toSpliced(1, 0, text('SecretNamespace', 'secretNamespace')) },
+  azureFile: { ...azureFile, fields: azureFile.fields.toSpliced(1, 0, stringField('SecretNamespace', 'secretNamespace')) },
   scaleIO: { ...scaleIO, fields: scaleIO.fields.toSpliced(6, 0, secretNames) },
-  csi: { ...csi, fields: csi.fields.toSpliced(2, 0, text('VolumeHandle', 'volumeHandle')) },
+  csi: { ...csi, fields: csi.fields.toSpliced(2, 0, stringField('VolumeHandle', 'volumeHandle')) },
 };
 
 function sourceLines(from: unknown, sources: Readonly<Record<string, Source>>): Lines | undefined {
@@ -211,16 +220,16 @@ function sourceLines(from: unknown, sources: Readonly<Record<string, Source>>): 
     ...source.fields.flatMap((field): Lines => {
       if (typeof field === 'function') return field(value);
       const [title, member, absent] = field;
-      return [`${titled(title)}\t${shown(member, value[member] ?? absent)}`];
+      return [`${formatTitle(title)}\t${formatMember(member, value[member] ?? absent)}`];
     }),
   ];
 }
 
 /** Two titles are misprinted in the real kubectl. */
-const titled = (title: string): string => (title === 'ISCSIInterface' ? title : title === 'Kind' ? 'Kind: ' : `${title}:`);
+const formatTitle = (title: string): string => (title === 'ISCSIInterface' ? title : title === 'Kind' ? 'Kind: ' : `${title}:`);
 
 /** References are printed as Go prints pointers to them. */
-function shown(member: string, value: Json): string {
+function formatMember(member: string, value: Json): string {
   if (member !== 'secretRef' || value === NO_REFERENCE) return goValue(value);
   const { name = '', namespace } = value as { readonly name?: string; readonly namespace?: string };
   return namespace === undefined ? `&LocalObjectReference{Name:${name},}` : `&SecretReference{Name:${name},Namespace:${namespace},}`;

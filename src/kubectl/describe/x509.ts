@@ -10,7 +10,7 @@ interface Value {
   readonly bytes: Uint8Array;
 }
 
-export interface Requested {
+export interface CertificateRequest {
   /** By object identifier: `2.5.4.3` is the common name. */
   readonly subject: readonly { readonly type: string; readonly value: string }[];
   readonly names: Readonly<Record<'dns' | 'email' | 'uri' | 'ip', readonly string[]>>;
@@ -23,34 +23,34 @@ const ALTERNATIVE_NAMES = '2.5.29.17';
 /** Tags of a general name. */
 const NAME_TAGS = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 } as const;
 
-const NOTHING = new Uint8Array();
+const NO_BYTES = new Uint8Array();
 
 /** `request` is the base64-encoded PEM text from the object's spec. */
-export function readRequest(request: string): Requested {
+export function readRequest(request: string): CertificateRequest {
   const pem = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END CERTIFICATE REQUEST-----/.exec(latin1Text(request));
   if (!pem) throw new KubectlError('Error parsing CSR: PEM block type must be CERTIFICATE REQUEST');
   const [whole] = valuesIn(bytesOf(pem[1] ?? ''));
-  const [info] = inside(whole);
-  const [, name, , ...rest] = inside(info);
-  const subject = inside(name)
-    .flatMap(inside)
+  const [info] = childrenOf(whole);
+  const [, name, , ...rest] = childrenOf(info);
+  const subject = childrenOf(name)
+    .flatMap(childrenOf)
     .map((pair) => {
-      const [type, value] = inside(pair);
-      return { type: identifier(type), value: utf8Text(value?.bytes ?? NOTHING) };
+      const [type, value] = childrenOf(pair);
+      return { type: identifier(type), value: utf8Text(value?.bytes ?? NO_BYTES) };
     });
   return { subject, names: alternativeNames(rest.find(({ tag }) => tag === ATTRIBUTES)) };
 }
 
-function alternativeNames(attributes: Value | undefined): Requested['names'] {
-  const requested = inside(attributes)
-    .map(inside)
+function alternativeNames(attributes: Value | undefined): CertificateRequest['names'] {
+  const requested = childrenOf(attributes)
+    .map(childrenOf)
     .find(([type]) => identifier(type) === EXTENSION_REQUEST);
-  const extension = inside(requested?.[1])
-    .flatMap(inside)
-    .map(inside)
+  const extension = childrenOf(requested?.[1])
+    .flatMap(childrenOf)
+    .map(childrenOf)
     .find(([type]) => identifier(type) === ALTERNATIVE_NAMES);
-  const [list] = valuesIn(extension?.find(({ tag }) => tag === OCTETS)?.bytes ?? NOTHING);
-  const all = inside(list);
+  const [list] = valuesIn(extension?.find(({ tag }) => tag === OCTETS)?.bytes ?? NO_BYTES);
+  const all = childrenOf(list);
   const texts = (wanted: number): readonly string[] => all.filter(({ tag }) => tag === wanted).map(({ bytes }) => utf8Text(bytes));
   return {
     dns: texts(NAME_TAGS.dns),
@@ -62,7 +62,7 @@ function alternativeNames(attributes: Value | undefined): Requested['names'] {
   };
 }
 
-const inside = (value: Value | undefined): readonly Value[] => valuesIn(value?.bytes ?? NOTHING);
+const childrenOf = (value: Value | undefined): readonly Value[] => valuesIn(value?.bytes ?? NO_BYTES);
 
 function valuesIn(bytes: Uint8Array): readonly Value[] {
   const values: Value[] = [];
@@ -82,7 +82,7 @@ function valuesIn(bytes: Uint8Array): readonly Value[] {
 function identifier(value: Value | undefined): string {
   const numbers: number[] = [];
   let number = 0;
-  for (const byte of value?.bytes ?? NOTHING) {
+  for (const byte of value?.bytes ?? NO_BYTES) {
     number = number * 128 + (byte & 0x7f);
     if (byte >= 0x80) continue;
     if (numbers.length === 0) numbers.push(Math.min(2, Math.floor(number / 40)), number - Math.min(2, Math.floor(number / 40)) * 40);

@@ -2,15 +2,15 @@
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { goValue } from '../../go/format.ts';
 import { KubectlError } from '../errors.ts';
-import { fieldsOf, referred, valuesOf } from './schema.ts';
+import { fieldsOf, resolveRef, valuesOf } from './schema.ts';
 import type { GroupVersionKind, Schema } from './schema.ts';
-import { indented, wrapped } from './wrap.ts';
+import { indentText, wrapText } from './wrap.ts';
 
 /** The maximum number of enum values shown next to a field. */
 const MAX_VALUES = 4;
 /** The references already visited, to stop at recursive schemas. */
-type Seen = ReadonlySet<string>;
-const NOTHING_SEEN: Seen = new Set();
+type VisitedRefs = ReadonlySet<string>;
+const NONE_VISITED: VisitedRefs = new Set();
 
 export class Explainer {
   private readonly document: JsonObject;
@@ -25,29 +25,29 @@ export class Explainer {
   explain(kind: GroupVersionKind, path: readonly string[], write: (text: string) => void): void {
     write(`${kind.group === '' ? '' : `GROUP:      ${kind.group}\n`}KIND:       ${kind.kind}\nVERSION:    ${kind.version}\n\n`);
     const { schemas = {} } = this.document['components'] as { readonly schemas?: Readonly<Record<string, Schema>> };
-    const isWanted = ({ group, version, kind: name }: GroupVersionKind): boolean =>
+    const matchesKind = ({ group, version, kind: name }: GroupVersionKind): boolean =>
       name === kind.kind && group === kind.group && version === kind.version;
-    const schema = Object.values(schemas).find((each) => each['x-kubernetes-group-version-kind']?.some(isWanted));
+    const schema = Object.values(schemas).find((each) => each['x-kubernetes-group-version-kind']?.some(matchesKind));
     if (!schema)
       throw new KubectlError(`GVK map[group:${kind.group} kind:${kind.kind} version:${kind.version}] not found in OpenAPI schema`);
-    const text = this.textAt(schema, path, NOTHING_SEEN);
+    const text = this.textAt(schema, path, NONE_VISITED);
     if (text === '') throw new KubectlError(`field "${path.at(-1) ?? ''}" does not exist`);
     write(`${text}\n`);
   }
 
   /** Returns '' if the path does not exist. */
-  private textAt(schema: Schema, path: readonly string[], seen: Seen): string {
-    const resolved = referred(this.document, schema) ?? schema;
+  private textAt(schema: Schema, path: readonly string[], seen: VisitedRefs): string {
+    const resolved = resolveRef(this.document, schema) ?? schema;
     const [first, ...rest] = path;
-    if (first === undefined) return this.wholeText(resolved);
+    if (first === undefined) return this.schemaText(resolved);
     if (schema.$ref !== undefined && seen.has(schema.$ref)) return '';
     const field = resolved.properties?.[first];
     if (field)
       return (
         (rest.length === 0 ? `FIELD: ${first} <${this.typeOf(field)}>\n${longValues(field)}\n\n` : '') +
-        this.textAt(field, rest, NOTHING_SEEN)
+        this.textAt(field, rest, NONE_VISITED)
       );
-    const further = with_(seen, schema);
+    const further = markVisited(seen, schema);
     const inner = resolved.items ?? valuesOf(resolved);
     if (inner) return this.textAt(inner, path, further);
     for (const each of resolved.allOf ?? []) {
@@ -57,15 +57,15 @@ export class Explainer {
     return '';
   }
 
-  private wholeText(schema: Schema): string {
-    const fields = this.fieldList(schema, 1, NOTHING_SEEN);
+  private schemaText(schema: Schema): string {
+    const fields = this.fieldList(schema, 1, NONE_VISITED);
     const documentation = documentationText(schema, 0);
-    return `DESCRIPTION:\n${indented(wrapped(this.descriptionOf(schema) || '<empty>', 76), 4)}\n${documentation === '' ? '' : `\n${documentation}`}${fields === '' ? '' : `FIELDS:\n${fields}`}`;
+    return `DESCRIPTION:\n${indentText(wrapText(this.descriptionOf(schema) || '<empty>', 76), 4)}\n${documentation === '' ? '' : `\n${documentation}`}${fields === '' ? '' : `FIELDS:\n${fields}`}`;
   }
 
   /** The schema's description, followed by those of its component schemas. */
   private descriptionOf(schema: Schema): string {
-    const resolved = referred(this.document, schema) ?? schema;
+    const resolved = resolveRef(this.document, schema) ?? schema;
     const parts = [...(resolved.allOf ?? []), resolved.items, valuesOf(resolved)].filter((part) => part !== undefined);
     const own = resolved.description ? `${resolved.description}\n` : '';
     const inner = parts.map((part) => this.descriptionOf(part)).join('');
@@ -73,10 +73,10 @@ export class Explainer {
     return own === inner ? own : own + inner;
   }
 
-  private fieldList(schema: Schema, level: number, seen: Seen): string {
+  private fieldList(schema: Schema, level: number, seen: VisitedRefs): string {
     if (schema.$ref !== undefined && seen.has(schema.$ref)) return '';
-    const resolved = referred(this.document, schema) ?? schema;
-    const further = with_(seen, schema);
+    const resolved = resolveRef(this.document, schema) ?? schema;
+    const further = markVisited(seen, schema);
     const own = fieldsOf(resolved).map(
       ([name, field]) => this.fieldText(name, field, resolved, level) + (this.isRecursive ? this.fieldList(field, level + 1, further) : ''),
     );
@@ -89,7 +89,7 @@ export class Explainer {
     const head = `${' '.repeat(indent)}${name}\t<${this.typeOf(field)}>${owner.required?.includes(name) ? ' -required-' : ''}${shortValues(field, indent)}\n`;
     if (this.isRecursive) return head;
     const documentation = documentationText(field, indent + 2);
-    return `${head}${indented(wrapped(field.description || '<no description>', 78 - indent), indent + 2)}\n${documentation === '' ? '' : `\n${documentation}`}\n`;
+    return `${head}${indentText(wrapText(field.description || '<no description>', 78 - indent), indent + 2)}\n${documentation === '' ? '' : `\n${documentation}`}\n`;
   }
 
   /** `[]Container`, `map[string]string`, `Object`. */
@@ -99,13 +99,13 @@ export class Explainer {
     if (items) return `[]${this.typeOf(items)}`;
     if (values) return `map[string]${this.typeOf(values)}`;
     if (allOf?.length === 1 && allOf[0] && !properties) return this.typeOf(allOf[0]);
-    const found = $ref === undefined ? type : referred(this.document, schema)?.type;
+    const found = $ref === undefined ? type : resolveRef(this.document, schema)?.type;
     if (found !== undefined && found !== 'object') return found;
     return $ref?.split('/').at(-1)?.split('.').at(-1) || 'Object';
   }
 }
 
-const with_ = (seen: Seen, { $ref }: Schema): Seen => ($ref === undefined ? seen : new Set(seen).add($ref));
+const markVisited = (seen: VisitedRefs, { $ref }: Schema): VisitedRefs => ($ref === undefined ? seen : new Set(seen).add($ref));
 
 const valueTexts = ({ enum: values = [] }: Schema): readonly string[] => values.map((value) => (value === '' ? '""' : goValue(value)));
 const longValues = (schema: Schema): string =>
@@ -125,5 +125,5 @@ function shortValues(schema: Schema, indent: number): string {
 function documentationText({ externalDocs }: Schema, indent: number): string {
   if (!externalDocs) return '';
   const { description, url } = externalDocs;
-  return `${indented('EXTERNAL DOCS:', indent)}\n${description ? `${indented(wrapped(description, 76 - Math.max(0, indent - 2)), indent + (indent === 0 ? 4 : 2))}\n` : ''}${url ? `${indented(`URL: ${url}`, indent + (indent === 0 ? 4 : 2))}\n` : ''}`;
+  return `${indentText('EXTERNAL DOCS:', indent)}\n${description ? `${indentText(wrapText(description, 76 - Math.max(0, indent - 2)), indent + (indent === 0 ? 4 : 2))}\n` : ''}${url ? `${indentText(`URL: ${url}`, indent + (indent === 0 ? 4 : 2))}\n` : ''}`;
 }

@@ -22,7 +22,7 @@ export interface GroupVersionKind {
 }
 
 /** Resolves $ref; undefined if there is none or its target is missing. */
-export function referred(document: JsonObject, { $ref }: Schema): Schema | undefined {
+export function resolveRef(document: JsonObject, { $ref }: Schema): Schema | undefined {
   if ($ref === undefined) return undefined;
   let found: Json | undefined = document;
   for (const part of $ref.replace(/^#\//, '').split('/'))

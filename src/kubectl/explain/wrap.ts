@@ -1,5 +1,5 @@
 /** Wraps text between words (models go-wordwrap). Drops whitespace at the breaks and keeps existing line breaks. */
-export function wrapped(text: string, width: number): string {
+export function wrapText(text: string, width: number): string {
   return text
     .split('\n')
     .map((line) => wrappedLine(line, width))
@@ -23,7 +23,7 @@ function wrappedLine(line: string, width: number): string {
   return out;
 }
 
-export function indented(text: string, by: number): string {
+export function indentText(text: string, by: number): string {
   const indent = ' '.repeat(by);
   return indent + text.replaceAll('\n', `\n${indent}`);
 }

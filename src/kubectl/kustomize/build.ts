@@ -4,16 +4,16 @@ import { KubectlError } from '../errors.ts';
 import { fileNamed } from '../paths.ts';
 import type { Shell } from '../shell.ts';
 import { generate } from './generators.ts';
-import { joined, readKustomization, readResources } from './kustomization.ts';
+import { joinPath, readKustomization, readResources } from './kustomization.ts';
 import { withAffixes, withHashes } from './names.ts';
-import { patched } from './patches.ts';
+import { applyPatches } from './patches.ts';
 import { withReplacements } from './replacements.ts';
 import { groupVersionOf, idOf, kindOf, metaOf, newResource } from './resource.ts';
 import type { Resource } from './resource.ts';
 import { transform } from './transformers.ts';
 
 /** Kinds that others depend on come first. */
-const FIRST = [
+const FIRST_KINDS = [
   'Namespace',
   'ResourceQuota',
   'StorageClass',
@@ -42,26 +42,26 @@ const LAST = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
 function compare(a: Resource, b: Resource): number {
   const rank = (resource: Resource): number => {
     const kind = kindOf(resource);
-    return FIRST.includes(kind) ? FIRST.indexOf(kind) : FIRST.length + LAST.indexOf(kind) + 1;
+    return FIRST_KINDS.includes(kind) ? FIRST_KINDS.indexOf(kind) : FIRST_KINDS.length + LAST.indexOf(kind) + 1;
   };
-  const text = (resource: Resource): string => {
+  const sortKey = (resource: Resource): string => {
     const { group, version } = groupVersionOf(resource);
     const { namespace, name = '' } = metaOf(resource);
     return [group || '~G', version, kindOf(resource), namespace || '~X', name].join('|');
   };
-  return rank(a) - rank(b) || (text(a) < text(b) ? -1 : 1);
+  return rank(a) - rank(b) || (sortKey(a) < sortKey(b) ? -1 : 1);
 }
 
-function layer(shell: Shell, directory: string, asked: string, above: readonly string[]): readonly Resource[] {
+function buildLayer(shell: Shell, directory: string, asked: string, above: readonly string[]): readonly Resource[] {
   if (above.includes(directory))
     throw new KubectlError(`cycle detected: candidate root '/${directory}' contains visited root '/${directory}'`);
   const kustomization = readKustomization(shell, directory, asked);
   const resources: Resource[] = [];
   for (const path of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])]) {
-    const place = joined(directory, path);
+    const place = joinPath(directory, path);
     const isFolder = !fileNamed(shell, place) && shell.files.some(({ name }) => name.startsWith(`${place}/`));
     const found = isFolder
-      ? layer(shell, place, path, [...above, directory])
+      ? buildLayer(shell, place, path, [...above, directory])
       : readResources(shell, directory, path).map((object) => newResource(object));
     for (const resource of found) {
       const id = idOf(resource);
@@ -73,14 +73,14 @@ function layer(shell: Shell, directory: string, asked: string, above: readonly s
     }
   }
   const generated = generate(shell, directory, resources, kustomization);
-  const changed = transform(patched(shell, directory, generated, kustomization), kustomization);
+  const changed = transform(applyPatches(shell, directory, generated, kustomization), kustomization);
   const named = withAffixes(changed, kustomization.namePrefix ?? '', kustomization.nameSuffix ?? '');
   return withReplacements(named, kustomization.replacements);
 }
 
 /** The objects of a directory's kustomization. Throws KubectlError. */
 export function buildKustomization(shell: Shell, directory: string): readonly JsonObject[] {
-  return withHashes(layer(shell, joined('', directory), directory, []))
+  return withHashes(buildLayer(shell, joinPath('', directory), directory, []))
     .toSorted(compare)
     .map(({ object }) => object);
 }

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { KubectlError } from '../errors.ts';
 import { fileNamed } from '../paths.ts';
 import type { Shell } from '../shell.ts';
-import { joined } from './kustomization.ts';
+import { joinPath } from './kustomization.ts';
 import type { Generator, GeneratorOptions, Kustomization } from './kustomization.ts';
 import { kindOf, metaOf, newResource } from './resource.ts';
 import type { Resource } from './resource.ts';
@@ -14,7 +14,7 @@ type Kind = 'ConfigMap' | 'Secret';
 type Data = Record<string, string>;
 
 function textAt(shell: Shell, directory: string, path: string): string {
-  const place = joined(directory, path);
+  const place = joinPath(directory, path);
   const file = fileNamed(shell, place);
   if (!file)
     throw new KubectlError(
@@ -47,7 +47,7 @@ function dataOf(shell: Shell, directory: string, { literals = [], files = [], en
   return data;
 }
 
-function generated(kind: Kind, data: Data, generator: Generator, shared: GeneratorOptions = {}): Resource {
+function buildResource(kind: Kind, data: Data, generator: Generator, shared: GeneratorOptions = {}): Resource {
   const options = { ...shared, ...generator.options };
   const labels = { ...shared.labels, ...generator.options?.labels };
   const annotations = { ...shared.annotations, ...generator.options?.annotations };
@@ -79,7 +79,7 @@ export function generate(
   const { configMapGenerator = [], secretGenerator = [], generatorOptions } = kustomization;
   const all = [...resources];
   const make = (kind: Kind, generator: Generator): void => {
-    const made = generated(kind, dataOf(shell, directory, generator), generator, generatorOptions);
+    const made = buildResource(kind, dataOf(shell, directory, generator), generator, generatorOptions);
     const at = all.findIndex((each) => kindOf(each) === kind && each.names.includes(generator.name ?? ''));
     const old = all[at];
     const { behavior = 'create' } = generator;

@@ -108,7 +108,7 @@ const BUILT = new Set([
   'patchesJson6902',
   'replacements',
 ]);
-const OTHERS = new Set([
+const UNSUPPORTED_FIELDS = new Set([
   'buildMetadata',
   'components',
   'configurations',
@@ -130,7 +130,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
 };
 
 /** Resolves a path such as `a/../b` in a directory. The result is relative to the working directory. */
-export function joined(directory: string, path: string): string {
+export function joinPath(directory: string, path: string): string {
   const parts: string[] = [];
   for (const part of `${path.startsWith('/') ? '' : `${directory}/`}${path}`.split('/')) {
     if (part === '..') parts.pop();
@@ -146,7 +146,7 @@ const missingPath = (asked: string, path: string): string =>
 export function readKustomization(shell: Shell, directory: string, asked = directory): Kustomization {
   if (directory !== '' && !filesIn(shell, directory))
     throw new KubectlError(`must build at directory: not a valid directory: ${missingPath(asked, directory)}`);
-  const file = NAMES.map((name) => fileNamed(shell, joined(directory, name))).find((found) => found !== undefined);
+  const file = NAMES.map((name) => fileNamed(shell, joinPath(directory, name))).find((found) => found !== undefined);
   if (!file)
     throw new KubectlError(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '/${directory}'`,
@@ -158,12 +158,13 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
   const object = documents[0]?.object;
   if (!object) throw new KubectlError('kustomization.yaml is empty');
   for (const field of Object.keys(object)) {
-    if (OTHERS.has(field)) throw new KubectlError(`this kubectl does not support the field ${JSON.stringify(field)} in a kustomization`);
+    if (UNSUPPORTED_FIELDS.has(field))
+      throw new KubectlError(`this kubectl does not support the field ${JSON.stringify(field)} in a kustomization`);
     if (!BUILT.has(field)) throw new KubectlError(`invalid Kustomization: json: unknown field ${JSON.stringify(field)}`);
   }
   for (const [field, other] of Object.entries(INSTEAD))
     if (object[field] !== undefined)
-      shell.note(
+      shell.printStderr(
         `# Warning: '${field}' is deprecated. Please use '${other}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.`,
       );
   return object as Kustomization;
@@ -171,16 +172,16 @@ export function readKustomization(shell: Shell, directory: string, asked = direc
 
 /** The objects of a file that a kustomization names. */
 export function readResources(shell: Shell, directory: string, path: string): readonly JsonObject[] {
-  const place = joined(directory, path);
+  const place = joinPath(directory, path);
   const file = fileNamed(shell, place);
-  const refuse = (why: string, rest: string): KubectlError =>
+  const accumulationError = (why: string, rest: string): KubectlError =>
     new KubectlError(`accumulating resources: accumulation err='${why}': must build at directory: ${rest}`);
   if (!file) {
     const problem = missingPath(`/${place}`, place);
-    throw refuse(`accumulating resources from '${path}': ${problem}`, `not a valid directory: ${problem}`);
+    throw accumulationError(`accumulating resources from '${path}': ${problem}`, `not a valid directory: ${problem}`);
   }
   if (directory !== '' && !place.startsWith(`${directory}/`))
-    throw refuse(
+    throw accumulationError(
       `accumulating resources from '${path}': security; file '/${place}' is not in or below '/${directory}'`,
       `'/${place}': file is not directory`,
     );

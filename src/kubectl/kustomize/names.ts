@@ -6,7 +6,7 @@ import { kindOf, metaOf, withObject } from './resource.ts';
 import type { Resource } from './resource.ts';
 
 /** Kinds that are never renamed. */
-const FIXED = /^(?:Namespace|CustomResourceDefinition|APIService)$/;
+const UNRENAMED_KINDS = /^(?:Namespace|CustomResourceDefinition|APIService)$/;
 
 const inContainers = (...paths: readonly string[]): readonly string[] =>
   inPods(...CONTAINERS.flatMap((container) => paths.map((path) => `${container}/${path}`)));
@@ -32,12 +32,12 @@ const REFERENCES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Updates references to renamed resources. `fresh` holds the same resources as `before`, in the same order, with their new names. */
-function follow(before: readonly Resource[], fresh: readonly Resource[]): readonly Resource[] {
+function updateReferences(before: readonly Resource[], fresh: readonly Resource[]): readonly Resource[] {
   const changes = fresh.flatMap((resource, i) => {
     const [old, now] = [metaOf(before[i] ?? resource).name, metaOf(resource).name];
     return old === now || now === undefined ? [] : [{ kind: kindOf(resource), names: before[i]?.names ?? [], now }];
   });
-  const renamed =
+  const renamerFor =
     (kinds: (kind: string) => boolean) =>
     (name: Json | undefined): Json | undefined =>
       changes.find((change) => kinds(change.kind) && change.names.includes(name as string))?.now ?? name;
@@ -48,12 +48,12 @@ function follow(before: readonly Resource[], fresh: readonly Resource[]): readon
         object = changeAt(
           object,
           path,
-          renamed((each) => each === kind),
+          renamerFor((each) => each === kind),
         );
     for (const path of ['spec/scaleTargetRef', 'roleRef', 'subjects[]'])
       object = changeAt(object, path, (reference) => {
         const { kind, name } = (reference ?? {}) as { readonly kind?: string; readonly name?: string };
-        const now = renamed((each) => each === kind)(name);
+        const now = renamerFor((each) => each === kind)(name);
         return now === name ? reference : ({ ...(reference as object), name: now } as Json);
       });
     return object === resource.object ? resource : { ...resource, object };
@@ -61,7 +61,7 @@ function follow(before: readonly Resource[], fresh: readonly Resource[]): readon
 }
 
 const renameAll = (resources: readonly Resource[], nameOf: (resource: Resource) => string): readonly Resource[] =>
-  follow(
+  updateReferences(
     resources,
     resources.map((resource) =>
       withObject(
@@ -75,7 +75,7 @@ export function withAffixes(resources: readonly Resource[], prefix: string, suff
   if (prefix === '' && suffix === '') return resources;
   return renameAll(resources, (resource) => {
     const { name = '' } = metaOf(resource);
-    return FIXED.test(kindOf(resource)) ? name : `${prefix}${name}${suffix}`;
+    return UNRENAMED_KINDS.test(kindOf(resource)) ? name : `${prefix}${name}${suffix}`;
   });
 }
 

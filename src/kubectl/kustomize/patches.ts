@@ -5,17 +5,17 @@ import { applyMergePatch } from '../../sim/api/patch/merge.ts';
 import { applyStrategicMergePatch } from '../../sim/api/patch/strategic.ts';
 import { schemaOf } from '../../sim/api/schema.ts';
 import { KubectlError } from '../errors.ts';
-import { ownMapping } from '../mapping.ts';
+import { builtInMapping } from '../mapping.ts';
 import { parseManifest } from '../manifest.ts';
 import { fileNamed } from '../paths.ts';
 import type { Shell } from '../shell.ts';
-import { joined } from './kustomization.ts';
+import { joinPath } from './kustomization.ts';
 import type { Kustomization, PatchRule } from './kustomization.ts';
 import { groupVersionOf, idOf, isTarget, kindOf, metaOf, withObject } from './resource.ts';
 import type { Resource } from './resource.ts';
 
-function merged({ object }: Resource, patch: JsonObject): JsonObject {
-  const schema = ownMapping(object)?.schema;
+function applyMergePatchTo({ object }: Resource, patch: JsonObject): JsonObject {
+  const schema = builtInMapping(object)?.schema;
   const { name, namespace } = metaOf({ object });
   const changed = schema === undefined ? applyMergePatch(object, patch) : applyStrategicMergePatch(object, patch, schemaOf(schema));
   // A patch's name only selects its target; it does not rename it.
@@ -31,20 +31,22 @@ function apply(resources: readonly Resource[], patch: Json, target: PatchRule['t
     );
   }
   const wanted = { object: patch as JsonObject };
-  const isMeant = (resource: Resource): boolean =>
+  const isPatchTarget = (resource: Resource): boolean =>
     target
       ? isTarget(resource, target)
       : kindOf(resource) === kindOf(wanted) &&
         groupVersionOf(resource).group === groupVersionOf(wanted).group &&
         resource.names.includes(metaOf(wanted).name ?? '');
-  if (!target && !resources.some(isMeant)) {
+  if (!target && !resources.some(isPatchTarget)) {
     const id = idOf(wanted);
     throw new KubectlError(
       `no resource matches strategic merge patch "${id}": no matches for Id ${id}; failed to find unique target for patch ${id}`,
     );
   }
-  if ((patch as JsonObject)['$patch'] === 'delete') return resources.filter((resource) => !isMeant(resource));
-  return resources.map((resource) => (isMeant(resource) ? withObject(resource, merged(resource, patch as JsonObject)) : resource));
+  if ((patch as JsonObject)['$patch'] === 'delete') return resources.filter((resource) => !isPatchTarget(resource));
+  return resources.map((resource) =>
+    isPatchTarget(resource) ? withObject(resource, applyMergePatchTo(resource, patch as JsonObject)) : resource,
+  );
 }
 
 /** A list is a JSON patch. It is wrapped in an object, which the manifest parser requires. */
@@ -56,7 +58,7 @@ function readPatch(name: string, text: string): readonly Json[] {
   return documents.map(({ object }) => (isList ? (object['patch'] ?? null) : object));
 }
 
-export function patched(
+export function applyPatches(
   shell: Shell,
   directory: string,
   resources: readonly Resource[],
@@ -66,7 +68,7 @@ export function patched(
   const inline = patchesStrategicMerge.map((each): PatchRule => (/[\n{]/.test(each) ? { patch: each } : { path: each }));
   let all = resources;
   for (const { path, patch, target } of [...inline, ...patches, ...patchesJson6902]) {
-    const place = joined(directory, path ?? '');
+    const place = joinPath(directory, path ?? '');
     const text = patch ?? fileNamed(shell, place)?.text;
     if (text === undefined)
       throw new KubectlError(

@@ -13,7 +13,7 @@ const stepsOf = (path: string): readonly string[] =>
   (path.match(/\[[^\]]*\]|(?:\\.|[^.\\])+/g) ?? []).map((step) => step.replaceAll('\\.', '.'));
 
 /** Whether a path step selects this list item. */
-function isMeant(step: string, item: Json, index: number): boolean {
+function matchesStep(step: string, item: Json, index: number): boolean {
   const [, key = '', value] = /^\[([^=]*)=(.*)\]$/.exec(step) ?? [];
   return step === '*' || step === String(index) || (value !== undefined && asText(isObject(item) ? (item[key] ?? '') : item) === value);
 }
@@ -22,12 +22,12 @@ function valuesAt(value: Json | undefined, [step, ...rest]: readonly string[]): 
   if (value === undefined) return [];
   if (step === undefined) return [value];
   if (Array.isArray(value))
-    return (value as readonly Json[]).filter((item, i) => isMeant(step, item, i)).flatMap((item) => valuesAt(item, rest));
+    return (value as readonly Json[]).filter((item, i) => matchesStep(step, item, i)).flatMap((item) => valuesAt(item, rest));
   return isObject(value) ? valuesAt(value[step], rest) : [];
 }
 
 /** Returns undefined if the path does not exist and may not be created. */
-function replaced(
+function replaceAtPath(
   value: Json | undefined,
   [step, ...rest]: readonly string[],
   change: (old: Json | undefined) => Json,
@@ -36,11 +36,11 @@ function replaced(
   if (step === undefined) return value === undefined && !creates ? undefined : change(value);
   if (Array.isArray(value)) {
     const items = value as readonly Json[];
-    if (!items.some((item, i) => isMeant(step, item, i))) return undefined;
-    return items.map((item, i) => (isMeant(step, item, i) ? (replaced(item, rest, change, creates) ?? item) : item));
+    if (!items.some((item, i) => matchesStep(step, item, i))) return undefined;
+    return items.map((item, i) => (matchesStep(step, item, i) ? (replaceAtPath(item, rest, change, creates) ?? item) : item));
   }
   if (value !== undefined && !isObject(value)) return undefined;
-  const inner = replaced(value?.[step], rest, change, creates);
+  const inner = replaceAtPath(value?.[step], rest, change, creates);
   return inner === undefined ? undefined : { ...value, [step]: inner };
 }
 
@@ -58,7 +58,7 @@ function sourceValue(
 }
 
 /** With a delimiter, replaces one part of the old string, or adds a part at either end. */
-function changed(old: Json | undefined, value: Json, { delimiter, index = 0 }: FieldOptions): Json {
+function replacePart(old: Json | undefined, value: Json, { delimiter, index = 0 }: FieldOptions): Json {
   if (!delimiter) return value;
   const parts = asText(old ?? '').split(delimiter);
   if (index < 0) return [asText(value), ...parts].join(delimiter);
@@ -75,7 +75,7 @@ export function withReplacements(resources: readonly Resource[], replacements: r
       all = all.map((resource) => {
         if (!isTarget(resource, select) || reject.some((each) => isTarget(resource, each))) return resource;
         return fieldPaths.reduce((before, path) => {
-          const object = replaced(before.object, stepsOf(path), (old) => changed(old, value, options), options.create === true);
+          const object = replaceAtPath(before.object, stepsOf(path), (old) => replacePart(old, value, options), options.create === true);
           if (object === undefined) throw new KubectlError(`unable to find field ${JSON.stringify(path)} in replacement target`);
           return withObject(before, object as JsonObject);
         }, resource);

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import type { Target } from './kustomization.ts';
-import { ownMapping } from '../mapping.ts';
+import { builtInMapping } from '../mapping.ts';
 
 /** An object being transformed by the kustomization layers. */
 export interface Resource {
@@ -18,11 +18,11 @@ export interface Meta {
   readonly annotations?: Readonly<Record<string, string>>;
 }
 export const metaOf = ({ object }: Pick<Resource, 'object'>): Meta => (object['metadata'] ?? {}) as Meta;
-const text = (value: unknown): string => (typeof value === 'string' ? value : '');
-export const kindOf = ({ object }: Pick<Resource, 'object'>): string => text(object['kind']);
+const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');
+export const kindOf = ({ object }: Pick<Resource, 'object'>): string => stringOrEmpty(object['kind']);
 
 export function groupVersionOf({ object }: Pick<Resource, 'object'>): { readonly group: string; readonly version: string } {
-  const [first = '', second] = text(object['apiVersion']).split('/');
+  const [first = '', second] = stringOrEmpty(object['apiVersion']).split('/');
   return second === undefined ? { group: '', version: first } : { group: first, version: second };
 }
 
@@ -45,7 +45,7 @@ export function withObject(resource: Resource, object: JsonObject): Resource {
 }
 
 /** Unknown kinds are assumed to be namespaced. */
-export const isNamespaced = ({ object }: Pick<Resource, 'object'>): boolean => ownMapping(object)?.namespaced !== false;
+export const isNamespaced = ({ object }: Pick<Resource, 'object'>): boolean => builtInMapping(object)?.namespaced !== false;
 
 /** Matches labels or annotations against a selector of the form `a=b,c`. Other syntax is not supported. */
 const hasPairs = (pairs: Readonly<Record<string, string>> = {}, selector: string): boolean =>
@@ -56,16 +56,16 @@ const hasPairs = (pairs: Readonly<Record<string, string>> = {}, selector: string
 
 /** Names and kinds are matched as anchored regular expressions. */
 export function isTarget(resource: Resource, target: Target): boolean {
-  const fits = (pattern: string | undefined, ...texts: readonly string[]): boolean =>
+  const matchesAny = (pattern: string | undefined, ...texts: readonly string[]): boolean =>
     pattern === undefined || pattern === '' || texts.some((text) => new RegExp(`^(?:${pattern})$`).test(text));
   const { group, version } = groupVersionOf(resource);
   const { namespace = 'default', labels, annotations } = metaOf(resource);
   return (
-    fits(target.group, group) &&
-    fits(target.version, version) &&
-    fits(target.kind, kindOf(resource)) &&
-    fits(target.name, ...resource.names) &&
-    fits(target.namespace, namespace) &&
+    matchesAny(target.group, group) &&
+    matchesAny(target.version, version) &&
+    matchesAny(target.kind, kindOf(resource)) &&
+    matchesAny(target.name, ...resource.names) &&
+    matchesAny(target.namespace, namespace) &&
     (!target.labelSelector || hasPairs(labels, target.labelSelector)) &&
     (!target.annotationSelector || hasPairs(annotations, target.annotationSelector))
   );

@@ -8,22 +8,22 @@ import type { Resource } from './resource.ts';
 
 type Change = (resource: Resource) => JsonObject;
 
-const TEMPLATED = /^(?:Deployment|ReplicaSet|DaemonSet|StatefulSet|ReplicationController|Job)$/;
-const SELECTED = /^(?:Deployment|ReplicaSet|DaemonSet|StatefulSet)$/;
-const SCALED = /^(?:Deployment|ReplicaSet|StatefulSet|ReplicationController)$/;
+const KINDS_WITH_TEMPLATE = /^(?:Deployment|ReplicaSet|DaemonSet|StatefulSet|ReplicationController|Job)$/;
+const KINDS_WITH_SELECTOR = /^(?:Deployment|ReplicaSet|DaemonSet|StatefulSet)$/;
+const KINDS_WITH_REPLICAS = /^(?:Deployment|ReplicaSet|StatefulSet|ReplicationController)$/;
 
-const adding =
+const addPairs =
   (pairs: Pairs) =>
   (old: Json | undefined): Json => ({ ...(isObject(old) ? old : {}), ...pairs });
 
 /** The paths of a kind's template metadata. */
 function templatesOf(kind: string): readonly string[] {
-  if (TEMPLATED.test(kind)) return ['spec/template/metadata'];
+  if (KINDS_WITH_TEMPLATE.test(kind)) return ['spec/template/metadata'];
   return kind === 'CronJob' ? ['spec/jobTemplate/metadata', 'spec/jobTemplate/spec/template/metadata'] : [];
 }
 
 function selectorsOf(kind: string): readonly string[] {
-  if (SELECTED.test(kind)) return ['spec/selector/matchLabels'];
+  if (KINDS_WITH_SELECTOR.test(kind)) return ['spec/selector/matchLabels'];
   return kind === 'Service' || kind === 'ReplicationController' ? ['spec/selector'] : [];
 }
 
@@ -38,27 +38,27 @@ const FOUND_SELECTORS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-const labelled =
+const addLabels =
   ({ pairs = {}, includeSelectors = false, includeTemplates = false }: LabelRule): Change =>
   (resource) => {
     const kind = kindOf(resource);
     const templates = includeSelectors || includeTemplates ? templatesOf(kind).map((path) => `${path}/labels`) : [];
     const made = ['metadata/labels', ...templates, ...(includeSelectors ? selectorsOf(kind) : [])];
-    const object = made.reduce((changed, path) => changeAt(changed, path, adding(pairs), true), resource.object);
+    const object = made.reduce((changed, path) => changeAt(changed, path, addPairs(pairs), true), resource.object);
     const found = includeSelectors ? (FOUND_SELECTORS[kind] ?? []) : [];
-    return found.reduce((changed, path) => changeAt(changed, path, adding(pairs)), object);
+    return found.reduce((changed, path) => changeAt(changed, path, addPairs(pairs)), object);
   };
 
-const annotated =
+const addAnnotations =
   (pairs: Pairs): Change =>
   (resource) =>
     ['metadata', ...templatesOf(kindOf(resource))].reduce(
-      (object, path) => changeAt(object, `${path}/annotations`, adding(pairs), true),
+      (object, path) => changeAt(object, `${path}/annotations`, addPairs(pairs), true),
       resource.object,
     );
 
 /** Sets the namespace. A Namespace object is renamed to it. */
-const placed =
+const setNamespace =
   (namespace: string): Change =>
   (resource) => {
     const { object } = resource;
@@ -85,7 +85,7 @@ function withSubjects(resources: readonly Resource[], namespace: string): readon
 }
 
 /** Rewrites an image if its name matches the rule, regardless of its tag. */
-function renamed(image: string, { name = '', newName, newTag, digest }: ImageRule): string {
+function rewriteImage(image: string, { name = '', newName, newTag, digest }: ImageRule): string {
   const [, repository = image, tag = ''] = /^(.*?)((?::[^:/@]+)?(?:@.+)?)$/.exec(image) ?? [];
   if (repository !== name) return image;
   return `${newName ?? repository}${digest ? `@${digest}` : newTag === undefined ? tag : `:${newTag}`}`;
@@ -97,7 +97,7 @@ const withImage =
   (rule: ImageRule): Change =>
   ({ object }) =>
     IMAGES.reduce(
-      (changed, path) => changeAt(changed, path, (image) => (typeof image === 'string' ? renamed(image, rule) : image)),
+      (changed, path) => changeAt(changed, path, (image) => (typeof image === 'string' ? rewriteImage(image, rule) : image)),
       object,
     );
 
@@ -105,13 +105,13 @@ const withImage =
 export function transform(resources: readonly Resource[], kustomization: Kustomization): readonly Resource[] {
   const { namespace, labels = [], commonLabels, commonAnnotations, replicas = [], images = [] } = kustomization;
   const changes: readonly Change[] = [
-    ...(namespace ? [placed(namespace)] : []),
-    ...[...(commonLabels ? [{ pairs: commonLabels, includeSelectors: true }] : []), ...labels].map(labelled),
-    ...(commonAnnotations ? [annotated(commonAnnotations)] : []),
+    ...(namespace ? [setNamespace(namespace)] : []),
+    ...[...(commonLabels ? [{ pairs: commonLabels, includeSelectors: true }] : []), ...labels].map(addLabels),
+    ...(commonAnnotations ? [addAnnotations(commonAnnotations)] : []),
     ...replicas.map(
       ({ name = '', count = 0 }): Change =>
         (resource) =>
-          SCALED.test(kindOf(resource)) && resource.names.includes(name)
+          KINDS_WITH_REPLICAS.test(kindOf(resource)) && resource.names.includes(name)
             ? changeAt(resource.object, 'spec/replicas', () => count, true)
             : resource.object,
     ),

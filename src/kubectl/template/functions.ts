@@ -22,18 +22,18 @@ export function isTrue(value: Value): boolean {
 }
 
 const sizeOf = (value: Value): number => (typeof value === 'string' ? bytesOfText(value).length : Object.keys(value ?? {}).length);
-const isNothing = (value: Value): value is null | undefined => value === null || value === undefined;
+const isNil = (value: Value): value is null | undefined => value === null || value === undefined;
 
 function member(of: Value, key: Value): Value {
-  if (isNothing(of)) throw new CallError('index of nil pointer');
+  if (isNil(of)) throw new CallError('index of nil pointer');
   if (typeof of === 'object' && !Array.isArray(of)) {
     if (typeof key !== 'string')
-      throw new CallError(isNothing(key) ? 'value is nil; should be of type string' : `value has type ${goType(key)}; should be string`);
+      throw new CallError(isNil(key) ? 'value is nil; should be of type string' : `value has type ${goType(key)}; should be string`);
     return (of as JsonObject)[key];
   }
   if (typeof of !== 'object' && typeof of !== 'string') throw new CallError(`can't index item of type ${goType(of)}`);
   if (typeof key !== 'number')
-    throw new CallError(isNothing(key) ? 'cannot index slice/array with nil' : `cannot index slice/array with type ${goType(key)}`);
+    throw new CallError(isNil(key) ? 'cannot index slice/array with nil' : `cannot index slice/array with type ${goType(key)}`);
   if (key < 0 || key >= sizeOf(of)) throw new CallError(`index out of range: ${key}`);
   return typeof of === 'string' ? bytesOfText(of)[key] : (of as readonly Value[])[key];
 }
@@ -41,15 +41,15 @@ function member(of: Value, key: Value): Value {
 function exists([of, ...keys]: readonly Value[]): boolean {
   let at = of;
   for (const key of keys) {
-    if (isNothing(at) || typeof at !== 'object' || (typeof key === 'number') !== Array.isArray(at)) return false;
+    if (isNil(at) || typeof at !== 'object' || (typeof key === 'number') !== Array.isArray(at)) return false;
     at = Array.isArray(at) ? (at as readonly Value[])[Number(key)] : (at as JsonObject)[goValue(key)];
   }
-  return !isNothing(at);
+  return !isNil(at);
 }
 
 function slice([of, from = 0, to]: readonly Value[]): Value {
   if (typeof of !== 'string' && !Array.isArray(of))
-    throw new CallError(isNothing(of) ? 'slice of untyped nil' : `can't slice item of type ${goType(of)}`);
+    throw new CallError(isNil(of) ? 'slice of untyped nil' : `can't slice item of type ${goType(of)}`);
   const end = to ?? of.length;
   for (const index of [from, end])
     if (typeof index !== 'number' || index < 0 || index > of.length) throw new CallError(`index out of range: ${goValue(index)}`);
@@ -58,7 +58,7 @@ function slice([of, from = 0, to]: readonly Value[]): Value {
 }
 
 function equals(a: Value, b: Value): boolean {
-  if (isNothing(a) || isNothing(b)) return isNothing(a) && isNothing(b);
+  if (isNil(a) || isNil(b)) return isNil(a) && isNil(b);
   if (goType(a) !== goType(b)) throw new CallError(`incompatible types for comparison: ${goType(a)} and ${goType(b)}`);
   if (typeof a === 'object') throw new CallError(`non-comparable type ${goValue(a)}: ${goType(a)}`);
   return a === b;
@@ -71,13 +71,17 @@ function isLess(a: Value, b: Value): boolean {
   return (a as string) < (b as string);
 }
 
-const comparing = (compare: (a: Value, b: Value) => boolean): TemplateFunction => ({ least: 2, most: 2, run: ([a, b]) => compare(a, b) });
+const comparisonFunction = (compare: (a: Value, b: Value) => boolean): TemplateFunction => ({
+  least: 2,
+  most: 2,
+  run: ([a, b]) => compare(a, b),
+});
 
 /** fmt.Sprint only adds a space between operands when neither is a string. */
-const printed = (values: readonly Value[]): string =>
+const sprint = (values: readonly Value[]): string =>
   values.map((value, i) => (i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string' ? ' ' : '') + goValue(value)).join('');
-const escaped = (values: readonly Value[], pattern: RegExp, escape: (character: string) => string): string =>
-  printed(values).replace(pattern, escape);
+const sprintEscaped = (values: readonly Value[], pattern: RegExp, escape: (character: string) => string): string =>
+  sprint(values).replace(pattern, escape);
 const HTML: Readonly<Record<string, string>> = { '"': '&#34;', "'": '&#39;', '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
 function base64decode([text]: readonly Value[]): string {
@@ -93,28 +97,28 @@ export const FUNCTIONS: Readonly<Record<string, TemplateFunction | undefined>> =
     least: 1,
     most: 1,
     run: ([value]) => {
-      if (isNothing(value) || typeof value === 'number' || typeof value === 'boolean')
-        throw new CallError(isNothing(value) ? 'len of nil pointer' : `len of type ${goType(value)}`);
+      if (isNil(value) || typeof value === 'number' || typeof value === 'boolean')
+        throw new CallError(isNil(value) ? 'len of nil pointer' : `len of type ${goType(value)}`);
       return sizeOf(value);
     },
   },
   index: { least: 1, run: ([value, ...keys]) => keys.reduce(member, value) },
   slice: { least: 1, most: 4, run: slice },
-  print: { least: 0, run: printed },
+  print: { least: 0, run: sprint },
   println: { least: 0, run: (values) => `${values.map(goValue).join(' ')}\n` },
   printf: { least: 1, run: ([format, ...values]) => goSprintf(goValue(format), values) },
-  html: { least: 0, run: (values) => escaped(values, /["'&<>]/g, (c) => HTML[c] ?? c) },
+  html: { least: 0, run: (values) => sprintEscaped(values, /["'&<>]/g, (c) => HTML[c] ?? c) },
   js: {
     least: 0,
     run: (values) =>
-      escaped(values, /[\\'"<>&=\p{Cc}]/gu, (c) =>
+      sprintEscaped(values, /[\\'"<>&=\p{Cc}]/gu, (c) =>
         /[\\'"]/.test(c) ? `\\${c}` : `\\u${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
       ),
   },
   urlquery: {
     least: 0,
     run: (values) =>
-      encodeURIComponent(printed(values))
+      encodeURIComponent(sprint(values))
         .replaceAll('%20', '+')
         .replace(/[!'()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`),
   },
@@ -125,11 +129,11 @@ export const FUNCTIONS: Readonly<Record<string, TemplateFunction | undefined>> =
       return others.some((other) => equals(value, other));
     },
   },
-  ne: comparing((a, b) => !equals(a, b)),
-  lt: comparing(isLess),
-  le: comparing((a, b) => isLess(a, b) || equals(a, b)),
-  gt: comparing((a, b) => !isLess(a, b) && !equals(a, b)),
-  ge: comparing((a, b) => !isLess(a, b)),
+  ne: comparisonFunction((a, b) => !equals(a, b)),
+  lt: comparisonFunction(isLess),
+  le: comparisonFunction((a, b) => isLess(a, b) || equals(a, b)),
+  gt: comparisonFunction((a, b) => !isLess(a, b) && !equals(a, b)),
+  ge: comparisonFunction((a, b) => !isLess(a, b)),
   exists: { least: 1, run: exists },
   base64decode: { least: 1, most: 1, run: base64decode },
 };

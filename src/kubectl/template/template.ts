@@ -161,7 +161,7 @@ class Execution {
 
   private apply(at: Operand & { readonly kind: 'function' }, operands: readonly Operand[], dot: Value, last: readonly Value[]): Value {
     const { name } = at;
-    if (name === 'and' || name === 'or') return this.firstThat(name === 'or', at, operands, dot, last);
+    if (name === 'and' || name === 'or') return this.shortCircuit(name === 'or', at, operands, dot, last);
     const { least, most = Infinity, run } = FUNCTIONS[name] ?? { least: 0, run: () => undefined };
     const count = operands.length + last.length;
     if (count < least || count > most)
@@ -178,7 +178,7 @@ class Execution {
   }
 
   /** Short-circuit evaluation for `and` and `or`. */
-  private firstThat(truth: boolean, at: Operand, operands: readonly Operand[], dot: Value, last: readonly Value[]): Value {
+  private shortCircuit(truth: boolean, at: Operand, operands: readonly Operand[], dot: Value, last: readonly Value[]): Value {
     if (operands.length + last.length === 0) throw this.fail(at, `wrong number of args for ${at.text}: want at least 1 got 0`);
     let value: Value;
     for (const operand of operands) {

@@ -85,14 +85,14 @@ export function startServe(args: readonly string[]): Promise<{ readonly url: str
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   return new Promise((resolve, reject) => {
-    let said = '';
+    let printedText = '';
     const listen = (text: string): void => {
-      said += text;
-      const url = /on (http:\/\/\S+)/.exec(said)?.[1];
+      printedText += text;
+      const url = /on (http:\/\/\S+)/.exec(printedText)?.[1];
       if (url) resolve({ url, process: child });
     };
     child.stdout.setEncoding('utf8').on('data', listen);
     child.stderr.setEncoding('utf8').on('data', listen);
-    child.once('exit', (code) => reject(new Error(`serve ended with ${code}: ${said}`)));
+    child.once('exit', (code) => reject(new Error(`serve ended with ${code}: ${printedText}`)));
   });
 }

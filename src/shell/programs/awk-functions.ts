@@ -3,7 +3,7 @@ import type { AwkMemory } from './awk-memory.ts';
 import { fromInput, fromNumber, fromText } from './awk-values.ts';
 import type { Value } from './awk-values.ts';
 import { linearPattern } from './linear-pattern.ts';
-import { filled } from './printf.ts';
+import { formatOnce } from './printf.ts';
 
 const MATHS: Readonly<Record<string, (x: number) => number>> = {
   int: Math.trunc,
@@ -19,9 +19,9 @@ function part(text: string, from: number, length = Infinity): string {
   return text.slice(Math.max(0, Math.round(from) - 1), Math.max(0, Math.round(from) - 1 + length + Math.min(0, Math.round(from) - 1)));
 }
 
-export function formatted([format, ...values]: readonly Value[]): string {
+export function sprintf([format, ...values]: readonly Value[]): string {
   let next = 0;
-  return filled(format?.text ?? '', () => values[next++]?.text ?? '');
+  return formatOnce(format?.text ?? '', () => values[next++]?.text ?? '');
 }
 
 type AwkFunction = (values: readonly Value[], memory: AwkMemory) => Value;
@@ -32,7 +32,7 @@ export const FUNCTIONS: Readonly<Record<string, AwkFunction | undefined>> = {
   index: ([text, wanted]) => fromNumber((text?.text ?? '').indexOf(wanted?.text ?? '') + 1),
   toupper: ([text]) => fromText((text?.text ?? '').toUpperCase()),
   tolower: ([text]) => fromText((text?.text ?? '').toLowerCase()),
-  sprintf: (values) => fromText(formatted(values)),
+  sprintf: (values) => fromText(sprintf(values)),
   ...Object.fromEntries(Object.entries(MATHS).map(([name, of]): [string, AwkFunction] => [name, ([x]) => fromNumber(of(x?.number ?? 0))])),
 };
 
@@ -45,7 +45,7 @@ export function splitInto(array: Map<string, Value>, text: string, separator: st
 }
 
 /** Returns the result of `sub` or `gsub` and the number of matches. `&` in the replacement is the matched text. */
-export function replaced(text: string, pattern: RegExp, replacement: string, everywhere: boolean): readonly [string, number] {
+export function substitute(text: string, pattern: RegExp, replacement: string, everywhere: boolean): readonly [string, number] {
   let count = 0;
   const result = text.replace(linearPattern(pattern.source, everywhere ? 'g' : ''), (found) => {
     count++;

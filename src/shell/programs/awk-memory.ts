@@ -1,5 +1,5 @@
 import type { Value } from './awk-values.ts';
-import { AwkError, NOTHING, fromInput, fromNumber, fromText } from './awk-values.ts';
+import { AwkError, UNINITIALIZED, fromInput, fromNumber, fromText } from './awk-values.ts';
 import { linearPattern } from './linear-pattern.ts';
 
 /** Limit on loop iterations. */
@@ -23,12 +23,12 @@ export class AwkMemory {
   private steps = 0;
 
   get(name: string): Value {
-    return name === 'NF' ? fromNumber(this.fields.length) : (this.variables.get(name) ?? NOTHING);
+    return name === 'NF' ? fromNumber(this.fields.length) : (this.variables.get(name) ?? UNINITIALIZED);
   }
 
   set(name: string, value: Value): void {
     if (name !== 'NF') this.variables.set(name, value);
-    else this.join(this.padded(value.number));
+    else this.join(this.resizeFields(value.number));
   }
 
   array(name: string): Map<string, Value> {
@@ -49,13 +49,13 @@ export class AwkMemory {
 
   setField(number: number, text: string): void {
     if (number === 0) return this.read(text);
-    const fields = this.padded(Math.max(number, this.fields.length));
+    const fields = this.resizeFields(Math.max(number, this.fields.length));
     fields[number - 1] = text;
     this.join(fields);
   }
 
   /** Returns the line's fields, truncated or padded to `length`. */
-  private padded(length: number): string[] {
+  private resizeFields(length: number): string[] {
     if (length > FIELDS_MAX) throw new AwkError('out of memory');
     return Array.from({ length }, (_, i) => this.fields[i] ?? '');
   }

@@ -1,18 +1,18 @@
 // Compiles an awk program into closures.
 import type { AwkMemory } from './awk-memory.ts';
-import { formatted, FUNCTIONS, replaced, splitInto } from './awk-functions.ts';
+import { sprintf, FUNCTIONS, substitute, splitInto } from './awk-functions.ts';
 import { tokensOf } from './awk-tokens.ts';
 import { ARITHMETIC, AwkError, compare, COMPARISONS, fromNumber, fromText, fromTruth, isTrue } from './awk-values.ts';
 import type { Value } from './awk-values.ts';
 import { linearPattern } from './linear-pattern.ts';
-import { unescaped } from './printf.ts';
+import { decodeEscapes } from './printf.ts';
 
 type Expression = (memory: AwkMemory) => Value;
 /** The control-flow jump that a statement requests, if any. */
-type Left = 'next' | 'exit' | 'break' | 'continue' | undefined;
-type Statement = (memory: AwkMemory) => Left;
+type Jump = 'next' | 'exit' | 'break' | 'continue' | undefined;
+type Statement = (memory: AwkMemory) => Jump;
 /** An assignable expression (lvalue). */
-interface Place {
+interface LValue {
   readonly get: Expression;
   readonly set: (memory: AwkMemory, value: Value) => void;
 }
@@ -36,7 +36,7 @@ class Parser {
   /** Inside `print`, `>` is a redirection rather than a comparison. */
   private isPrinting = false;
   private readonly names = new WeakMap<Expression, string>();
-  private readonly places = new WeakMap<Expression, Place>();
+  private readonly places = new WeakMap<Expression, LValue>();
   private readonly patterns = new WeakMap<Expression, RegExp>();
 
   constructor(tokens: readonly string[]) {
@@ -75,7 +75,7 @@ class Parser {
   private rule(): Statement {
     const from = this.next === '{' ? undefined : this.expression();
     const to = this.take(',') ? this.expression() : undefined;
-    const action = this.next === '{' ? this.block() : (memory: AwkMemory): Left => this.print([], memory);
+    const action = this.next === '{' ? this.block() : (memory: AwkMemory): Jump => this.print([], memory);
     if (!from) return action;
     let isWithin = false;
     return (memory) => {
@@ -129,11 +129,11 @@ class Parser {
       case 'print':
       case 'printf': {
         this.at++;
-        const values = this.printed();
+        const values = this.printArguments();
         return word === 'print'
           ? (memory) => this.print(values, memory)
           : (memory) => {
-              memory.output += formatted(values.map((value) => value(memory)));
+              memory.output += sprintf(values.map((value) => value(memory)));
               return undefined;
             };
       }
@@ -163,7 +163,7 @@ class Parser {
   }
 
   /** Parses the arguments of `print`, with or without parentheses. */
-  private printed(): readonly Expression[] {
+  private printArguments(): readonly Expression[] {
     this.isPrinting = true;
     const start = this.at;
     let values = this.take('(') ? this.list(')') : [];
@@ -197,11 +197,11 @@ class Parser {
     this.expect('(');
     const holds = this.expression();
     this.expect(')');
-    return this.repeated(holds, undefined);
+    return this.loopBody(holds, undefined);
   }
 
   /** The rest of a loop: its body. */
-  private repeated(holds: Expression | undefined, after: Statement | undefined): Statement {
+  private loopBody(holds: Expression | undefined, after: Statement | undefined): Statement {
     this.skipLines();
     const body = this.statement();
     return (memory) => {
@@ -238,7 +238,7 @@ class Parser {
     this.expect(';');
     const after = this.next === ')' ? undefined : this.simple();
     this.expect(')');
-    const loop = this.repeated(holds, after);
+    const loop = this.loopBody(holds, after);
     return (memory) => first?.(memory) ?? loop(memory);
   }
 
@@ -266,7 +266,7 @@ class Parser {
   }
 
   private expression(): Expression {
-    const left = this.either();
+    const left = this.logicalOr();
     if (this.take('?')) {
       const then = this.expression();
       this.expect(':');
@@ -287,16 +287,16 @@ class Parser {
     };
   }
 
-  private either(): Expression {
-    let left = this.both();
+  private logicalOr(): Expression {
+    let left = this.logicalAnd();
     while (this.take('||')) {
-      const [a, b] = [left, this.both()];
+      const [a, b] = [left, this.logicalAnd()];
       left = (memory) => fromTruth(isTrue(a(memory)) || isTrue(b(memory)));
     }
     return left;
   }
 
-  private both(): Expression {
+  private logicalAnd(): Expression {
     let left = this.membership();
     while (this.take('&&')) {
       const [a, b] = [left, this.membership()];
@@ -326,16 +326,16 @@ class Parser {
   }
 
   private comparison(): Expression {
-    const left = this.joined();
+    const left = this.concatenation();
     const holds = this.isPrinting && this.next === '>' ? undefined : COMPARISONS[this.next];
     if (!holds) return left;
     this.at++;
-    const right = this.joined();
+    const right = this.concatenation();
     return (memory) => fromTruth(holds(compare(left(memory), right(memory))));
   }
 
   /** Parses the concatenation of adjacent values. */
-  private joined(): Expression {
+  private concatenation(): Expression {
     let left = this.binary(0);
     while (OPERAND_START.test(this.next) && !KEYWORD.test(this.next)) {
       const [a, b] = [left, this.binary(0)];
@@ -366,14 +366,14 @@ class Parser {
       return (memory) => fromNumber(-value(memory).number);
     }
     if (this.take('+')) return this.unary();
-    const value = this.counted();
+    const value = this.increment();
     if (!this.take('^')) return value;
     const power = this.unary();
     return (memory) => fromNumber(value(memory).number ** power(memory).number);
   }
 
   /** `i++`, `--i`. */
-  private counted(): Expression {
+  private increment(): Expression {
     const isBefore = this.next === '++' || this.next === '--';
     const sign = isBefore ? this.tokens[this.at++] : undefined;
     const value = this.operand();
@@ -388,7 +388,7 @@ class Parser {
     };
   }
 
-  private place(place: Place): Expression {
+  private registerLValue(place: LValue): Expression {
     const get: Expression = (memory) => place.get(memory);
     this.places.set(get, place);
     return get;
@@ -400,7 +400,7 @@ class Parser {
     if (/^[\d.]/.test(token)) return () => fromNumber(Number(token));
     if (token.startsWith('"')) {
       const text = fromText(
-        unescaped(
+        decodeEscapes(
           token
             .slice(1, -1)
             .replaceAll(String.raw`\"`, '"')
@@ -416,8 +416,8 @@ class Parser {
       return matches;
     }
     if (token === '$') {
-      const number = this.counted();
-      return this.place({
+      const number = this.increment();
+      return this.registerLValue({
         get: (memory) => memory.field(number(memory).number),
         set: (memory, { text }) => memory.setField(number(memory).number, text),
       });
@@ -428,7 +428,7 @@ class Parser {
       if (UNKNOWN.test(token)) throw new AwkError(`Wheelhouse does not simulate ${token}`);
       throw new AwkError('Unexpected token');
     }
-    return this.named(token);
+    return this.identifier(token);
   }
 
   private bracket(): Expression {
@@ -439,10 +439,10 @@ class Parser {
       : (memory) => fromText([value, ...more].map((each) => each(memory).text).join(memory.get('SUBSEP').text));
   }
 
-  private named(name: string): Expression {
+  private identifier(name: string): Expression {
     if (this.take('[')) {
       const key = this.key();
-      return this.place({
+      return this.registerLValue({
         get: (memory) => memory.array(name).get(key(memory)) ?? fromNumber(0),
         set: (memory, value) => memory.array(name).set(key(memory), value),
       });
@@ -457,7 +457,7 @@ class Parser {
         );
     }
     if (this.next === '(') return this.onText(name);
-    const variable = this.place({ get: (memory) => memory.get(name), set: (memory, value) => memory.set(name, value) });
+    const variable = this.registerLValue({ get: (memory) => memory.get(name), set: (memory, value) => memory.set(name, value) });
     this.names.set(variable, name);
     return variable;
   }
@@ -474,7 +474,7 @@ class Parser {
     const place = third ? this.places.get(third) : undefined;
     return (memory) => {
       const before = (place?.get ?? third)?.(memory).text ?? memory.field(0).text;
-      const [text, count] = replaced(before, this.patternOf(first, memory), second(memory).text, name === 'gsub');
+      const [text, count] = substitute(before, this.patternOf(first, memory), second(memory).text, name === 'gsub');
       if (count > 0 && place) place.set(memory, fromText(text));
       else if (count > 0 && !third) memory.setField(0, text);
       return fromNumber(count);
@@ -483,4 +483,4 @@ class Parser {
 }
 
 /** The statements of a program; throws AwkError where it cannot be read. */
-export const ofProgram = (program: string): Program => new Parser(tokensOf(program)).program();
+export const parseProgram = (program: string): Program => new Parser(tokensOf(program)).program();

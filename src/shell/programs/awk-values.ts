@@ -12,7 +12,7 @@ export interface Value {
 }
 
 /** The value of an uninitialised variable. */
-export const NOTHING: Value = { text: '', number: 0, isNumber: true };
+export const UNINITIALIZED: Value = { text: '', number: 0, isNumber: true };
 
 const textOfNumber = (number: number): string => (Number.isInteger(number) ? String(number) : general(number, 6));
 

@@ -1,6 +1,6 @@
 // The subset of awk used in one-liners: patterns, fields, variables, arrays, loops and string functions.
 import { AwkMemory } from './awk-memory.ts';
-import { ofProgram } from './awk-parser.ts';
+import { parseProgram } from './awk-parser.ts';
 import { AwkError, fromInput, fromNumber } from './awk-values.ts';
 
 export interface AwkResult {
@@ -14,7 +14,7 @@ export function runAwk(program: string, given: readonly (readonly [string, strin
   const memory = new AwkMemory();
   for (const [name, value] of given) memory.set(name, fromInput(value));
   try {
-    const { begin, main, end } = ofProgram(program);
+    const { begin, main, end } = parseProgram(program);
     let hasEnded = begin.some((run) => run(memory) === 'exit');
     // A program with only BEGIN rules reads no input.
     if (main.length + end.length > 0) {

@@ -6,19 +6,19 @@ import { bytesOfText, textOfBytes } from '../../base/byte-text.ts';
 import { readArgs } from './args.ts';
 import type { Args } from './args.ts';
 import { linearPattern } from './linear-pattern.ts';
-import { unescaped } from './printf.ts';
+import { decodeEscapes } from './printf.ts';
 import { expressionSource, runSed } from './sed.ts';
 import { sha256Hex } from '../../base/sha256.ts';
 
 /** A filter's output and exit code. */
-export interface Filtered {
+export interface FilterResult {
   readonly text: string;
   readonly exitCode: number;
   readonly error?: string;
 }
-type Filter = (args: readonly string[], text: string) => Filtered;
+type Filter = (args: readonly string[], text: string) => FilterResult;
 
-const ok = (text: string): Filtered => ({ text, exitCode: 0 });
+const ok = (text: string): FilterResult => ({ text, exitCode: 0 });
 const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));
 const join = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const has = (args: readonly string[], letter: string): boolean => args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
@@ -34,7 +34,7 @@ function countOf(args: readonly string[]): number {
 }
 
 /** `seq 5`, `seq 3 7` and `seq 10 -2 1`. */
-export function counted(numbers: readonly number[]): string {
+export function seq(numbers: readonly number[]): string {
   const first = numbers.length > 1 ? (numbers[0] ?? 1) : 1;
   const step = numbers.length > 2 ? (numbers[1] ?? 1) : 1;
   const count = Math.floor(((numbers.at(-1) ?? 0) - first) / step) + 1;
@@ -50,7 +50,7 @@ function tail(args: readonly string[], text: string): string {
   return text.slice(start + 1);
 }
 
-function grep(words: readonly string[], text: string): Filtered {
+function grep(words: readonly string[], text: string): FilterResult {
   const args = readArgs(words, 'eABCm', ['regexp', 'after-context', 'before-context', 'context', 'max-count']);
   const pattern = args.value('e', 'regexp') ?? args.words[0] ?? '';
   const source = args.has('F') ? pattern.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`) : expressionSource(pattern, args.has('E'));
@@ -103,7 +103,7 @@ function withContext(lines: readonly string[], found: readonly number[], args: A
   return shown;
 }
 
-function wc(args: readonly string[], text: string): Filtered {
+function wc(args: readonly string[], text: string): FilterResult {
   const counts = { l: text.split('\n').length - 1, w: text.split(/\s+/).filter(Boolean).length, c: bytesOfText(text).length };
   const asked = (['l', 'w', 'c'] as const).filter((letter) => has(args, letter));
   return ok(
@@ -114,7 +114,7 @@ function wc(args: readonly string[], text: string): Filtered {
   );
 }
 
-function sort(args: readonly string[], text: string): Filtered {
+function sort(args: readonly string[], text: string): FilterResult {
   const byNumber = (a: string, b: string): number => (Number.parseFloat(a) || 0) - (Number.parseFloat(b) || 0);
   const key = Number.parseInt(valueOf(args, 'k') ?? '', 10);
   const separator = valueOf(args, 't');
@@ -128,7 +128,7 @@ function sort(args: readonly string[], text: string): Filtered {
   return ok(join(has(args, 'u') ? [...new Set(sorted)] : sorted));
 }
 
-function uniq(args: readonly string[], text: string): Filtered {
+function uniq(args: readonly string[], text: string): FilterResult {
   const groups: { readonly line: string; count: number }[] = [];
   for (const line of linesOf(text)) {
     const last = groups.at(-1);
@@ -153,7 +153,7 @@ function setOf(text: string): readonly string[] {
   );
 }
 
-function tr(args: readonly string[], text: string): Filtered {
+function tr(args: readonly string[], text: string): FilterResult {
   const [from = '', to = ''] = args.filter((word) => !/^-[a-z]+$/.test(word));
   const [old, young] = [setOf(from), setOf(to)];
   if (has(args, 's') && to === '') return ok(text.replaceAll(/(.)\1+/gs, (run, letter: string) => (old.includes(letter) ? letter : run)));
@@ -173,18 +173,18 @@ function tr(args: readonly string[], text: string): Filtered {
   );
 }
 
-function cut(args: readonly string[], text: string): Filtered {
+function cut(args: readonly string[], text: string): FilterResult {
   const list = valueOf(args, 'f') ?? valueOf(args, 'c') ?? '1';
   const delimiter = valueOf(args, 'f') === undefined ? '' : (valueOf(args, 'd') ?? '\t');
   const ranges = list
     .split(',')
     .map((range) => /^(\d*)(-?)(\d*)$/.exec(range))
     .map((found) => ({ from: Number(found?.[1] || 1), to: found?.[2] ? Number(found[3] || Infinity) : Number(found?.[1] || 1) }));
-  const isWanted = (_: string, i: number): boolean => ranges.some(({ from, to }) => i + 1 >= from && i + 1 <= to);
-  return ok(join(linesOf(text).map((line) => line.split(delimiter).filter(isWanted).join(delimiter))));
+  const isInRanges = (_: string, i: number): boolean => ranges.some(({ from, to }) => i + 1 >= from && i + 1 <= to);
+  return ok(join(linesOf(text).map((line) => line.split(delimiter).filter(isInRanges).join(delimiter))));
 }
 
-function sed(words: readonly string[], text: string): Filtered {
+function sed(words: readonly string[], text: string): FilterResult {
   const args = readArgs(words, 'e', ['expression']);
   const script = args.all('e', 'expression').join('\n') || (args.words[0] ?? '');
   try {
@@ -207,15 +207,15 @@ function sed(words: readonly string[], text: string): Filtered {
 export const isInPlace = (name: string, args: readonly string[]): boolean =>
   name === 'sed' && args.some((word) => /^-(?:[nEr]*i|-in-place)/.test(word));
 
-function awk(words: readonly string[], text: string): Filtered {
+function awk(words: readonly string[], text: string): FilterResult {
   const args = readArgs(words, 'Fv', []);
   const separator = args.value('F');
   const given = args.all('v').map((each): readonly [string, string] => [each.split('=')[0] ?? '', each.replace(/^[^=]*=/, '')]);
-  return runAwk(args.words[0] ?? '', separator === undefined ? given : [['FS', unescaped(separator)], ...given], linesOf(text));
+  return runAwk(args.words[0] ?? '', separator === undefined ? given : [['FS', decodeEscapes(separator)], ...given], linesOf(text));
 }
 
 /** Wraps at 76 characters, or at `-w`; 0 disables wrapping. */
-function base64(words: readonly string[], text: string): Filtered {
+function base64(words: readonly string[], text: string): FilterResult {
   const args = readArgs(words, 'w', ['wrap']);
   if (args.has('d', 'decode') || args.has('D')) {
     const found = decodeBytes(text);

@@ -5,7 +5,7 @@ const DIRECTIVE = /%(?:%|([-+ 0#]*)(\d*|\*)(?:\.(\d*|\*))?([a-zA-Z]))/g;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v', '\\': '\\' };
 
 /** Decodes escapes such as `\n`, `\t` and `\033`, leaving unknown ones unchanged. */
-export function unescaped(text: string): string {
+export function decodeEscapes(text: string): string {
   return text.replaceAll(/\\(?:([ntrabfv\\])|x([0-9a-fA-F]{1,2})|(0?[0-7]{1,3}))/g, (_, letter?: string, hex?: string, octal = '') =>
     letter === undefined ? String.fromCharCode(Number.parseInt(hex ?? octal, hex === undefined ? 8 : 16)) : (ESCAPES[letter] ?? letter),
   );
@@ -26,7 +26,7 @@ const exponential = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10
 const WIDTH_MAX = 10_000;
 const DIGITS_MAX = 100;
 
-function converted(letter: string, precision: number | undefined, value: string): string {
+function formatDirective(letter: string, precision: number | undefined, value: string): string {
   const number = Number.parseFloat(value) || 0;
   const whole = Math.trunc(/^0x/i.test(value) ? Number(value) : number);
   switch (letter) {
@@ -49,20 +49,20 @@ function converted(letter: string, precision: number | undefined, value: string)
     case 'c':
       return value.slice(0, 1);
     case 'b':
-      return unescaped(value);
+      return decodeEscapes(value);
     default:
       return value.slice(0, precision);
   }
 }
 
 /** Fills a format once; `take` gives the next value, '' when there are no more. */
-export function filled(format: string, take: () => string): string {
+export function formatOnce(format: string, take: () => string): string {
   return format.replaceAll(DIRECTIVE, (whole, flags: string, width: string, precision: string | undefined, letter: string) => {
     if (whole === '%%') return '%';
     const wanted = Math.min(WIDTH_MAX, Number(width === '*' ? take() : width));
     const digits = precision === undefined ? undefined : Math.min(DIGITS_MAX, Number(precision === '*' ? take() : precision));
     const isNumber = /[diufeg]/.test(letter);
-    let text = converted(letter, digits, take());
+    let text = formatDirective(letter, digits, take());
     if (isNumber && !text.startsWith('-') && /[+ ]/.test(flags)) text = (flags.includes('+') ? '+' : ' ') + text;
     if (flags.includes('-')) return text.padEnd(wanted);
     if (!flags.includes('0') || !/[diufegxXo]/.test(letter)) return text.padStart(wanted);
@@ -72,13 +72,13 @@ export function filled(format: string, take: () => string): string {
 }
 
 /** Returns the output of the printf command, which reuses the format until all values are consumed. */
-export function formatted([format = '', ...values]: readonly string[]): string {
-  const plain = unescaped(format);
+export function runPrintf([format = '', ...values]: readonly string[]): string {
+  const plain = decodeEscapes(format);
   let next = 0;
   let text = '';
   do {
     const before = next;
-    text += filled(plain, () => values[next++] ?? '');
+    text += formatOnce(plain, () => values[next++] ?? '');
     if (next === before) break;
   } while (next < values.length);
   return text;

@@ -1,5 +1,5 @@
 // Compiles Python expressions into closures.
-import { FUNCTIONS, isTrue, PythonError, textOf, UnknownPython } from './python-values.ts';
+import { FUNCTIONS, isTrue, PythonError, pythonStr, UnknownPython } from './python-values.ts';
 import type { PythonHost, Value } from './python-values.ts';
 
 /** A program's variables and its host. */
@@ -35,8 +35,8 @@ function floor(a: Value, b: Value): number {
   return Math.floor(x / y);
 }
 
-const isSame = (a: Value, b: Value): boolean => a === b || (Array.isArray(a) && textOf(a) === textOf(b));
-const isIn = (a: Value, b: Value): boolean => (Array.isArray(b) ? b.some((each) => isSame(a, each)) : textOf(b).includes(textOf(a)));
+const isSame = (a: Value, b: Value): boolean => a === b || (Array.isArray(a) && pythonStr(a) === pythonStr(b));
+const isIn = (a: Value, b: Value): boolean => (Array.isArray(b) ? b.some((each) => isSame(a, each)) : pythonStr(b).includes(pythonStr(a)));
 
 /** Operators from lowest to highest precedence. There is no short-circuit evaluation. */
 const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
@@ -78,7 +78,7 @@ export class ExpressionReader {
   }
 
   /** Parses one expression that must consume all tokens. */
-  whole(): Expression {
+  parseAll(): Expression {
     const read = this.level(0);
     if (this.at < this.tokens.length) throw new UnknownPython(this.tokens[this.at]);
     return read;
@@ -119,17 +119,17 @@ export class ExpressionReader {
     }
     if (/^\d/.test(token)) return () => Number(token);
     if (/^f?["']/.test(token)) return textIn(token);
-    if (/^[A-Za-z_]/.test(token)) return this.named(token);
+    if (/^[A-Za-z_]/.test(token)) return this.identifier(token);
     throw new UnknownPython(token);
   }
 
-  private named(name: string): Expression {
+  private identifier(name: string): Expression {
     const constant = CONSTANTS.get(name);
     if (constant !== undefined) return () => constant;
     if (name === 'os.environ' && this.take('[')) {
       const [read = (): Value => ''] = this.list(']').places;
       return (scope) => {
-        const key = textOf(read(scope));
+        const key = pythonStr(read(scope));
         const value = scope.host.environment.get(key);
         if (value === undefined) throw new PythonError(`KeyError: '${key}'`);
         return value;
@@ -177,6 +177,6 @@ function textIn(token: string): Expression {
   if (!isFormatted) return () => text;
   const parts = text
     .split(/\{([^{}]*)\}/)
-    .map((part, i): Expression => (i % 2 === 0 ? () => part : new ExpressionReader(tokensOf(part)).whole()));
-  return (scope) => parts.map((read) => textOf(read(scope))).join('');
+    .map((part, i): Expression => (i % 2 === 0 ? () => part : new ExpressionReader(tokensOf(part)).parseAll()));
+  return (scope) => parts.map((read) => pythonStr(read(scope))).join('');
 }

@@ -30,12 +30,12 @@ const ITEMS_MAX = 100_000;
 export const isTrue = (value: Value): boolean => (Array.isArray(value) ? value.length > 0 : Boolean(value));
 
 /** Formats a value as `print` and `str` do. */
-export function textOf(value: Value): string {
-  return typeof value === 'string' ? value : inside(value);
+export function pythonStr(value: Value): string {
+  return typeof value === 'string' ? value : pythonRepr(value);
 }
 
-function inside(value: Value): string {
-  if (Array.isArray(value)) return `[${value.map(inside).join(', ')}]`;
+function pythonRepr(value: Value): string {
+  if (Array.isArray(value)) return `[${value.map(pythonRepr).join(', ')}]`;
   if (value === null) return 'None';
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   return typeof value === 'string' ? `'${value}'` : String(value);
@@ -47,7 +47,7 @@ function int([value = 0]: readonly Value[]): number {
     throw new PythonError(`TypeError: int() argument must be a string, a bytes-like object or a real number, not '${type}'`);
   }
   if (typeof value === 'string' && !/^\s*[-+]?\d+\s*$/.test(value))
-    throw new PythonError(`ValueError: invalid literal for int() with base 10: ${inside(value)}`);
+    throw new PythonError(`ValueError: invalid literal for int() with base 10: ${pythonRepr(value)}`);
   return Math.trunc(Number(value));
 }
 
@@ -58,18 +58,18 @@ function range(args: readonly Value[]): readonly number[] {
   return Array.from({ length: count }, (_, i) => from + i * step);
 }
 
-const variable: Call = ([name = '', otherwise = null], { environment }) => environment.get(textOf(name)) ?? otherwise;
+const variable: Call = ([name = '', otherwise = null], { environment }) => environment.get(pythonStr(name)) ?? otherwise;
 const exit: Call = ([value = null]) => {
   throw new PythonExit(value);
 };
 
 export const FUNCTIONS: Readonly<Record<string, Call>> = {
   print: (args, host, named) => {
-    host.emit(args.map(textOf).join(textOf(named.get('sep') ?? ' ')) + textOf(named.get('end') ?? '\n'));
+    host.emit(args.map(pythonStr).join(pythonStr(named.get('sep') ?? ' ')) + pythonStr(named.get('end') ?? '\n'));
     return null;
   },
   int,
-  str: ([value = '']) => textOf(value),
+  str: ([value = '']) => pythonStr(value),
   len: ([value = '']) => (typeof value === 'string' || Array.isArray(value) ? value.length : 0),
   range,
   exit,

@@ -1,7 +1,7 @@
 // The subset of Python used with `python3 -c` in Jobs: printing, sleeping, conditions and exit codes.
 import { ExpressionReader, tokensOf } from './python-expressions.ts';
 import type { Expression, Scope } from './python-expressions.ts';
-import { isTrue, PythonError, PythonExit, textOf, UnknownPython } from './python-values.ts';
+import { isTrue, PythonError, PythonExit, pythonStr, UnknownPython } from './python-values.ts';
 import type { PythonHost, Value } from './python-values.ts';
 
 /** A program that runs, and can be stopped between two steps. */
@@ -13,14 +13,14 @@ export interface PythonProcess extends PythonHost {
 interface RunningScope extends Scope {
   readonly host: PythonProcess;
 }
-type Left = 'break' | 'continue' | undefined;
-type Statement = (scope: RunningScope) => Left;
+type Jump = 'break' | 'continue' | undefined;
+type Statement = (scope: RunningScope) => Jump;
 interface Line {
   readonly depth: number;
   readonly tokens: readonly string[];
 }
 
-const TURNS_MAX = 20_000;
+const MAX_ITERATIONS = 20_000;
 const MODULES = new Set(['os', 'sys', 'time']);
 const BLOCK = new Set(['if', 'elif', 'else', 'while', 'for']);
 
@@ -38,7 +38,7 @@ function linesOf(program: string): Line[] {
   return lines;
 }
 
-const read = (tokens: readonly string[]): Expression => new ExpressionReader(tokens).whole();
+const read = (tokens: readonly string[]): Expression => new ExpressionReader(tokens).parseAll();
 
 class Reader {
   private readonly lines: Line[];
@@ -53,10 +53,10 @@ class Reader {
     const statements: Statement[] = [];
     while (this.lines[0]?.depth === depth) statements.push(this.statement(this.lines.shift() as Line));
     if ((this.lines[0]?.depth ?? -1) > depth) throw new UnknownPython('indentation');
-    return inTurn(statements);
+    return runInSequence(statements);
   }
 
-  all(): Statement {
+  parseProgram(): Statement {
     const program = this.block();
     if (this.lines.length > 0) throw new UnknownPython('indentation');
     return program;
@@ -64,13 +64,13 @@ class Reader {
 
   private statement({ depth, tokens }: Line): Statement {
     const [first = ''] = tokens;
-    if (!BLOCK.has(first)) return inTurn(partsOf(tokens, ';').map(simple));
+    if (!BLOCK.has(first)) return runInSequence(partsOf(tokens, ';').map(simple));
     const colon = tokens.lastIndexOf(':');
     const condition = tokens.slice(1, colon);
     const rest = tokens.slice(colon + 1);
-    const body = rest.length > 0 ? inTurn(partsOf(rest, ';').map(simple)) : this.block();
+    const body = rest.length > 0 ? runInSequence(partsOf(rest, ';').map(simple)) : this.block();
     if (first === 'while') return loop(read(condition), body);
-    if (first === 'for') return each(condition, body);
+    if (first === 'for') return forLoop(condition, body);
     if (first === 'else') return body;
     const test = read(condition);
     const [next] = this.lines;
@@ -89,7 +89,7 @@ function partsOf(tokens: readonly string[], separator: string): readonly (readon
   return parts.filter((part) => part.length > 0);
 }
 
-const inTurn =
+const runInSequence =
   (statements: readonly Statement[]): Statement =>
   (scope) => {
     for (const run of statements) {
@@ -102,19 +102,19 @@ const inTurn =
 function loop(condition: Expression, body: Statement): Statement {
   return (scope) => {
     for (let turn = 0; isTrue(condition(scope)); turn++) {
-      if (turn >= TURNS_MAX) scope.host.runForever();
+      if (turn >= MAX_ITERATIONS) scope.host.runForever();
       if (scope.host.over || body(scope) === 'break') break;
     }
     return undefined;
   };
 }
 
-function each([name = '', word, ...list]: readonly string[], body: Statement): Statement {
+function forLoop([name = '', word, ...list]: readonly string[], body: Statement): Statement {
   if (word !== 'in') throw new UnknownPython('for');
   const items = read(list);
   return (scope) => {
     const values = items(scope);
-    for (const value of Array.isArray(values) ? (values as readonly Value[]) : textOf(values)) {
+    for (const value of Array.isArray(values) ? (values as readonly Value[]) : pythonStr(values)) {
       scope.variables.set(name, value);
       if (scope.host.over || body(scope) === 'break') break;
     }
@@ -133,7 +133,7 @@ function simple(tokens: readonly string[]): Statement {
   if (first === 'raise') {
     const message = rest.length > 2 ? read(rest.slice(1, -1)) : (): Value => '';
     return (scope) => {
-      throw new PythonError(`${second}: ${textOf(message(scope))}`.replace(/: $/, ''));
+      throw new PythonError(`${second}: ${pythonStr(message(scope))}`.replace(/: $/, ''));
     };
   }
   if (second === '=' || /^[-+*]=$/.test(second)) {
@@ -153,7 +153,7 @@ function simple(tokens: readonly string[]): Statement {
 /** Returns the exit code, or undefined without running anything if the program uses unsupported Python. */
 export function runPython(program: string, host: PythonProcess): number | undefined {
   try {
-    new Reader(program).all()({ host, variables: new Map() });
+    new Reader(program).parseProgram()({ host, variables: new Map() });
   } catch (error) {
     if (error instanceof UnknownPython) return undefined;
     if (error instanceof PythonExit) {

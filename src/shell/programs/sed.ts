@@ -78,9 +78,9 @@ class Reader {
     const substitute = this.match(SUBSTITUTE);
     if (substitute) {
       const [, mark = '', pattern = '', replacement = '', flags = ''] = substitute;
-      const plain = (text: string): string => text.replaceAll(`\\${mark}`, mark);
-      const search = this.expression(plain(pattern), (flags.includes('g') ? 'g' : '') + (/i/i.test(flags) ? 'i' : ''));
-      return { ...shared, name: 's', search, replacement: replacementOf(plain(replacement)), prints: flags.includes('p') };
+      const unescapeDelimiter = (text: string): string => text.replaceAll(`\\${mark}`, mark);
+      const search = this.expression(unescapeDelimiter(pattern), (flags.includes('g') ? 'g' : '') + (/i/i.test(flags) ? 'i' : ''));
+      return { ...shared, name: 's', search, replacement: replacementOf(unescapeDelimiter(replacement)), prints: flags.includes('p') };
     }
     const added = this.match(/([aic])\s*\\?\n?([^\n]*)/y);
     if (added) return { ...shared, name: added[1] ?? '', text: added[2] ?? '' };
@@ -117,7 +117,7 @@ export function runSed(
       address === '$' ? isLast : typeof address === 'number' ? address === i + 1 : address.test(line);
     let hasEnded = false;
     for (const command of commands) {
-      if (isMeant(command, within, holds, i + 1) === command.isNegated) continue;
+      if (appliesToLine(command, within, holds, i + 1) === command.isNegated) continue;
       if (command.name === 's' && command.search) {
         const changed = line.replace(command.search, command.replacement);
         if (command.prints && line.search(command.search) >= 0) out.push(changed);
@@ -137,7 +137,7 @@ export function runSed(
 }
 
 /** Whether a command applies to a line. A range runs from a match of its first address to the next match of its second. */
-function isMeant(command: Command, within: Set<Command>, holds: (address: Address) => boolean, number: number): boolean {
+function appliesToLine(command: Command, within: Set<Command>, holds: (address: Address) => boolean, number: number): boolean {
   const { from, to } = command;
   if (from === undefined) return true;
   if (to === undefined) return holds(from);

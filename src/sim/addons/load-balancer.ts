@@ -6,7 +6,7 @@ import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
 import type { NetDial } from '../wire/network.ts';
 import { LOAD_BALANCER, cniId } from '../wire/actors.ts';
 import type {
-  Balanced,
+  LoadBalancerStatusResult,
   CloudRequest,
   CloudResponse,
   EnsureLoadBalancer,
@@ -22,7 +22,7 @@ const CREATE_US = 3_500_000;
 const CHANGE_US = 400_000;
 const READ_US = 50_000;
 
-interface Balancer extends Omit<EnsureLoadBalancer, 'type'>, Balanced {
+interface Balancer extends Omit<EnsureLoadBalancer, 'type'>, LoadBalancerStatusResult {
   /** When creation completes and it starts accepting connections. */
   readonly fromUs: number;
 }

@@ -34,17 +34,17 @@ export function decodeBody(body: BodyText, expected: ExpectedKind, fieldValidati
   let document = body.document;
   if (document === undefined) {
     const parsed = parseGoJson(body.text);
-    if (!parsed.ok) return unrecognized(body, expected, `couldn't get version/kind; json parse error: ${parsed.message}`);
+    if (!parsed.ok) return unrecognizedBody(body, expected, `couldn't get version/kind; json parse error: ${parsed.message}`);
     document = parsed.document;
   }
   const meta = interpret(document.value);
-  if (typeof meta === 'string') return unrecognized(body, expected, meta);
+  if (typeof meta === 'string') return unrecognizedBody(body, expected, meta);
   const groupVersion = splitGroupVersion(meta.apiVersion);
-  if (groupVersion === undefined) return unrecognized(body, expected, `unexpected GroupVersion string: ${meta.apiVersion}`);
+  if (groupVersion === undefined) return unrecognizedBody(body, expected, `unexpected GroupVersion string: ${meta.apiVersion}`);
   const kind = meta.kind === '' ? expected.kind : meta.kind;
   const sent =
     groupVersion.version === '' && (groupVersion.group === '' || groupVersion.group === expected.group) ? expected : groupVersion;
-  const refusal = kindRefusal(sent.group, sent.version, kind, expected);
+  const refusal = kindMismatch(sent.group, sent.version, kind, expected);
   if (refusal !== undefined) return { ok: false, message: refusal };
   return decodeMatching(body, document, kind, expected, fieldValidation);
 }
@@ -77,7 +77,7 @@ function decodeMatching(
 }
 
 /** Why a kind that was sent does not suit the kind that is expected; undefined if it does. */
-function kindRefusal(group: string, version: string, kind: string, expected: ExpectedKind): string | undefined {
+function kindMismatch(group: string, version: string, kind: string, expected: ExpectedKind): string | undefined {
   if (group === expected.group && version === expected.version && kind === expected.kind) return undefined;
   const sentVersion = apiVersionOf(group, version);
   const wrongVersion = `the API version in the data (${sentVersion}) does not match the expected API version (${apiVersionOf(expected.group, expected.version)})`;
@@ -95,7 +95,7 @@ function kindRefusal(group: string, version: string, kind: string, expected: Exp
 }
 
 /** The message for a body that cannot be read at all. */
-export function unrecognized(body: BodyText, expected: ExpectedKind, why: string): BodyResult {
+export function unrecognizedBody(body: BodyText, expected: ExpectedKind, why: string): BodyResult {
   return { ok: false, message: `the object provided is unrecognized (must be of type ${expected.kind}): ${why} (${summary(body.text)})` };
 }
 

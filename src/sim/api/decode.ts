@@ -46,7 +46,7 @@ export function strictDecodingError(errors: readonly string[]): string {
 }
 
 const canonical = new WeakMap<object, Schema>();
-const remembered = new Set([
+const memoizedSchemas = new Set([
   'io.k8s.api.core.v1.PodSpec',
   'io.k8s.api.core.v1.PodTemplateSpec',
   'io.k8s.api.core.v1.Container',
@@ -152,15 +152,15 @@ class Walk {
   value(raw: ParsedJson, schema: Schema, goType: string): Json {
     switch (schema.type) {
       case 'string':
-        return typeof raw === 'string' ? raw : this.wrong(raw, goType, '');
+        return typeof raw === 'string' ? raw : this.typeMismatch(raw, goType, '');
       case 'bool':
-        return typeof raw === 'boolean' ? raw : this.wrong(raw, goType, false);
+        return typeof raw === 'boolean' ? raw : this.typeMismatch(raw, goType, false);
       case 'int32':
         return this.integer(raw, goType, 2_147_483_647);
       case 'int64':
         return this.integer(raw, goType, maxInt64);
       case 'float64':
-        return raw instanceof NumberText ? Number(raw.text) : typeof raw === 'number' ? raw : this.wrong(raw, goType, 0);
+        return raw instanceof NumberText ? Number(raw.text) : typeof raw === 'number' ? raw : this.typeMismatch(raw, goType, 0);
       case 'struct':
         return this.struct(raw, schema, goType);
       case 'array':
@@ -192,7 +192,7 @@ class Walk {
 
   private struct(raw: ParsedJson, schema: Schema, goType: string): Json {
     if (raw === null) return null;
-    if (typeof raw !== 'object' || Array.isArray(raw) || raw instanceof NumberText) return this.wrong(raw, goType, null);
+    if (typeof raw !== 'object' || Array.isArray(raw) || raw instanceof NumberText) return this.typeMismatch(raw, goType, null);
     const members = raw as Members;
     if (this.remember && canonical.get(members) === schema) return members as JsonObject;
     const entries = this.duplicates.get(members);
@@ -210,7 +210,7 @@ class Walk {
       out[field.name] = zeroOf(field);
     }
     const result = out ?? (members as JsonObject);
-    if (this.remember && remembered.has(schema.name)) canonical.set(result, schema);
+    if (this.remember && memoizedSchemas.has(schema.name)) canonical.set(result, schema);
     return result;
   }
 
@@ -256,7 +256,7 @@ class Walk {
 
   private array(raw: ParsedJson, schema: Schema, goType: string): Json {
     if (raw === null) return null;
-    if (!Array.isArray(raw)) return this.wrong(raw, goType, null);
+    if (!Array.isArray(raw)) return this.typeMismatch(raw, goType, null);
     const items = schema.items as Schema;
     // The item type name is derived from the list's type name.
     const itemType = goType.startsWith('[]') ? goType.slice('[]'.length) : items.goType;
@@ -272,7 +272,7 @@ class Walk {
 
   private map(raw: ParsedJson, schema: Schema, goType: string): Json {
     if (raw === null) return null;
-    if (typeof raw !== 'object' || Array.isArray(raw) || raw instanceof NumberText) return this.wrong(raw, goType, null);
+    if (typeof raw !== 'object' || Array.isArray(raw) || raw instanceof NumberText) return this.typeMismatch(raw, goType, null);
     const members = raw as Members;
     const items = schema.items as Schema;
     const entries = this.duplicates.get(members);
@@ -297,7 +297,7 @@ class Walk {
     if (typeof raw === 'number' && Number.isInteger(raw) && raw <= max && raw >= -max - 1) return raw;
     if (typeof raw === 'number') this.save(`number ${String(raw)}`, goType);
     else if (raw instanceof NumberText) return this.longInteger(raw.text, goType, max);
-    else return this.wrong(raw, goType, 0);
+    else return this.typeMismatch(raw, goType, 0);
     return 0;
   }
 
@@ -336,7 +336,7 @@ class Walk {
 
   private bytes(raw: ParsedJson, goType: string): Json {
     if (raw === null) return null;
-    if (typeof raw !== 'string') return this.wrong(raw, goType, null);
+    if (typeof raw !== 'string') return this.typeMismatch(raw, goType, null);
     const decoded = decodeBytes(raw);
     if (decoded.ok) return decoded.text;
     this.saveError(`illegal base64 data at input byte ${decoded.offset}`);
@@ -372,7 +372,7 @@ class Walk {
     return raw.map((item, i) => this.element(item, i, items, items.goType));
   }
 
-  private wrong(raw: ParsedJson, goType: string, zero: Json): Json {
+  private typeMismatch(raw: ParsedJson, goType: string, zero: Json): Json {
     if (raw !== null) this.save(kindOf(raw), goType);
     return zero;
   }

@@ -1,6 +1,6 @@
 // Embedded Go structs. JSON inlines their fields, but Go's decode errors include the struct's name in the path.
 
-interface Embedded {
+interface EmbeddedStruct {
   readonly name: string;
   /** Fields that the outer struct has itself; all others are the embedded one's. */
   readonly own?: readonly string[];
@@ -8,11 +8,11 @@ interface Embedded {
   readonly fields?: readonly string[];
 }
 
-const reference: Embedded = { name: 'LocalObjectReference', fields: ['name'] };
-const rule: Embedded = { name: 'Rule', own: ['operations'] };
-const device: Embedded = { name: 'DeviceConfiguration', fields: ['opaque'] };
+const reference: EmbeddedStruct = { name: 'LocalObjectReference', fields: ['name'] };
+const rule: EmbeddedStruct = { name: 'Rule', own: ['operations'] };
+const device: EmbeddedStruct = { name: 'DeviceConfiguration', fields: ['opaque'] };
 
-const embedded: Readonly<Record<string, Embedded | undefined>> = {
+const embeddedStructs: Readonly<Record<string, EmbeddedStruct | undefined>> = {
   Volume: { name: 'VolumeSource', own: ['name'] },
   PersistentVolumeSpec: {
     name: 'PersistentVolumeSource',
@@ -47,7 +47,7 @@ const embedded: Readonly<Record<string, Embedded | undefined>> = {
 
 /** Returns a field's path within its struct: `name`, or `LocalObjectReference.name` if it belongs to an embedded struct. */
 export function fieldInStruct(struct: string, field: string): string {
-  const inner = embedded[struct];
+  const inner = embeddedStructs[struct];
   if (inner === undefined) return field;
   if (struct === 'NamedRuleWithOperations' && field === 'operations') return `RuleWithOperations.${field}`;
   const isEmbedded = inner.fields?.includes(field) ?? !inner.own?.includes(field);

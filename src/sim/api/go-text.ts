@@ -31,25 +31,25 @@ function fieldsOf(struct: string): readonly Field[] | undefined {
 }
 
 export function goTextOf(template: PodTemplateSpec): string {
-  return typed('v1.PodTemplateSpec', template as JsonObject);
+  return printWithType('v1.PodTemplateSpec', template as JsonObject);
 }
 
-function typed(type: string, value: Json | undefined): string {
-  if (!type.startsWith('*')) return `(${type})${plain(type, value)}`;
-  return `(${type})${value === undefined ? NIL : plain(type.slice(1), value)}`;
+function printWithType(type: string, value: Json | undefined): string {
+  if (!type.startsWith('*')) return `(${type})${printValue(type, value)}`;
+  return `(${type})${value === undefined ? NIL : printValue(type.slice(1), value)}`;
 }
 
 /** Empty values print as nil, because that is how the API server returns them. */
-function plain(type: string, value: Json | undefined): string {
+function printValue(type: string, value: Json | undefined): string {
   if (type.startsWith('[]')) {
     const items = (value ?? []) as readonly Json[];
-    return items.length === 0 ? NIL : `[${items.map((item) => plain(type.slice(2), item)).join(' ')}]`;
+    return items.length === 0 ? NIL : `[${items.map((item) => printValue(type.slice(2), item)).join(' ')}]`;
   }
   const map = MAPS[type] ?? type;
   if (map.startsWith('map[')) {
     const members = Object.entries((value ?? {}) as JsonObject).sort(([a], [b]) => compare(a, b));
     const ofValue = map.slice(map.indexOf(']') + 1);
-    return members.length === 0 ? NIL : `map[${members.map(([key, member]) => `${key}:${plain(ofValue, member)}`).join(' ')}]`;
+    return members.length === 0 ? NIL : `map[${members.map(([key, member]) => `${key}:${printValue(ofValue, member)}`).join(' ')}]`;
   }
   if (type === 'resource.Quantity') return quantity(scalar(type, value));
   if (type === 'intstr.IntOrString') return intOrString(value);
@@ -57,7 +57,7 @@ function plain(type: string, value: Json | undefined): string {
   const struct = fieldsOf(type);
   if (!struct) return scalar(type, value);
   const object = (value ?? {}) as JsonObject;
-  return `{${struct.map(({ name, type: of, key }) => `${name}:${typed(of, key === undefined ? object : object[key])}`).join(' ')}}`;
+  return `{${struct.map(({ name, type: of, key }) => `${name}:${printWithType(of, key === undefined ? object : object[key])}`).join(' ')}}`;
 }
 
 function scalar(type: string, value: Json | undefined): string {
@@ -78,20 +78,20 @@ const WORD_BITS = 64n;
 function quantity(text: string): string {
   const [, whole = '', part = '', suffix = ''] = /^\+?0*(\d*)\.?(\d*)(.*)$/.exec(text) ?? [];
   const digits = whole + part;
-  const inner = (value: bigint | string, scale: number, dec: string, kept: string, format: string): string =>
+  const printQuantity = (value: bigint | string, scale: number, dec: string, kept: string, format: string): string =>
     `{i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${scale}} d:(resource.infDecAmount){Dec:(*inf.Dec)${dec}} s:(string)${kept} Format:(resource.Format)${format}}`;
-  if (text === '' || text === '0') return inner('0', 0, NIL, text, text === '' ? '' : 'DecimalSI');
+  if (text === '' || text === '0') return printQuantity('0', 0, NIL, text, text === '' ? '' : 'DecimalSI');
   if (suffix.endsWith('i')) {
     const exponent = 10 * ('KMGTPE'.indexOf(suffix.charAt(0)) + 1);
     const value = BigInt(digits) << BigInt(exponent);
-    if (14 - digits.length - Math.trunc(exponent * 0.3) < 0) return inner('0', 0, decimal(value), '', 'BinarySI');
-    return inner(value, 0, NIL, (BigInt(digits) & 7n) === 0n ? '' : text, 'BinarySI');
+    if (14 - digits.length - Math.trunc(exponent * 0.3) < 0) return printQuantity('0', 0, decimal(value), '', 'BinarySI');
+    return printQuantity(value, 0, NIL, (BigInt(digits) & 7n) === 0n ? '' : text, 'BinarySI');
   }
   const isExponent = /^[eE][-+\d]/.test(suffix);
   const format = isExponent ? 'DecimalExponent' : 'DecimalSI';
   const scale = (isExponent ? Number(suffix.slice(1)) : suffix === '' ? 0 : scaleOf(suffix)) - part.length;
-  if (digits.length > MAX_DIGITS) return inner('0', 0, decimal(BigInt(digits) * 10n ** BigInt(Math.max(0, scale))), '', format);
-  return inner(BigInt(digits), scale, NIL, scale % 3 === 0 && !digits.endsWith('000') ? text : '', format);
+  if (digits.length > MAX_DIGITS) return printQuantity('0', 0, decimal(BigInt(digits) * 10n ** BigInt(Math.max(0, scale))), '', format);
+  return printQuantity(BigInt(digits), scale, NIL, scale % 3 === 0 && !digits.endsWith('000') ? text : '', format);
 }
 
 function scaleOf(suffix: string): number {

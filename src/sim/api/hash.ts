@@ -59,7 +59,7 @@ function fnv1(text: string, hash: number): number {
 }
 
 /** Escapes the characters that Go's encoding/json escapes and JavaScript does not. */
-const escaped = (json: string): string =>
+const escapeLikeGo = (json: string): string =>
   json.replaceAll(/[<>&\u2028\u2029]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /**
@@ -68,6 +68,6 @@ const escaped = (json: string): string =>
  */
 export function revisionHash(data: JsonObject, collisionCount: number): string {
   let hash = revisionHashes.get(data);
-  if (hash === undefined) revisionHashes.set(data, (hash = fnv1(escaped(canonicalJson(data)), fnvOffset)));
+  if (hash === undefined) revisionHashes.set(data, (hash = fnv1(escapeLikeGo(canonicalJson(data)), fnvOffset)));
   return safeEncodeString(String(fnv1(String(collisionCount), hash) >>> 0));
 }

@@ -16,18 +16,18 @@ export interface ImageName {
   readonly digest: string;
 }
 
-const parsed = new Map<string, ImageName | undefined>();
+const parseCache = new Map<string, ImageName | undefined>();
 const cacheLimit = 5_000;
 
 /** Splits `registry/repository:tag@digest`; undefined if the text is no image name. */
 export function parseImageName(image: string): ImageName | undefined {
-  if (parsed.has(image)) return parsed.get(image);
-  if (parsed.size >= cacheLimit) parsed.clear();
+  if (parseCache.has(image)) return parseCache.get(image);
+  if (parseCache.size >= cacheLimit) parseCache.clear();
   const match = /^[a-f0-9]{64}$/.test(image) ? null : reference.exec(image);
   const repository = match?.[1] ?? '';
   const name =
     match === null || repository.length > maxNameLength ? undefined : { repository, tag: match[2] ?? '', digest: match[3] ?? '' };
-  parsed.set(image, name);
+  parseCache.set(image, name);
   return name;
 }
 

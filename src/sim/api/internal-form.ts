@@ -18,7 +18,7 @@ const documents = internalDocument.types as Readonly<Record<string, string | und
 const fieldsByType = new Map<string, readonly InternalField[]>();
 
 /** Fields whose API name differs from the Go name by more than case. */
-const renamed: Readonly<Record<string, string>> = {
+const renamedFields: Readonly<Record<string, string>> = {
   CephMonitors: 'monitors',
   RBDImage: 'image',
   RBDPool: 'pool',
@@ -45,7 +45,7 @@ function parseField(text: string): InternalField {
   const colon = text.indexOf(':');
   const [name = '', jsonName] = text.slice(0, colon).split('=');
   const [, modifiers = '', type = ''] = /^((?:\*|\[\]|\{\})*)(.*)$/.exec(text.slice(colon + 1)) ?? [];
-  return { name, member: (jsonName ?? renamed[name] ?? name).toLowerCase(), modifiers, type };
+  return { name, member: (jsonName ?? renamedFields[name] ?? name).toLowerCase(), modifiers, type };
 }
 
 function member(object: JsonObject, name: string): unknown {
@@ -102,13 +102,13 @@ function schemaUnionForm(value: unknown, type: string): unknown {
 function structForm(object: JsonObject, type: string): Record<string, unknown> {
   const out: Record<string, unknown> = {};
   for (const field of fieldsOf(type)) {
-    if (field.name === '') Object.assign(out, embedded(object, field.type));
-    else out[field.name] = modified(fieldValue(object, field, type), field.modifiers, field.type);
+    if (field.name === '') Object.assign(out, embeddedForm(object, field.type));
+    else out[field.name] = applyModifiers(fieldValue(object, field, type), field.modifiers, field.type);
   }
   return out;
 }
 
-function embedded(object: JsonObject, type: string): Record<string, unknown> {
+function embeddedForm(object: JsonObject, type: string): Record<string, unknown> {
   if (type === 'metav1.ObjectMeta') return metaForm(object['metadata']) as Record<string, unknown>;
   if (type === 'metav1.TypeMeta') return { kind: object['kind'], apiVersion: object['apiVersion'] };
   return structForm(object, type);
@@ -121,17 +121,17 @@ function fieldValue(object: JsonObject, field: InternalField, type: string): unk
   return context;
 }
 
-function modified(value: unknown, modifiers: string, type: string): unknown {
+function applyModifiers(value: unknown, modifiers: string, type: string): unknown {
   if (modifiers === '') return internalForm(value, type);
   if (value === undefined || value === null) return null;
-  if (modifiers.startsWith('*')) return modified(value, modifiers.slice(1), type);
+  if (modifiers.startsWith('*')) return applyModifiers(value, modifiers.slice(1), type);
   const rest = modifiers.slice(2);
-  if (modifiers.startsWith('[]')) return (value as readonly unknown[]).map((item) => modified(item, rest, type));
+  if (modifiers.startsWith('[]')) return (value as readonly unknown[]).map((item) => applyModifiers(item, rest, type));
   const map = value as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
     Object.keys(map)
       .sort()
-      .map((key) => [key, modified(map[key], rest, type)]),
+      .map((key) => [key, applyModifiers(map[key], rest, type)]),
   );
 }
 
@@ -156,7 +156,7 @@ const metaOrder = [
 /** Metadata has JSON tags, so only the fields that are set are written, in declaration order. */
 export function metaForm(value: unknown): unknown {
   const meta = (value ?? {}) as Readonly<Record<string, unknown>>;
-  return Object.fromEntries(metaOrder.filter((key) => meta[key] !== undefined).map((key) => [key, sorted(meta[key])]));
+  return Object.fromEntries(metaOrder.filter((key) => meta[key] !== undefined).map((key) => [key, sortKeys(meta[key])]));
 }
 
 function selectorForm(value: unknown): unknown {
@@ -165,12 +165,12 @@ function selectorForm(value: unknown): unknown {
     | readonly { readonly key: string; readonly operator: string; readonly values?: readonly string[] }[]
     | undefined;
   return {
-    matchLabels: sorted(matchLabels),
+    matchLabels: sortKeys(matchLabels),
     matchExpressions: expressions?.map(({ key, operator, values }) => ({ key, operator, values })),
   };
 }
 
-function sorted(value: unknown): unknown {
+function sortKeys(value: unknown): unknown {
   return isObject(value) ? sortedMembers(value) : value;
 }
 

@@ -31,7 +31,7 @@ export type JsonPath = (root: Json) => readonly Json[];
 /** Parses a path without braces, such as `.spec.ports[0].port`; undefined if invalid. Evaluation errors give an empty result. */
 export function parseJsonPath(text: string): JsonPath | undefined {
   const parts = attempt(() => parseJsonTemplate(`{${text}}`));
-  return parts && ((root) => attempt(() => follow([root], parts[0] ?? [], true)) ?? []);
+  return parts && ((root) => attempt(() => evaluatePath([root], parts[0] ?? [], true)) ?? []);
 }
 
 function attempt<T>(work: () => T): T | undefined {
@@ -104,7 +104,7 @@ class Reader {
         return this.bracket();
       case '"':
       case "'":
-        return [this.quoted(character)];
+        return [this.quotedKey(character)];
       case '.':
         return [this.field()];
       default:
@@ -139,7 +139,7 @@ class Reader {
     return { kind: 'value', value };
   }
 
-  private quoted(quote: string): Step {
+  private quotedKey(quote: string): Step {
     const from = this.at - 1;
     for (;;) {
       const character = this.text.charAt(this.at);
@@ -194,7 +194,7 @@ function sliceStep(text: string): Step {
 // ---- evaluation ----
 
 /** Evaluates a path. Throws JsonPathError if a step does not apply to its value. */
-export function follow(values: readonly Json[], path: Path, allowsMissing: boolean): readonly Json[] {
+export function evaluatePath(values: readonly Json[], path: Path, allowsMissing: boolean): readonly Json[] {
   return path.reduce((found, step) => take(found, step, allowsMissing), values);
 }
 
@@ -209,11 +209,11 @@ function take(values: readonly Json[], step: Step, allowsMissing: boolean): read
     case 'descend':
       return values.flatMap(containersIn);
     case 'union':
-      return step.paths.flatMap((path) => follow(values, path, allowsMissing));
+      return step.paths.flatMap((path) => evaluatePath(values, path, allowsMissing));
     case 'slice':
       return values.flatMap((value) => sliceOf(value, step));
     case 'filter':
-      return values.flatMap((value) => filtered(value, step, allowsMissing));
+      return values.flatMap((value) => applyFilter(value, step, allowsMissing));
     case 'field': {
       const members = values
         .map((value) => (isObject(value) && Object.hasOwn(value, step.name) ? value[step.name] : undefined))
@@ -245,29 +245,30 @@ function sliceOf(value: Json, { from: first, to: last, by = 1, isIndex }: Step &
   const list = value as readonly Json[];
   const from = first < 0 ? first + list.length : first;
   const to = last === undefined ? list.length : last < 0 || (last === 0 && isIndex) ? last + list.length : last;
-  const outside = (index: number): JsonPathError => new JsonPathError(`array index out of bounds: index ${index}, length ${list.length}`);
+  const outOfBounds = (index: number): JsonPathError =>
+    new JsonPathError(`array index out of bounds: index ${index}, length ${list.length}`);
   if (from === to) return [];
-  if (from >= list.length || from < 0) throw outside(from);
-  if (to > list.length || to < 0) throw outside(to - 1);
+  if (from >= list.length || from < 0) throw outOfBounds(from);
+  if (to > list.length || to < 0) throw outOfBounds(to - 1);
   if (from > to) throw new JsonPathError(`starting index ${from} is greater than ending index ${to}`);
   if (by <= 0) throw new JsonPathError('step must be > 0');
   return list.slice(from, to).filter((_, i) => i % by === 0);
 }
 
-function filtered(value: Json, { left, operator, right }: Step & { readonly kind: 'filter' }, allowsMissing: boolean): readonly Json[] {
+function applyFilter(value: Json, { left, operator, right }: Step & { readonly kind: 'filter' }, allowsMissing: boolean): readonly Json[] {
   if (!Array.isArray(value)) throw new JsonPathError(`${goValue(value)} is not array or slice and cannot be filtered`);
   return (value as readonly Json[]).filter((each) => {
-    if (operator === 'exists') return (attempt(() => follow([each], left, allowsMissing)) ?? []).length > 0;
+    if (operator === 'exists') return (attempt(() => evaluatePath([each], left, allowsMissing)) ?? []).length > 0;
     const [a, b] = [left, right].map((path) => {
-      const found = follow([each], path, allowsMissing);
+      const found = evaluatePath([each], path, allowsMissing);
       if (found.length > 1) throw new JsonPathError('can only compare one element at a time');
       return found[0];
     });
-    return a !== undefined && b !== undefined && compares(a, operator, b);
+    return a !== undefined && b !== undefined && compareValues(a, operator, b);
   });
 }
 
-function compares(a: Json, operator: string, b: Json): boolean {
+function compareValues(a: Json, operator: string, b: Json): boolean {
   for (const value of [a, b]) if (typeof value === 'object') throw new JsonPathError('invalid type for comparison');
   if (typeOf(a) !== typeOf(b)) throw new JsonPathError('incompatible types for comparison');
   if (operator !== '==' && operator !== '!=' && typeof a === 'boolean') throw new JsonPathError('invalid type for comparison');

@@ -121,7 +121,7 @@ export interface Kind {
   /** Seconds of grace for a DELETE, or undefined when the kind deletes at once (all but Pods). */
   gracePeriodSeconds?(object: ApiObject, requested: number | undefined): number | undefined;
   /** Why an object of this name may not be deleted; undefined if it may. */
-  refusesDeletion?(name: string): string | undefined;
+  deletionForbiddenReason?(name: string): string | undefined;
   /** An object created without a name is given a UUID as its name. */
   readonly namesItself?: true;
   warnings?(object: ApiObject, old: ApiObject | undefined): readonly string[];

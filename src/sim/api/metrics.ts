@@ -5,15 +5,15 @@ export interface Usage {
   readonly cpu: string;
   readonly memory: string;
 }
-export interface Measured {
+export interface MetricsSample {
   readonly metadata: ObjectMeta;
   readonly timestamp: string;
   readonly window: string;
 }
-export interface NodeMetrics extends Measured {
+export interface NodeMetrics extends MetricsSample {
   readonly usage: Usage;
 }
-export interface PodMetrics extends Measured {
+export interface PodMetrics extends MetricsSample {
   readonly containers: readonly { readonly name: string; readonly usage: Usage }[];
 }
 

@@ -47,21 +47,21 @@ export function apiReferenceOf(spec: PodSpec): string | undefined {
   if (configMapsOf(spec).size > 0) return 'configmaps';
   if (spec.resourceClaims) return 'resourceclaims';
   for (const volume of spec.volumes ?? []) {
-    const reference = ofVolume(volume);
+    const reference = volumeReference(volume);
     if (reference !== undefined) return reference;
   }
   return undefined;
 }
 
-function ofVolume({ csi, glusterfs, persistentVolumeClaim, ephemeral, projected }: Volume): string | undefined {
+function volumeReference({ csi, glusterfs, persistentVolumeClaim, ephemeral, projected }: Volume): string | undefined {
   if (csi) return 'csidrivers (via CSI volumes)';
   if (glusterfs) return 'endpoints (via glusterFS volumes)';
   if (persistentVolumeClaim) return 'persistentvolumeclaims';
   if (ephemeral) return 'persistentvolumeclaims (via ephemeral volumes)';
-  return projected?.sources?.map(ofProjection).find((reference) => reference !== undefined);
+  return projected?.sources?.map(projectionReference).find((reference) => reference !== undefined);
 }
 
-function ofProjection({ serviceAccountToken, clusterTrustBundle, podCertificate }: VolumeProjection): string | undefined {
+function projectionReference({ serviceAccountToken, clusterTrustBundle, podCertificate }: VolumeProjection): string | undefined {
   if (serviceAccountToken) return 'serviceaccounts (via projected volumes)';
   if (clusterTrustBundle) return 'clustertrustbundles';
   return podCertificate && 'podcertificates';

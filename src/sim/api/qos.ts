@@ -10,12 +10,12 @@ interface Totals {
   memory?: Quantity;
 }
 
-const computed = ['cpu', 'memory'] as const;
+const qosResources = ['cpu', 'memory'] as const;
 
 /** Adds the positive amounts of cpu and memory; returns whether both were there. */
 function add(totals: Totals, list: ResourceList | undefined): boolean {
   let found = 0;
-  for (const name of computed) {
+  for (const name of qosResources) {
     const text = list?.[name];
     if (text === undefined) continue;
     const amount = parseQuantity(text);
@@ -24,7 +24,7 @@ function add(totals: Totals, list: ResourceList | undefined): boolean {
     const before = totals[name];
     totals[name] = before === undefined ? amount : addQuantities(before, amount);
   }
-  return found === computed.length;
+  return found === qosResources.length;
 }
 
 /** Guaranteed if every container has cpu and memory limits equal to its requests; BestEffort if none asks for anything. */
@@ -42,9 +42,9 @@ export function qosClass(spec: PodSpec): QosClass {
       if (!add(limits, container.resources?.limits)) guaranteed = false;
     }
   }
-  const has = (totals: Totals): number => computed.filter((name) => totals[name] !== undefined).length;
+  const has = (totals: Totals): number => qosResources.filter((name) => totals[name] !== undefined).length;
   if (has(requests) === 0 && has(limits) === 0) return 'BestEffort';
-  const equal = computed.every((name) => {
+  const equal = qosResources.every((name) => {
     const request = requests[name];
     const limit = limits[name];
     return request === undefined ? limit === undefined : limit !== undefined && compareQuantities(request, limit) === 0;

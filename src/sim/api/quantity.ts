@@ -54,7 +54,7 @@ const BINARY_NAMES = new Map<number, string>([...BINARY_SUFFIXES].map(([name, ex
 export const ZERO_QUANTITY: Quantity = { nano: 0n, format: 'DecimalSI' };
 
 const CACHE_LIMIT = 20_000;
-const parsed = new Map<string, Quantity>();
+const parseCache = new Map<string, Quantity>();
 const milliValues = new Map<string, number>();
 const values = new Map<string, number>();
 
@@ -110,7 +110,7 @@ function parseText(text: string): Quantity {
 /** Parses `text` (resource.ParseQuantity). Throws QuantityError with the API server's message. */
 export function parseQuantity(text: QuantityText): Quantity {
   const key = typeof text === 'string' ? text : String(text);
-  return parsed.get(key) ?? remember(parsed, key, parseText(key));
+  return parseCache.get(key) ?? remember(parseCache, key, parseText(key));
 }
 
 /** The API server's message for a text that is not a quantity; undefined when it is one. */

@@ -26,7 +26,7 @@ export function notCreatedYet(pod: Pod): string {
 }
 
 /** Returns an error if a claim has a generated claim's name but is not owned by the pod. */
-export function foreignResourceClaim(pod: Pod, claim: ResourceResourceClaim): string | undefined {
+export function resourceClaimOwnerError(pod: Pod, claim: ResourceResourceClaim): string | undefined {
   const isOwner = claim.metadata.ownerReferences?.some(({ controller, uid }) => controller === true && uid === pod.metadata.uid) ?? false;
   return isOwner ? undefined : `ResourceClaim ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`;
 }
@@ -40,7 +40,7 @@ export function canBeReserved({ status }: ResourceResourceClaim): boolean {
 }
 
 /** Adds the pod to the claim's reservedFor list. */
-export function reservedFor(claim: ResourceResourceClaim, { metadata: { name = '', uid = '' } }: Pod): ResourceResourceClaim {
+export function withReservation(claim: ResourceResourceClaim, { metadata: { name = '', uid = '' } }: Pod): ResourceResourceClaim {
   const consumers = [...(claim.status?.reservedFor ?? []), { resource: 'pods', name, uid }];
   return { ...claim, status: { ...claim.status, reservedFor: consumers } };
 }

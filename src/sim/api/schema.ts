@@ -108,7 +108,7 @@ const schemaProps = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JS
 const schemaUnions = new Set([`${schemaProps}OrArray`, `${schemaProps}OrBool`, `${schemaProps}OrStringArray`]);
 
 const noFields: ReadonlyMap<string, Field> = new Map();
-const resolved = new Map<string, Schema>();
+const schemaCache = new Map<string, Schema>();
 
 /** Name of the schema of a core or group type, `schemaName('apps.v1', 'Deployment')`. */
 export function schemaName(groupVersion: string, kind: string): string {
@@ -122,7 +122,7 @@ export function openApiSchemas(): Readonly<Record<string, JsonObject>> {
 
 /** Resolves a named schema; throws for a name that schemas.json lacks (a programming error). */
 export function schemaOf(name: string): Schema {
-  const known = resolved.get(name);
+  const known = schemaCache.get(name);
   if (known !== undefined) return known;
   const raw = rawSchemas[name];
   if (raw === undefined) throw new Error(`no schema named ${name}`);
@@ -131,7 +131,7 @@ export function schemaOf(name: string): Schema {
 
 /** Registers a schema under a content-derived name, so that one name always means the same schema. */
 export function knownSchema(name: string, make: () => Schema): Schema {
-  return resolved.get(name) ?? remember(name, make());
+  return schemaCache.get(name) ?? remember(name, make());
 }
 
 function resolveNamed(name: string, raw: RawSchema): Schema {
@@ -189,7 +189,7 @@ function resolveNamed(name: string, raw: RawSchema): Schema {
 }
 
 function remember(name: string, schema: Schema): Schema {
-  resolved.set(name, schema);
+  schemaCache.set(name, schema);
   return schema;
 }
 
@@ -240,7 +240,7 @@ function resolveType(raw: RawSchema): Schema {
 
 function scalarSchema(type: string, format: string): Schema {
   const key = `${type}/${format}`;
-  const known = resolved.get(key);
+  const known = schemaCache.get(key);
   if (known !== undefined) return known;
   const [schemaType, goType] = scalarTypes[key] ?? scalarTypes[`${type}/`] ?? ['any' as const, 'interface {}'];
   return remember(key, anonymous(schemaType, goType, undefined, 'granular'));

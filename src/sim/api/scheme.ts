@@ -43,12 +43,12 @@ const retiredKinds: Readonly<Record<string, readonly string[]>> = {
 /** Registered for every group and version. */
 const optionKinds = ['CreateOptions', 'DeleteOptions', 'GetOptions', 'ListOptions', 'PatchOptions', 'UpdateOptions', 'WatchEvent'];
 
-let registered: Map<string, Set<string>> | undefined;
+let registeredKinds: Map<string, Set<string>> | undefined;
 
 /** Whether a scheme of the real server knows this kind in this version. */
 export function isRegistered(apiVersion: string, kind: string): boolean {
-  registered ??= collect();
-  return registered.get(apiVersion)?.has(kind) ?? false;
+  registeredKinds ??= collect();
+  return registeredKinds.get(apiVersion)?.has(kind) ?? false;
 }
 
 interface GroupVersionKind {

@@ -11,7 +11,7 @@ interface Token {
 }
 
 const SYMBOLS = new Set(['=', '==', '!=', '!', '(', ')', ',', '>', '<']);
-const WORDS = new Set(['in', 'notin']);
+const KEYWORDS = new Set(['in', 'notin']);
 const SPECIAL = /[=!(),<>]/;
 const SPACE = /[ \t\r\n]/;
 const NAME = /^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
@@ -77,7 +77,7 @@ function scan(text: string): Token[] {
       let end = position;
       while (end < text.length && !SPECIAL.test(text.charAt(end)) && !SPACE.test(text.charAt(end))) end++;
       const word = text.slice(position, end);
-      token = { kind: WORDS.has(word) ? 'operator' : 'identifier', text: word };
+      token = { kind: KEYWORDS.has(word) ? 'operator' : 'identifier', text: word };
     }
     tokens.push(token);
     position += token.text.length;
@@ -95,7 +95,7 @@ interface Cursor {
 /** `in` and `notin` are identifiers wherever an operator is not allowed. */
 function peek(cursor: Cursor): Token {
   const token = cursor.tokens[cursor.next] ?? END;
-  return WORDS.has(token.text) ? { kind: 'identifier', text: token.text } : token;
+  return KEYWORDS.has(token.text) ? { kind: 'identifier', text: token.text } : token;
 }
 
 function take(cursor: Cursor): Token {
@@ -112,7 +112,7 @@ function invalid(path: string, value: string, detail: string): SelectorError {
   return new SelectorError(`unable to parse requirement: ${path}: Invalid value: ${JSON.stringify(value)}: ${detail}`);
 }
 
-function wrong(detail: string): SelectorError {
+function requirementError(detail: string): SelectorError {
   return new SelectorError(`unable to parse requirement: ${detail}`);
 }
 
@@ -132,7 +132,7 @@ function takeOperator(cursor: Cursor): Operator {
         return 'lt';
     }
   }
-  throw wrong(`found '${token.text}', expected: in, notin, =, ==, !=, gt, lt`);
+  throw requirementError(`found '${token.text}', expected: in, notin, =, ==, !=, gt, lt`);
 }
 
 function takeList(cursor: Cursor): Set<string> {
@@ -144,9 +144,9 @@ function takeList(cursor: Cursor): Set<string> {
       const following = peek(cursor);
       if (isSymbol(following, ',')) continue;
       if (isSymbol(following, ')')) return values;
-      throw wrong(`found '${following.text}', expected: ',' or ')'`);
+      throw requirementError(`found '${following.text}', expected: ',' or ')'`);
     }
-    if (!isSymbol(token, ',')) throw wrong(`found '${token.text}', expected: ',', or identifier`);
+    if (!isSymbol(token, ',')) throw requirementError(`found '${token.text}', expected: ',', or identifier`);
     // An empty place between commas is the empty value.
     if (values.size === 0) values.add('');
     if (isSymbol(peek(cursor), ')')) return values.add('');
@@ -159,16 +159,17 @@ function takeList(cursor: Cursor): Set<string> {
 
 function takeSet(cursor: Cursor): readonly string[] {
   const open = take(cursor);
-  if (!isSymbol(open, '(')) throw wrong(`found '${open.text}' expected: '('`);
+  if (!isSymbol(open, '(')) throw requirementError(`found '${open.text}' expected: '('`);
   const first = peek(cursor);
   if (isSymbol(first, ')')) {
     take(cursor);
     // `()` means the set of the empty value.
     return [''];
   }
-  if (first.kind !== 'identifier' && !isSymbol(first, ',')) throw wrong(`found '${first.text}', expected: ',', ')' or identifier`);
+  if (first.kind !== 'identifier' && !isSymbol(first, ','))
+    throw requirementError(`found '${first.text}', expected: ',', ')' or identifier`);
   const values = takeList(cursor);
-  if (!isSymbol(take(cursor), ')')) throw wrong(`found '${first.text}', expected: ')'`);
+  if (!isSymbol(take(cursor), ')')) throw requirementError(`found '${first.text}', expected: ')'`);
   return [...values].sort();
 }
 
@@ -176,7 +177,7 @@ function takeExact(cursor: Cursor): readonly string[] {
   const next = peek(cursor);
   if (next.kind === 'end' || isSymbol(next, ',')) return [''];
   take(cursor);
-  if (next.kind !== 'identifier') throw wrong(`found '${next.text}', expected: identifier`);
+  if (next.kind !== 'identifier') throw requirementError(`found '${next.text}', expected: identifier`);
   return [next.text];
 }
 
@@ -196,7 +197,7 @@ function takeRequirement(cursor: Cursor): Requirement {
   let token = take(cursor);
   const negated = isSymbol(token, '!');
   if (negated) token = take(cursor);
-  if (token.kind !== 'identifier') throw wrong(`found '${token.text}', expected: identifier`);
+  if (token.kind !== 'identifier') throw requirementError(`found '${token.text}', expected: identifier`);
   const problems = labelKeyProblems(token.text);
   if (problems.length > 0) throw invalid('<nil>', token.text, problems.join('; '));
   const next = peek(cursor);

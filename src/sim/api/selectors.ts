@@ -25,12 +25,12 @@ export class SelectorError extends Error {
 }
 
 export const EVERYTHING: Selector = { nothing: false, requirements: [] };
-export const NOTHING: Selector = { nothing: true, requirements: [] };
+export const MATCH_NOTHING: Selector = { nothing: true, requirements: [] };
 const NO_LABELS: Labels = {};
 
 const byLabel = by<Requirement>(({ key }) => key);
 
-function ofExpression(operator: string): Operator {
+function toOperator(operator: string): Operator {
   switch (operator) {
     case 'In':
       return 'in';
@@ -50,27 +50,27 @@ function ofExpression(operator: string): Operator {
 }
 
 function convert(selector: LabelSelector | undefined): Selector {
-  if (selector === undefined) return NOTHING;
+  if (selector === undefined) return MATCH_NOTHING;
   const requirements: Requirement[] = [];
   for (const [key, value] of Object.entries(selector.matchLabels ?? {})) requirements.push({ key, operator: '=', values: [value] });
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    requirements.push({ key, operator: ofExpression(operator), values: values ?? [] });
+    requirements.push({ key, operator: toOperator(operator), values: values ?? [] });
   }
   return requirements.length === 0 ? EVERYTHING : { nothing: false, requirements: requirements.sort(byLabel) };
 }
 
-const converted = new WeakMap<LabelSelector, Selector>();
+const selectorCache = new WeakMap<LabelSelector, Selector>();
 
 /**
  * metav1.LabelSelectorAsSelector, memoised by object: undefined selects nothing, an empty one everything.
  * Throws SelectorError for an operator that labels do not have.
  */
 export function selectorOf(selector: LabelSelector | undefined): Selector {
-  if (selector === undefined) return NOTHING;
-  let result = converted.get(selector);
+  if (selector === undefined) return MATCH_NOTHING;
+  let result = selectorCache.get(selector);
   if (result === undefined) {
     result = convert(selector);
-    converted.set(selector, result);
+    selectorCache.set(selector, result);
   }
   return result;
 }
@@ -82,7 +82,7 @@ export function selectorOfLabels(labels: Labels | undefined): Selector {
 
 /** Both must match. */
 export function intersectSelectors(a: Selector, b: Selector): Selector {
-  if (a.nothing || b.nothing) return NOTHING;
+  if (a.nothing || b.nothing) return MATCH_NOTHING;
   return { nothing: false, requirements: [...a.requirements, ...b.requirements].sort(byLabel) };
 }
 
@@ -95,7 +95,7 @@ export function parseInt64(text: string): bigint | undefined {
   return BigInt.asIntN(64, value) === value ? value : undefined;
 }
 
-function compares(actual: string | undefined, operator: 'gt' | 'lt', bound: string | undefined): boolean {
+function compareIntegers(actual: string | undefined, operator: 'gt' | 'lt', bound: string | undefined): boolean {
   if (actual === undefined || bound === undefined) return false;
   const left = parseInt64(actual);
   const right = parseInt64(bound);
@@ -120,7 +120,7 @@ function matchesRequirement(requirement: Requirement, labels: Labels): boolean {
       return actual === undefined;
     case 'gt':
     case 'lt':
-      return compares(actual, requirement.operator, requirement.values[0]);
+      return compareIntegers(actual, requirement.operator, requirement.values[0]);
   }
 }
 
@@ -194,9 +194,9 @@ function matchesExpression(requirement: NodeSelectorRequirement, labels: Labels)
     case 'DoesNotExist':
       return actual === undefined;
     case 'Gt':
-      return compares(actual, 'gt', values[0]);
+      return compareIntegers(actual, 'gt', values[0]);
     case 'Lt':
-      return compares(actual, 'lt', values[0]);
+      return compareIntegers(actual, 'lt', values[0]);
   }
 }
 

@@ -30,7 +30,7 @@ export interface Status {
 }
 
 /** Ends the handling of a request: `status` is the answer. */
-export class Refusal extends Error {
+export class StatusError extends Error {
   readonly status: Status;
   constructor(status: Status) {
     super(status.message);
@@ -75,7 +75,7 @@ export interface GroupResource {
   readonly resource: string;
 }
 
-function textOf({ group, resource }: GroupResource): string {
+function formatResource({ group, resource }: GroupResource): string {
   return qualifiedName(resource, group);
 }
 
@@ -84,27 +84,27 @@ function detailsOf({ group, resource }: GroupResource, name: string): StatusDeta
 }
 
 export function notFound(of: GroupResource, name: string): Status {
-  return failure(404, 'NotFound', `${textOf(of)} "${name}" not found`, detailsOf(of, name));
+  return failure(404, 'NotFound', `${formatResource(of)} "${name}" not found`, detailsOf(of, name));
 }
 
 export function alreadyExists(of: GroupResource, name: string): Status {
-  return failure(409, 'AlreadyExists', `${textOf(of)} "${name}" already exists`, detailsOf(of, name));
+  return failure(409, 'AlreadyExists', `${formatResource(of)} "${name}" already exists`, detailsOf(of, name));
 }
 
 /** A generated name was taken eight times in a row. */
 export function generateNameConflict(of: GroupResource, name: string): Status {
-  const message = `${textOf(of)} "${name}" already exists, the server was not able to generate a unique name for the object`;
+  const message = `${formatResource(of)} "${name}" already exists, the server was not able to generate a unique name for the object`;
   return failure(409, 'AlreadyExists', message, { ...detailsOf(of, name), retryAfterSeconds: 1 });
 }
 
 export const OPTIMISTIC_LOCK = 'the object has been modified; please apply your changes to the latest version and try again';
 
 export function conflict(of: GroupResource, name: string, why: string): Status {
-  return failure(409, 'Conflict', `Operation cannot be fulfilled on ${textOf(of)} "${name}": ${why}`, detailsOf(of, name));
+  return failure(409, 'Conflict', `Operation cannot be fulfilled on ${formatResource(of)} "${name}": ${why}`, detailsOf(of, name));
 }
 
 export function forbidden(of: GroupResource, name: string, why: string): Status {
-  const subject = name === '' ? textOf(of) : `${textOf(of)} "${name}"`;
+  const subject = name === '' ? formatResource(of) : `${formatResource(of)} "${name}"`;
   return failure(403, 'Forbidden', of.resource === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`, detailsOf(of, name));
 }
 

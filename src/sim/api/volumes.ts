@@ -32,7 +32,7 @@ export function claimsOfPod(pod: Pod): readonly ClaimReference[] {
 }
 
 /** Returns an error if an ephemeral volume's claim is not owned by the pod. */
-export function foreignClaim(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
+export function claimOwnerError(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
   const owner = controllerOf(claim);
   if (owner?.uid !== undefined && owner.uid === pod.metadata.uid) return undefined;
   const { namespace = '', name = '' } = pod.metadata;

@@ -16,13 +16,13 @@ describe('authorization', () => {
 
   it('denies unauthorized users with the RBAC message', () => {
     const world = newWorld();
-    expect(world.ask(listOf(CONFIG_MAPS), as('nobody', [])).body).toMatchObject({
+    expect(world.call(listOf(CONFIG_MAPS), as('nobody', [])).body).toMatchObject({
       code: 403,
       reason: 'Forbidden',
       details: { kind: 'configmaps' },
       message: 'configmaps is forbidden: User "nobody" cannot list resource "configmaps" in API group "" in the namespace "default"',
     });
-    const token = world.ask(listOf(CONFIG_MAPS), { ...as('', []), credentials: { user: '', groups: [], token: 'forged' } });
+    const token = world.call(listOf(CONFIG_MAPS), { ...as('', []), credentials: { user: '', groups: [], token: 'forged' } });
     expect([token.code, token.body['message' as keyof typeof token.body]]).toEqual([401, 'Unauthorized']);
   });
 
@@ -32,12 +32,12 @@ describe('authorization', () => {
     expect(world.explanationOf('list', 'pods')?.stages.find(({ stage }) => stage === 'authorization')?.params['reason']).toBe(
       'RBAC: allowed by ClusterRoleBinding "system:kube-scheduler" of ClusterRole "system:kube-scheduler" to User "system:kube-scheduler"',
     );
-    expect(world.ask(createRequest(PODS, pod('p'), 'default'), as('system:kube-scheduler', [])).code).toBe(403);
+    expect(world.call(createRequest(PODS, pod('p'), 'default'), as('system:kube-scheduler', [])).code).toBe(403);
     const account = as('system:serviceaccount:kube-system:replicaset-controller', [
       'system:serviceaccounts',
       'system:serviceaccounts:kube-system',
     ]);
-    expect(world.ask(createRequest(PODS, pod('p'), 'default'), account).code).toBe(201);
+    expect(world.call(createRequest(PODS, pod('p'), 'default'), account).code).toBe(201);
   });
 
   it('restricts a node to its own pods and the objects they reference', () => {
@@ -46,14 +46,14 @@ describe('authorization', () => {
     world.must(createRequest(CONFIG_MAPS, configMap('used'), 'default'));
     const uses = pod('p', 'n1');
     world.must(createRequest(PODS, { ...uses, spec: { ...uses.spec, volumes: [{ name: 'c', configMap: { name: 'used' } }] } }, 'default'));
-    expect(world.ask(getRequest(CONFIG_MAPS, 'default', 'used'), node).code).toBe(200);
-    expect(world.ask(getRequest(CONFIG_MAPS, 'default', 'kube-root-ca.crt'), node).body).toMatchObject({ code: 404 });
-    expect(world.ask(getRequest(CONFIG_MAPS, 'default', 'other'), node).body).toMatchObject({
+    expect(world.call(getRequest(CONFIG_MAPS, 'default', 'used'), node).code).toBe(200);
+    expect(world.call(getRequest(CONFIG_MAPS, 'default', 'kube-root-ca.crt'), node).body).toMatchObject({ code: 404 });
+    expect(world.call(getRequest(CONFIG_MAPS, 'default', 'other'), node).body).toMatchObject({
       message:
         'configmaps "other" is forbidden: User "system:node:n1" cannot get resource "configmaps" in API group "" in the namespace "default": no relationship found between node \'n1\' and this object',
     });
-    expect(world.ask(listRequest(PODS, '', { fieldSelector: 'spec.nodeName=n1' }), node).code).toBe(200);
-    expect(world.ask(listRequest(PODS, '', {}), node).body).toMatchObject({
+    expect(world.call(listRequest(PODS, '', { fieldSelector: 'spec.nodeName=n1' }), node).code).toBe(200);
+    expect(world.call(listRequest(PODS, '', {}), node).body).toMatchObject({
       message:
         'pods is forbidden: User "system:node:n1" cannot list resource "pods" in API group "" at the cluster scope: can only list/watch pods with spec.nodeName field selector',
     });
@@ -67,7 +67,7 @@ describe('authorization', () => {
       burst: 0,
       credentials: { user: 'admin', groups: ['system:masters'], impersonate: { user: 'jane', groups: [] } },
     };
-    expect(world.ask(listOf(CONFIG_MAPS), acting).body).toMatchObject({
+    expect(world.call(listOf(CONFIG_MAPS), acting).body).toMatchObject({
       code: 403,
       message: expect.stringContaining('User "jane" cannot list') as string,
     });
@@ -99,9 +99,9 @@ describe('API server lifecycle', () => {
     };
     world.must(createRequest(EVENTS, event, 'default'));
     world.run(3500);
-    expect(world.ask(getRequest(EVENTS, 'default', 'e')).code).toBe(200);
+    expect(world.call(getRequest(EVENTS, 'default', 'e')).code).toBe(200);
     world.run(300);
-    expect(world.ask(getRequest(EVENTS, 'default', 'e')).code).toBe(404);
+    expect(world.call(getRequest(EVENTS, 'default', 'e')).code).toBe(404);
   });
 
   it("starts from another cluster's snapshot", () => {
@@ -137,7 +137,7 @@ describe('API server lifecycle', () => {
   it('returns 504 while etcd is unresponsive and catches up when it recovers', () => {
     const world = newWorld();
     world.kernel.setLinkFault('kube-apiserver', 'etcd', { cut: true });
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('lost'), 'default'), undefined, 130).body).toMatchObject({
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('lost'), 'default'), undefined, 130).body).toMatchObject({
       code: 504,
       reason: 'Timeout',
       message: 'Timeout: request did not complete within requested timeout - context deadline exceeded',

@@ -40,7 +40,7 @@ describe('create', () => {
   it('rejects a duplicate name and reports when the existing object is terminating', () => {
     const world = newWorld();
     world.must(createRequest(CONFIG_MAPS, configMap('a', { finalizers: ['example.org/wait'] }), 'default'));
-    const taken = world.ask(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
+    const taken = world.call(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     expect(taken.body).toMatchObject({
       message: 'configmaps "a" already exists',
       reason: 'AlreadyExists',
@@ -48,7 +48,7 @@ describe('create', () => {
       details: { name: 'a', kind: 'configmaps' },
     });
     world.must(deleteRequest(CONFIG_MAPS, 'default', 'a'));
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('a'), 'default')).body).toMatchObject({
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('a'), 'default')).body).toMatchObject({
       message: 'object is being deleted: configmaps "a" already exists',
     });
   });
@@ -63,7 +63,7 @@ describe('create', () => {
 
   it('returns validation errors as a Status with causes', () => {
     const world = newWorld();
-    const { code, body } = world.ask(createRequest(CONFIG_MAPS, configMap('Not Good'), 'default'));
+    const { code, body } = world.call(createRequest(CONFIG_MAPS, configMap('Not Good'), 'default'));
     expect(code).toBe(422);
     expect(body).toMatchObject({
       reason: 'Invalid',
@@ -73,17 +73,17 @@ describe('create', () => {
 
   it('rejects missing and terminating namespaces', () => {
     const world = newWorld();
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('a'), 'nowhere')).body).toMatchObject({
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('a'), 'nowhere')).body).toMatchObject({
       message: 'namespaces "nowhere" not found',
       code: 404,
     });
     world.must(createRequest(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'ending' } }, ''));
     world.must(deleteRequest(NAMESPACES, '', 'ending'));
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('late'), 'ending')).body).toMatchObject({
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('late'), 'ending')).body).toMatchObject({
       code: 403,
       message: 'configmaps "late" is forbidden: unable to create new content in namespace ending because it is being terminated',
     });
-    expect(world.ask(deleteRequest(NAMESPACES, '', 'default')).body).toMatchObject({
+    expect(world.call(deleteRequest(NAMESPACES, '', 'default')).body).toMatchObject({
       message: 'namespaces "default" is forbidden: this namespace may not be deleted',
     });
   });
@@ -99,7 +99,7 @@ describe('create', () => {
     world.run(0.5);
     expect(world.answer(early)?.code).toBe(201);
     world.must(createRequest(NAMESPACES, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'bare' } }, ''));
-    expect(world.ask(createRequest(PODS, pod('p'), 'bare')).body).toMatchObject({
+    expect(world.call(createRequest(PODS, pod('p'), 'bare')).body).toMatchObject({
       code: 403,
       message: 'pods "p" is forbidden: error looking up service account bare/default: serviceaccount "default" not found',
     });
@@ -112,7 +112,7 @@ describe('update and patch', () => {
     const made = world.must<ConfigMap>(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     const next = world.must<ConfigMap>(updateRequest(CONFIG_MAPS, withData(made, '2')));
     expect(Number(next.metadata.resourceVersion)).toBeGreaterThan(Number(made.metadata.resourceVersion));
-    const { code, body } = world.ask(updateRequest(CONFIG_MAPS, withData(made, '3')));
+    const { code, body } = world.call(updateRequest(CONFIG_MAPS, withData(made, '3')));
     expect(code).toBe(409);
     expect(body).toMatchObject({
       message:
@@ -140,10 +140,10 @@ describe('update and patch', () => {
 
   it('return 404 for a missing object', () => {
     const world = newWorld();
-    expect(world.ask(patchRequest(CONFIG_MAPS, 'default', 'none', 'merge', {})).body).toMatchObject({
+    expect(world.call(patchRequest(CONFIG_MAPS, 'default', 'none', 'merge', {})).body).toMatchObject({
       message: 'configmaps "none" not found',
     });
-    expect(world.ask(updateRequest(CONFIG_MAPS, configMap('none', { namespace: 'default' }))).code).toBe(404);
+    expect(world.call(updateRequest(CONFIG_MAPS, configMap('none', { namespace: 'default' }))).code).toBe(404);
   });
 
   it('ignore the spec when writing the status', () => {
@@ -158,13 +158,13 @@ describe('update and patch', () => {
     const world = newWorld();
     world.must(createRequest(PODS, pod('p'), 'default'));
     const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'p' }, target: { kind: 'Node', name: 'n1' } };
-    expect(world.ask(createRequest(PODS, binding, 'default', 'binding', 'p'))).toMatchObject({ code: 201, body: { status: 'Success' } });
+    expect(world.call(createRequest(PODS, binding, 'default', 'binding', 'p'))).toMatchObject({ code: 201, body: { status: 'Success' } });
     const bound = world.must<Pod>(getRequest(PODS, 'default', 'p'));
     expect(bound.spec?.nodeName).toBe('n1');
     expect(bound.status?.conditions).toEqual([
       { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: '2026-01-01T00:00:01Z' },
     ]);
-    expect(world.ask(createRequest(PODS, binding, 'default', 'binding', 'p')).body).toMatchObject({
+    expect(world.call(createRequest(PODS, binding, 'default', 'binding', 'p')).body).toMatchObject({
       code: 409,
       message: 'Operation cannot be fulfilled on pods/binding "p": pod p is already assigned to node "n1"',
     });
@@ -175,17 +175,17 @@ describe('delete', () => {
   it('answers with a Status or, for some kinds, the object', () => {
     const world = newWorld();
     const made = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
-    expect(world.ask(deleteRequest(CONFIG_MAPS, 'default', 'a')).body).toEqual({
+    expect(world.call(deleteRequest(CONFIG_MAPS, 'default', 'a')).body).toEqual({
       kind: 'Status',
       apiVersion: 'v1',
       metadata: {},
       status: 'Success',
       details: { name: 'a', kind: 'configmaps', uid: made.metadata.uid },
     });
-    expect(world.ask(deleteRequest(CONFIG_MAPS, 'default', 'a')).code).toBe(404);
+    expect(world.call(deleteRequest(CONFIG_MAPS, 'default', 'a')).code).toBe(404);
     world.must(createRequest(PODS, pod('p'), 'default'));
     expect(world.must(deleteRequest(PODS, 'default', 'p')).metadata).toMatchObject({ name: 'p', deletionGracePeriodSeconds: 0 });
-    expect(world.ask(getRequest(PODS, 'default', 'p')).code).toBe(404);
+    expect(world.call(getRequest(PODS, 'default', 'p')).code).toBe(404);
   });
 
   it('gives running pods a grace period that can only be shortened', () => {
@@ -198,7 +198,7 @@ describe('delete', () => {
     const shorter = world.must(deleteRequest(PODS, 'default', 'p', { apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 5 }));
     expect(shorter.metadata).toMatchObject({ deletionGracePeriodSeconds: 5, deletionTimestamp: '2026-01-01T00:00:06Z', generation: 2 });
     world.must(deleteRequest(PODS, 'default', 'p', { apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 0 }));
-    expect(world.ask(getRequest(PODS, 'default', 'p')).code).toBe(404);
+    expect(world.call(getRequest(PODS, 'default', 'p')).code).toBe(404);
   });
 
   it('waits for finalizers and completes when the last is removed', () => {
@@ -211,7 +211,7 @@ describe('delete', () => {
       finalizers: ['example.org/x'],
     });
     world.must(patchRequest(CONFIG_MAPS, 'default', 'a', 'merge', { metadata: { finalizers: null } }));
-    expect(world.ask(getRequest(CONFIG_MAPS, 'default', 'a')).code).toBe(404);
+    expect(world.call(getRequest(CONFIG_MAPS, 'default', 'a')).code).toBe(404);
   });
 
   it('adds garbage collector finalizers for the propagation policy', () => {
@@ -229,7 +229,7 @@ describe('delete', () => {
     const world = newWorld();
     const { uid = '' } = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default')).metadata;
     const remove = (preconditions: object) =>
-      world.ask(deleteRequest(CONFIG_MAPS, 'default', 'a', { apiVersion: 'v1', kind: 'DeleteOptions', preconditions }));
+      world.call(deleteRequest(CONFIG_MAPS, 'default', 'a', { apiVersion: 'v1', kind: 'DeleteOptions', preconditions }));
     expect(remove({ uid: 'other' }).body).toMatchObject({
       code: 409,
       details: { name: 'a', kind: 'ConfigMap' },
@@ -256,12 +256,12 @@ describe('delete', () => {
     const world = newWorld();
     const made = world.must(createRequest(CONFIG_MAPS, configMap('a'), 'default'));
     const dry = { dryRun: true };
-    expect(world.ask({ ...createRequest(CONFIG_MAPS, configMap('b'), 'default'), options: dry }).code).toBe(201);
-    expect(world.ask({ ...createRequest(CONFIG_MAPS, configMap('a'), 'default'), options: dry }).code).toBe(409);
-    expect(world.ask({ ...patchRequest(CONFIG_MAPS, 'default', 'a', 'merge', { data: { k: '2' } }), options: dry }).body).toMatchObject({
+    expect(world.call({ ...createRequest(CONFIG_MAPS, configMap('b'), 'default'), options: dry }).code).toBe(201);
+    expect(world.call({ ...createRequest(CONFIG_MAPS, configMap('a'), 'default'), options: dry }).code).toBe(409);
+    expect(world.call({ ...patchRequest(CONFIG_MAPS, 'default', 'a', 'merge', { data: { k: '2' } }), options: dry }).body).toMatchObject({
       data: { k: '2' },
     });
-    expect(world.ask({ ...deleteRequest(CONFIG_MAPS, 'default', 'a'), options: dry }).code).toBe(200);
+    expect(world.call({ ...deleteRequest(CONFIG_MAPS, 'default', 'a'), options: dry }).code).toBe(200);
     expect(world.must<List>(listOf(CONFIG_MAPS)).items).toEqual([made]);
   });
 });
@@ -289,7 +289,7 @@ describe('list', () => {
     const exact = listOf(CONFIG_MAPS, { resourceVersion, resourceVersionMatch: 'Exact' });
     expect(world.must<List>(exact).items).toHaveLength(1);
     world.run(1000);
-    expect(world.ask(exact).body).toMatchObject({
+    expect(world.call(exact).body).toMatchObject({
       code: 410,
       reason: 'Expired',
       message: 'The resourceVersion for the provided list is too old.',
@@ -298,20 +298,20 @@ describe('list', () => {
 
   it('rejects future revisions and invalid options', () => {
     const world = newWorld();
-    expect(world.ask(listOf(CONFIG_MAPS, { resourceVersion: '999999' })).body).toMatchObject({
+    expect(world.call(listOf(CONFIG_MAPS, { resourceVersion: '999999' })).body).toMatchObject({
       code: 504,
       details: { causes: [{ reason: 'ResourceVersionTooLarge' }] },
     });
-    expect(world.ask(listOf(CONFIG_MAPS, { resourceVersion: 'abc' })).body).toMatchObject({
+    expect(world.call(listOf(CONFIG_MAPS, { resourceVersion: 'abc' })).body).toMatchObject({
       code: 400,
       message: 'invalid resource version: resourceVersion: Invalid value: "abc": strconv.ParseUint: parsing "abc": invalid syntax',
     });
-    expect(world.ask(listOf(CONFIG_MAPS, { resourceVersionMatch: 'Exact' })).code).toBe(422);
-    expect(world.ask(listOf(CONFIG_MAPS, { fieldSelector: 'spec.x=1' })).body).toMatchObject({
+    expect(world.call(listOf(CONFIG_MAPS, { resourceVersionMatch: 'Exact' })).code).toBe(422);
+    expect(world.call(listOf(CONFIG_MAPS, { fieldSelector: 'spec.x=1' })).body).toMatchObject({
       code: 400,
       message: '"spec.x" is not a known field selector: only "metadata.name", "metadata.namespace"',
     });
-    expect(world.ask(listOf(CONFIG_MAPS, { labelSelector: 'a b' })).code).toBe(400);
+    expect(world.call(listOf(CONFIG_MAPS, { labelSelector: 'a b' })).code).toBe(400);
   });
 
   it('filters by field selector', () => {

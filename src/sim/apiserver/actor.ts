@@ -5,9 +5,20 @@ import type { NetDialResponse } from '../wire/network.ts';
 import type { KubeletStream } from '../wire/streams.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { onAggregatedResponse } from './aggregation.ts';
-import { continueBootstrap, createOwn, followOwnObjects } from './bootstrap.ts';
-import type { OwnObjectMissing } from './bootstrap.ts';
-import { BOOKMARK_TICK, BOOKMARK_US, becomesReady, fill, fillAll, hear, onBookmarkTick, onFilled, onWatchEvent, resync } from './caches.ts';
+import { continueBootstrap, createSystemObject, watchSystemObjects } from './bootstrap.ts';
+import type { SystemObjectMissing } from './bootstrap.ts';
+import {
+  BOOKMARK_TICK,
+  BOOKMARK_US,
+  becomesReady,
+  fill,
+  fillAllCaches,
+  observeRevision,
+  onBookmarkTick,
+  onFilled,
+  onWatchEvent,
+  resync,
+} from './caches.ts';
 import { DEFAULT_CONFIG, withFlags } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import { COMPACT_TICK, COMPACT_US, onCompactStep, onCompactTick } from './compactor.ts';
@@ -18,8 +29,8 @@ import { followDefinitions, onDefinitionWritten, resumeDefinitions } from './def
 import { DEFINITIONS } from './definitions/lookup.ts';
 import { refreshDefinitions } from './definitions/registry.ts';
 import { newEtcdClient } from './etcd-client.ts';
-import type { EtcdSilence } from './etcd-client.ts';
-import { isAnswered, onConnection, onSilence } from './etcd-failover.ts';
+import type { EtcdKeepaliveTimer } from './etcd-client.ts';
+import { acceptResponse, onConnection, onKeepaliveTimer } from './etcd-failover.ts';
 import { configureFlowControl, followFlowControl, isFlowControl } from './flow-control/controller.ts';
 import { FlowControl } from './flow-control/flow-control.ts';
 import type { QUEUES_TICK, RequestDequeued } from './flow-control/flow-control.ts';
@@ -50,9 +61,9 @@ type Timer =
   | RequestDequeued
   | typeof QUEUES_TICK
   | KubeletTimeout
-  | EtcdSilence
+  | EtcdKeepaliveTimer
   | HealthTimeout
-  | OwnObjectMissing;
+  | SystemObjectMissing;
 export type ApiServerMessage =
   | ToApiServer
   | ApiExit
@@ -76,7 +87,7 @@ export function apiServerActor(kinds: readonly Kind[], config: Partial<ServerCon
       if (server.phase === 'stopped') return refuseConnection(message, ctx);
       dispatch(server, message, ctx);
       if (server.addresses.length > 0) recordAddresses(server, ctx);
-      for (let result = server.results.shift(); result; result = server.results.shift()) onOwnResult(server, result, ctx);
+      for (let result = server.results.shift(); result; result = server.results.shift()) onLoopbackResult(server, result, ctx);
     },
     clone: cloneServer,
   };
@@ -119,7 +130,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
       if (!cache) return;
       followFlowControl(server, cache, message, ctx);
       followAddresses(server, cache, message, ctx);
-      followOwnObjects(server, message, ctx);
+      watchSystemObjects(server, message, ctx);
       followAvailability(server, cache, message, ctx);
       return followDefinitions(server, cache, message, ctx);
     }
@@ -129,7 +140,7 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
       for (const lost of onConnection(server, message, ctx)) onEtcdResponse(server, lost, ctx);
       return;
     case 'etcd-silence':
-      for (const lost of onSilence(server, ctx)) onEtcdResponse(server, lost, ctx);
+      for (const lost of onKeepaliveTimer(server, ctx)) onEtcdResponse(server, lost, ctx);
       return;
     case 'aggregated-response':
       return onAggregatedResponse(server, message, ctx);
@@ -175,14 +186,14 @@ function dispatch(server: Server, message: ApiServerMessage, ctx: Context): void
     case 'request-deadline':
       return onDeadline(server, message, ctx);
     case 'own-object-missing':
-      createOwn(server, message.object, { step: 'upkeep' }, ctx);
+      createSystemObject(server, message.object, { step: 'upkeep' }, ctx);
       return;
   }
 }
 
 function start(server: Server, ctx: Context): void {
   configureFlowControl(server, ctx);
-  fillAll(server, ctx);
+  fillAllCaches(server, ctx);
   ctx.after(BOOKMARK_US, BOOKMARK_TICK);
   ctx.after(COMPACT_US, COMPACT_TICK);
 }
@@ -208,12 +219,12 @@ function forgetClient(server: Server, client: ActorId, ctx: Context): void {
 }
 
 function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): void {
-  if (!isAnswered(server, response, ctx)) return;
-  if (server.etcd.members.length === 1) onHeard(server, ctx);
+  if (!acceptResponse(server, response, ctx)) return;
+  if (server.etcd.members.length === 1) onEtcdActivity(server, ctx);
   const pending = server.pending.get(response.requestId)?.pending;
   server.pending.delete(response.requestId);
   // The compaction key is the only unwatched key, so its write advances the revision without an event.
-  hear(server, response.revision, pending?.step === 'compact' ? 1 : 0, ctx);
+  observeRevision(server, response.revision, pending?.step === 'compact' ? 1 : 0, ctx);
   if (!pending) return;
   switch (pending.step) {
     case 'fill': {
@@ -236,7 +247,7 @@ function onEtcdResponse(server: Server, response: EtcdResponse, ctx: Context): v
 }
 
 /** Records that etcd responded. A single-member etcd that was unresponsive has lost its watches. */
-function onHeard(server: Server, ctx: Context): void {
+function onEtcdActivity(server: Server, ctx: Context): void {
   const { etcd } = server;
   etcd.heardUs = ctx.nowUs;
   if (!etcd.wasSilent) return;
@@ -252,7 +263,7 @@ function onReady(server: Server, ctx: Context): void {
   for (const { request, client } of early) handle(server, request, client, ctx);
 }
 
-function onOwnResult(server: Server, { parent, response }: Server['results'][number], ctx: Context): void {
+function onLoopbackResult(server: Server, { parent, response }: Server['results'][number], ctx: Context): void {
   const waiting = server.pending.get(parent)?.pending;
   switch (waiting?.step) {
     case 'bootstrap':

@@ -5,8 +5,8 @@ import { METRICS_SERVER } from '../wire/actors.ts';
 import type { AggregatedRequest, AggregatedResponse } from '../wire/api.ts';
 import type { Call } from './call.ts';
 import type { Catalog, ResourceEntry } from './catalog.ts';
-import { record, resumed } from './call.ts';
-import { expectAnswer, explainWaiting, finish } from './server.ts';
+import { record, resumeCall } from './call.ts';
+import { registerPending, explainWaiting, finish } from './server.ts';
 import type { Server } from './server.ts';
 
 const entry = (name: string, kind: string, namespaced: boolean): ResourceEntry => ({
@@ -55,10 +55,10 @@ export function withBackends(catalog: Catalog, ctx: Context): Catalog {
   };
 }
 
-export function passOn(server: Server, call: Call, backend: ActorId, ctx: Context): void {
+export function forwardToBackend(server: Server, call: Call, backend: ActorId, ctx: Context): void {
   const message: AggregatedRequest = {
     type: 'aggregated-request',
-    id: expectAnswer(server, { step: 'aggregated', call }, ctx),
+    id: registerPending(server, { step: 'aggregated', call }, ctx),
     request: call.request,
   };
   ctx.send(backend, message, PROXY_US);
@@ -69,5 +69,5 @@ export function passOn(server: Server, call: Call, backend: ActorId, ctx: Contex
 export function onAggregatedResponse(server: Server, { id, code, body }: AggregatedResponse, ctx: Context): void {
   const pending = server.pending.get(id)?.pending;
   server.pending.delete(id);
-  if (pending?.step === 'aggregated') finish(server, resumed(pending.call), code, body, 0, ctx);
+  if (pending?.step === 'aggregated') finish(server, resumeCall(pending.call), code, body, 0, ctx);
 }

@@ -5,12 +5,12 @@ import type { ApiObject } from '../api/meta.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
-import { hostAndPort, ownServiceAddress } from './config.ts';
+import { hostAndPort, kubernetesServiceIp } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import { builtInServices } from './definitions/api-services.ts';
 import { keyIn } from './scheme.ts';
-import { askOneself } from './own-requests.ts';
-import type { BootstrapPending, UpkeepPending } from './pending.ts';
+import { sendLoopback } from './loopback.ts';
+import type { BootstrapPending, HousekeepingPending } from './pending.ts';
 import { DEFAULT_RANGE } from './services/addresses.ts';
 import { cacheNamed } from './server.ts';
 import type { Server } from './server.ts';
@@ -33,9 +33,9 @@ const PRIORITY_LEVELS = DEFAULT_PRIORITY_LEVELS.map(({ name, spec }) => flowCont
 const FLOW_SCHEMAS = DEFAULT_FLOW_SCHEMAS.map(({ name, spec }) => flowControl('FlowSchema', name, spec));
 
 /** The `kubernetes` Service and its endpoints. It has none if the advertised address is not a valid endpoint address. */
-function ownService(config: ServerConfig): readonly ApiObject[] {
+function kubernetesService(config: ServerConfig): readonly ApiObject[] {
   const { host, port: targetPort } = hostAndPort(config);
-  const address = ownServiceAddress(config);
+  const address = kubernetesServiceIp(config);
   const port = { name: 'https', port: targetPort, protocol: 'TCP' };
   const service = objectOf(
     'v1',
@@ -112,7 +112,7 @@ function batches(config: ServerConfig, today: string): readonly (readonly ApiObj
         { name: 'kube-apiserver-legacy-service-account-token-tracking', namespace: 'kube-system' },
         { data: { since: today } },
       ),
-      ...ownService(config),
+      ...kubernetesService(config),
       ...builtInServices(),
       ...clusterRoles,
       ...clusterRoleBindings,
@@ -130,46 +130,51 @@ export function continueBootstrap(server: Server, ctx: Context): void {
   const all = batches(server.config, formatTime(ctx.unixUs).slice(0, '2026-01-01'.length));
   while (server.bootstrap.missing === 0 && server.bootstrap.batch < all.length) {
     for (const object of all[server.bootstrap.batch] ?? [])
-      if (createOwn(server, object, { step: 'bootstrap' }, ctx)) server.bootstrap.missing++;
+      if (createSystemObject(server, object, { step: 'bootstrap' }, ctx)) server.bootstrap.missing++;
     server.bootstrap.batch++;
   }
 }
 
 /** Creates a bootstrap object. Returns whether a request was sent. */
-export function createOwn(server: Server, object: ApiObject, pending: BootstrapPending | UpkeepPending, ctx: Context): boolean {
+export function createSystemObject(
+  server: Server,
+  object: ApiObject,
+  pending: BootstrapPending | HousekeepingPending,
+  ctx: Context,
+): boolean {
   const resource = server.scheme.resources.find(
     ({ kind, group }) => kind.kind === object.kind && object.apiVersion === apiVersionOf(group, kind.version),
   );
   if (!resource) return false;
   const { namespace: where = '', name = '' } = object.metadata;
   if (cacheNamed(server, resource.name)?.getByKey(keyIn(resource, where, name))) return false;
-  askOneself(server, resource, { verb: 'create', namespace: where, body: object }, pending, ctx);
+  sendLoopback(server, resource, { verb: 'create', namespace: where, body: object }, pending, ctx);
   return true;
 }
 
 /** Timer message to recreate a deleted system object. */
-export interface OwnObjectMissing {
+export interface SystemObjectMissing {
   readonly type: 'own-object-missing';
   readonly object: ApiObject;
 }
 
 /** Check intervals: the first for the `kubernetes` Service and ServiceCIDR, the second for system namespaces and APF defaults. */
 const SERVICE_CHECK_US = 10_000_000;
-const OTHERS_CHECK_US = 60_000_000;
-const OTHERS = [...NAMESPACES.map(namespace), ...PRIORITY_LEVELS, ...FLOW_SCHEMAS];
+const SYSTEM_OBJECTS_CHECK_US = 60_000_000;
+const SYSTEM_OBJECTS = [...NAMESPACES.map(namespace), ...PRIORITY_LEVELS, ...FLOW_SCHEMAS];
 
 /** Schedules the recreation of deleted system objects (kubernetesservice, defaultservicecidr, systemnamespaces, the APF ensurer). */
-export function followOwnObjects({ config }: Server, { events }: EtcdWatchEvent, ctx: Context): void {
+export function watchSystemObjects({ config }: Server, { events }: EtcdWatchEvent, ctx: Context): void {
   for (const { type, kv } of events) {
     if (type !== 'DELETE') continue;
     const { kind, metadata } = kv.value as ApiObject;
     const isService = metadata.name === DEFAULT_RANGE;
-    const object = (isService ? [defaultRange(config), ...ownService(config)] : OTHERS).find(
+    const object = (isService ? [defaultRange(config), ...kubernetesService(config)] : SYSTEM_OBJECTS).find(
       (own) => own.kind === kind && own.metadata.name === metadata.name && own.metadata.namespace === metadata.namespace,
     );
     if (!object) continue;
-    const everyUs = isService ? SERVICE_CHECK_US : OTHERS_CHECK_US;
-    const missing: OwnObjectMissing = { type: 'own-object-missing', object };
+    const everyUs = isService ? SERVICE_CHECK_US : SYSTEM_OBJECTS_CHECK_US;
+    const missing: SystemObjectMissing = { type: 'own-object-missing', object };
     ctx.after(everyUs - (ctx.nowUs % everyUs), missing);
   }
 }

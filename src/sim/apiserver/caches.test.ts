@@ -143,7 +143,7 @@ describe('a restart of the API server', () => {
     world.run(1);
     world.kernel.spawn(API_SERVER, undefined, 0);
     world.run(1);
-    expect(world.ask(LIST).code).toBe(200);
+    expect(world.call(LIST).code).toBe(200);
   });
 
   it('does not leave a deleted definition terminating', () => {

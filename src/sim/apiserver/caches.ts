@@ -3,20 +3,20 @@ import { prefixEnd } from '../../base/key-space.ts';
 import type { EtcdCancelWatch, EtcdResponse, EtcdWatch, EtcdWatchEvent } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
 import type { FillPending } from './pending.ts';
-import { askRange, delivery, sendEvent } from './server.ts';
+import { sendRange, delivery, sendEvent } from './server.ts';
 import type { Server } from './server.ts';
 import { adopt } from './services/allocator.ts';
 import { bookmarkOf, closeWatch } from './storage/watch.ts';
 import type { WatchCache, Watcher } from './watch-cache.ts';
 
 /** Lists every resource from etcd, as the cachers' reflectors do at startup. */
-export function fillAll(server: Server, ctx: Context): void {
+export function fillAllCaches(server: Server, ctx: Context): void {
   for (const prefix of server.caches.keys()) fill(server, prefix, ctx);
 }
 
 export function fill(server: Server, prefix: string, ctx: Context): void {
   const pending: FillPending = { step: 'fill', prefix };
-  askRange(server, pending, { key: prefix, rangeEnd: prefixEnd(prefix) }, 0, ctx);
+  sendRange(server, pending, { key: prefix, rangeEnd: prefixEnd(prefix) }, 0, ctx);
 }
 
 /** Stores the listed objects and starts a watch from their revision; returns the cache. */
@@ -67,7 +67,7 @@ export function onWatchEvent(server: Server, event: EtcdWatchEvent, ctx: Context
   if (cache.missingFrom !== undefined) {
     cache.missingFrom = undefined;
     server.revision = Math.max(server.revision, event.revision);
-  } else if (!hear(server, event.revision, 1, ctx)) return undefined;
+  } else if (!observeRevision(server, event.revision, 1, ctx)) return undefined;
   const deliver = delivery(cache.resource, ctx);
   for (const change of event.events) cache.apply(change, ctx.nowUs, deliver);
   return cache;
@@ -78,7 +78,7 @@ export function onWatchEvent(server: Server, event: EtcdWatchEvent, ctx: Context
  * that messages were lost. A real connection would break in that case, so the watches are restarted.
  * @returns false if there was a gap
  */
-export function hear(server: Server, revision: number, step: number, ctx: Context): boolean {
+export function observeRevision(server: Server, revision: number, step: number, ctx: Context): boolean {
   const before = server.revision;
   if (revision > before) server.revision = revision;
   if (revision <= before + step || server.phase !== 'ready') return true;

@@ -39,7 +39,7 @@ export interface Call {
   routeWarnings: readonly string[];
 }
 
-export const NOBODY: User = { name: '', groups: [], uid: '', extra: {} };
+export const NO_USER: User = { name: '', groups: [], uid: '', extra: {} };
 const NO_WARNINGS: readonly string[] = [];
 
 export function newCall(request: ApiRequest, client: ActorId, nowUs: number): Call {
@@ -49,7 +49,7 @@ export function newCall(request: ApiRequest, client: ActorId, nowUs: number): Ca
     parent: 0,
     receivedUs: nowUs,
     tries: 0,
-    user: NOBODY,
+    user: NO_USER,
     resource: undefined,
     stage: 'authentication',
     seat: undefined,
@@ -78,13 +78,13 @@ export function subCall(of: Call, request: ApiRequest, parent: number, resource:
 }
 
 /** Copies a pending call, with its own list of stages, to resume it. The fields are spelled out because `extend` is eight times slower. */
-export function resumed(call: Call): Call {
+export function resumeCall(call: Call): Call {
   const { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages, warnings, routeWarnings } = call;
   return { request, client, parent, receivedUs, tries, user, resource, stage, seat, stages: stages.slice(), warnings, routeWarnings };
 }
 
 /** Resets a call to its state after the handler chain, for a retry. */
-export function again(call: Call): Call {
+export function resetForRetry(call: Call): Call {
   return { ...call, stages: call.stages.filter(({ stage }) => chainStages.has(stage)), warnings: call.routeWarnings };
 }
 

@@ -2,9 +2,9 @@
 // storage/etcd3/compact.go).
 import type { EtcdCompact, EtcdResponse } from '../wire/etcd.ts';
 import type { Context } from '../kernel/actor.ts';
-import { askEtcd } from './etcd-client.ts';
+import { sendToEtcd } from './etcd-client.ts';
 import type { CompactPending } from './pending.ts';
-import { askTxn, expectAnswer } from './server.ts';
+import { sendTxn, registerPending } from './server.ts';
 import type { Server } from './server.ts';
 
 const KEY = 'compact_rev_key';
@@ -14,7 +14,7 @@ export const COMPACT_TICK = { type: 'compact-tick' } as const;
 /** Writes the compactor's own key, so that several API servers would not compact at the same time. */
 export function onCompactTick(server: Server, ctx: Context): void {
   const value = { apiVersion: '', kind: '', metadata: { name: String(server.compactTo) } };
-  askTxn(server, { step: 'compact', phase: 'mark' }, { compares: [], success: [{ op: 'put', key: KEY, value }] }, 0, ctx);
+  sendTxn(server, { step: 'compact', phase: 'mark' }, { compares: [], success: [{ op: 'put', key: KEY, value }] }, 0, ctx);
   ctx.after(COMPACT_US, COMPACT_TICK);
 }
 
@@ -25,8 +25,8 @@ export function onCompactStep(server: Server, pending: CompactPending, response:
   if (revision === 0) return;
   const compact: EtcdCompact = {
     type: 'etcd-compact',
-    requestId: expectAnswer(server, { step: 'compact', phase: 'compact' }, ctx),
+    requestId: registerPending(server, { step: 'compact', phase: 'compact' }, ctx),
     revision,
   };
-  askEtcd(server, compact, ctx);
+  sendToEtcd(server, compact, ctx);
 }

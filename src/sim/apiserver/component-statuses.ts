@@ -7,7 +7,7 @@ import type { Call } from './call.ts';
 import type { ApiRequest } from '../wire/api.ts';
 import { finish } from './server.ts';
 import type { Server } from './server.ts';
-import { Refusal, methodNotAllowed, notFound } from '../api/status.ts';
+import { StatusError, methodNotAllowed, notFound } from '../api/status.ts';
 import type { ComponentStatus } from '../rest/component-status-table.ts';
 interface Component {
   readonly name: string;
@@ -21,17 +21,17 @@ const COMPONENTS: readonly Component[] = [
   { name: 'controller-manager', actor: 'kube-controller-manager', url: 'https://127.0.0.1:10257/healthz', address: '127.0.0.1:10257' },
 ];
 const ETCD_ALONE: Component = { name: 'etcd-0', actor: 'etcd', url: 'http://127.0.0.1:2379/health', address: '127.0.0.1:2379' };
-const ASK_US = 2_000;
+const PROBE_US = 2_000;
 const WARNING = 'v1 ComponentStatus is deprecated in v1.19+';
 
 export function isComponentStatus({ group, resource }: Pick<ApiRequest, 'group' | 'resource'>): boolean {
   return group === '' && resource === 'componentstatuses';
 }
 
-/** Reports the health of the components. Throws Refusal (404, 405). */
+/** Reports the health of the components. Throws StatusError (404, 405). */
 export function componentStatuses(server: Server, call: Call, ctx: Context): void {
   const { verb, name } = call.request;
-  if (verb !== 'get' && verb !== 'list') throw new Refusal(methodNotAllowed());
+  if (verb !== 'get' && verb !== 'list') throw new StatusError(methodNotAllowed());
   call.warnings = [WARNING];
   record(call, { stage: 'etcd', outcome: 'skipped', code: 'notStored', params: {} });
   if (verb === 'list') {
@@ -42,13 +42,13 @@ export function componentStatuses(server: Server, call: Call, ctx: Context): voi
       call,
       200,
       { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items } as unknown as JsonObject,
-      ASK_US,
+      PROBE_US,
       ctx,
     );
   }
   const status = statusesOf(server, ctx).find(({ metadata }) => metadata.name === name);
-  if (!status) throw new Refusal(notFound({ ...subjectOf(call), resource: 'componentstatus' }, name));
-  finish(server, call, 200, status as unknown as JsonObject, ASK_US, ctx);
+  if (!status) throw new StatusError(notFound({ ...subjectOf(call), resource: 'componentstatus' }, name));
+  finish(server, call, 200, status as unknown as JsonObject, PROBE_US, ctx);
 }
 
 function statusesOf({ etcd }: Server, ctx: Context): readonly ComponentStatus[] {

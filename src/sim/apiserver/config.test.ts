@@ -17,7 +17,7 @@ const service = (name: string, clusterIP?: string): Service => ({
 const newWorld = (flags: Readonly<Record<string, string>>): TestWorld =>
   new TestWorld(allKinds, [], {}, withFlags(DEFAULT_CONFIG, { flags }));
 const messageOf = (world: TestWorld, object: Service): unknown =>
-  (world.ask(createRequest(SERVICES, object, 'default')).body as { readonly message?: string }).message;
+  (world.call(createRequest(SERVICES, object, 'default')).body as { readonly message?: string }).message;
 
 describe('--external-hostname', () => {
   const told = (flags: Readonly<Record<string, string>>): string => externalAddress(withFlags(DEFAULT_CONFIG, { flags }));
@@ -108,7 +108,7 @@ describe('--authorization-mode and --anonymous-auth', () => {
   const nobody: Identity = { ...ADMIN, credentials: { user: '', groups: [], token: '' } };
   const reasons = (flags: Readonly<Record<string, string>>): readonly unknown[] =>
     [anna, nobody].map((identity) => {
-      const { code, body } = newWorld(flags).ask(namespace, identity);
+      const { code, body } = newWorld(flags).call(namespace, identity);
       return code === 200
         ? 'OK'
         : (body as { readonly message?: string }).message?.replace(/^.*at the cluster scope|^.*in the namespace "kube-system"/, '...');
@@ -133,7 +133,7 @@ describe('--authorization-mode and --anonymous-auth', () => {
     };
     const gvr = { group: 'authorization.k8s.io', version: 'v1', resource: 'subjectaccessreviews' };
     const statusWith = (mode: string): unknown =>
-      (newWorld({ 'authorization-mode': mode }).ask(createRequest(gvr, review, '')).body as { readonly status?: unknown }).status;
+      (newWorld({ 'authorization-mode': mode }).call(createRequest(gvr, review, '')).body as { readonly status?: unknown }).status;
     expect(['AlwaysAllow', 'RBAC', 'AlwaysDeny'].map(statusWith)).toEqual([
       { allowed: true },
       { allowed: false },

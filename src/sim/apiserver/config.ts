@@ -57,7 +57,7 @@ export const DEFAULT_CONFIG: ServerConfig = {
 };
 
 /** The cluster IP of the `kubernetes` Service: the first address of the Service range. */
-export function ownServiceAddress({ serviceRange: range }: Pick<ServerConfig, 'serviceRange'>): string {
+export function kubernetesServiceIp({ serviceRange: range }: Pick<ServerConfig, 'serviceRange'>): string {
   return addressAt(range, 1);
 }
 

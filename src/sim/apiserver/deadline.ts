@@ -2,11 +2,11 @@
 // before authentication). Requests without a timeout skip this module.
 import { parseGoDuration } from '../../go/duration.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
-import { again, newCall, record } from './call.ts';
+import { resetForRetry, newCall, record } from './call.ts';
 import type { Call } from './call.ts';
 import type { ApiRequest } from '../wire/api.ts';
 import type { Pending } from './pending.ts';
-import { finish, refuse } from './server.ts';
+import { finish, rejectCall } from './server.ts';
 import type { Server } from './server.ts';
 import { badRequest, timeout } from '../api/status.ts';
 import { isPodStream } from './storage/pod-streams.ts';
@@ -39,7 +39,7 @@ export function startDeadline(server: Server, request: ApiRequest, client: Actor
   const asked = parseGoDuration(request.options.timeout ?? '');
   if (!asked.ok) {
     const status = badRequest(`invalid timeout specified in the request URL - ${asked.message}`);
-    refuse(server, newCall(request, client, ctx.nowUs), status, SHORTEST_US, ctx);
+    rejectCall(server, newCall(request, client, ctx.nowUs), status, SHORTEST_US, ctx);
     return false;
   }
   const allottedUs = asked.us > 0 ? Math.min(asked.us, LONGEST_US) : LONGEST_US;
@@ -58,19 +58,19 @@ export function startDeadline(server: Server, request: ApiRequest, client: Actor
 
 /** Times out the request if it is still waiting. A request already sent to etcd may still be committed. */
 export function onDeadline(server: Server, { type, client, requestId }: RequestDeadline, ctx: Context): void {
-  const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
+  const isSameRequest = (call: Pick<Call, 'client' | 'request'>): boolean =>
     call.client === client && call.request.requestId === requestId && call.request.options.timeout !== undefined;
-  server.flowControl.timeOut(isMeant, ctx);
+  server.flowControl.timeOut(isSameRequest, ctx);
   if (type === 'queue-deadline') return;
-  const early = server.early.find(isMeant);
+  const early = server.early.find(isSameRequest);
   if (early) {
     server.early = server.early.filter((each) => each !== early);
     return timeOut(server, newCall(early.request, client, ctx.nowUs), ctx);
   }
   for (const [id, { pending }] of server.pending) {
-    if (!('call' in pending) || !isMeant(pending.call)) continue;
+    if (!('call' in pending) || !isSameRequest(pending.call)) continue;
     server.pending.delete(id);
-    return timeOut(server, again(pending.call), ctx);
+    return timeOut(server, resetForRetry(pending.call), ctx);
   }
 }
 

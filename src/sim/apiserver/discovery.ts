@@ -46,7 +46,7 @@ export function apiResourceList({ resources }: Catalog, group: string, version: 
 }
 
 /** /api or /apis as one document with everything (apidiscovery.k8s.io). */
-export function aggregated({ groups, resources }: Catalog, legacy: boolean, version: string): JsonObject {
+export function aggregatedDiscovery({ groups, resources }: Catalog, legacy: boolean, version: string): JsonObject {
   const items = groups
     .filter(({ name }) => (name === '') === legacy)
     .map(({ name, versions }) => ({

@@ -4,7 +4,7 @@ import type { Catalog } from './catalog.ts';
 import { externalAddress } from './config.ts';
 import type { ServerConfig } from './config.ts';
 import type { RequestOptions } from '../wire/api.ts';
-import { aggregated, apiGroup, apiGroupList, apiResourceList, apiVersions, healthChecks, rootPaths } from './discovery.ts';
+import { aggregatedDiscovery, apiGroup, apiGroupList, apiResourceList, apiVersions, healthChecks, rootPaths } from './discovery.ts';
 import { VERSION } from '../api/version.ts';
 import type { PlainText } from '../rest/present.ts';
 import type { AggregatedForm } from '../rest/negotiation.ts';
@@ -19,7 +19,7 @@ export const PAGE_NOT_FOUND: Document = { code: 404, body: { plainText: '404 pag
 const OK: Document = { code: 200, body: { plainText: 'ok' } };
 
 /** The data that documents are built from. */
-export interface Documented {
+export interface DocumentSource {
   readonly catalog: Catalog;
   readonly config: ServerConfig;
   readonly definitions: readonly CustomResourceDefinition[];
@@ -29,7 +29,7 @@ export interface Documented {
 export function documentAt(
   path: string,
   { discovery: accept, verbose = false }: Pick<RequestOptions, 'discovery' | 'verbose'>,
-  from: Documented,
+  from: DocumentSource,
 ): Document | undefined {
   if (path.includes('//')) return PAGE_NOT_FOUND;
   const parts = path.split('/').filter((part) => part !== '');
@@ -54,7 +54,7 @@ export function documentAt(
 }
 
 /** Version paths are served by a router that checks the method; group lists by a handler that does not. */
-export function takesOnlyGet(path: string): boolean {
+export function isGetOnly(path: string): boolean {
   const parts = path.split('/').filter((part) => part !== '');
   return parts[0] === 'version' || parts[0] === 'api' || (parts[0] === 'apis' && parts.length > 2);
 }
@@ -72,9 +72,9 @@ function json(body: JsonObject): Document {
 function legacyDocument(
   [, version, ...rest]: readonly string[],
   accept: AggregatedForm | undefined,
-  { catalog, config }: Documented,
+  { catalog, config }: DocumentSource,
 ): Document | undefined {
-  if (version === undefined) return json(accept ? aggregated(catalog, true, accept) : apiVersions(externalAddress(config)));
+  if (version === undefined) return json(accept ? aggregatedDiscovery(catalog, true, accept) : apiVersions(externalAddress(config)));
   const list = rest.length === 0 ? apiResourceList(catalog, '', version) : undefined;
   return list && json(list);
 }
@@ -84,7 +84,7 @@ function groupDocument(
   accept: AggregatedForm | undefined,
   catalog: Catalog,
 ): Document | undefined {
-  if (group === undefined) return json(accept ? aggregated(catalog, false, accept) : apiGroupList(catalog));
+  if (group === undefined) return json(accept ? aggregatedDiscovery(catalog, false, accept) : apiGroupList(catalog));
   const entry = apiGroup(catalog, group);
   if (!entry) return PAGE_NOT_FOUND;
   if (version === undefined) return json(entry);
@@ -95,7 +95,7 @@ function groupDocument(
 /** An unknown OpenAPI path gets an empty body with no content type. */
 const NO_OPEN_API: Document = { code: 404, body: { plainText: '', mediaType: '' } };
 
-function openApiDocument(path: string, { catalog, config, definitions }: Documented): Document {
+function openApiDocument(path: string, { catalog, config, definitions }: DocumentSource): Document {
   const document = config.openApi?.(path, catalog, definitions);
   return document ? json(document) : NO_OPEN_API;
 }

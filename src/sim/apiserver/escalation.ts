@@ -12,11 +12,11 @@ import { authorize } from './stages/authorization/authorizer.ts';
 import { rulesFor } from './stages/authorization/rbac.ts';
 import { ruleAllows } from './stages/authorization/rules.ts';
 import type { AnyBinding, AnyRole, PolicyRule } from './stages/authorization/rules.ts';
-import { Refusal, forbidden, notFound } from '../api/status.ts';
+import { StatusError, forbidden, notFound } from '../api/status.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 
-/** Checks a new or changed role or binding, and access to admission policy parameters. Throws Refusal (403, 404, 422). */
+/** Checks a new or changed role or binding, and access to admission policy parameters. Throws StatusError (403, 404, 422). */
 export function checkEscalation(server: Server, call: Call, object: ApiObject, old: ApiObject | undefined): void {
   const { group, resource } = resourceOf(call);
   if ((group !== GROUP && group !== REGISTRATION) || call.user.groups.includes('system:masters')) return;
@@ -25,7 +25,7 @@ export function checkEscalation(server: Server, call: Call, object: ApiObject, o
   else checkBinding(server, call, object as unknown as AnyBinding, old as unknown as AnyBinding | undefined);
 }
 
-function may(server: Server, call: Call, verb: 'escalate' | 'bind', resource: string, name: string): boolean {
+function isAuthorized(server: Server, call: Call, verb: 'escalate' | 'bind', resource: string, name: string): boolean {
   const { namespace } = call.request;
   return authorize(server, {
     user: call.user,
@@ -43,10 +43,10 @@ function may(server: Server, call: Call, verb: 'escalate' | 'bind', resource: st
 function checkRole(server: Server, call: Call, role: AnyRole, old: AnyRole | undefined): void {
   const { resource } = resourceOf(call);
   if (old && jsonEqual(role.rules ?? [], old.rules ?? []) && jsonEqual(role.aggregationRule, old.aggregationRule)) return;
-  if (may(server, call, 'escalate', resource, role.metadata.name ?? '')) return;
+  if (isAuthorized(server, call, 'escalate', resource, role.metadata.name ?? '')) return;
   const everything: PolicyRule = { verbs: ['*'], apiGroups: ['*'], resources: ['*'] };
   const aggregates = role.aggregationRule !== undefined && !jsonEqual(role.aggregationRule, old?.aggregationRule);
-  confirm(server, call, role.metadata.name ?? '', aggregates ? [everything] : (role.rules ?? []));
+  requireCovered(server, call, role.metadata.name ?? '', aggregates ? [everything] : (role.rules ?? []));
 }
 
 function checkBinding(server: Server, call: Call, binding: AnyBinding, old: AnyBinding | undefined): void {
@@ -54,22 +54,22 @@ function checkBinding(server: Server, call: Call, binding: AnyBinding, old: AnyB
   const { kind, name } = binding.roleRef;
   if (old && jsonEqual(binding.roleRef, old.roleRef) && jsonEqual(binding.subjects, old.subjects)) return;
   const roles = kind === 'ClusterRole' ? 'clusterroles' : 'roles';
-  if (may(server, call, 'bind', roles, name)) return;
+  if (isAuthorized(server, call, 'bind', roles, name)) return;
   const role = cacheNamed(server, `${roles}.${GROUP}`)?.get(kind === 'ClusterRole' ? '' : call.request.namespace, name) as
     | AnyRole
     | undefined;
-  if (!role) throw new Refusal(notFound({ group: GROUP, resource }, name));
-  confirm(server, call, binding.metadata.name ?? '', role.rules ?? []);
+  if (!role) throw new StatusError(notFound({ group: GROUP, resource }, name));
+  requireCovered(server, call, binding.metadata.name ?? '', role.rules ?? []);
 }
 
 /** Every permission that the rules grant must be covered by the user's own rules. */
-function confirm(server: Server, call: Call, name: string, rules: readonly PolicyRule[]): void {
+function requireCovered(server: Server, call: Call, name: string, rules: readonly PolicyRule[]): void {
   const own = rulesFor(server, call.user, call.request.namespace);
-  const missing = rules.flatMap(breakdown).filter((rule) => !own.some((held) => covers(held, rule)));
+  const missing = rules.flatMap(breakdown).filter((rule) => !own.some((held) => ruleCovers(held, rule)));
   if (missing.length === 0) return;
   const { group, resource } = resourceOf(call);
   const held = compact(missing).map(ruleText);
-  throw new Refusal(
+  throw new StatusError(
     forbidden(
       { group, resource },
       name,
@@ -96,7 +96,7 @@ export function breakdown(rule: PolicyRule): readonly PolicyRule[] {
   return single;
 }
 
-export function covers(held: PolicyRule, wanted: PolicyRule): boolean {
+export function ruleCovers(held: PolicyRule, wanted: PolicyRule): boolean {
   const verb = wanted.verbs[0] ?? '';
   const url = wanted.nonResourceURLs?.[0];
   if (url !== undefined) {

@@ -6,9 +6,9 @@ import { membersOf } from '../wire/actors.ts';
 import type { EtcdCompact, EtcdLeaseGrant, EtcdRange, EtcdTxn } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
 
-type Question = EtcdTxn | EtcdRange | EtcdCompact | EtcdLeaseGrant;
-interface Asked {
-  readonly question: Question;
+type EtcdRequest = EtcdTxn | EtcdRange | EtcdCompact | EtcdLeaseGrant;
+interface InFlightRequest {
+  readonly question: EtcdRequest;
   /** '' while there is no connection. */
   readonly to: ActorId;
   readonly atUs: number;
@@ -21,19 +21,19 @@ export interface EtcdClient {
   /** Members whose connection has closed. */
   down: ReadonlySet<ActorId>;
   /** Requests in flight, by id. */
-  asked: Map<number, Asked>;
+  asked: Map<number, InFlightRequest>;
   heardUs: number;
   timerArmed: boolean;
   /** Set when etcd times out, until it responds again. */
   wasSilent: boolean;
 }
 
-export interface EtcdSilence {
+export interface EtcdKeepaliveTimer {
   readonly type: 'etcd-silence';
 }
 
 /** The connection breaks when data is unacknowledged for this long (gRPC's keepalive timeout, as TCP_USER_TIMEOUT). */
-export const SILENCE_US = 10_000_000;
+export const KEEPALIVE_TIMEOUT_US = 10_000_000;
 export const CONNECTION_LOST = 'rpc error: code = Unavailable desc = error reading from server: EOF';
 
 /** Throws OptionError. */
@@ -47,21 +47,21 @@ export function cloneEtcdClient(client: EtcdClient): EtcdClient {
 }
 
 /** Sends a request to etcd. The caller must have registered a pending operation under its id. */
-export function askEtcd({ etcd }: { readonly etcd: EtcdClient }, question: Question, ctx: Context, processingUs = 0): void {
+export function sendToEtcd({ etcd }: { readonly etcd: EtcdClient }, question: EtcdRequest, ctx: Context, processingUs = 0): void {
   if (etcd.members.length > 1) {
     const isConnected = !etcd.down.has(etcd.at);
     etcd.asked.set(question.requestId, { question, to: isConnected ? etcd.at : '', atUs: ctx.nowUs });
     if (!isConnected) return;
-    watchSilence(etcd, ctx);
+    armKeepaliveTimer(etcd, ctx);
   }
   ctx.send(etcd.at, question, processingUs);
 }
 
-export function watchSilence(etcd: EtcdClient, ctx: Context): void {
+export function armKeepaliveTimer(etcd: EtcdClient, ctx: Context): void {
   if (etcd.timerArmed) return;
   etcd.timerArmed = true;
-  const timer: EtcdSilence = { type: 'etcd-silence' };
-  ctx.after(SILENCE_US, timer);
+  const timer: EtcdKeepaliveTimer = { type: 'etcd-silence' };
+  ctx.after(KEEPALIVE_TIMEOUT_US, timer);
 }
 
 /** Whether an error means that this member is unavailable and another may succeed (gRPC code Unavailable). */
@@ -70,6 +70,6 @@ export function isUnavailable(error: string | undefined): error is string {
 }
 
 /** Whether a request is unsafe to retry: an unacknowledged write may have been committed. A duplicate lease grant is harmless. */
-export function changes(question: Question): boolean {
+export function isUnsafeToRetry(question: EtcdRequest): boolean {
   return question.type === 'etcd-compact' || (question.type === 'etcd-txn' && isWrite(question));
 }

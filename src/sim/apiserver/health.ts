@@ -1,10 +1,10 @@
 // /livez, /readyz and /healthz with a multi-member etcd, which may have no leader: the check reads a key and times out after two seconds
 // (models storagebackend's newETCD3Check). The check is skipped with a single member.
 import type { Context } from '../kernel/actor.ts';
-import { again, resumed } from './call.ts';
+import { resetForRetry, resumeCall } from './call.ts';
 import type { Call } from './call.ts';
 import { healthChecks } from './discovery.ts';
-import { askRange, finish } from './server.ts';
+import { sendRange, finish } from './server.ts';
 import type { Server } from './server.ts';
 
 /** Timer message for the etcd health check's timeout. */
@@ -26,9 +26,9 @@ function checksAt(path: string): readonly string[] | undefined {
 }
 
 /** Starts the etcd check if the path includes it, and returns whether it did. */
-export function asksEtcd(server: Server, call: Call, ctx: Context): boolean {
+export function startEtcdCheck(server: Server, call: Call, ctx: Context): boolean {
   if (server.etcd.members.length === 1 || !checksAt(call.request.name)?.some((name) => OF_ETCD.includes(name))) return false;
-  const id = askRange(server, { step: 'health', call: again(call) }, { key: '/registry/health' }, 0, ctx);
+  const id = sendRange(server, { step: 'health', call: resetForRetry(call) }, { key: '/registry/health' }, 0, ctx);
   const timer: HealthTimeout = { type: 'health-timeout', id };
   ctx.after(TIMEOUT_US, timer);
   return true;
@@ -38,7 +38,7 @@ export function onHealthy(server: Server, call: Call, ctx: Context): void {
   const { name: path, options } = call.request;
   const lines = (checksAt(path) ?? []).map((name) => `[+]${name} ok\n`).join('');
   const plainText = options.verbose && path.split('/').length === 2 ? `${lines}${path.slice(1)} check passed\n` : 'ok';
-  finish(server, resumed(call), 200, { plainText }, 0, ctx);
+  finish(server, resumeCall(call), 200, { plainText }, 0, ctx);
 }
 
 /** Reports which check failed but not why; the real server only logs the reason. */
@@ -52,5 +52,5 @@ export function onHealthTimeout(server: Server, { id }: HealthTimeout, ctx: Cont
     path.split('/').length === 2
       ? `${lines.join('')}${path.slice(1)} check failed\n`
       : 'internal server error: error getting data from etcd: context deadline exceeded\n';
-  finish(server, resumed(pending.call), 500, { plainText }, 0, ctx);
+  finish(server, resumeCall(pending.call), 500, { plainText }, 0, ctx);
 }

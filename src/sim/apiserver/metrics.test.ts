@@ -17,7 +17,7 @@ const page = (path: string): RequestSpec => ({
   body: undefined,
 });
 const textOf = (world: TestWorld, path: string, identity: Identity = ADMIN): string =>
-  (world.ask(page(path), identity).body as unknown as { readonly plainText: string }).plainText;
+  (world.call(page(path), identity).body as unknown as { readonly plainText: string }).plainText;
 
 it('/metrics counts stored objects and open watches', () => {
   const world = new TestWorld(allKinds);
@@ -48,7 +48,7 @@ it('/metrics counts stored objects and open watches', () => {
 it('/metrics requires RBAC permission', () => {
   const world = new TestWorld(allKinds);
   world.run(1);
-  expect(world.ask(page('/metrics'), { ...ADMIN, credentials: { user: 'anna', groups: [] } }).body).toMatchObject({
+  expect(world.call(page('/metrics'), { ...ADMIN, credentials: { user: 'anna', groups: [] } }).body).toMatchObject({
     code: 403,
     message: 'forbidden: User "anna" cannot get path "/metrics"',
   });

@@ -14,7 +14,7 @@ import type { Call } from './call.ts';
 import { resourceOf } from './call.ts';
 import type { RequestOptions } from '../wire/api.ts';
 import { selectableFieldsOf } from './scheme.ts';
-import { Refusal, badRequest, invalid, unclassified } from '../api/status.ts';
+import { StatusError, badRequest, invalid, unclassified } from '../api/status.ts';
 import type { Scope } from './watch-cache.ts';
 
 const NO_OPTIONS: DeleteOptions = {};
@@ -22,32 +22,32 @@ const PROPAGATION = ['Foreground', 'Background', 'Orphan', 'nil'];
 const OPTIONS_SCHEME = 'k8s.io/apimachinery/pkg/apis/meta/internalversion/scheme/register.go:27';
 const deleteOptionsKind = { group: '', version: 'v1', kind: 'DeleteOptions', schema: 'io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions' };
 
-/** The options of a DELETE or deletecollection; throws Refusal (400, 422). */
+/** The options of a DELETE or deletecollection; throws StatusError (400, 422). */
 export function deleteOptionsOf(call: Call): DeleteOptions {
   const { body, options } = call.request;
   const sent = body === undefined ? NO_OPTIONS : body instanceof EncodedBody ? decodeDeleteOptions(body) : (body as DeleteOptions);
   const errors = validateDeleteOptions(sent);
-  if (errors.length > 0) throw new Refusal(invalid('meta.k8s.io', 'DeleteOptions', '', errors));
+  if (errors.length > 0) throw new StatusError(invalid('meta.k8s.io', 'DeleteOptions', '', errors));
   return options.dryRun ? { ...sent, dryRun: ['All'] } : sent;
 }
 
 /** DeleteOptions are registered in every group, and are decoded with a scheme that contains no other kind. */
 function decodeDeleteOptions({ content, unreadable }: EncodedBody): DeleteOptions {
-  if (unreadable !== undefined) throw new Refusal(badRequest(unreadable));
+  if (unreadable !== undefined) throw new StatusError(badRequest(unreadable));
   const parsed = content.document ? { ok: true as const, document: content.document } : parseGoJson(content.text);
-  if (!parsed.ok) throw new Refusal(badRequest(`couldn't get version/kind; json parse error: ${parsed.message}`));
+  if (!parsed.ok) throw new StatusError(badRequest(`couldn't get version/kind; json parse error: ${parsed.message}`));
   const { apiVersion, kind } = membersOf(parsed.document.value);
   const sent = typeof apiVersion === 'string' ? splitGroupVersion(apiVersion) : undefined;
   const expected = sent === undefined || sent.version === '' ? deleteOptionsKind : { ...deleteOptionsKind, ...sent };
   if (typeof kind === 'string' && kind !== '' && kind !== expected.kind) {
-    throw new Refusal(
+    throw new StatusError(
       badRequest(
         `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersionOf(expected.group, expected.version))} in scheme ${JSON.stringify(OPTIONS_SCHEME)}`,
       ),
     );
   }
   const result = decodeBody({ ...content, document: parsed.document }, expected, 'Ignore');
-  if (!result.ok) throw new Refusal(badRequest(decoderWords(result.message)));
+  if (!result.ok) throw new StatusError(badRequest(decoderMessage(result.message)));
   return result.object as unknown as DeleteOptions;
 }
 
@@ -56,7 +56,7 @@ function membersOf(value: ParsedJson): { readonly [key: string]: unknown } {
 }
 
 /** Extracts the decoder's error from the wrapper text that other requests add. */
-function decoderWords(message: string): string {
+function decoderMessage(message: string): string {
   return (
     /^the object provided is unrecognized \(must be of type DeleteOptions\): (.*) \([^()]*\)$/s.exec(message)?.[1] ??
     message.replace(/^\w+ in version "[^"]*" cannot be handled as a DeleteOptions: /, '')
@@ -74,7 +74,7 @@ function validateDeleteOptions({ propagationPolicy, orphanDependents, dryRun }: 
   return errors.list;
 }
 
-/** The scope of a list or watch. Throws Refusal (400) for invalid selectors or unsupported fields. */
+/** The scope of a list or watch. Throws StatusError (400) for invalid selectors or unsupported fields. */
 export function scopeOf(call: Call): Scope {
   const { options, namespace } = call.request;
   const resource = resourceOf(call);
@@ -84,24 +84,24 @@ export function scopeOf(call: Call): Scope {
   try {
     const labels = options.labelSelector ? parseSelector(options.labelSelector) : undefined;
     const fields = options.fieldSelector
-      ? parseFieldSelector(options.fieldSelector).map((term) => renamed(resource.name, term))
+      ? parseFieldSelector(options.fieldSelector).map((term) => convertLegacyField(resource.name, term))
       : undefined;
-    const exact = (field: string): string => fields?.find((term) => term.field === field && !term.negated)?.value ?? '';
+    const exactFieldValue = (field: string): string => fields?.find((term) => term.field === field && !term.negated)?.value ?? '';
     for (const { field } of fields ?? []) checkField(call, field);
     return {
-      namespace: namespace === '' ? exact('metadata.namespace') : namespace,
-      name: exact('metadata.name'),
+      namespace: namespace === '' ? exactFieldValue('metadata.namespace') : namespace,
+      name: exactFieldValue('metadata.name'),
       labels,
       fields: fields?.length ? fields : undefined,
       view,
     };
   } catch (error) {
-    if (error instanceof SelectorError) throw new Refusal(badRequest(error.message));
+    if (error instanceof SelectorError) throw new StatusError(badRequest(error.message));
     throw error;
   }
 }
 
-const ownWords: Readonly<Record<string, ((field: string) => string) | undefined>> = {
+const customFieldErrors: Readonly<Record<string, ((field: string) => string) | undefined>> = {
   'jobs.batch': (field) => `field label ${JSON.stringify(field)} not supported for Job`,
   'resourceslices.resource.k8s.io': (field) => `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
 };
@@ -114,36 +114,36 @@ function checkField(call: Call, field: string): void {
   const own = resource.custom || known.some((name) => name !== 'metadata.name' && name !== 'metadata.namespace');
   // Without a conversion function, metadata.namespace is accepted even for cluster-scoped kinds.
   if (!own && field === 'metadata.namespace') return;
-  throw new Refusal(
+  throw new StatusError(
     badRequest(
       own
-        ? (ownWords[resource.name]?.(field) ?? `field label not supported: ${field}`)
+        ? (customFieldErrors[resource.name]?.(field) ?? `field label not supported: ${field}`)
         : `${JSON.stringify(field)} is not a known field selector: only "metadata.name", "metadata.namespace"`,
     ),
   );
 }
 
 /** Legacy clients select pods by spec.host instead of spec.nodeName. */
-function renamed<T extends { readonly field: string }>(resource: string, term: T): T {
+function convertLegacyField<T extends { readonly field: string }>(resource: string, term: T): T {
   return resource === 'pods' && term.field === 'spec.host' ? { ...term, field: 'spec.nodeName' } : term;
 }
 
-/** A resourceVersion as a number: 0 for '' too. Throws Refusal for anything but an unsigned integer. */
+/** A resourceVersion as a number: 0 for '' too. Throws StatusError for anything but an unsigned integer. */
 export function parseResourceVersion(text: string | undefined): number {
   if (text === undefined || text === '') return 0;
   if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
   const why = /^\d+$/.test(text) ? 'value out of range' : 'invalid syntax';
-  throw new Refusal(
+  throw new StatusError(
     unclassified(`resourceVersion: Invalid value: ${JSON.stringify(text)}: strconv.ParseUint: parsing ${JSON.stringify(text)}: ${why}`),
   );
 }
 
-/** Models metainternalversion validation of ListOptions; throws Refusal (422). */
+/** Models metainternalversion validation of ListOptions; throws StatusError (422). */
 export function checkListOptions(options: RequestOptions, watch: boolean): void {
   const errors = new Errors();
   if (watch) checkWatchOptions(options, errors);
   else checkList(options, errors);
-  if (errors.length > 0) throw new Refusal(invalid('meta.k8s.io', 'ListOptions', '', errors.list));
+  if (errors.length > 0) throw new StatusError(invalid('meta.k8s.io', 'ListOptions', '', errors.list));
 }
 
 const MATCH = 'resourceVersionMatch';

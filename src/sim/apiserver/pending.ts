@@ -129,7 +129,7 @@ export interface DefinitionPending {
   readonly name: string;
 }
 /** A housekeeping write. The response is ignored, because the next watch event shows the result. */
-export interface UpkeepPending {
+export interface HousekeepingPending {
   readonly step: 'upkeep';
 }
 /** A list that fills a cache. */
@@ -161,4 +161,4 @@ export type CallPending =
   | CollectionPending
   | QuotaPending
   | EvictionPending;
-export type Pending = CallPending | BootstrapPending | DefinitionPending | UpkeepPending | FillPending | CompactPending;
+export type Pending = CallPending | BootstrapPending | DefinitionPending | HousekeepingPending | FillPending | CompactPending;

@@ -3,8 +3,8 @@ import type { JsonObject } from '../api/generated/types.ts';
 import { apiVersionOf } from '../api/meta.ts';
 import type { EtcdResponse } from '../wire/etcd.ts';
 import type { ActorId, Context } from '../kernel/actor.ts';
-import { backendOf, passOn, withBackends } from './aggregation.ts';
-import { again, newCall, resumed } from './call.ts';
+import { backendOf, forwardToBackend, withBackends } from './aggregation.ts';
+import { resetForRetry, newCall, resumeCall } from './call.ts';
 import type { Call } from './call.ts';
 import type { ApiRequest, ApiResponse } from '../wire/api.ts';
 import type { CallPending, CreatePending, UpdatePending } from './pending.ts';
@@ -13,13 +13,13 @@ import { definitionsOf } from './definitions/lookup.ts';
 import { checkCustom } from './definitions/serve.ts';
 import { apiGroup } from './discovery.ts';
 import { isUnavailable } from './etcd-client.ts';
-import { documentAt, takesOnlyGet } from './documents.ts';
+import { documentAt, isGetOnly } from './documents.ts';
 import type { RequestDequeued } from './flow-control/flow-control.ts';
-import { asksEtcd, onHealthy } from './health.ts';
+import { startEtcdCheck, onHealthy } from './health.ts';
 import { metricsAt } from './metrics.ts';
-import { isReview, review } from './reviews.ts';
+import { isReview, serveReview } from './reviews.ts';
 import { requestToken } from './token-request.ts';
-import { finish, guard, refuse } from './server.ts';
+import { finish, guard, rejectCall } from './server.ts';
 import type { RequestRetry, Server } from './server.ts';
 import { audit } from './stages/audit.ts';
 import { authentication } from './stages/authentication.ts';
@@ -29,7 +29,7 @@ import { impersonation } from './stages/impersonation.ts';
 import { afterQueue, priorityAndFairness } from './stages/priority-and-fairness.ts';
 import { isPodStream, podStream } from './storage/pod-streams.ts';
 import { proxy } from './storage/proxy.ts';
-import { NoSuchPath, Refusal, internalError, methodNotAllowed, noSuchResource, timeout, unclassified } from '../api/status.ts';
+import { NoSuchPath, StatusError, internalError, methodNotAllowed, noSuchResource, timeout, unclassified } from '../api/status.ts';
 import { onCollectionStep, removeCollection } from './storage/collection.ts';
 import { create, onCreated, writeCreate } from './storage/create.ts';
 import { onDeleteRead, onErased, onMarked, remove } from './storage/delete.ts';
@@ -72,14 +72,14 @@ function execute(server: Server, call: Call, ctx: Context): void {
   call.stage = 'authorization';
   authorization(server, call);
   const backend = request.options.refusal ? undefined : backendOf(request.group, request.version, ctx);
-  if (backend !== undefined) return passOn(server, call, backend, ctx);
+  if (backend !== undefined) return forwardToBackend(server, call, backend, ctx);
   routeAndServe(server, call, ctx);
 }
 
 function routeAndServe(server: Server, call: Call, ctx: Context): void {
   const { refusal } = call.request.options;
   route(server, call);
-  if (refusal && call.request.resource !== '') throw new Refusal(refusal);
+  if (refusal && call.request.resource !== '') throw new StatusError(refusal);
   serve(server, call, ctx);
 }
 
@@ -101,7 +101,7 @@ const subresourceVerbs: Readonly<Record<string, readonly string[] | undefined>> 
   proxy: ['create', 'delete', 'get', 'patch', 'update'],
 };
 
-/** Resolves the path to a resource. Throws Refusal (404, 405). */
+/** Resolves the path to a resource. Throws StatusError (404, 405). */
 function route(server: Server, call: Call): void {
   const { group, version, resource, subresource, verb, name, options } = call.request;
   call.stage = 'decode';
@@ -109,28 +109,28 @@ function route(server: Server, call: Call): void {
   const found = server.scheme.find(group, version, resource);
   if (!found) return routeUnstored(server, call.request);
   if (found.custom) checkCustom(server, call, found);
-  if (!knows(found.kind.subresources, subresource)) throw new Refusal(noSuchResource());
+  if (!servesSubresource(found.kind.subresources, subresource)) throw new StatusError(noSuchResource());
   checkScope(call.request, found.kind.namespaced);
   call.resource = found;
   const verbs = subresource === '' ? found.kind.verbs : (subresourceVerbs[subresource] ?? []);
   if (!(verbs as readonly string[]).includes(verb) || (verb === 'create' && subresource === '' && name !== ''))
-    throw new Refusal(methodNotAllowed());
+    throw new StatusError(methodNotAllowed());
   // The router returns 405 before any deprecation warning is added.
   if (options.refusal?.code === 405) return;
   const warning = deprecations.get(found.name);
   if (warning !== undefined) call.warnings = call.routeWarnings = [warning];
 }
 
-/** Routes resources that are not stored in etcd or do not exist. Throws Refusal (404, 405). */
+/** Routes resources that are not stored in etcd or do not exist. Throws StatusError (404, 405). */
 function routeUnstored(server: Server, request: ApiRequest): void {
   const { group, version, resource, subresource, verb, name } = request;
   if (!server.scheme.catalog.resources[apiVersionOf(group, version)])
-    throw isGroup(server, group) ? new Refusal(noSuchResource()) : new NoSuchPath();
+    throw isGroup(server, group) ? new StatusError(noSuchResource()) : new NoSuchPath();
   if (isReview(group, version, resource)) {
-    if (verb !== 'create' || subresource !== '') throw new Refusal(methodNotAllowed());
+    if (verb !== 'create' || subresource !== '') throw new StatusError(methodNotAllowed());
   } else if (isLegacyBinding(request)) {
-    if (verb !== 'create' || name !== '') throw new Refusal(name === '' ? methodNotAllowed() : noSuchResource());
-  } else if (!isComponentStatus(request)) throw new Refusal(noSuchResource());
+    if (verb !== 'create' || name !== '') throw new StatusError(name === '' ? methodNotAllowed() : noSuchResource());
+  } else if (!isComponentStatus(request)) throw new StatusError(noSuchResource());
 }
 
 /** Whether the router knows the group. It does not know the groups of custom resources. */
@@ -138,12 +138,12 @@ function isGroup({ scheme: { catalog, resources } }: Server, group: string): boo
   return group === '' || (apiGroup(catalog, group) !== undefined && !resources.some(({ custom, kind }) => custom && kind.group === group));
 }
 
-/** Namespaced objects need a namespace in the path; only collections can be read across namespaces. Throws Refusal (404, 405). */
+/** Namespaced objects need a namespace in the path; only collections can be read across namespaces. Throws StatusError (404, 405). */
 function checkScope({ verb, namespace, name }: ApiRequest, namespaced: boolean): void {
   if (!namespaced) {
-    if (namespace !== '') throw new Refusal(noSuchResource());
+    if (namespace !== '') throw new StatusError(noSuchResource());
   } else if (namespace === '' && verb !== 'list' && verb !== 'watch')
-    throw new Refusal(name === '' ? methodNotAllowed() : noSuchResource());
+    throw new StatusError(name === '' ? methodNotAllowed() : noSuchResource());
 }
 
 /** POST namespaces/x/bindings, the old way of binding a pod: the pod's name is the binding's. */
@@ -155,11 +155,11 @@ const deprecations: ReadonlyMap<string, string> = new Map([
   ['endpoints', 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'],
 ]);
 
-function knows(subresources: readonly string[], subresource: string): boolean {
+function servesSubresource(subresources: readonly string[], subresource: string): boolean {
   return subresource === '' || subresources.includes(subresource);
 }
 
-/** Dispatches to the verb's handler. Throws Refusal. */
+/** Dispatches to the verb's handler. Throws StatusError. */
 function serve(server: Server, call: Call, ctx: Context): void {
   const { verb, subresource } = call.request;
   if (isPodStream(subresource)) return podStream(server, call, ctx);
@@ -189,7 +189,7 @@ function serveUnstored(server: Server, call: Call, ctx: Context): void {
   if (call.request.resource === '') serveDocument(server, call, ctx);
   else if (isComponentStatus(call.request)) componentStatuses(server, call, ctx);
   else if (isLegacyBinding(call.request)) bindByName(server, call, ctx);
-  else review(server, call, ctx);
+  else serveReview(server, call, ctx);
 }
 
 /** Only the binding subresource uses uid and resourceVersion as preconditions; here they are treated as on any new object. */
@@ -197,7 +197,7 @@ function bindByName(server: Server, call: Call, ctx: Context): void {
   const binding = decode(call, bindingKind);
   const { uid: _, resourceVersion: __, ...metadata } = binding.metadata;
   const request = { ...call.request, resource: 'pods', subresource: 'binding', name: metadata.name ?? '', body: { ...binding, metadata } };
-  update(server, { ...call, resource: server.scheme.named('pods'), request }, ctx);
+  update(server, { ...call, resource: server.scheme.byName('pods'), request }, ctx);
 }
 
 const DOCUMENT_US = 200;
@@ -206,17 +206,17 @@ const DOCUMENT_US = 200;
 function serveDocument(server: Server, call: Call, ctx: Context): void {
   const { name, options } = call.request;
   const { catalog } = server.scheme;
-  if (asksEtcd(server, call, ctx)) return;
+  if (startEtcdCheck(server, call, ctx)) return;
   // Aggregated backends publish their own OpenAPI schemas.
   const documented = name.startsWith('/openapi/') ? catalog : withBackends(catalog, ctx);
   const document =
     metricsAt(name, server) ??
     documentAt(name, options, { catalog: documented, config: server.config, definitions: definitionsOf(server) });
-  if (!document) throw new Refusal(noSuchResource());
+  if (!document) throw new StatusError(noSuchResource());
   // For a non-resource path, the verb is the HTTP method.
-  if (document.code === 200 && (call.request.verb as string) !== 'get' && takesOnlyGet(call.request.name))
-    throw new Refusal(methodNotAllowed());
-  if (document.code === 200 && call.request.options.refusal) throw new Refusal(call.request.options.refusal);
+  if (document.code === 200 && (call.request.verb as string) !== 'get' && isGetOnly(call.request.name))
+    throw new StatusError(methodNotAllowed());
+  if (document.code === 200 && call.request.options.refusal) throw new StatusError(call.request.options.refusal);
   finish(server, call, document.code, document.body as JsonObject, DOCUMENT_US, ctx);
 }
 
@@ -231,15 +231,15 @@ function serveCreate(server: Server, call: Call, ctx: Context): void {
     case 'token':
       return requestToken(server, call, ctx);
     default:
-      throw new Refusal(methodNotAllowed());
+      throw new StatusError(methodNotAllowed());
   }
 }
 
 /** Resumes a call with etcd's response. */
 export function resume(server: Server, pending: CallPending, response: EtcdResponse, ctx: Context): void {
-  if (isUnavailable(response.error)) return refuse(server, resumed(pending.call), unclassified(response.error), 0, ctx);
+  if (isUnavailable(response.error)) return rejectCall(server, resumeCall(pending.call), unclassified(response.error), 0, ctx);
   if (response.error !== undefined && pending.step !== 'list') {
-    return refuse(server, resumed(pending.call), internalError(response.error), 0, ctx);
+    return rejectCall(server, resumeCall(pending.call), internalError(response.error), 0, ctx);
   }
   switch (pending.step) {
     case 'create':
@@ -283,7 +283,7 @@ function write(server: Server, pending: CreatePending | UpdatePending, ctx: Cont
 }
 
 function writeAfter(server: Server, pending: CreatePending | UpdatePending, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   guard(server, call, ctx, () => write(server, { ...pending, call }, ctx));
 }
 
@@ -300,7 +300,7 @@ export function onRetry(server: Server, { id }: RequestRetry, ctx: Context): voi
   const pending = server.pending.get(id)?.pending;
   server.pending.delete(id);
   if (pending?.step !== 'retry') return;
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   // A request for a custom resource whose cache was not ready has not been routed yet.
   guard(server, call, ctx, () => (call.resource ? serve(server, call, ctx) : routeAndServe(server, call, ctx)));
 }
@@ -309,5 +309,5 @@ const TIMED_OUT = timeout('request did not complete within requested timeout - c
 
 /** Times out a call that etcd did not answer. */
 export function expire(server: Server, pending: CallPending, ctx: Context): void {
-  refuse(server, again(pending.call), TIMED_OUT, 0, ctx);
+  rejectCall(server, resetForRetry(pending.call), TIMED_OUT, 0, ctx);
 }

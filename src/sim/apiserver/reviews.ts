@@ -12,7 +12,7 @@ import { authorize, pathDecision } from './stages/authorization/authorizer.ts';
 import type { Decision } from './stages/authorization/attributes.ts';
 import { rulesFor } from './stages/authorization/rbac.ts';
 import { decode } from './stages/decode.ts';
-import { Refusal, badRequest, invalid } from '../api/status.ts';
+import { StatusError, badRequest, invalid } from '../api/status.ts';
 import { authenticateToken } from './tokens.ts';
 
 const AUTHORIZATION = 'authorization.k8s.io';
@@ -59,14 +59,14 @@ export function isReview(group: string, version: string, resource: string): bool
   return version === 'v1' && reviews[resource]?.group === group;
 }
 
-/** Answers a review. Throws Refusal (400, 422). */
-export function review(server: Server, call: Call, ctx: Context): void {
+/** Answers a review. Throws StatusError (400, 422). */
+export function serveReview(server: Server, call: Call, ctx: Context): void {
   const { group, kind, answer } = reviews[call.request.resource] as Review;
   const schema = `io.k8s.api.${group === AUTHORIZATION ? 'authorization' : 'authentication'}.v1.${kind}`;
   const sent = decode(call, { group, version: 'v1', kind, schema });
   const { namespace } = call.request;
   if (namespace !== '' && (sent.metadata.namespace ?? namespace) !== namespace)
-    throw new Refusal(badRequest('the namespace of the provided object does not match the namespace sent on the request'));
+    throw new StatusError(badRequest('the namespace of the provided object does not match the namespace sent on the request'));
   const body = { ...sent, ...answer(server, call, sent, ctx) } as unknown as JsonObject;
   record(call, { stage: 'etcd', outcome: 'skipped', code: 'notStored', params: {} });
   finish(server, call, 201, body, REVIEW_US, ctx);
@@ -78,8 +78,8 @@ function specOf(sent: ApiObject): AccessSpec {
 
 // ---- access ----
 
-function refuseSpec(errors: readonly FieldError[]): void {
-  if (errors.length > 0) throw new Refusal(invalid(AUTHORIZATION, '', '', errors));
+function requireValidSpec(errors: readonly FieldError[]): void {
+  if (errors.length > 0) throw new StatusError(invalid(AUTHORIZATION, '', '', errors));
 }
 
 function checkAttributes({ resourceAttributes, nonResourceAttributes }: AccessSpec, errors: Errors): void {
@@ -107,7 +107,7 @@ function selfAccess(server: Server, call: Call, sent: ApiObject): object {
   const errors = new Errors();
   checkAttributes(spec, errors);
   checkMetadata(sent, errors);
-  refuseSpec(errors.list);
+  requireValidSpec(errors.list);
   return { status: statusOf(decide(server, call.user, spec)) };
 }
 
@@ -117,7 +117,7 @@ function access(server: Server, _: Call, sent: ApiObject): object {
   checkAttributes(spec, errors);
   checkSubject(spec, errors);
   checkMetadata(sent, errors);
-  refuseSpec(errors.list);
+  requireValidSpec(errors.list);
   return { status: statusOf(decide(server, subjectOf(spec), spec)) };
 }
 
@@ -131,7 +131,7 @@ function localAccess(server: Server, call: Call, sent: ApiObject): object {
   if (spec.nonResourceAttributes) errors.forbidden('spec.nonResourceAttributes', 'disallowed on this kind of request');
   if (spec.resourceAttributes && spec.resourceAttributes.namespace !== namespace)
     errors.invalid('spec.resourceAttributes.namespace', spec.resourceAttributes.namespace ?? '', 'must match metadata.namespace');
-  refuseSpec(errors.list);
+  requireValidSpec(errors.list);
   return { metadata: { ...sent.metadata, namespace }, status: statusOf(decide(server, subjectOf(spec), spec)) };
 }
 
@@ -152,7 +152,7 @@ function statusOf({ allowed, authorizer, reason }: Decision): object {
 
 function selfRules(server: Server, call: Call, sent: ApiObject): object {
   const { namespace = '' } = (sent as ApiObject & { readonly spec?: { readonly namespace?: string } }).spec ?? {};
-  if (namespace === '') throw new Refusal(badRequest('no namespace on request'));
+  if (namespace === '') throw new StatusError(badRequest('no namespace on request'));
   const rules = rulesFor(server, call.user, namespace);
   const unlimited = call.user.groups.includes('system:masters') || server.config.authorizationModes.includes('AlwaysAllow');
   const resourceRules = rules
@@ -187,7 +187,7 @@ function selfSubject(_: Server, { user }: Call, sent: ApiObject, ctx: Context): 
 function token(server: Server, _: Call, sent: ApiObject, ctx: Context): object {
   const { token: text = '', audiences = [] } =
     (sent as ApiObject & { readonly spec?: { readonly token?: string; readonly audiences?: readonly string[] } }).spec ?? {};
-  if (text === '') throw new Refusal(badRequest('token is required for TokenReview in authentication'));
+  if (text === '') throw new StatusError(badRequest('token is required for TokenReview in authentication'));
   const verdict = authenticateToken(server, text, ctx.unixUs, audiences.length > 0 ? audiences : undefined);
   if (!verdict.ok) return { status: { user: {}, error: verdict.error === '' ? INVALID : `[${INVALID}, ${verdict.error}]` } };
   if (verdict.audiences.length === 0) return { status: { user: {}, error: INVALID } };

@@ -120,7 +120,7 @@ export class Scheme {
   }
 
   /** By `deployments.apps`. Throws for a resource that is not served: a programming error. */
-  named(name: string): Resource {
+  byName(name: string): Resource {
     const resource = this.resources.find((candidate) => candidate.name === name);
     if (!resource) throw new Error(`no resource ${name}`);
     return resource;

@@ -3,10 +3,10 @@ import type { ActorId, Context } from '../kernel/actor.ts';
 import type { CustomResourceDefinition, JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { Compare, EtcdRange, EtcdTxn, Operation } from '../wire/etcd.ts';
-import { again } from './call.ts';
+import { resetForRetry } from './call.ts';
 import type { Call } from './call.ts';
 import type { ServerConfig } from './config.ts';
-import { askEtcd, cloneEtcdClient } from './etcd-client.ts';
+import { sendToEtcd, cloneEtcdClient } from './etcd-client.ts';
 import type { EtcdClient } from './etcd-client.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { ApiRequest, ApiResponse, WatchEvent } from '../wire/api.ts';
@@ -14,7 +14,7 @@ import type { RequestExplanation, StageOutcome } from './explanations.ts';
 import type { Pending } from './pending.ts';
 import type { Resource, Scheme } from './scheme.ts';
 import type { AddressChange, ServiceAllocator } from './services/allocator.ts';
-import { NoSuchPath, Refusal, RetryLater, internalError } from '../api/status.ts';
+import { NoSuchPath, StatusError, RetryLater, internalError } from '../api/status.ts';
 import type { Status } from '../api/status.ts';
 import type { Kind } from '../api/kind.ts';
 import { asVersion } from './stored-versions.ts';
@@ -22,7 +22,7 @@ import { WatchCache } from './watch-cache.ts';
 import type { Deliver, Watcher } from './watch-cache.ts';
 
 /** A pending operation and its start time. Stored oldest first. */
-export interface Waiting {
+export interface PendingEntry {
   readonly pending: Pending;
   readonly sinceUs: number;
 }
@@ -48,7 +48,7 @@ export interface Server {
   readonly etcd: EtcdClient;
   readonly flowControl: FlowControl;
   /** Operations waiting for etcd or for a loopback request, by request id. */
-  pending: Map<number, Waiting>;
+  pending: Map<number, PendingEntry>;
   nextId: number;
   /** etcd watches, by id. */
   etcdWatches: Map<number, EtcdWatchState>;
@@ -98,7 +98,7 @@ export const REQUEST_TIMEOUT_US = 34_000_000;
 const TIMEOUT_CHECK = { type: 'request-timeouts' } as const;
 
 /** Registers a pending operation; returns the id to use for the etcd request. */
-export function expectAnswer(server: Server, pending: Pending, ctx: Context): number {
+export function registerPending(server: Server, pending: Pending, ctx: Context): number {
   const id = server.nextId++;
   server.pending.set(id, { pending, sinceUs: ctx.nowUs });
   if (!server.timerArmed) {
@@ -109,7 +109,7 @@ export function expectAnswer(server: Server, pending: Pending, ctx: Context): nu
 }
 
 /** Sends a range request to etcd; returns its id. */
-export function askRange(
+export function sendRange(
   server: Server,
   pending: Pending,
   range: { key: string; rangeEnd?: string; revision?: number; limit?: number },
@@ -118,17 +118,17 @@ export function askRange(
 ): number {
   const message: EtcdRange = {
     type: 'etcd-range',
-    requestId: expectAnswer(server, pending, ctx),
+    requestId: registerPending(server, pending, ctx),
     key: range.key,
     rangeEnd: range.rangeEnd ?? '',
     revision: range.revision ?? 0,
     limit: range.limit ?? 0,
   };
-  askEtcd(server, message, ctx, processingUs);
+  sendToEtcd(server, message, ctx, processingUs);
   return message.requestId;
 }
 
-export function askTxn(
+export function sendTxn(
   server: Server,
   pending: Pending,
   txn: { compares: readonly Compare[]; success: readonly Operation[]; failure?: readonly Operation[] },
@@ -137,12 +137,12 @@ export function askTxn(
 ): void {
   const message: EtcdTxn = {
     type: 'etcd-txn',
-    requestId: expectAnswer(server, pending, ctx),
+    requestId: registerPending(server, pending, ctx),
     compares: txn.compares,
     success: txn.success,
     failure: txn.failure ?? NO_OPERATIONS,
   };
-  askEtcd(server, message, ctx, processingUs);
+  sendToEtcd(server, message, ctx, processingUs);
 }
 
 // ---- answers ----
@@ -169,7 +169,7 @@ export function finish(
 }
 
 /** Rejects a call with an error Status. */
-export function refuse(server: Server, call: Call, status: Status, processingUs: number, ctx: Context): void {
+export function rejectCall(server: Server, call: Call, status: Status, processingUs: number, ctx: Context): void {
   const code = status.code ?? 500;
   const outcome: StageOutcome = {
     stage: call.stage,
@@ -181,11 +181,11 @@ export function refuse(server: Server, call: Call, status: Status, processingUs:
   finish(server, call, code, status as unknown as JsonObject, processingUs, ctx);
 }
 
-const REFUSAL_US = 300;
+const REJECTION_US = 300;
 const NOT_FOUND_TEXT: JsonObject = { plainText: '404 page not found\n' };
 
 /**
- * Runs a step of a call. A Refusal becomes the response, and RetryLater schedules a retry. An unexpected exception fails only this request
+ * Runs a step of a call. A StatusError becomes the response, and RetryLater schedules a retry. An unexpected exception fails only this request
  * (models the WithPanicRecovery filter) and is recorded in the trace.
  */
 export function guard(server: Server, call: Call, ctx: Context, work: () => void): void {
@@ -193,9 +193,9 @@ export function guard(server: Server, call: Call, ctx: Context, work: () => void
     work();
   } catch (error) {
     if (error instanceof RetryLater && call.tries + 1 < error.attempts) retryLater(server, call, error.delayUs, ctx);
-    else if (error instanceof Refusal || error instanceof RetryLater) refuse(server, call, error.status, REFUSAL_US, ctx);
-    else if (error instanceof NoSuchPath) finish(server, call, 404, NOT_FOUND_TEXT, REFUSAL_US, ctx);
-    else refuse(server, call, internalError(`This request caused apiserver to panic: ${String(error)}`), REFUSAL_US, ctx);
+    else if (error instanceof StatusError || error instanceof RetryLater) rejectCall(server, call, error.status, REJECTION_US, ctx);
+    else if (error instanceof NoSuchPath) finish(server, call, 404, NOT_FOUND_TEXT, REJECTION_US, ctx);
+    else rejectCall(server, call, internalError(`This request caused apiserver to panic: ${String(error)}`), REJECTION_US, ctx);
   }
 }
 
@@ -206,7 +206,7 @@ export interface RequestRetry {
 }
 
 function retryLater(server: Server, call: Call, delayUs: number, ctx: Context): void {
-  const id = expectAnswer(server, { step: 'retry', call: { ...again(call), tries: call.tries + 1 } }, ctx);
+  const id = registerPending(server, { step: 'retry', call: { ...resetForRetry(call), tries: call.tries + 1 } }, ctx);
   const timer: RequestRetry = { type: 'request-retry', id };
   ctx.after(delayUs, timer);
 }

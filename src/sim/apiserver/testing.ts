@@ -19,18 +19,18 @@ import type { Server } from './server.ts';
 
 export const ADMIN: Identity = { userAgent: 'test', credentials: { user: 'admin', groups: ['system:masters'] }, qps: 0, burst: 0 };
 
-interface Ask extends Body {
+interface RequestInput extends Body {
   readonly type: 'ask';
   readonly spec: RequestSpec;
   readonly tag: number;
   readonly identity: Identity;
 }
-interface Inform extends Body {
+interface InformerInput extends Body {
   readonly type: 'inform';
   readonly spec: InformerSpec;
 }
 /** A raw request that bypasses the client library, for tests that inspect individual watch events. */
-interface Raw extends Body {
+interface RawInput extends Body {
   readonly type: 'raw';
   readonly request: ApiRequest;
 }
@@ -46,7 +46,7 @@ const RAW_FIRST_ID = 1_000_000;
 /** Raw watches use a separate client, because a client's request ids must increase. */
 const WATCHER = 'client/watcher';
 
-export const testClient: Actor<ClientState, Ask | Inform | Raw | StartMessage | ClientMessage> = {
+export const testClient: Actor<ClientState, RequestInput | InformerInput | RawInput | StartMessage | ClientMessage> = {
   kind: 'client',
   init: () => ({ client: new ApiClient<number>(ADMIN), answers: new Map(), events: [], ended: [] }),
   receive(state, message, ctx) {
@@ -114,7 +114,7 @@ export class TestWorld {
   }
 
   /** Makes a request and waits for the answer (at most `seconds` of virtual time). */
-  ask(spec: RequestSpec, identity: Identity = ADMIN, seconds = 10): ApiResponse {
+  call(spec: RequestSpec, identity: Identity = ADMIN, seconds = 10): ApiResponse {
     const tag = ++this.tags;
     this.send(spec, identity, tag);
     const end = this.kernel.nowUs + seconds * 1_000_000;
@@ -126,7 +126,7 @@ export class TestWorld {
 
   /** Makes a request without waiting; the answer comes out of `answer`. */
   send(spec: RequestSpec, identity: Identity = ADMIN, tag = ++this.tags): number {
-    const body: Ask = { type: 'ask', spec, tag, identity };
+    const body: RequestInput = { type: 'ask', spec, tag, identity };
     this.kernel.input('client', body);
     return tag;
   }
@@ -137,7 +137,7 @@ export class TestWorld {
 
   /** Sends a request and returns its body. Throws if the status code is 300 or above. */
   must<T = ApiObject>(spec: RequestSpec, identity: Identity = ADMIN): T {
-    const { code, body } = this.ask(spec, identity);
+    const { code, body } = this.call(spec, identity);
     if (code >= 300) throw new Error(`${code}: ${JSON.stringify(body)}`);
     return body as unknown as T;
   }
@@ -159,7 +159,7 @@ export class TestWorld {
       credentials: ADMIN.credentials,
       userAgent: 'test',
     };
-    const body: Raw = { type: 'raw', request };
+    const body: RawInput = { type: 'raw', request };
     this.kernel.input(WATCHER, body);
     this.run(0.1);
     return requestId;
@@ -173,12 +173,12 @@ export class TestWorld {
     return this.watcher.ended.includes(watch);
   }
 
-  refusal(watch: number): ApiResponse | undefined {
+  watchError(watch: number): ApiResponse | undefined {
     return this.watcher.answers.get(watch);
   }
 
   inform(spec: InformerSpec): void {
-    const body: Inform = { type: 'inform', spec };
+    const body: InformerInput = { type: 'inform', spec };
     this.kernel.input('client', body);
   }
 

@@ -12,7 +12,7 @@ import { cacheNamed, finish } from './server.ts';
 import type { Server } from './server.ts';
 import { decode } from './stages/decode.ts';
 import { mutatingAdmission } from './stages/mutating-admission.ts';
-import { Refusal, badRequest, conflict, invalid, notFound } from '../api/status.ts';
+import { StatusError, badRequest, conflict, invalid, notFound } from '../api/status.ts';
 import { AUDIENCE, tokenFor } from './tokens.ts';
 import type { BoundObject } from './tokens.ts';
 
@@ -45,14 +45,14 @@ interface TokenRequest extends ApiObject {
   readonly spec?: { readonly audiences?: readonly string[]; readonly expirationSeconds?: number; readonly boundObjectRef?: Reference };
 }
 
-/** POST serviceaccounts/x/token. Throws Refusal (400, 404, 409, 422). */
+/** POST serviceaccounts/x/token. Throws StatusError (400, 404, 409, 422). */
 export function requestToken(server: Server, call: Call, ctx: Context): void {
   const sent = decode(call, tokenRequestKind) as TokenRequest;
   const { namespace, name } = call.request;
   mutatingAdmission(sent, { operation: 'CREATE', call, server, ctx, old: undefined });
   checkNames(call, sent);
   const account = cacheNamed(server, 'serviceaccounts')?.get(namespace, name);
-  if (!account) throw new Refusal(notFound(call.request, name));
+  if (!account) throw new StatusError(notFound(call.request, name));
   const seconds = sent.spec?.expirationSeconds ?? DEFAULT_SECONDS;
   checkSeconds(seconds);
   const reference = sent.spec?.boundObjectRef;
@@ -90,7 +90,7 @@ function checkNames({ request }: Call, { metadata }: TokenRequest): void {
     if (sent === '' || sent === request[part]) continue;
     const errors = new Errors();
     errors.invalid(`metadata.${part}`, sent, `must match the service account ${part} if specified`);
-    throw new Refusal(invalid(GROUP, 'TokenRequest', request.name, errors.list));
+    throw new StatusError(invalid(GROUP, 'TokenRequest', request.name, errors.list));
   }
 }
 
@@ -98,18 +98,18 @@ function checkSeconds(seconds: number): void {
   const errors = new Errors();
   if (seconds < MIN_SECONDS) errors.invalid('spec.expirationSeconds', seconds, 'may not specify a duration less than 10 minutes');
   if (seconds > MAX_SECONDS) errors.invalid('spec.expirationSeconds', seconds, 'may not specify a duration larger than 2^32 seconds');
-  if (errors.length > 0) throw new Refusal(invalid(GROUP, 'TokenRequest', '', errors.list));
+  if (errors.length > 0) throw new StatusError(invalid(GROUP, 'TokenRequest', '', errors.list));
 }
 
 /** Resolves the object whose lifetime the token is bound to. */
 function boundObject(server: Server, call: Call, { apiVersion = '', kind = '', name = '', uid }: Reference): BoundObject {
   const { group = '', version = '' } = splitGroupVersion(apiVersion) ?? {};
   const target = group === '' ? BOUND_TO[kind] : undefined;
-  if (!target) throw new Refusal(badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`));
+  if (!target) throw new StatusError(badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`));
   const object = cacheNamed(server, target.resource)?.get(target.namespaced ? call.request.namespace : '', name);
-  if (!object) throw new Refusal(notFound({ group: '', resource: target.resource }, name));
+  if (!object) throw new StatusError(notFound({ group: '', resource: target.resource }, name));
   if (kind === 'Pod' && (object as Pod).spec?.serviceAccountName !== call.request.name) {
-    throw new Refusal(
+    throw new StatusError(
       badRequest(
         `cannot bind token for serviceaccount ${JSON.stringify(call.request.name)} to pod running with different serviceaccount name.`,
       ),
@@ -118,7 +118,7 @@ function boundObject(server: Server, call: Call, { apiVersion = '', kind = '', n
   const found = object.metadata.uid ?? '';
   if (uid !== undefined && uid !== '' && uid !== found) {
     const why = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
-    throw new Refusal(conflict({ group: '', resource: kind }, name, why));
+    throw new StatusError(conflict({ group: '', resource: kind }, name, why));
   }
   return { resource: target.resource, namespaced: target.namespaced, claim: kind.toLowerCase(), name, uid: found };
 }

@@ -51,7 +51,7 @@ const review = (world: TestWorld, token: string, ...audiences: readonly string[]
   world.must<{ readonly status: Reviewed }>(createRequest({ ...AUTHENTICATION, resource: 'tokenreviews' }, asked(token, audiences), ''))
     .status;
 const holder = (token: string): Identity => ({ credentials: { user: '', groups: [], token }, userAgent: 'test', qps: 50, burst: 100 });
-const listPods = (world: TestWorld, token: string): ApiResponse => world.ask(listRequest(PODS, 'default', {}), holder(token));
+const listPods = (world: TestWorld, token: string): ApiResponse => world.call(listRequest(PODS, 'default', {}), holder(token));
 
 describe('a service account token', () => {
   it('authenticates until it expires, plus one minute of clock skew', () => {

@@ -21,7 +21,7 @@ const DIGESTS = 8;
 
 const LEGACY_UID = 'kubernetes.io/serviceaccount/service-account.uid';
 
-interface Named {
+interface NameAndUid {
   readonly name?: string;
   readonly uid?: string;
 }
@@ -33,7 +33,12 @@ interface Claims {
   readonly exp?: number;
   readonly nbf?: number;
   readonly jti?: string;
-  readonly 'kubernetes.io'?: { readonly serviceaccount?: Named; readonly pod?: Named; readonly secret?: Named; readonly node?: Named };
+  readonly 'kubernetes.io'?: {
+    readonly serviceaccount?: NameAndUid;
+    readonly pod?: NameAndUid;
+    readonly secret?: NameAndUid;
+    readonly node?: NameAndUid;
+  };
   readonly [LEGACY_UID]?: string;
 }
 
@@ -47,7 +52,7 @@ export interface BoundToken {
   readonly warnAfterUs?: number;
   readonly id: string;
   readonly bound?: BoundObject | undefined;
-  readonly node?: Named | undefined;
+  readonly node?: NameAndUid | undefined;
 }
 /** A Pod, Secret or Node that must exist for the token to be valid. `claim` is its kind in lower case. */
 export interface BoundObject {
@@ -97,16 +102,16 @@ function claimsOf(token: string): Claims | undefined {
 }
 
 /** The token's user and the requested audiences that it is valid for, or an error ('' if this server did not issue the token). */
-export type TokenVerdict =
+export type TokenResult =
   | { readonly ok: true; readonly user: User; readonly audiences: readonly string[] }
   | { readonly ok: false; readonly error: string };
 
 /** Allowed clock skew (go-jose's DefaultLeeway). */
 const LEEWAY_S = 60;
-const NOT_OURS: TokenVerdict = { ok: false, error: '' };
+const NOT_OURS: TokenResult = { ok: false, error: '' };
 
 /** Models the union of --token-auth-file and the service account authenticators. `unixUs` is the time that a token must be valid at. */
-export function authenticateToken(server: Server, token: string, unixUs: number, audiences: readonly string[] = [AUDIENCE]): TokenVerdict {
+export function authenticateToken(server: Server, token: string, unixUs: number, audiences: readonly string[] = [AUDIENCE]): TokenResult {
   const known = server.config.tokens[token];
   if (known) return { ok: true, user: userOf(known), audiences: audiences.includes(AUDIENCE) ? [AUDIENCE] : [] };
   const claims = claimsOf(token);
@@ -118,7 +123,7 @@ export function authenticateToken(server: Server, token: string, unixUs: number,
   const meant = claims.aud ?? [AUDIENCE];
   const common = meant.filter((audience) => audiences.includes(audience));
   if (common.length === 0)
-    return { ok: false, error: `token audiences ${quoted(meant)} is invalid for the target audiences ${quoted(audiences)}` };
+    return { ok: false, error: `token audiences ${quoteList(meant)} is invalid for the target audiences ${quoteList(audiences)}` };
   const error = claimError(server, claims, namespace, name, unixUs);
   if (error !== undefined) return { ok: false, error };
   const { uid = '' } = claims['kubernetes.io']?.serviceaccount ?? { uid: claims[LEGACY_UID] };
@@ -126,7 +131,7 @@ export function authenticateToken(server: Server, token: string, unixUs: number,
 }
 
 /** As Go prints a list of strings with %q. */
-function quoted(texts: readonly string[]): string {
+function quoteList(texts: readonly string[]): string {
   return `[${texts.map((text) => JSON.stringify(text)).join(' ')}]`;
 }
 

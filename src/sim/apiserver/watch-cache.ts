@@ -27,7 +27,7 @@ export interface Watcher extends Scope {
   readonly client: ActorId;
   readonly requestId: number;
   /** The index bucket of the watcher, so that it is offered all relevant events and few others. */
-  readonly filed: Filing;
+  readonly filed: WatcherIndexKey;
   readonly bookmarks: boolean;
   readonly deadlineUs: number;
   /** Older events are not sent. */
@@ -35,7 +35,7 @@ export interface Watcher extends Scope {
 }
 
 /** `name`: by the etcd key of the one object; `field`: by the value of the indexed field. */
-export interface Filing {
+export interface WatcherIndexKey {
   readonly by: 'all' | 'namespace' | 'name' | 'field';
   readonly value: string;
 }
@@ -109,12 +109,12 @@ export class WatchCache {
     const seen = new Set(stored.map(({ key }) => key));
     for (const key of this.objects.keysIn(this.resource.prefix, prefixEnd(this.resource.prefix))) {
       const old = this.objects.get(key);
-      if (old && !seen.has(key)) this.note('DELETED', key, stampRevision(old, revision), old, revision, nowUs, deliver);
+      if (old && !seen.has(key)) this.recordEvent('DELETED', key, stampRevision(old, revision), old, revision, nowUs, deliver);
     }
     for (const { key, value } of stored) {
       const old = this.objects.get(key);
       if (old?.metadata.resourceVersion === value.metadata.resourceVersion) continue;
-      if (this.ready) this.note(old ? 'MODIFIED' : 'ADDED', key, value, old, Number(value.metadata.resourceVersion), nowUs, deliver);
+      if (this.ready) this.recordEvent(old ? 'MODIFIED' : 'ADDED', key, value, old, Number(value.metadata.resourceVersion), nowUs, deliver);
       else this.store(key, value, old);
     }
     if (!this.ready) this.oldestRevision = revision + 1;
@@ -127,7 +127,7 @@ export class WatchCache {
   apply({ type, kv, previous }: EtcdEvent, nowUs: number, deliver: Deliver): void {
     if (kv.modRevision <= this.revision && this.alreadyHas(kv.key, type, kv.modRevision)) return;
     const old = previous?.value;
-    this.note(type === 'DELETE' ? 'DELETED' : old ? 'MODIFIED' : 'ADDED', kv.key, kv.value, old, kv.modRevision, nowUs, deliver);
+    this.recordEvent(type === 'DELETE' ? 'DELETED' : old ? 'MODIFIED' : 'ADDED', kv.key, kv.value, old, kv.modRevision, nowUs, deliver);
     this.revision = Math.max(this.revision, kv.modRevision);
   }
 
@@ -144,7 +144,7 @@ export class WatchCache {
   /** Sends a watcher the events after `revision`. */
   replay(watcher: Watcher, revision: number, deliver: Deliver): void {
     const from = this.events.search((event) => event.revision > revision);
-    for (let position = from; position < this.events.end; position++) this.offer(watcher, this.events.get(position), deliver);
+    for (let position = from; position < this.events.end; position++) this.sendIfMatching(watcher, this.events.get(position), deliver);
   }
 
   addWatcher(watcher: Watcher): void {
@@ -160,7 +160,7 @@ export class WatchCache {
     this.watchers.forEach(visit);
   }
 
-  filingOf(scope: Scope): Filing {
+  indexKeyOf(scope: Scope): WatcherIndexKey {
     const { resource } = this;
     if (scope.name !== '' && (scope.namespace !== '' || !resource.kind.namespaced))
       return { by: 'name', value: keyIn(resource, scope.namespace, scope.name) };
@@ -227,7 +227,7 @@ export class WatchCache {
     return type === 'DELETE' ? !object : object !== undefined && Number(object.metadata.resourceVersion) >= revision;
   }
 
-  private note(
+  private recordEvent(
     type: CacheEvent['type'],
     key: string,
     object: ApiObject,
@@ -277,22 +277,22 @@ export class WatchCache {
     if (watchers.size === 0) return;
     this.dispatchTo(watchers.all(), event, deliver);
     const { namespace } = event.object.metadata;
-    if (namespace) this.dispatchTo(watchers.filed('namespace', namespace), event, deliver);
-    this.dispatchTo(watchers.filed('name', key), event, deliver);
+    if (namespace) this.dispatchTo(watchers.lookup('namespace', namespace), event, deliver);
+    this.dispatchTo(watchers.lookup('name', key), event, deliver);
     const { index } = this.resource;
     if (!index) return;
     const value = index.valueOf(event.object);
-    this.dispatchTo(watchers.filed('field', value), event, deliver);
+    this.dispatchTo(watchers.lookup('field', value), event, deliver);
     const before = event.old ? index.valueOf(event.old) : value;
-    if (before !== value) this.dispatchTo(watchers.filed('field', before), event, deliver);
+    if (before !== value) this.dispatchTo(watchers.lookup('field', before), event, deliver);
   }
 
   private dispatchTo(watchers: readonly Watcher[] | undefined, event: CacheEvent, deliver: Deliver): void {
-    if (watchers) for (const watcher of watchers) this.offer(watcher, event, deliver);
+    if (watchers) for (const watcher of watchers) this.sendIfMatching(watcher, event, deliver);
   }
 
   /** A change of labels or fields makes an object appear or vanish for a watcher with a selector. */
-  private offer(watcher: Watcher, event: CacheEvent, deliver: Deliver): void {
+  private sendIfMatching(watcher: Watcher, event: CacheEvent, deliver: Deliver): void {
     if (event.revision <= watcher.fromRevision) return;
     const now = event.type !== 'DELETED' && this.matches(watcher, event.object);
     const before = event.old !== undefined && this.matches(watcher, event.old);
@@ -321,7 +321,7 @@ class WatcherTable {
     return this.everything;
   }
 
-  filed(by: 'namespace' | 'name' | 'field', value: string): readonly Watcher[] | undefined {
+  lookup(by: 'namespace' | 'name' | 'field', value: string): readonly Watcher[] | undefined {
     return this.tableOf(by).get(value);
   }
 
@@ -334,13 +334,13 @@ class WatcherTable {
 
   remove(watcher: Watcher): void {
     const { by, value } = watcher.filed;
-    const without = (list: readonly Watcher[]): readonly Watcher[] => list.filter((other) => other !== watcher);
+    const withoutWatcher = (list: readonly Watcher[]): readonly Watcher[] => list.filter((other) => other !== watcher);
     this.count--;
     if (by === 'all') {
-      this.everything = without(this.everything);
+      this.everything = withoutWatcher(this.everything);
       return;
     }
-    const left = without(this.tableOf(by).get(value) ?? []);
+    const left = withoutWatcher(this.tableOf(by).get(value) ?? []);
     if (left.length > 0) this.tableOf(by).set(value, left);
     else this.tableOf(by).delete(value);
   }

@@ -140,7 +140,7 @@ describe('a watch', () => {
 
   it('is rejected for invalid options', () => {
     const world = newWorld();
-    const refusal = (options: object): unknown => world.refusal(world.watch(CONFIG_MAPS, 'default', options))?.body;
+    const refusal = (options: object): unknown => world.watchError(world.watch(CONFIG_MAPS, 'default', options))?.body;
     expect(refusal({ labelSelector: 'a b' })).toMatchObject({ code: 400 });
     expect(refusal({ resourceVersion: 'abc' })).toMatchObject({ code: 500 });
     expect(refusal({ sendInitialEvents: true })).toMatchObject({

@@ -35,7 +35,7 @@ export interface RequestDue {
 export type ClientMessage = FromApiServer | ClientTick | InformerRetry | RequestDue;
 
 /** A request and its context. `tag` is the continuation: plain data returned to the caller with the response. */
-interface Asked<T> {
+interface RequestContext<T> {
   readonly spec: RequestSpec;
   readonly identity: Identity;
   readonly tag: T | undefined;
@@ -43,7 +43,7 @@ interface Asked<T> {
   readonly retries: number;
 }
 interface Pending<T> {
-  readonly asked: Asked<T>;
+  readonly asked: RequestContext<T>;
   readonly request: ApiRequest;
   readonly sentUs: number;
 }
@@ -54,7 +54,7 @@ export type ClientEvent<T> =
   | { readonly kind: 'synced'; readonly informer: string };
 
 const TICK_US = 15_000_000;
-const SILENCE_US = 30_000_000;
+const IDLE_TIMEOUT_US = 30_000_000;
 const REQUEST_TIMEOUT_US = 34_000_000;
 const RETRY_US = 800_000;
 const RETRY_MAX_US = 30_000_000;
@@ -78,7 +78,7 @@ export class ApiClient<T> {
   readonly informers = new Map<string, Informer>();
   private nextRequestId = 1;
   private pending = new Map<number, Pending<T>>();
-  private held = new Map<TimerId, { readonly asked: Asked<T>; readonly cause: MessageId }>();
+  private held = new Map<TimerId, { readonly asked: RequestContext<T>; readonly cause: MessageId }>();
   private buckets = new Map<string, TokenBucket>();
   private watches = new Map<number, string>();
   private lastHeardUs = 0;
@@ -170,7 +170,7 @@ export class ApiClient<T> {
   }
 
   /** Delayed requests wait in the client. On the ordered connection they would block the requests of every other identity. */
-  private sendAfter(ctx: Context, pauseUs: number, asked: Asked<T>): void {
+  private sendAfter(ctx: Context, pauseUs: number, asked: RequestContext<T>): void {
     const { identity } = asked;
     const waitUs = Math.max(pauseUs, identity.qps > 0 ? reserveUs(this.bucket(identity), ctx.nowUs) : 0);
     if (waitUs === 0) this.send(ctx, asked);
@@ -185,7 +185,7 @@ export class ApiClient<T> {
     this.send(ctx, held.asked);
   }
 
-  private send(ctx: Context, asked: Asked<T>): number {
+  private send(ctx: Context, asked: RequestContext<T>): number {
     const { spec, identity } = asked;
     const requestId = this.nextRequestId++;
     const { verb, gvr, subresource, namespace, name, options, patchType, body } = spec;
@@ -219,14 +219,14 @@ export class ApiClient<T> {
   }
 
   /** LIST and WATCH of informers are not held back by the rate limiter. */
-  private sendFor(ctx: Context, informer: Informer, spec: RequestSpec): number {
+  private sendForInformer(ctx: Context, informer: Informer, spec: RequestSpec): number {
     return this.send(ctx, { spec, identity: this.identity, tag: undefined, informer: informer.spec.name, retries: 0 });
   }
 
   private list(ctx: Context, informer: Informer): void {
     informer.phase = 'listing';
     const options: RequestOptions = extend(informer.spec.options ?? {}, { resourceVersion: '0' });
-    informer.requestId = this.sendFor(ctx, informer, listRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
+    informer.requestId = this.sendForInformer(ctx, informer, listRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
   }
 
   private startWatch(ctx: Context, informer: Informer): void {
@@ -235,12 +235,12 @@ export class ApiClient<T> {
       resourceVersion: informer.resourceVersion,
       allowWatchBookmarks: true,
     });
-    informer.requestId = this.sendFor(ctx, informer, watchRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
+    informer.requestId = this.sendForInformer(ctx, informer, watchRequest(informer.spec.gvr, informer.spec.namespace ?? '', options));
   }
 
   private onResponse(ctx: Context, response: ApiResponse): readonly ClientEvent<T>[] {
     const watch = this.watches.get(response.requestId);
-    if (watch !== undefined) return this.onWatchRefused(ctx, response, watch);
+    if (watch !== undefined) return this.onWatchRejected(ctx, response, watch);
     const pending = this.pending.get(response.requestId);
     if (!pending) return NONE;
     this.pending.delete(response.requestId);
@@ -292,7 +292,7 @@ export class ApiClient<T> {
   }
 
   /** A watch gets a response only when it is rejected. 410 Gone relists at once; other errors back off first. */
-  private onWatchRefused(ctx: Context, response: ApiResponse, name: string): readonly ClientEvent<T>[] {
+  private onWatchRejected(ctx: Context, response: ApiResponse, name: string): readonly ClientEvent<T>[] {
     this.watches.delete(response.requestId);
     const informer = this.informers.get(name);
     if (informer?.requestId !== response.requestId) return NONE;
@@ -329,7 +329,7 @@ export class ApiClient<T> {
     this.ticking = false;
     const events = this.expire(ctx);
     if (this.pingedUs >= 0) this.reconnect(ctx);
-    else if (this.watches.size > 0 && ctx.nowUs - this.lastHeardUs >= SILENCE_US) {
+    else if (this.watches.size > 0 && ctx.nowUs - this.lastHeardUs >= IDLE_TIMEOUT_US) {
       this.pingedUs = ctx.nowUs;
       ctx.send(API_SERVER, { type: 'api-ping' });
     }

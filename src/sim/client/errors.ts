@@ -4,11 +4,11 @@ import { failure } from '../api/status.ts';
 /** Returns the body of an error response as a Status, even if the server answered in plain text. */
 export function statusOf({ code, body }: ApiResponse): ApiResponse['body'] {
   const { plainText } = body as { readonly plainText?: string };
-  return plainText === undefined ? body : (failure(code, ...unexplained(code, plainText.trim())) as unknown as ApiResponse['body']);
+  return plainText === undefined ? body : (failure(code, ...genericErrorFor(code, plainText.trim())) as unknown as ApiResponse['body']);
 }
 
 /** Returns the reason and message that client-go generates for a response that is not a Status (NewGenericServerResponse). */
-function unexplained(code: number, text: string): readonly [string, string] {
+function genericErrorFor(code: number, text: string): readonly [string, string] {
   switch (code) {
     case 400:
       return ['BadRequest', 'the server rejected our request for an unknown reason'];

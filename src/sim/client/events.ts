@@ -39,7 +39,7 @@ const RETRY_US = 10_000_000;
 const MAX_TRIES = 12;
 
 /** Maximum number of distinct events tracked per object. The oldest are evicted. */
-const MOST_OBSERVATIONS = 100;
+const MAX_OBSERVATIONS = 100;
 
 /** The recent messages of events with the same reason. */
 interface Aggregate {
@@ -71,7 +71,7 @@ interface Source {
 type SentEvent = Omit<Event, 'eventTime'> & { readonly eventTime: null };
 
 /** An event being sent. The first occurrence is created; repeats patch its count. */
-interface Outgoing {
+interface OutgoingEvent {
   readonly event: SentEvent;
   readonly cause: MessageId;
   readonly update: boolean;
@@ -88,7 +88,7 @@ export class EventRecorder {
   /** The node that the source runs on; '' for cluster-wide components. */
   readonly host: string;
   private queue: { readonly event: SentEvent; readonly cause: MessageId }[] = [];
-  private sending: Outgoing | undefined;
+  private sending: OutgoingEvent | undefined;
   private waiting = false;
   private readonly ownNanos: bigint;
   private lastNanos = 0n;
@@ -178,13 +178,13 @@ export class EventRecorder {
   }
 
   /** Aggregates, counts and rate-limits an event. Returns undefined if the spam filter drops it. */
-  private correlate(event: SentEvent, cause: MessageId, clock: EventClock): Outgoing | undefined {
+  private correlate(event: SentEvent, cause: MessageId, clock: EventClock): OutgoingEvent | undefined {
     const key = sourceKey(event);
     const before = this.sources.get(key) ?? { tokens: SPAM_BURST, filledUs: clock.unixUs, aggregates: [], observations: [] };
     const similar = aggregateOf(before, event);
     const messages = withMessage(similar, event.message ?? '', clock.unixUs);
     const isCombined = messages.length >= AGGREGATE_FROM;
-    const told = isCombined ? this.combined(event, clock) : event;
+    const told = isCombined ? this.combinedEvent(event, clock) : event;
     const seen = observationOf(before, event, isCombined);
     const observed = seen
       ? { ...told, metadata: { ...told.metadata, name: seen.name }, firstTimestamp: seen.firstTimestamp, count: seen.count + 1 }
@@ -193,12 +193,12 @@ export class EventRecorder {
     this.sources.set(key, {
       tokens: tokens >= 1 ? tokens - 1 : tokens,
       filledUs: clock.unixUs,
-      aggregates: replaced(before.aggregates, similar, {
+      aggregates: replaceOrAppend(before.aggregates, similar, {
         reason: event.reason,
         messages: isCombined ? messages.slice(1) : messages,
         lastUs: clock.unixUs,
       }),
-      observations: replaced(before.observations, seen, {
+      observations: replaceOrAppend(before.observations, seen, {
         reason: event.reason,
         fieldPath: event.involvedObject.fieldPath,
         message: isCombined ? undefined : event.message,
@@ -211,7 +211,10 @@ export class EventRecorder {
   }
 
   /** Builds the combined event that replaces similar ones, using the latest message. */
-  private combined({ apiVersion, kind, metadata, involvedObject, reason, type, source, message }: SentEvent, clock: EventClock): SentEvent {
+  private combinedEvent(
+    { apiVersion, kind, metadata, involvedObject, reason, type, source, message }: SentEvent,
+    clock: EventClock,
+  ): SentEvent {
     const time = formatTime(clock.unixUs);
     return {
       apiVersion,
@@ -255,10 +258,10 @@ function withMessage(similar: Aggregate | undefined, message: string, unixUs: nu
   return similar.messages.includes(message) ? similar.messages : [...similar.messages, message];
 }
 
-function replaced<T extends object>(list: readonly T[], old: T | undefined, next: T): readonly T[] {
+function replaceOrAppend<T extends object>(list: readonly T[], old: T | undefined, next: T): readonly T[] {
   if (old) return list.with(list.indexOf(old), next);
   // Uses concat because `[...list, next]` over-allocates by sixteen elements, and these lists are kept for every object.
-  return (list.length < MOST_OBSERVATIONS ? list : list.slice(1)).concat([next]);
+  return (list.length < MAX_OBSERVATIONS ? list : list.slice(1)).concat([next]);
 }
 
 /** Builds a reference like scheme.GetReference. `fieldPath` selects a part of the object. */
@@ -300,7 +303,7 @@ function sourceKey({ involvedObject: { kind, namespace, name, uid, apiVersion },
   return uid ? `${uid}|${apiVersion}|${type}` : `${kind}|${namespace}|${name}|${apiVersion}|${type}`;
 }
 
-function requestFor({ event, update }: Outgoing): RequestSpec {
+function requestFor({ event, update }: OutgoingEvent): RequestSpec {
   const { name = '', namespace = '' } = event.metadata;
   if (!update) return createRequest(EVENTS, event, namespace);
   const { count, lastTimestamp, message } = event;

@@ -58,7 +58,7 @@ export class Informer {
   /** Returns the objects with this index value, in a deterministic order. */
   byIndex(index: string, value: string): readonly ApiObject[] {
     const bucket = this.indexes.find(({ name }) => name === index)?.keys.bucket(value);
-    if (!bucket) return NOTHING;
+    if (!bucket) return NO_OBJECTS;
     const found: ApiObject[] = [];
     bucket.forEach((_, key) => {
       const object = this.objects.get(key);
@@ -71,7 +71,7 @@ export class Informer {
     const key = keyOf(object);
     const old = this.objects.get(key);
     this.objects.set(key, object);
-    for (const index of this.indexes) refile(index, key, old, object);
+    for (const index of this.indexes) updateIndex(index, key, old, object);
     return { type: old ? 'updated' : 'added', informer: this.spec.name, object, old };
   }
 
@@ -80,7 +80,7 @@ export class Informer {
     const old = this.objects.get(key);
     if (!old) return undefined;
     this.objects.delete(key);
-    for (const index of this.indexes) refile(index, key, old, undefined);
+    for (const index of this.indexes) updateIndex(index, key, old, undefined);
     return { type: 'deleted', informer: this.spec.name, object, old };
   }
 
@@ -106,10 +106,10 @@ export class Informer {
   }
 }
 
-const NOTHING: readonly ApiObject[] = [];
+const NO_OBJECTS: readonly ApiObject[] = [];
 const NO_VALUES: readonly string[] = [];
 
-function refile({ indexer, keys }: Index, key: string, old: ApiObject | undefined, object: ApiObject | undefined): void {
+function updateIndex({ indexer, keys }: Index, key: string, old: ApiObject | undefined, object: ApiObject | undefined): void {
   const before = old ? indexer(old) : NO_VALUES;
   const after = object ? indexer(object) : NO_VALUES;
   if (before === after) return;

@@ -70,9 +70,9 @@ export class LeaderElector {
     switch (this.step) {
       case 'get':
         if (code === 404) return { do: 'request', spec: this.create(clock) };
-        return ok ? this.onSeen(body as Lease, clock) : this.failed(clock);
+        return ok ? this.onSeen(body as Lease, clock) : this.onFailure(clock);
       case 'create':
-        return ok ? this.won(body as Lease, clock) : this.failed(clock);
+        return ok ? this.won(body as Lease, clock) : this.onFailure(clock);
       case 'update':
         if (ok) return this.won(body as Lease, clock);
         // Conflict: read the Lease again before giving up.
@@ -80,7 +80,7 @@ export class LeaderElector {
           this.step = 'get';
           return { do: 'request', spec: getRequest(LEASES, this.config.namespace, this.config.name) };
         }
-        return this.failed(clock);
+        return this.onFailure(clock);
     }
   }
 
@@ -101,7 +101,7 @@ export class LeaderElector {
       holder !== '' &&
       holder !== this.config.identity &&
       this.observedUs + (lease.spec?.leaseDurationSeconds ?? 0) * 1_000_000 > clock.nowUs;
-    return heldByOther ? this.failed(clock) : { do: 'request', spec: this.update(clock, lease) };
+    return heldByOther ? this.onFailure(clock) : { do: 'request', spec: this.update(clock, lease) };
   }
 
   private won(lease: Lease, clock: Clock): ElectionStep {
@@ -112,7 +112,7 @@ export class LeaderElector {
     return { do: 'wait', delayUs: this.config.retryPeriodUs, elected };
   }
 
-  private failed(clock: Clock): ElectionStep {
+  private onFailure(clock: Clock): ElectionStep {
     const { retryPeriodUs, renewDeadlineUs } = this.config;
     if (!this.leading) return { do: 'wait', delayUs: retryPeriodUs + clock.random.below(retryPeriodUs * JITTER), elected: false };
     if (clock.nowUs + retryPeriodUs - this.renewedUs < renewDeadlineUs) return { do: 'wait', delayUs: retryPeriodUs, elected: false };

@@ -4,7 +4,7 @@ import { controllerOf } from '../api/meta.ts';
 import { getRequest, patchRequest } from '../client/requests.ts';
 import { errorText, isInvalid, isNotFound, isSuccess } from './api-errors.ts';
 import type { WriteResult } from './controller.ts';
-import { adoptPatch, adoptionRefusal, releasePatch } from './owners.ts';
+import { adoptPatch, adoptionError, releasePatch } from './owners.ts';
 import { SyncError } from './steps.ts';
 import type { Steps } from './steps.ts';
 
@@ -46,7 +46,7 @@ export function claim<T extends ApiObject>(steps: Steps, candidates: readonly T[
 export function recheck(steps: Steps, { owner, ownerResource }: Pick<ClaimRules, 'owner' | 'ownerResource'>): string | undefined {
   const { namespace = '', name = '' } = owner.metadata;
   const answer = steps.attempt({ purpose: 'recheckOwner', spec: getRequest(ownerResource, namespace, name) });
-  return isSuccess(answer) ? adoptionRefusal(owner, answer.body) : `can't recheck DeletionTimestamp: ${errorText(answer)}`;
+  return isSuccess(answer) ? adoptionError(owner, answer.body) : `can't recheck DeletionTimestamp: ${errorText(answer)}`;
 }
 
 function adopt(steps: Steps, rules: ClaimRules, object: ApiObject, refusal: string | undefined, errors: string[]): boolean {

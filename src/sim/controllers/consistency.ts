@@ -3,14 +3,14 @@
 import { qualifiedName } from '../api/meta.ts';
 import type { Informer } from '../client/informer.ts';
 
-interface Written {
+interface WrittenVersions {
   readonly uid: string;
   /** The latest resourceVersion written, by informer name. */
   readonly versions: ReadonlyMap<string, number>;
 }
 
 export class ConsistencyStore {
-  private written = new Map<string, Written>();
+  private written = new Map<string, WrittenVersions>();
 
   /** Records a write made for the owner. `informer` names the informer that will observe it. */
   wroteAt(key: string, uid: string, informer: string, resourceVersion: string | undefined): void {

@@ -18,7 +18,7 @@ import type { RequestSpec } from '../client/requests.ts';
 import type { QueueTimer } from '../client/work-queue.ts';
 import type { Actor, ActorId, Context, StartMessage } from '../kernel/actor.ts';
 import { ControllerRun } from './controller-run.ts';
-import type { EventRetryTimer, PauseTimer, PeriodTimer, RunSettings, Surroundings, SyncMessage, Tag } from './controller-run.ts';
+import type { EventRetryTimer, PauseTimer, PeriodTimer, RunSettings, RunContext, SyncMessage, Tag } from './controller-run.ts';
 import type { CloudResponse } from '../wire/cloud.ts';
 import type { Controller, Enqueue, Scope } from './controller.ts';
 import { OptionError } from '../../base/option-error.ts';
@@ -53,7 +53,7 @@ export interface ManagerProgram {
   /** The manager's own API credentials. */
   readonly credentials: Credentials;
   /** Whether this program accepts a flag. All manager programs share one flag table. */
-  takes(flag: string): boolean;
+  acceptsFlag(flag: string): boolean;
 }
 
 const HOSTNAME = 'control-plane';
@@ -192,7 +192,8 @@ function isEnabled({ name, enabledOption }: Controller, { numbers, texts }: Opti
 function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerManagerState {
   const options = parseOptions(args.flags ?? {});
   for (const flag of Object.keys(args.flags ?? {}))
-    if (!program.takes(flag)) throw new OptionError(`flag --${flag} is not supported: ${program.kind} runs no controller that uses it`);
+    if (!program.acceptsFlag(flag))
+      throw new OptionError(`flag --${flag} is not supported: ${program.kind} runs no controller that uses it`);
   const enabled = program.controllers.filter((controller) => isEnabled(controller, options));
   const client = new ApiClient<Tag>(identityOf(program, options, 'shared-informers'));
   return new ControllerManagerState(
@@ -207,7 +208,7 @@ function init(program: ManagerProgram, args: ControllerManagerArgs): ControllerM
 /** Handles one message. */
 class Handler {
   private readonly state: ControllerManagerState;
-  private readonly around: Surroundings;
+  private readonly around: RunContext;
   /** Controllers whose queues may have new keys. */
   private readonly touched: ControllerRun[] = [];
 
@@ -256,7 +257,7 @@ class Handler {
       default:
         unreachable(message);
     }
-    for (const run of this.touched) run.work(this.around);
+    for (const run of this.touched) run.dispatchKeys(this.around);
   }
 
   private run(name: string): ControllerRun {
@@ -271,7 +272,7 @@ class Handler {
     // Makes the server drop any watches from before this process restarted.
     ctx.send(API_SERVER, { type: 'api-connect' });
     if (!state.options.numbers['leader-elect']) {
-      this.lead();
+      this.startLeading();
       return;
     }
     const { numbers, texts } = state.options;
@@ -317,7 +318,7 @@ class Handler {
       );
       this.sendLeaseEvents();
     }
-    this.lead();
+    this.startLeading();
   }
 
   private sendLeaseEvents(): void {
@@ -331,7 +332,7 @@ class Handler {
   }
 
   /** Starts the informers. Each controller starts once its own informers have synced. */
-  private lead(): void {
+  private startLeading(): void {
     for (const name of this.state.listeners.keys()) {
       const spec = INFORMERS.get(name);
       assert(spec !== undefined, `no informer for ${name}`);
@@ -382,7 +383,7 @@ class Handler {
     let current = runs[0] as ControllerRun;
     const enqueue: Enqueue = (key, delayUs) => {
       current.enqueue(ctx, key, delayUs);
-      this.touch(current);
+      this.markTouched(current);
     };
     for (const run of runs) {
       current = run;
@@ -406,7 +407,7 @@ class Handler {
     if (gvr) client.watch(ctx, { name, gvr, indexers: CUSTOM_INDEXERS });
   }
 
-  private touch(run: ControllerRun): void {
+  private markTouched(run: ControllerRun): void {
     if (!this.touched.includes(run)) this.touched.push(run);
   }
 
@@ -433,7 +434,7 @@ class Handler {
   private onQueueTimer(timer: QueueTimer): void {
     const run = this.run(timer.queue);
     run.queue.onTimer(timer, this.around.ctx.messageId);
-    this.touch(run);
+    this.markTouched(run);
   }
 }
 
@@ -465,7 +466,7 @@ export function controllerManagerOf(controllers: readonly Controller[]): Actor<C
     kind: CONTROLLER_MANAGER,
     controllers,
     credentials: { user: 'system:kube-controller-manager', groups: ['system:authenticated'] },
-    takes: (flag) => flag !== 'concurrent-service-syncs',
+    acceptsFlag: (flag) => flag !== 'concurrent-service-syncs',
   });
 }
 

@@ -56,7 +56,7 @@ export interface RunSettings {
 }
 
 /** The context for handling one message. */
-export interface Surroundings {
+export interface RunContext {
   readonly ctx: Context;
   readonly scope: Scope;
   readonly client: ApiClient<Tag>;
@@ -83,16 +83,16 @@ export class ControllerRun {
     this.recorder = new EventRecorder(controller.eventSource ?? controller.name);
   }
 
-  start(around: Surroundings): void {
+  start(around: RunContext): void {
     this.started = true;
     if (this.settings.periodUs > 0) this.onPeriod(around);
-    this.work(around);
+    this.dispatchKeys(around);
   }
 
-  onPeriod(around: Surroundings): void {
+  onPeriod(around: RunContext): void {
     this.looking = true;
     this.queue.add('', around.ctx.messageId);
-    this.work(around);
+    this.dispatchKeys(around);
   }
 
   enqueue(ctx: Context, key: string, delayUs = 0): void {
@@ -101,7 +101,7 @@ export class ControllerRun {
   }
 
   /** Gives waiting keys to idle workers. */
-  work({ ctx, scope }: Surroundings): void {
+  dispatchKeys({ ctx, scope }: RunContext): void {
     if (!this.started) return;
     while (this.busy < this.settings.workers) {
       const item = this.queue.take();
@@ -115,11 +115,11 @@ export class ControllerRun {
     }
   }
 
-  sync(key: string, around: Surroundings): void {
-    this.carryOut(key, this.controller.reconcile(key, this.state, around.scope), around);
+  sync(key: string, around: RunContext): void {
+    this.executeRounds(key, this.controller.reconcile(key, this.state, around.scope), around);
   }
 
-  onAnswer(key: string, index: number, response: Pick<ApiResponse, 'code' | 'body'>, around: Surroundings): void {
+  onAnswer(key: string, index: number, response: Pick<ApiResponse, 'code' | 'body'>, around: RunContext): void {
     const sync = this.open.get(key);
     assert(sync !== undefined, `an answer for ${key}, which ${this.controller.name} does not work on`);
     sync.results[index] = { write: sync.writes[index] as Write, code: response.code, body: response.body as ApiObject };
@@ -128,11 +128,11 @@ export class ControllerRun {
     this.open.delete(key);
     const { progress, error } = sync;
     if (error === undefined && progress !== undefined && this.controller.proceed) {
-      this.carryOut(key, this.controller.proceed(key, progress, sync.results as WriteResult[], this.state, around.scope), around);
+      this.executeRounds(key, this.controller.proceed(key, progress, sync.results as WriteResult[], this.state, around.scope), around);
     } else this.finish(key, error, around);
   }
 
-  onEventAnswer(response: ApiResponse, around: Surroundings): void {
+  onEventAnswer(response: ApiResponse, around: RunContext): void {
     const delayUs = this.recorder.onAnswer(response.code, around.ctx);
     const timer: EventRetryTimer = { type: 'event-retry', controller: this.controller.name };
     if (delayUs > 0) around.ctx.after(delayUs, timer);
@@ -140,7 +140,7 @@ export class ControllerRun {
   }
 
   /** Sends the next event if none is in flight. */
-  sendEvents({ ctx, client }: Surroundings): void {
+  sendEvents({ ctx, client }: RunContext): void {
     const spec = this.recorder.next(ctx);
     if (!spec) return;
     const cause = ctx.cause;
@@ -149,7 +149,7 @@ export class ControllerRun {
     ctx.cause = cause;
   }
 
-  onPauseOver(key: string, around: Surroundings): void {
+  onPauseOver(key: string, around: RunContext): void {
     const sync = this.open.get(key);
     assert(sync !== undefined, `a pause for ${key}, which ${this.controller.name} does not work on`);
     this.request(key, sync.writes, around);
@@ -167,10 +167,10 @@ export class ControllerRun {
     return copy;
   }
 
-  private carryOut(key: string, first: Round<unknown>, around: Surroundings): void {
+  private executeRounds(key: string, first: Round<unknown>, around: RunContext): void {
     let round = first;
     for (;;) {
-      this.announce(key, round, around);
+      this.publishRound(key, round, around);
       if (round.writes && round.writes.length > 0) {
         this.send(key, round, round.writes, around);
         return;
@@ -181,7 +181,7 @@ export class ControllerRun {
     this.finish(key, round.error, around);
   }
 
-  private announce(key: string, round: Round<unknown>, around: Surroundings): void {
+  private publishRound(key: string, round: Round<unknown>, around: RunContext): void {
     const { ctx } = around;
     if (round.explanation) ctx.explain(round.explanation);
     if (round.events && round.events.length > 0) {
@@ -193,7 +193,7 @@ export class ControllerRun {
     else if (round.requeueAfterUs !== undefined) this.queue.addAfter(ctx, key, round.requeueAfterUs);
   }
 
-  private send(key: string, round: Round<unknown>, writes: OpenSync['writes'], around: Surroundings): void {
+  private send(key: string, round: Round<unknown>, writes: OpenSync['writes'], around: RunContext): void {
     this.open.set(key, {
       writes,
       results: writes.map(() => undefined),
@@ -207,7 +207,7 @@ export class ControllerRun {
     return undefined;
   }
 
-  private request(key: string, writes: OpenSync['writes'], { ctx, client }: Surroundings): void {
+  private request(key: string, writes: OpenSync['writes'], { ctx, client }: RunContext): void {
     writes.forEach((write, index) => {
       const tag = { kind: 'write', controller: this.controller.name, key, index } as const;
       if ('spec' in write) return client.request(ctx, write.spec, tag, this.settings.identity);
@@ -217,7 +217,7 @@ export class ControllerRun {
     });
   }
 
-  private finish(key: string, error: string | undefined, around: Surroundings): void {
+  private finish(key: string, error: string | undefined, around: RunContext): void {
     const { maxRetries } = this.controller;
     if (error !== undefined && (maxRetries === undefined || this.queue.failuresOf(key) < maxRetries))
       this.queue.addRateLimited(around.ctx, key);
@@ -229,6 +229,6 @@ export class ControllerRun {
       const timer: PeriodTimer = { type: 'period', controller: this.controller.name };
       around.ctx.after(this.settings.periodUs, timer);
     }
-    this.work(around);
+    this.dispatchKeys(around);
   }
 }

@@ -21,7 +21,7 @@ function resource({ group, version, plural, kind, namespaced }: Kind): Resource 
 /** Groups that duplicate core resources: events.k8s.io serves the same Events. */
 const COPIES = new Set(['events.k8s.io']);
 
-function preferred(): readonly Resource[] {
+function preferredResources(): readonly Resource[] {
   const byPlural = new Map<string, Resource>();
   for (const kind of allKinds) {
     const deletable = kind.verbs.includes('delete') && kind.verbs.includes('list') && kind.verbs.includes('watch');
@@ -31,7 +31,7 @@ function preferred(): readonly Resource[] {
 }
 
 /** Resources with the verbs delete, list and watch, each in its preferred version. */
-export const RESOURCES: readonly Resource[] = preferred();
+export const RESOURCES: readonly Resource[] = preferredResources();
 
 /** The informer of CustomResourceDefinitions. */
 export const DEFINITIONS = 'customresourcedefinitions';

@@ -18,8 +18,8 @@ import type { Controller, EventDraft, Round, Scope, Write, WriteResult } from '.
 import { repackSubsets } from './endpoints/subsets.ts';
 import { portSet } from './endpointslice/ports.ts';
 import { MANAGED_BY } from './endpointslice/slices.ts';
-import { DELETED, forgetSlice, isForeign, isStale } from './endpointslice/tracker.ts';
-import type { Tracked } from './endpointslice/tracker.ts';
+import { DELETED, forgetSlice, isChangedExternally, isStale } from './endpointslice/tracker.ts';
+import type { SliceGenerations } from './endpointslice/tracker.ts';
 import { TRIGGER_TIME } from './endpointslice/trigger-time.ts';
 import { controllerRef } from './owners.ts';
 import { END, write } from './writes.ts';
@@ -31,7 +31,7 @@ const LEADER = 'control-plane.alpha.kubernetes.io/leader';
 const NOT_COPIED = new Set([TRIGGER_TIME, 'kubectl.kubernetes.io/last-applied-configuration']);
 
 export interface State {
-  readonly tracked: Map<string, Tracked>;
+  readonly tracked: Map<string, SliceGenerations>;
 }
 
 /** Whether the sync is writing mirrored slices, or deleting those of Endpoints that should not be mirrored. */
@@ -62,7 +62,7 @@ export const endpointSliceMirroringController: Controller<State, Progress> = {
   proceed: (key, progress, results, state) => (progress === 'clean' ? onCleaned(results) : onWritten(key, results, state)),
 };
 
-function isMine({ metadata }: EndpointSlice): boolean {
+function isManagedSlice({ metadata }: EndpointSlice): boolean {
   return metadata.labels?.[MANAGED_BY] === MANAGER;
 }
 
@@ -88,16 +88,19 @@ function onSlice(
 ): void {
   const key = keyOfSlice(slice);
   if (type === 'deleted') {
-    if (isMine(slice) && forgetSlice(state.tracked, key, slice)) enqueue(key);
+    if (isManagedSlice(slice) && forgetSlice(state.tracked, key, slice)) enqueue(key);
   } else if (type === 'updated' && old && keyOfSlice(old) !== key) {
     enqueue(key);
     enqueue(keyOfSlice(old));
-  } else if ((type === 'updated' && old && isMine(old) !== isMine(slice)) || (isMine(slice) && isForeign(state.tracked.get(key), slice)))
+  } else if (
+    (type === 'updated' && old && isManagedSlice(old) !== isManagedSlice(slice)) ||
+    (isManagedSlice(slice) && isChangedExternally(state.tracked.get(key), slice))
+  )
     enqueue(key);
 }
 
 function sync(key: string, state: State, scope: Scope): Round<Progress> {
-  const slices = ([...scope.informer('endpointslices').byIndex('service', key)] as EndpointSlice[]).filter(isMine);
+  const slices = ([...scope.informer('endpointslices').byIndex('service', key)] as EndpointSlice[]).filter(isManagedSlice);
   const endpoints = scope.informer('endpoints').get(key) as Endpoints | undefined;
   const service = scope.informer('services').get(key) as Service | undefined;
   if (!endpoints || !isMirrored(endpoints) || !service || !hasNoSelector(service)) {
@@ -134,7 +137,7 @@ function take({ updates, fresh, left }: Plan, wanted: EndpointSlice, endpoints: 
     return;
   }
   left.delete(existing);
-  if (!isSame(existing, wanted, endpoints)) updates.push(named(wanted, existing));
+  if (!isSame(existing, wanted, endpoints)) updates.push(withExistingName(wanted, existing));
 }
 
 /** Reuses unneeded slices in place of new ones of the same address type. */
@@ -143,13 +146,13 @@ function recycle(plan: Plan): void {
     const spare = [...plan.left].find(({ addressType }) => addressType === slice.addressType);
     if (!spare) return true;
     plan.left.delete(spare);
-    plan.updates.push(named(slice, spare));
+    plan.updates.push(withExistingName(slice, spare));
     return false;
   });
 }
 
 /** Gives the desired slice an existing slice's name, so that an update replaces its contents. */
-function named(wanted: EndpointSlice, { metadata: { name } }: EndpointSlice): EndpointSlice {
+function withExistingName(wanted: EndpointSlice, { metadata: { name } }: EndpointSlice): EndpointSlice {
   const { generateName: _none, ...metadata } = wanted.metadata;
   return { ...wanted, metadata: { ...metadata, name } };
 }

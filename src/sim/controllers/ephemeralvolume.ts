@@ -2,7 +2,7 @@
 import type { PersistentVolumeClaim, Pod, Volume } from '../api/generated/types.ts';
 import { keyFor, keyOf } from '../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS } from '../api/resources.ts';
-import { foreignClaim } from '../api/volumes.ts';
+import { claimOwnerError } from '../api/volumes.ts';
 import { createRequest } from '../client/requests.ts';
 import { errorText, isSuccess } from './api-errors.ts';
 import type { Controller, Round, Scope } from './controller.ts';
@@ -35,7 +35,7 @@ export const ephemeralVolumeController: Controller<undefined, Progress> = {
     const result = onlyResult(results);
     return isSuccess(result)
       ? createNext(pod, rest, scope)
-      : refuse(pod, volume, `create PVC ${claimName(pod, volume)}: ${errorText(result)}`);
+      : failBinding(pod, volume, `create PVC ${claimName(pod, volume)}: ${errorText(result)}`);
   },
 };
 
@@ -51,13 +51,13 @@ function createNext(pod: Pod, volumes: readonly Volume[], scope: Scope): Round<P
       const progress = { pod, volume: volume.name, rest: volumes.slice(at + 1) };
       return { writes: [write('createClaim', createRequest(PERSISTENT_VOLUME_CLAIMS, claimOf(pod, volume), namespace))], progress };
     }
-    const problem = foreignClaim(pod, existing);
-    if (problem !== undefined) return refuse(pod, volume.name, problem);
+    const problem = claimOwnerError(pod, existing);
+    if (problem !== undefined) return failBinding(pod, volume.name, problem);
   }
   return END;
 }
 
-function refuse(pod: Pod, volume: string, problem: string): Round<Progress> {
+function failBinding(pod: Pod, volume: string, problem: string): Round<Progress> {
   const message = `ephemeral volume ${volume}: ${problem}`;
   return { events: [{ about: pod, type: 'Warning', reason: 'FailedBinding', message }], error: `pod ${keyOf(pod)}, ${message}` };
 }

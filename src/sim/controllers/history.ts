@@ -12,7 +12,7 @@ import { createRequest, deleteRequest, getRequest, patchRequest, updateRequest }
 import { isAlreadyExists, isSuccess } from './api-errors.ts';
 import { recheck } from './claim.ts';
 import { adoptPatch, controllerRef, ownedIndexValue } from './owners.ts';
-import { SyncError, refusal } from './steps.ts';
+import { SyncError, toSyncError } from './steps.ts';
 import type { Steps } from './steps.ts';
 
 const HASH_LABEL = 'controller.kubernetes.io/hash';
@@ -91,7 +91,7 @@ export function createRevision(
       spec: createRequest(CONTROLLER_REVISIONS, { ...wanted, metadata: { ...wanted.metadata, name } }, namespace),
     });
     if (isSuccess(result)) return { revision: result.body as ControllerRevision, collisionCount: count };
-    if (!isAlreadyExists(result)) throw refusal(result);
+    if (!isAlreadyExists(result)) throw toSyncError(result);
     const existing = steps.write({ purpose: 'getRevision', spec: getRequest(CONTROLLER_REVISIONS, namespace, name) })
       .body as ControllerRevision;
     if (sameRevision(existing, wanted)) return { revision: existing, collisionCount: count };
@@ -111,7 +111,7 @@ export function deleteRevision(steps: Steps, revision: ControllerRevision): void
   const { namespace = '', name = '' } = revision.metadata;
   steps.action('deleteRevision', { name, revision: revision.revision });
   const result = steps.attempt({ purpose: 'deleteRevision', spec: deleteRequest(CONTROLLER_REVISIONS, namespace, name) });
-  if (!isSuccess(result) && result.code !== 404) throw refusal(result);
+  if (!isSuccess(result) && result.code !== 404) throw toSyncError(result);
 }
 
 /** Adopts orphaned revisions. */

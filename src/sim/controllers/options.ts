@@ -12,11 +12,11 @@ interface Flag {
 const duration = (value: string): Flag => ({ type: 'duration', value });
 const number = (value: number): Flag => ({ type: 'number', value: String(value) });
 const boolean = (value: boolean): Flag => ({ type: 'boolean', value: String(value) });
-const text = (value: string): Flag => ({ type: 'text', value });
+const stringFlag = (value: string): Flag => ({ type: 'text', value });
 
 const FLAGS: Readonly<Record<string, Flag>> = {
   'allocate-node-cidrs': boolean(false),
-  'cluster-cidr': text(''),
+  'cluster-cidr': stringFlag(''),
   'concurrent-cron-job-syncs': number(5),
   'concurrent-daemonset-syncs': number(2),
   'concurrent-deployment-syncs': number(5),
@@ -35,7 +35,7 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'concurrent-statefulset-syncs': number(5),
   'concurrent-ttl-after-finished-syncs': number(5),
   'concurrent-validating-admission-policy-status-syncs': number(5),
-  controllers: text('*'),
+  controllers: stringFlag('*'),
   'disable-force-detach-on-timeout': boolean(false),
   'enable-dynamic-provisioning': boolean(true),
   'enable-garbage-collector': boolean(true),
@@ -52,8 +52,8 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'leader-elect': boolean(true),
   'leader-elect-lease-duration': duration('15s'),
   'leader-elect-renew-deadline': duration('10s'),
-  'leader-elect-resource-name': text('kube-controller-manager'),
-  'leader-elect-resource-namespace': text('kube-system'),
+  'leader-elect-resource-name': stringFlag('kube-controller-manager'),
+  'leader-elect-resource-namespace': stringFlag('kube-system'),
   'leader-elect-retry-period': duration('2s'),
   'max-endpoints-per-slice': number(100),
   'mirroring-concurrent-service-endpoint-syncs': number(5),
@@ -69,7 +69,7 @@ const FLAGS: Readonly<Record<string, Flag>> = {
   'pvclaimbinder-sync-period': duration('15s'),
   'resource-quota-sync-period': duration('5m0s'),
   'secondary-node-eviction-rate': number(0.01),
-  'service-cluster-ip-range': text(''),
+  'service-cluster-ip-range': stringFlag(''),
   'terminated-pod-gc-threshold': number(12_500),
   'unhealthy-zone-threshold': number(0.55),
   // As kubeadm sets it; the program's own default is false.

@@ -98,7 +98,7 @@ export function releasePatch(owner: ApiObject, dependent: ApiObject, finalizer?:
 }
 
 /** Checks a fresh copy of the owner. Returns the reason that it must not adopt, or undefined (models RecheckDeletionTimestamp). */
-export function adoptionRefusal(owner: ApiObject, fresh: ApiObject): string | undefined {
+export function adoptionError(owner: ApiObject, fresh: ApiObject): string | undefined {
   const { namespace, name, uid } = owner.metadata;
   if (fresh.metadata.uid !== uid)
     return `can't recheck DeletionTimestamp: original ${owner.kind} ${namespace}/${name} is gone: got uid ${fresh.metadata.uid}, wanted ${uid}`;

@@ -21,14 +21,19 @@ export interface State {
   readonly quarantine: Map<string, number>;
 }
 
-interface Job {
+interface PodDeletion {
   readonly pod: Pod;
   readonly orphaned: boolean;
   readonly why: string;
 }
 export type Progress =
-  | { readonly step: 'nodes'; readonly names: readonly string[]; readonly before: readonly Job[]; readonly after: readonly Job[] }
-  | { readonly step: 'fail' | 'delete'; readonly jobs: readonly Job[] };
+  | {
+      readonly step: 'nodes';
+      readonly names: readonly string[];
+      readonly before: readonly PodDeletion[];
+      readonly after: readonly PodDeletion[];
+    }
+  | { readonly step: 'fail' | 'delete'; readonly jobs: readonly PodDeletion[] };
 
 export const podGarbageCollector: Controller<State, Progress> = {
   name: NAME,
@@ -44,12 +49,12 @@ export const podGarbageCollector: Controller<State, Progress> = {
   proceed(_key, progress, results, _state, scope) {
     switch (progress.step) {
       case 'nodes':
-        return next([...progress.before, ...orphans(progress.names, results, scope), ...progress.after], scope);
+        return deleteNext([...progress.before, ...orphans(progress.names, results, scope), ...progress.after], scope);
       case 'fail':
         return onFailed(progress.jobs, results, scope);
       // Failed deletions are retried in the next pass.
       case 'delete':
-        return next(progress.jobs.slice(1), scope);
+        return deleteNext(progress.jobs.slice(1), scope);
     }
   },
 };
@@ -57,8 +62,8 @@ export const podGarbageCollector: Controller<State, Progress> = {
 function collect(state: State, scope: Scope): Round<Progress> {
   const nodes = scope.informer('nodes');
   const terminated: Pod[] = [];
-  const stuck: Job[] = [];
-  const unscheduled: Job[] = [];
+  const stuck: PodDeletion[] = [];
+  const unscheduled: PodDeletion[] = [];
   const missing = new Set<string>();
   scope.informer('pods').objects.forEach((object) => {
     const pod = object as Pod;
@@ -73,9 +78,9 @@ function collect(state: State, scope: Scope): Round<Progress> {
     if (!node) missing.add(nodeName);
     else if (deleting && isOutOfService(node)) stuck.push({ pod, orphaned: false, why: 'outOfService' });
   });
-  const names = released(missing, state, scope);
-  const before = [...surplus(terminated, scope), ...stuck];
-  if (names.length === 0) return next([...before, ...unscheduled], scope);
+  const names = expireQuarantine(missing, state, scope);
+  const before = [...excessTerminatedPods(terminated, scope), ...stuck];
+  if (names.length === 0) return deleteNext([...before, ...unscheduled], scope);
   const writes = names.map((name) => write('getNode', getRequest(NODES, '', name)));
   return { writes, progress: { step: 'nodes', names, before, after: unscheduled } };
 }
@@ -87,7 +92,7 @@ function isOutOfService({ spec, status }: Node): boolean {
 }
 
 /** The oldest finished pods beyond --terminated-pod-gc-threshold; evicted ones go first. */
-function surplus(terminated: readonly Pod[], scope: Scope): readonly Job[] {
+function excessTerminatedPods(terminated: readonly Pod[], scope: Scope): readonly PodDeletion[] {
   const threshold = scope.option('terminated-pod-gc-threshold');
   if (threshold <= 0 || terminated.length <= threshold) return [];
   const rank = (pod: Pod): string =>
@@ -99,7 +104,7 @@ function surplus(terminated: readonly Pod[], scope: Scope): readonly Job[] {
 }
 
 /** Quarantines missing nodes and returns those whose quarantine has expired. */
-function released(missing: ReadonlySet<string>, { quarantine }: State, { nowUs }: Scope): readonly string[] {
+function expireQuarantine(missing: ReadonlySet<string>, { quarantine }: State, { nowUs }: Scope): readonly string[] {
   for (const name of missing) if (!quarantine.has(name)) quarantine.set(name, nowUs + QUARANTINE_US);
   const over = [...quarantine].filter(([, untilUs]) => untilUs <= nowUs).map(([name]) => name);
   for (const name of over) quarantine.delete(name);
@@ -107,14 +112,14 @@ function released(missing: ReadonlySet<string>, { quarantine }: State, { nowUs }
 }
 
 /** Pods of the nodes that the API server says do not exist. */
-function orphans(names: readonly string[], results: readonly WriteResult[], scope: Scope): readonly Job[] {
+function orphans(names: readonly string[], results: readonly WriteResult[], scope: Scope): readonly PodDeletion[] {
   const gone = names.filter((_, i) => results[i]?.code === 404);
   return gone.flatMap((name) =>
     [...scope.informer('pods').byIndex('nodeName', name)].map((pod) => ({ pod: pod as Pod, orphaned: true, why: 'orphaned' })),
   );
 }
 
-function next(jobs: readonly Job[], scope: Scope): Round<Progress> {
+function deleteNext(jobs: readonly PodDeletion[], scope: Scope): Round<Progress> {
   const [job] = jobs;
   if (!job) return END;
   const { pod, orphaned, why } = job;
@@ -149,11 +154,11 @@ function disruption(pod: Pod, scope: Scope): PodCondition {
   };
 }
 
-function onFailed(jobs: readonly Job[], results: readonly WriteResult[], scope: Scope): Round<Progress> {
-  return isSuccess(onlyResult(results)) ? remove(jobs) : next(jobs.slice(1), scope);
+function onFailed(jobs: readonly PodDeletion[], results: readonly WriteResult[], scope: Scope): Round<Progress> {
+  return isSuccess(onlyResult(results)) ? remove(jobs) : deleteNext(jobs.slice(1), scope);
 }
 
-function remove(jobs: readonly Job[]): Round<Progress> {
+function remove(jobs: readonly PodDeletion[]): Round<Progress> {
   const { namespace = '', name = '' } = jobs[0]?.pod.metadata ?? {};
   return {
     writes: [write('deletePod', deleteRequest(PODS, namespace, name, { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 }))],

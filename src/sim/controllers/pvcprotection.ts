@@ -3,7 +3,7 @@ import type { PersistentVolumeClaim, Pod } from '../api/generated/types.ts';
 import { keyOf } from '../api/meta.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { PERSISTENT_VOLUME_CLAIMS, PODS } from '../api/resources.ts';
-import { claimsOfPod, foreignClaim } from '../api/volumes.ts';
+import { claimsOfPod, claimOwnerError } from '../api/volumes.ts';
 import { listRequest, NO_OPTIONS, updateRequest } from '../client/requests.ts';
 import { errorText, isNotFound, isSuccess } from './api-errors.ts';
 import type { Controller, Round } from './controller.ts';
@@ -38,7 +38,7 @@ export const pvcProtectionController: Controller<undefined, Progress> = {
     if (!claim) return END;
     if (!isHeld(claim, FINALIZER))
       return update(claim.metadata.deletionTimestamp === undefined ? addedFinalizer(claim, FINALIZER) : undefined);
-    for (const pod of scope.informer('pods').byIndex('claim', key)) if (uses(pod as Pod, claim)) return END;
+    for (const pod of scope.informer('pods').byIndex('claim', key)) if (podUsesClaim(pod as Pod, claim)) return END;
     // The cache may be missing a new pod, so list pods from the API server before removing the finalizer.
     return {
       writes: [write('listPods', listRequest(PODS, claim.metadata.namespace ?? '', NO_OPTIONS))],
@@ -51,17 +51,17 @@ export const pvcProtectionController: Controller<undefined, Progress> = {
     if (!isSuccess(result)) return { error: errorText(result) };
     const { items = [] } = result.body as ApiObject & { readonly items?: readonly Pod[] };
     const { claim } = progress;
-    return items.some((pod) => uses(pod, claim)) ? END : update(removedFinalizer(claim, FINALIZER));
+    return items.some((pod) => podUsesClaim(pod, claim)) ? END : update(removedFinalizer(claim, FINALIZER));
   },
 };
 
 /** Whether a scheduled pod uses the claim. A pod that its kubelet has shut down no longer uses its ephemeral volume claims. */
-function uses(pod: Pod, claim: PersistentVolumeClaim): boolean {
+function podUsesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if ((pod.spec?.nodeName ?? '') === '') return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
   const shutDown = deletionTimestamp !== undefined && deletionGracePeriodSeconds === 0;
   return claimsOfPod(pod).some(
-    ({ name, ephemeral }) => name === claim.metadata.name && !(ephemeral && (shutDown || foreignClaim(pod, claim) !== undefined)),
+    ({ name, ephemeral }) => name === claim.metadata.name && !(ephemeral && (shutDown || claimOwnerError(pod, claim) !== undefined)),
   );
 }
 

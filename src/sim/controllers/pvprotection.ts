@@ -11,7 +11,7 @@ import { END, endAfter, write } from './writes.ts';
 const FINALIZER = 'kubernetes.io/pv-protection';
 
 /** Adds the finalizer to a live volume, or removes it from a deleted, unbound one. Returns undefined if no update is needed. */
-function next(volume: PersistentVolume): PersistentVolume | undefined {
+function updateFinalizer(volume: PersistentVolume): PersistentVolume | undefined {
   if (volume.metadata.deletionTimestamp === undefined) return addedFinalizer(volume, FINALIZER);
   return volume.status?.phase === 'Bound' ? undefined : removedFinalizer(volume, FINALIZER);
 }
@@ -22,11 +22,11 @@ export const pvProtectionController: Controller<undefined, 'update'> = {
   watches: ['persistentvolumes'],
   workers: 1,
   onChange({ type, object }, _state, _scope, enqueue) {
-    if (type !== 'deleted' && next(object as PersistentVolume)) enqueue(keyOf(object));
+    if (type !== 'deleted' && updateFinalizer(object as PersistentVolume)) enqueue(keyOf(object));
   },
   reconcile(key, _state, scope) {
     const volume = scope.informer('persistentvolumes').get(key) as PersistentVolume | undefined;
-    const wanted = volume && next(volume);
+    const wanted = volume && updateFinalizer(volume);
     return wanted ? { writes: [write('setFinalizer', updateRequest(PERSISTENT_VOLUMES, wanted))], progress: 'update' } : END;
   },
   proceed: (_key, _progress, results) => endAfter(results, isNotFound),

@@ -18,16 +18,15 @@ import { END, endAfter, write } from './writes.ts';
 
 const NAME = 'resourcequota-controller';
 
-interface Counted {
+interface CountedResource {
   readonly informer: string;
   readonly name: string;
 }
 
 /** The countable resources, such as `pods` and `deployments.apps`, each with its informer. */
-const COUNTED: readonly Counted[] = RESOURCES.filter((entry) => entry.namespaced && entry.gvr.resource !== 'events').map(({ gvr }) => ({
-  informer: gvr.resource,
-  name: qualifiedName(gvr.resource, gvr.group),
-}));
+const COUNTED: readonly CountedResource[] = RESOURCES.filter((entry) => entry.namespaced && entry.gvr.resource !== 'events').map(
+  ({ gvr }) => ({ informer: gvr.resource, name: qualifiedName(gvr.resource, gvr.group) }),
+);
 const NAME_OF = new Map(COUNTED.map(({ informer, name }) => [informer, name]));
 
 export const resourceQuotaController: Controller<undefined, 'update'> = {
@@ -45,7 +44,7 @@ export const resourceQuotaController: Controller<undefined, 'update'> = {
         enqueue(keyOf(change.object));
     }
     const quotas = scope.informer('resourcequotas');
-    if (quotas.objects.size === 0 || !givesBack(change, scope.unixUs)) return;
+    if (quotas.objects.size === 0 || !needsReplenishment(change, scope.unixUs)) return;
     // A custom resource's informer name is also its quota resource name.
     const name = NAME_OF.get(change.informer) ?? change.informer;
     for (const quota of quotas.byIndex('namespace', change.object.metadata.namespace ?? '')) {
@@ -61,7 +60,7 @@ export const resourceQuotaController: Controller<undefined, 'update'> = {
     const unseen = custom.find(({ informer }) => !scope.informer(informer).synced);
     if (unseen) return { error: `the cache of ${unseen.name} is not filled yet` };
     const hard = amountsOf(quota.spec?.hard);
-    const used = usedOf(quota, [...COUNTED, ...custom], scope);
+    const used = calculateUsage(quota, [...COUNTED, ...custom], scope);
     const { status } = quota;
     if (status?.hard && status.used && sameAmounts(hard, amountsOf(status.hard)) && sameAmounts(used, amountsOf(status.used))) return END;
     const next: ResourceQuota = { ...quota, status: { hard: listOf(hard), used: listOf(used) } };
@@ -75,11 +74,11 @@ export const resourceQuotaController: Controller<undefined, 'update'> = {
 };
 
 /** Whether a change can lower a usage, or change it in a way that admission does not see (models DefaultUpdateFilter). */
-function givesBack({ type, informer, object, old }: Change, unixUs: number): boolean {
+function needsReplenishment({ type, informer, object, old }: Change, unixUs: number): boolean {
   if (type !== 'updated') return type === 'deleted';
   switch (informer) {
     case 'pods':
-      return podGivesBack(old as Pod, object as Pod, unixUs);
+      return podNeedsReplenishment(old as Pod, object as Pod, unixUs);
     case 'services':
       return quotaType(object as Service) !== quotaType(old as Service);
     // The real filter compares pointers, which always differ, so every update triggers a sync.
@@ -90,17 +89,17 @@ function givesBack({ type, informer, object, old }: Change, unixUs: number): boo
   }
 }
 
-function podGivesBack(before: Pod, after: Pod, unixUs: number): boolean {
+function podNeedsReplenishment(before: Pod, after: Pod, unixUs: number): boolean {
   if (!hasEnded(before, unixUs) && hasEnded(after, unixUs)) return true;
   if (isTimeLimited(before) !== isTimeLimited(after)) return true;
   return (
-    resized(before.status?.containerStatuses, after.status?.containerStatuses) ||
-    resized(before.status?.initContainerStatuses, after.status?.initContainerStatuses)
+    wasResized(before.status?.containerStatuses, after.status?.containerStatuses) ||
+    wasResized(before.status?.initContainerStatuses, after.status?.initContainerStatuses)
   );
 }
 
 /** Whether any container's actual resources have changed. */
-function resized(before: readonly ContainerStatus[] | undefined, after: readonly ContainerStatus[] | undefined): boolean {
+function wasResized(before: readonly ContainerStatus[] | undefined, after: readonly ContainerStatus[] | undefined): boolean {
   if (before === after) return false;
   return (before ?? []).some(({ name, resources }) => {
     const now = after?.find((status) => status.name === name);
@@ -113,7 +112,7 @@ function quotaType({ spec }: Service): string {
 }
 
 /** Computes the usage of each limited resource. Resources that cannot be counted keep their previous value. */
-function usedOf(quota: ResourceQuota, counted: readonly Counted[], scope: Scope): Amounts {
+function calculateUsage(quota: ResourceQuota, counted: readonly CountedResource[], scope: Scope): Amounts {
   const limits = Object.keys(quota.spec?.hard ?? {});
   const before = amountsOf(quota.status?.used);
   const used = new Map<string, Quantity>();
@@ -126,7 +125,7 @@ function usedOf(quota: ResourceQuota, counted: readonly Counted[], scope: Scope)
     if (names.length === 0) continue;
     let total: Amounts = new Map(names.map((limited) => [limited, quantityFromValue(0)]));
     for (const object of scope.informer(informer).byIndex('namespace', quota.metadata.namespace ?? '')) {
-      if (inScopes(name, quota, object)) total = add(total, only(usageOf(name, object, scope.unixUs), names));
+      if (inScopes(name, quota, object)) total = add(total, pickAmounts(usageOf(name, object, scope.unixUs), names));
     }
     for (const [limited, amount] of total) used.set(limited, amount);
   }
@@ -134,8 +133,8 @@ function usedOf(quota: ResourceQuota, counted: readonly Counted[], scope: Scope)
 }
 
 /** Returns the custom resources named in limits such as `count/widgets.example.org`, if their CRDs exist. */
-function customCounted(limits: readonly string[], scope: Scope): readonly Counted[] {
-  const found: Counted[] = [];
+function customCounted(limits: readonly string[], scope: Scope): readonly CountedResource[] {
+  const found: CountedResource[] = [];
   for (const limit of limits) {
     const name = limit.startsWith('count/') ? limit.slice('count/'.length) : '';
     const definition = scope.informer(DEFINITIONS).get(name);
@@ -145,7 +144,7 @@ function customCounted(limits: readonly string[], scope: Scope): readonly Counte
   return found;
 }
 
-function only(amounts: Amounts, names: readonly string[]): Amounts {
+function pickAmounts(amounts: Amounts, names: readonly string[]): Amounts {
   return new Map([...amounts].filter(([name]) => names.includes(name)));
 }
 

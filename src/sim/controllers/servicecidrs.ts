@@ -24,7 +24,8 @@ export const serviceCidrController: Controller<undefined, 'write'> = {
     if (informer === 'ipaddresses') {
       // Only adding or deleting an IPAddress can block or unblock a ServiceCIDR's deletion.
       if (type !== 'updated')
-        for (const { metadata } of holding(object as IPAddress, scope)) if (metadata.deletionTimestamp) enqueue(metadata.name ?? '');
+        for (const { metadata } of rangesContaining(object as IPAddress, scope))
+          if (metadata.deletionTimestamp) enqueue(metadata.name ?? '');
       return;
     }
     // The changed range may cover the addresses of one that is being deleted.
@@ -34,7 +35,7 @@ export const serviceCidrController: Controller<undefined, 'write'> = {
   reconcile(name, _state, scope) {
     const range = scope.informer('servicecidrs').get(name) as ServiceCIDR | undefined;
     if (!range) return END;
-    return range.metadata.deletionTimestamp ? end(range, scope) : maintain(range, scope);
+    return range.metadata.deletionTimestamp ? syncDeletion(range, scope) : maintain(range, scope);
   },
   proceed(_name, _progress, results) {
     const failed = results.find((result) => !isSuccess(result) && !isNotFound(result));
@@ -47,7 +48,7 @@ function ranges(scope: Scope): readonly ServiceCIDR[] {
 }
 
 /** The ranges that an address of a Service is in. */
-function holding({ metadata }: IPAddress, scope: Scope): readonly ServiceCIDR[] {
+function rangesContaining({ metadata }: IPAddress, scope: Scope): readonly ServiceCIDR[] {
   const ip = parseIp(metadata.name ?? '');
   if (!ip || metadata.labels?.[MANAGED_BY] !== 'ipallocator.k8s.io') return [];
   return ranges(scope).filter(({ spec }) => spec?.cidrs?.some((cidr) => cidrContains(cidr, ip, ip.bytes.length * 8)));
@@ -64,15 +65,15 @@ function maintain(range: ServiceCIDR, scope: Scope): Round<'write'> {
       ),
     );
   const message = 'Kubernetes Service CIDR is ready';
-  if (!says(range, 'True', message)) writes.push(status(range, { status: 'True', message }, scope));
+  if (!hasReadyCondition(range, 'True', message)) writes.push(status(range, { status: 'True', message }, scope));
   return writes.length > 0 ? { writes, progress: 'write' } : END;
 }
 
 /** A ServiceCIDR can be deleted once other ranges cover all its addresses, or no Service uses any of them. */
-function end(range: ServiceCIDR, scope: Scope): Round<'write'> {
+function syncDeletion(range: ServiceCIDR, scope: Scope): Round<'write'> {
   const message = 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR';
   if (!isCovered(range, scope) && isUsed(range, scope)) {
-    return says(range, 'False', message)
+    return hasReadyCondition(range, 'False', message)
       ? END
       : { writes: [status(range, { status: 'False', reason: 'Terminating', message }, scope)], progress: 'write' };
   }
@@ -92,13 +93,13 @@ function isCovered({ metadata, spec }: ServiceCIDR, scope: Scope): boolean {
 
 function isUsed({ metadata }: ServiceCIDR, scope: Scope): boolean {
   for (const object of scope.informer('ipaddresses').objects.values()) {
-    const held = holding(object as IPAddress, scope);
+    const held = rangesContaining(object as IPAddress, scope);
     if (held.length === 1 && held[0]?.metadata.name === metadata.name) return true;
   }
   return false;
 }
 
-function says({ status: told }: ServiceCIDR, value: string, message: string): boolean {
+function hasReadyCondition({ status: told }: ServiceCIDR, value: string, message: string): boolean {
   return told?.conditions?.some((each) => each.type === 'Ready' && each.status === value && each.message === message) ?? false;
 }
 

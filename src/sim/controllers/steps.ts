@@ -69,7 +69,7 @@ export class Steps {
   /** Sends a write and returns the result. Throws SyncError if it failed. */
   write(write: Write | CloudCall): WriteResult {
     const result = this.attempt(write);
-    if (!isSuccess(result)) throw refusal(result);
+    if (!isSuccess(result)) throw toSyncError(result);
     return result;
   }
 
@@ -97,7 +97,7 @@ export class Steps {
 }
 
 /** Converts a failed write to a SyncError, which is permanent if the namespace is terminating. */
-export function refusal(result: WriteResult): SyncError {
+export function toSyncError(result: WriteResult): SyncError {
   return new SyncError(errorText(result), isNamespaceTerminating(result));
 }
 

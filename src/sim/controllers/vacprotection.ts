@@ -27,7 +27,7 @@ export const vacProtectionController: Controller<undefined, 'update'> = {
     for (const name of before) if (!now.includes(name)) enqueue(name);
   },
   reconcile(name, _state, scope) {
-    const wanted = next(scope.informer('volumeattributesclasses').get(name) as VolumeAttributesClass | undefined, () =>
+    const wanted = updateFinalizer(scope.informer('volumeattributesclasses').get(name) as VolumeAttributesClass | undefined, () =>
       USERS.some((users) => scope.informer(users).byIndex('attributesClass', name).length > 0),
     );
     return wanted ? { writes: [write('setFinalizer', updateRequest(VOLUME_ATTRIBUTES_CLASSES, wanted))], progress: 'update' } : END;
@@ -36,7 +36,7 @@ export const vacProtectionController: Controller<undefined, 'update'> = {
 };
 
 /** Adds or removes the finalizer as needed. Returns undefined if no update is needed. */
-function next(found: VolumeAttributesClass | undefined, isUsed: () => boolean): VolumeAttributesClass | undefined {
+function updateFinalizer(found: VolumeAttributesClass | undefined, isUsed: () => boolean): VolumeAttributesClass | undefined {
   if (!found) return undefined;
   if (isHeld(found, FINALIZER)) return isUsed() ? undefined : removedFinalizer(found, FINALIZER);
   return found.metadata.deletionTimestamp === undefined ? addedFinalizer(found, FINALIZER) : undefined;

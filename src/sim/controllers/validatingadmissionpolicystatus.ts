@@ -56,7 +56,7 @@ export const validatingAdmissionPolicyStatusController: Controller<undefined, 'a
   proceed: (_name, _progress, results) => endAfter(results, isNotFound),
 };
 
-interface Served {
+interface ServedKind {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
@@ -66,14 +66,14 @@ interface Served {
 
 /** Returns the types that the rules name explicitly, sorted by name. Rules with wildcards are skipped. */
 function typesOf({ matchConstraints }: ValidatingAdmissionPolicySpec, scope: Scope): readonly CheckedType[] {
-  const found = new Map<string, Served>();
+  const found = new Map<string, ServedKind>();
   for (const { apiGroups = [], apiVersions = [], resources = [] } of matchConstraints?.resourceRules ?? []) {
     if ([...apiGroups, ...apiVersions].some((text) => text.includes('*'))) continue;
     const named = resources.filter((text) => !/[*/]/.test(text));
     for (const group of apiGroups) {
       for (const version of apiVersions) {
         for (const plural of named) {
-          const served = servedAs(scope, (each) => each.group === group && each.version === version && each.plural === plural);
+          const served = findServedKind(scope, (each) => each.group === group && each.version === version && each.plural === plural);
           if (served) found.set(`${group}/${version}, Kind=${served.kind}`, served);
         }
       }
@@ -87,10 +87,10 @@ function typesOf({ matchConstraints }: ValidatingAdmissionPolicySpec, scope: Sco
 
 function paramsOf({ apiVersion = '', kind }: ParamKind, scope: Scope): JSONSchemaProps | undefined {
   const { group, version } = splitGroupVersion(apiVersion) ?? {};
-  return servedAs(scope, (each) => each.group === group && each.version === version && each.kind === kind)?.props;
+  return findServedKind(scope, (each) => each.group === group && each.version === version && each.kind === kind)?.props;
 }
 
-function servedAs(scope: Scope, isWanted: (served: Omit<Served, 'props'>) => boolean): Served | undefined {
+function findServedKind(scope: Scope, isWanted: (served: Omit<ServedKind, 'props'>) => boolean): ServedKind | undefined {
   const builtIn = allKinds.find(isWanted);
   if (builtIn) return { ...builtIn, props: propsOf(schemaOf(builtIn.schema)) };
   for (const object of scope.informer(DEFINITIONS).objects.values()) {

@@ -10,13 +10,13 @@ import { errorText, isSuccess } from './api-errors.ts';
 import type { Controller } from './controller.ts';
 import { END, onlyResult, write } from './writes.ts';
 
-function requested({ spec }: PersistentVolumeClaim) {
+function requestedStorage({ spec }: PersistentVolumeClaim) {
   return storageOf(spec?.resources?.requests);
 }
 
 function grown(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): boolean {
   return (
-    compareQuantities(requested(claim), requested(old)) > 0 ||
+    compareQuantities(requestedStorage(claim), requestedStorage(old)) > 0 ||
     compareQuantities(storageOf(claim.status?.capacity), storageOf(old.status?.capacity)) > 0
   );
 }
@@ -44,7 +44,7 @@ export const volumeExpansionController: Controller<undefined, PersistentVolumeCl
     const bound = (result.body as PersistentVolume).spec?.claimRef;
     if (bound?.namespace !== claim.metadata.namespace || bound?.uid !== claim.metadata.uid)
       return { error: `persistent Volume is not bound to PVC being updated : ${key}` };
-    if (compareQuantities(requested(claim), storageOf(claim.status?.capacity)) <= 0) return END;
+    if (compareQuantities(requestedStorage(claim), storageOf(claim.status?.capacity)) <= 0) return END;
     return {
       events: [
         { about: claim, type: 'Normal', reason: 'ExternalExpanding', message: 'waiting for an external controller to expand this PVC' },

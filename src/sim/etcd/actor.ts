@@ -8,7 +8,7 @@ import type { EtcdConnection, EtcdCrash, EtcdWake, MemberMessage, SnapshotEntry,
 import { answerRange, answerTxn, checkLeases, execute, notify, openWatch } from './serve.ts';
 import { isWrite } from '../wire/etcd.ts';
 import { syncUs } from './state.ts';
-import type { EtcdState, Waiting } from './state.ts';
+import type { EtcdState, PendingProposal } from './state.ts';
 import { EtcdStore } from './store.ts';
 import { WatchTable } from './watches.ts';
 
@@ -39,7 +39,7 @@ export const etcdActor: Actor<EtcdState, EtcdMessage> = {
   kind: ETCD,
   init: newEtcd,
   receive(state, message, ctx) {
-    if (ctx.from !== ctx.self && !MAY_SPEAK.has(kindOf(ctx.from))) {
+    if (ctx.from !== ctx.self && !ALLOWED_SENDERS.has(kindOf(ctx.from))) {
       throw new Error(`${ctx.from} sends ${message.type} to etcd: only the API server may talk to etcd`);
     }
     if (!state.up && message.type !== 'start') return;
@@ -60,7 +60,7 @@ export const etcdActor: Actor<EtcdState, EtcdMessage> = {
   }),
 };
 
-const MAY_SPEAK: ReadonlySet<string> = new Set([API_SERVER, ETCD, CLUSTER]);
+const ALLOWED_SENDERS: ReadonlySet<string> = new Set([API_SERVER, ETCD, CLUSTER]);
 
 /** Startup arguments: a snapshot of the initial data, flags, and the simulation's options. */
 export interface EtcdArguments {
@@ -124,7 +124,7 @@ function crash(state: EtcdState): void {
   state.watches.clear();
 }
 
-function propose(state: EtcdState, proposal: Waiting['proposal'], ctx: Context): void {
+function propose(state: EtcdState, proposal: PendingProposal['proposal'], ctx: Context): void {
   state.queue.push({ proposal, client: ctx.from, cause: ctx.messageId });
   if (state.syncing.length === 0) sync(state, ctx);
 }

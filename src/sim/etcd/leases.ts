@@ -40,7 +40,7 @@ export class LeaseTable {
     return keys ? Array.from({ length: keys.length }, (_, i) => keys.get(i)) : [];
   }
 
-  expired(nowUs: number): { readonly expired: readonly number[]; readonly nextUs: number } {
+  findExpired(nowUs: number): { readonly expired: readonly number[]; readonly nextUs: number } {
     const expired: number[] = [];
     let nextUs = Infinity;
     for (const lease of this.leases.values()) {

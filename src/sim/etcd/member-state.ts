@@ -4,7 +4,7 @@ import { cloneRaft } from './raft/state.ts';
 import type { Raft } from './raft/state.ts';
 
 /** A client request waiting for its write to be committed and applied. */
-export interface Asked {
+export interface PendingWrite {
   readonly requestId: number;
   readonly client: ActorId;
   readonly cause: MessageId;
@@ -32,7 +32,7 @@ export interface Member {
   /** The last id given to a write or read batch. Not reset on restart. */
   lastId: number;
   /** Pending writes, in arrival order. */
-  asked: Map<number, Asked>;
+  asked: Map<number, PendingWrite>;
   reading: ReadBatch | undefined;
   nextReads: readonly Read[];
   /** Watches that begin at a revision which this member does not have yet. */

@@ -7,7 +7,7 @@ import type { Member, Read } from './member-state.ts';
 import type { EtcdConnection, EtcdRange, EtcdTxn, EtcdWake, EtcdWatch, MemberMessage, Proposal, ToEtcd } from '../wire/etcd.ts';
 import { ERR_LEADER_CHANGED, ERR_TIMEOUT, isWrite } from '../wire/etcd.ts';
 import { wake } from './raft/heartbeats.ts';
-import { dueUs, nextCommitted, propose, ready, restart, saved, step, tick } from './raft/raft.ts';
+import { dueUs, nextCommitted, propose, takeReady, restart, markPersisted, step, tick } from './raft/raft.ts';
 import { readIndex } from './raft/reads.ts';
 import { ELECTION_US, newRaft } from './raft/state.ts';
 import { answerRange, answerTxn, checkLeases, execute, openWatch, respond } from './serve.ts';
@@ -69,8 +69,8 @@ export function startMember(state: EtcdState, member: Member, ctx: Context): voi
   state.up = true;
   state.leaseTimerUs = Infinity;
   restart(member.raft, ctx);
-  tellClients(true, [API_SERVER, ...member.raft.peers], ctx);
-  settle(state, member, ctx);
+  notifyClients(true, [API_SERVER, ...member.raft.peers], ctx);
+  processReady(state, member, ctx);
 }
 
 /** Stops the process. Pending requests and watches are dropped; data on disk is kept. */
@@ -80,11 +80,11 @@ export function stopMember(state: EtcdState, member: Member, ctx: Context): void
   ctx.cancel(member.sync);
   if (member.timer) ctx.cancel(member.timer.id);
   Object.assign(member, { asked: new Map(), gone: new Set(), reading: undefined, nextReads: [], early: [], lead: '', timer: undefined });
-  tellClients(false, [API_SERVER, ...member.raft.peers], ctx);
+  notifyClients(false, [API_SERVER, ...member.raft.peers], ctx);
 }
 
 /** Notifies clients that this member is up or down, so that they need not detect it by probing. */
-function tellClients(up: boolean, clients: readonly ActorId[], ctx: Context): void {
+function notifyClients(up: boolean, clients: readonly ActorId[], ctx: Context): void {
   const connection: EtcdConnection = { type: 'etcd-connection', up };
   for (const client of clients) if (ctx.exists(client)) ctx.send(client, connection);
 }
@@ -101,16 +101,16 @@ export function onMemberMessage(
       member.timer = undefined;
       explainElection(member, ctx);
       tick(raft, ctx);
-      giveUp(state, member, ctx);
+      expireRequests(state, member, ctx);
       break;
     case 'etcd-connection':
-      heardOf(member, ctx.from, message.up);
+      setPeerStatus(member, ctx.from, message.up);
       break;
     case 'etcd-wake':
       wake(raft, ctx);
       break;
     case 'etcd-synced':
-      saved(raft);
+      markPersisted(raft);
       break;
     case 'etcd-lease-check':
       endLeases(state, member, ctx);
@@ -136,13 +136,13 @@ export function onMemberMessage(
       write(member, message, ctx);
       break;
     default:
-      heardOf(member, ctx.from, true);
-      if (step(raft, ctx.from, message, ctx) && message.type === 'raft-snapshot') takeOver(state, EtcdStore.load(message.data), ctx);
+      setPeerStatus(member, ctx.from, true);
+      if (step(raft, ctx.from, message, ctx) && message.type === 'raft-snapshot') installSnapshot(state, EtcdStore.load(message.data), ctx);
   }
-  settle(state, member, ctx);
+  processReady(state, member, ctx);
 }
 
-function heardOf(member: Member, peer: ActorId, up: boolean): void {
+function setPeerStatus(member: Member, peer: ActorId, up: boolean): void {
   if (member.gone.has(peer) !== up) return;
   const gone = new Set(member.gone);
   if (up) gone.delete(peer);
@@ -158,18 +158,18 @@ function explainElection(member: Member, ctx: Context): void {
 }
 
 /** Processes Raft's pending output, applies committed entries, serves ready reads and resets the timer. */
-function settle(state: EtcdState, member: Member, ctx: Context): void {
+function processReady(state: EtcdState, member: Member, ctx: Context): void {
   followLeader(state, member, ctx);
-  carry(state, member, ctx);
+  flushRaftOutput(state, member, ctx);
   apply(state, member, ctx);
   answerReads(state, member, ctx);
-  carry(state, member, ctx);
-  arm(member, ctx);
+  flushRaftOutput(state, member, ctx);
+  armTimer(member, ctx);
 }
 
 /** Sends Raft's outgoing messages and starts an fsync of its log if needed. */
-function carry(state: EtcdState, member: Member, ctx: Context): void {
-  const { messages, write: begins } = ready(member.raft);
+function flushRaftOutput(state: EtcdState, member: Member, ctx: Context): void {
+  const { messages, write: begins } = takeReady(member.raft);
   for (const { to, message } of messages) {
     if (member.gone.has(to)) continue;
     const sent: MemberMessage = message.type === 'raft-snapshot' ? { ...message, data: state.store.save() } : message;
@@ -178,7 +178,7 @@ function carry(state: EtcdState, member: Member, ctx: Context): void {
   if (begins) member.sync = ctx.after(syncUs(ctx), SYNCED);
 }
 
-function arm(member: Member, ctx: Context): void {
+function armTimer(member: Member, ctx: Context): void {
   const [oldest] = member.asked.values();
   const atUs = Math.min(
     dueUs(member.raft),
@@ -198,7 +198,7 @@ function followLeader(state: EtcdState, member: Member, ctx: Context): void {
   if (lead === '') return;
   member.electedUs = ctx.nowUs;
   member.attempts = 0;
-  if (member.reading) refuseReads(state, member, ERR_LEADER_CHANGED, ctx);
+  if (member.reading) failReads(state, member, ERR_LEADER_CHANGED, ctx);
   if (lead !== id) return;
   state.store.renewLeases(ctx.nowUs);
   endLeases(state, member, ctx);
@@ -235,7 +235,7 @@ function apply(state: EtcdState, member: Member, ctx: Context): void {
     ctx.cause = ctx.messageId;
   }
   forget(member);
-  openEarly(state, member, ctx);
+  openDeferredWatches(state, member, ctx);
 }
 
 /** Compacts the Raft log. */
@@ -244,7 +244,7 @@ function forget({ raft, log: { snapshotCount, catchUpEntries } }: Member): void 
 }
 
 /** Times out overdue requests and retries ReadIndex. A timed-out proposal that no leader has taken is dropped, not written later. */
-function giveUp(state: EtcdState, member: Member, ctx: Context): void {
+function expireRequests(state: EtcdState, member: Member, ctx: Context): void {
   const { raft, asked, reading, electedUs } = member;
   for (const [id, { requestId, client, cause, sinceUs }] of asked) {
     if (sinceUs > ctx.nowUs - REQUEST_TIMEOUT_US) break;
@@ -256,7 +256,7 @@ function giveUp(state: EtcdState, member: Member, ctx: Context): void {
     ctx.cause = ctx.messageId;
   }
   if (!reading || reading.retryUs > ctx.nowUs) return;
-  if (reading.sinceUs <= ctx.nowUs - REQUEST_TIMEOUT_US) return refuseReads(state, member, ERR_TIMEOUT, ctx);
+  if (reading.sinceUs <= ctx.nowUs - REQUEST_TIMEOUT_US) return failReads(state, member, ERR_TIMEOUT, ctx);
   member.reading = { ...reading, retryUs: ctx.nowUs + READ_RETRY_US };
   if (reading.index < 0) readIndex(raft, reading.id);
 }
@@ -291,7 +291,7 @@ function answerRead(state: EtcdState, { request, client, cause }: Read, ctx: Con
   ctx.cause = ctx.messageId;
 }
 
-function refuseReads(state: EtcdState, member: Member, error: string, ctx: Context): void {
+function failReads(state: EtcdState, member: Member, error: string, ctx: Context): void {
   const { reading } = member;
   member.reading = undefined;
   for (const { request, client, cause } of reading?.reads ?? []) {
@@ -309,7 +309,7 @@ function watch(state: EtcdState, member: Member, message: EtcdWatch, client: Act
   else openWatch(state, message, client, ctx);
 }
 
-function openEarly(state: EtcdState, member: Member, ctx: Context): void {
+function openDeferredWatches(state: EtcdState, member: Member, ctx: Context): void {
   if (member.early.length === 0) return;
   const { early } = member;
   member.early = [];
@@ -317,9 +317,9 @@ function openEarly(state: EtcdState, member: Member, ctx: Context): void {
 }
 
 /** Replaces the store with the leader's snapshot. Clients are disconnected and resume their watches. */
-function takeOver(state: EtcdState, store: EtcdStore, ctx: Context): void {
+function installSnapshot(state: EtcdState, store: EtcdStore, ctx: Context): void {
   state.store = store;
   state.watches.clear();
-  tellClients(false, [API_SERVER], ctx);
-  tellClients(true, [API_SERVER], ctx);
+  notifyClients(false, [API_SERVER], ctx);
+  notifyClients(true, [API_SERVER], ctx);
 }

@@ -141,11 +141,11 @@ describe('a three-member cluster', () => {
 
   it('expires leases through the log', () => {
     const { world, leader, followers } = group();
-    world.tell(followers[0], { type: 'etcd-lease-grant', requestId: 900, ttlSeconds: 30 });
+    world.send(followers[0], { type: 'etcd-lease-grant', requestId: 900, ttlSeconds: 30 });
     world.run(1);
     const value = { apiVersion: 'v1', kind: 'Event', metadata: { name: 'e' } };
     const success = [{ op: 'put', key: '/e/x', value, lease: world.answer(900)?.lease ?? 0 }] as const;
-    world.tell(followers[0], { type: 'etcd-txn', requestId: 901, compares: [], success, failure: [] });
+    world.send(followers[0], { type: 'etcd-txn', requestId: 901, compares: [], success, failure: [] });
     world.run(20);
     stop(world, leader);
     world.run(20);
@@ -162,7 +162,7 @@ describe('a three-member cluster', () => {
     for (const member of [leader, followers[1]]) world.cut(late, member);
     for (const key of ['/a/x', '/a/y', '/a/z']) world.put(leader, key);
     world.run(1);
-    world.tell(late, { type: 'etcd-watch', watchId: 1, prefix: '/a/', startRevision: 4 });
+    world.send(late, { type: 'etcd-watch', watchId: 1, prefix: '/a/', startRevision: 4 });
     world.run(1);
     expect(world.events).toEqual([]);
     for (const member of [leader, followers[1]]) world.do({ type: 'link-restore', a: late, b: member });

@@ -59,14 +59,21 @@ export function notify(state: EtcdState, events: readonly EtcdEvent[], ctx: Cont
   });
 }
 
-interface Answer {
+interface ResponseFields {
   readonly succeeded: boolean;
   readonly results?: readonly OperationResult[];
   readonly lease?: number;
   readonly error?: string;
 }
 
-export function respond(state: EtcdState, client: ActorId, requestId: number, ctx: Context, answer: Answer, processingUs = 0): void {
+export function respond(
+  state: EtcdState,
+  client: ActorId,
+  requestId: number,
+  ctx: Context,
+  answer: ResponseFields,
+  processingUs = 0,
+): void {
   if (client === '') return;
   const response: EtcdResponse = {
     type: 'etcd-response',

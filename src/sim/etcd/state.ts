@@ -5,7 +5,7 @@ import type { EtcdLeaseRevoke, EtcdTxn } from '../wire/etcd.ts';
 import type { EtcdStore } from './store.ts';
 import type { WatchTable } from './watches.ts';
 
-export interface Waiting {
+export interface PendingProposal {
   readonly proposal: EtcdTxn | EtcdLeaseRevoke;
   readonly client: ActorId;
   readonly cause: MessageId;
@@ -17,9 +17,9 @@ export interface EtcdState {
   readonly watches: WatchTable;
   up: boolean;
   /** Writes waiting for the next fsync, which they share (group commit). */
-  queue: Waiting[];
+  queue: PendingProposal[];
   /** Writes covered by the fsync in progress. */
-  syncing: Waiting[];
+  syncing: PendingProposal[];
   leaseTimerUs: number;
   /** Raft and cluster state; undefined for a standalone member. */
   readonly member: Member | undefined;

@@ -75,8 +75,8 @@ export class EtcdStore {
 
   /** Reads the keys in [key, rangeEnd), or one key if rangeEnd is ''. Revision 0 means latest; limit 0 means unlimited. */
   range(key: string, rangeEnd: string, revision: number, limit: number): RangeResult {
-    if (revision > this.revision) return refused(ERR_FUTURE_REVISION);
-    if (revision > 0 && revision < this.compactRevision) return refused(ERR_COMPACTED);
+    if (revision > this.revision) return rangeError(ERR_FUTURE_REVISION);
+    if (revision > 0 && revision < this.compactRevision) return rangeError(ERR_COMPACTED);
     const kvs = rangeEnd === '' ? this.readOne(key, revision) : this.readMany(key, rangeEnd, revision);
     const more = limit > 0 && kvs.length > limit;
     return { kvs: more ? kvs.slice(0, limit) : kvs, count: kvs.length, more, error: undefined };
@@ -86,7 +86,7 @@ export class EtcdStore {
   txn(txn: EtcdTxn): TxnResult {
     const succeeded = this.allHold(txn.compares);
     const operations = succeeded ? txn.success : txn.failure;
-    const error = this.refusal(operations);
+    const error = this.validateOperations(operations);
     if (error !== undefined) return { succeeded: false, results: NO_RESULTS, events: NO_EVENTS, error };
     const revision = this.revision + 1;
     const { end } = this.log;
@@ -181,7 +181,7 @@ export class EtcdStore {
 
   /** Returns the expired leases and the time of the next expiry (Infinity if there is none). */
   expiredLeases(nowUs: number): { readonly expired: readonly number[]; readonly nextUs: number } {
-    return this.leases.expired(nowUs);
+    return this.leases.findExpired(nowUs);
   }
 
   /** All versions of a key that can still be read, oldest first. */
@@ -216,11 +216,11 @@ export class EtcdStore {
   }
 
   private allHold(compares: readonly Compare[]): boolean {
-    for (const compare of compares) if (!this.holds(compare)) return false;
+    for (const compare of compares) if (!this.evaluateCompare(compare)) return false;
     return true;
   }
 
-  private holds(compare: Compare): boolean {
+  private evaluateCompare(compare: Compare): boolean {
     const kv = this.live.get(compare.key)?.kv;
     const actual = compareTarget(compare, kv);
     switch (compare.result) {
@@ -236,13 +236,13 @@ export class EtcdStore {
   }
 
   /** Validates all operations of a transaction before any is applied. Returns the first error. */
-  private refusal(operations: readonly Operation[]): string | undefined {
+  private validateOperations(operations: readonly Operation[]): string | undefined {
     let error: string | undefined;
-    for (let i = 0; i < operations.length && error === undefined; i++) error = this.refusalOf(operations, i);
+    for (let i = 0; i < operations.length && error === undefined; i++) error = this.validateOperation(operations, i);
     return error;
   }
 
-  private refusalOf(operations: readonly Operation[], at: number): string | undefined {
+  private validateOperation(operations: readonly Operation[], at: number): string | undefined {
     const operation = operations[at] as Operation;
     switch (operation.op) {
       case 'put': {
@@ -390,6 +390,6 @@ function compareTarget(compare: Compare, kv: KeyValue | undefined): number {
   }
 }
 
-function refused(error: string): RangeResult {
+function rangeError(error: string): RangeResult {
   return { kvs: NO_KVS, count: 0, more: false, error };
 }

@@ -10,19 +10,19 @@ import { membersIn } from './members.ts';
 import type { EtcdResponse, EtcdWatchEvent, FromEtcd, ToEtcd } from '../wire/etcd.ts';
 import type { EtcdState } from './state.ts';
 
-interface Say extends Body {
+interface SendInput extends Body {
   readonly type: 'say';
   readonly to: ActorId;
   readonly message: ToEtcd;
 }
-export interface Heard<M extends FromEtcd = FromEtcd> {
+export interface ReceivedMessage<M extends FromEtcd = FromEtcd> {
   readonly from: ActorId;
   readonly atUs: number;
   readonly message: M;
 }
 
 const CLIENT = 'kube-apiserver';
-const client: Actor<Heard[], Say | FromEtcd | { readonly type: 'start' }> = {
+const client: Actor<ReceivedMessage[], SendInput | FromEtcd | { readonly type: 'start' }> = {
   kind: CLIENT,
   init: () => [],
   receive(heard, message, ctx) {
@@ -31,7 +31,7 @@ const client: Actor<Heard[], Say | FromEtcd | { readonly type: 'start' }> = {
   },
   clone: (heard) => heard.slice(),
 };
-const nobody = { kind: 'kubectl', init: () => 0, receive: () => undefined, clone: () => 0 };
+const idleActor = { kind: 'kubectl', init: () => 0, receive: () => undefined, clone: () => 0 };
 
 export class TestMembers {
   readonly kernel: Kernel;
@@ -39,7 +39,7 @@ export class TestMembers {
 
   /** Boots three members with the given etcd flags and runs them for three seconds. */
   constructor(seed: number, flags: Readonly<Record<string, string>> = {}) {
-    const actors = [etcdActor, clusterActor, client, nobody] as unknown as readonly Actor[];
+    const actors = [etcdActor, clusterActor, client, idleActor] as unknown as readonly Actor[];
     this.kernel = new Kernel({ seed, epochUs: 0, actors, freeze: true });
     const options = Object.fromEntries([['etcd.members', '3'], ...Object.entries(flags).map(([name, value]) => [`etcd.${name}`, value])]);
     const boot: Boot = { type: 'boot', components: [], nodes: [], options };
@@ -63,8 +63,8 @@ export class TestMembers {
     this.do({ type: 'link', a, b, cut: true, factor: 1, extraUs: 0 });
   }
 
-  tell(to: ActorId, message: ToEtcd): void {
-    const say: Say = { type: 'say', to, message };
+  send(to: ActorId, message: ToEtcd): void {
+    const say: SendInput = { type: 'say', to, message };
     this.kernel.input(CLIENT, say);
   }
 
@@ -72,27 +72,27 @@ export class TestMembers {
   put(to: ActorId, key: string): number {
     const requestId = ++this.requests;
     const value = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: String(requestId) } };
-    this.tell(to, { type: 'etcd-txn', requestId, compares: [], success: [{ op: 'put', key, value }], failure: [] });
+    this.send(to, { type: 'etcd-txn', requestId, compares: [], success: [{ op: 'put', key, value }], failure: [] });
     return requestId;
   }
 
   /** Reads all keys through a member and returns the request id. */
   read(to: ActorId): number {
     const requestId = ++this.requests;
-    this.tell(to, { type: 'etcd-range', requestId, key: '/', rangeEnd: '0', revision: 0, limit: 0 });
+    this.send(to, { type: 'etcd-range', requestId, key: '/', rangeEnd: '0', revision: 0, limit: 0 });
     return requestId;
   }
 
-  get heard(): readonly Heard[] {
-    return this.kernel.stateOf(CLIENT) as readonly Heard[];
+  get received(): readonly ReceivedMessage[] {
+    return this.kernel.stateOf(CLIENT) as readonly ReceivedMessage[];
   }
 
-  get answers(): readonly Heard<EtcdResponse>[] {
-    return this.heard.filter((each): each is Heard<EtcdResponse> => each.message.type === 'etcd-response');
+  get answers(): readonly ReceivedMessage<EtcdResponse>[] {
+    return this.received.filter((each): each is ReceivedMessage<EtcdResponse> => each.message.type === 'etcd-response');
   }
 
-  get events(): readonly Heard<EtcdWatchEvent>[] {
-    return this.heard.filter((each): each is Heard<EtcdWatchEvent> => each.message.type === 'etcd-watch-event');
+  get events(): readonly ReceivedMessage<EtcdWatchEvent>[] {
+    return this.received.filter((each): each is ReceivedMessage<EtcdWatchEvent> => each.message.type === 'etcd-watch-event');
   }
 
   answer(requestId: number): EtcdResponse | undefined {

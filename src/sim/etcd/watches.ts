@@ -25,7 +25,7 @@ export class WatchTable {
     this.remove(watch.client, watch.watchId);
     this.watches.set(idOf(watch.client, watch.watchId), watch);
     this.byPrefix.set(watch.prefix, [...(this.byPrefix.get(watch.prefix) ?? []), watch]);
-    this.changed(watch.prefix, 1);
+    this.onWatchesChanged(watch.prefix, 1);
   }
 
   remove(client: ActorId, watchId: number): void {
@@ -35,7 +35,7 @@ export class WatchTable {
     const left = (this.byPrefix.get(watch.prefix) ?? []).filter((other) => other !== watch);
     if (left.length > 0) this.byPrefix.set(watch.prefix, left);
     else this.byPrefix.delete(watch.prefix);
-    this.changed(watch.prefix, -1);
+    this.onWatchesChanged(watch.prefix, -1);
   }
 
   clear(): void {
@@ -70,7 +70,7 @@ export class WatchTable {
     return copy;
   }
 
-  private changed(prefix: string, by: 1 | -1): void {
+  private onWatchesChanged(prefix: string, by: 1 | -1): void {
     this.#byDirectory.clear();
     if (!prefix.endsWith('/')) this.wholeKeys += by;
   }

@@ -12,7 +12,7 @@ export class Arrivals {
   private latestUs = -Infinity;
 
   /** Records a message due at `atUs` and returns its actual arrival time, which is never before that of the previous message. */
-  next(to: number, atUs: number): number {
+  reserve(to: number, atUs: number): number {
     const page = this.pages[to >> PAGE_BITS] ?? (this.pages[to >> PAGE_BITS] = NO_ARRIVALS.slice());
     const beforeUs = page[to & PAGE_MASK] as number;
     if (atUs <= beforeUs) return beforeUs;

@@ -64,12 +64,12 @@ export interface Checkpoint {
   readonly pending: PendingSnapshot;
   readonly slots: readonly SlotSnapshot[];
   readonly faults: ReadonlyMap<string, LinkFault>;
-  readonly held: readonly Held[];
+  readonly held: readonly HeldMessage[];
   readonly stable: StableRandom | undefined;
 }
 
 /** A message queued on a cut link. */
-interface Held {
+interface HeldMessage {
   readonly id: MessageId;
   readonly from: number;
   readonly to: number;
@@ -106,7 +106,7 @@ export class Kernel {
   private slots: Slot[] = [];
   private indexById = new Map<ActorId, number>();
   private faults = new Map<string, LinkFault>();
-  private held: readonly Held[] = [];
+  private held: readonly HeldMessage[] = [];
   private readonly definitions: Map<string, Actor>;
   private readonly context: KernelContext;
 
@@ -274,7 +274,7 @@ export class Kernel {
       if (fault?.cut) return this.hold(from, index, sentUs, cause, messageId, body, fault.cut === 'held');
       if (fault) travelUs = faultedUs(travelUs, fault);
     }
-    const arrivalUs = isOrdered ? slot.arrivals.next(index, sentUs + travelUs) : sentUs + travelUs;
+    const arrivalUs = isOrdered ? slot.arrivals.reserve(index, sentUs + travelUs) : sentUs + travelUs;
     return this.enqueue(from, index, sentUs, arrivalUs, cause, messageId, body);
   }
 
@@ -362,7 +362,7 @@ export class Kernel {
     this.nowUs = queue.timeUs;
     const slot = this.slots[queue.to] as Slot;
     const isLost = !slot.running || slot.epoch !== queue.epoch;
-    trace.delivered(++this.delivered, queue.id, isLost ? FATE_LOST : FATE_DELIVERED);
+    trace.recordDelivery(++this.delivered, queue.id, isLost ? FATE_LOST : FATE_DELIVERED);
     if (isLost) return;
     slot.saved = undefined;
     this.context.begin(slot.id, queue.to, queue.from, queue.id, (queue.body as Body).type);
@@ -388,10 +388,10 @@ export class Kernel {
   }
 
   /** Enqueues a held message if its link is no longer cut. It is still dropped on delivery if the receiver has restarted since. */
-  private release({ id, from, to, epoch, sentUs, cause, during, body }: Held): boolean {
+  private release({ id, from, to, epoch, sentUs, cause, during, body }: HeldMessage): boolean {
     const slot = this.slots[from] as Slot;
     if (this.faultBetween(slot.id, this.actorId(to))?.cut) return false;
-    const arrivalUs = slot.arrivals.next(to, this.nowUs + this.latencyTo(slot, to).baseUs);
+    const arrivalUs = slot.arrivals.reserve(to, this.nowUs + this.latencyTo(slot, to).baseUs);
     this.trace.record(id, cause, during, from, to, sentUs, arrivalUs, body);
     this.queue.push(arrivalUs, id, cause, from, to, epoch, body, false);
     return true;
@@ -436,7 +436,7 @@ const START: Body = { type: 'start' };
 
 function arrivalsOf(saved: SlotSnapshot): Arrivals {
   const arrivals = new Arrivals();
-  for (const [to, atUs] of saved.arrivals) arrivals.next(to, atUs);
+  for (const [to, atUs] of saved.arrivals) arrivals.reserve(to, atUs);
   return arrivals;
 }
 

@@ -13,17 +13,17 @@ export interface PendingSnapshot {
 /** An object, like every other body, so that comparisons with it need no type check at run time. */
 const CANCELLED = { cancelled: true } as const;
 const ROUTE_WORDS = 3;
-const FIRST_CAPACITY = 1024;
+const INITIAL_CAPACITY = 1024;
 
 /** A binary heap of slots ordered by (time, id), with times in a parallel array. Comparisons are inlined for speed. */
 class SlotHeap {
   count = 0;
-  slots = new Int32Array(FIRST_CAPACITY);
-  times = new Float64Array(FIRST_CAPACITY);
+  slots = new Int32Array(INITIAL_CAPACITY);
+  times = new Float64Array(INITIAL_CAPACITY);
 
   push(timeUs: number, slot: number, ids: Int32Array): void {
     if (this.count === this.slots.length) this.grow();
-    this.rise(this.count++, timeUs, slot, ids);
+    this.siftUp(this.count++, timeUs, slot, ids);
   }
 
   /**
@@ -45,11 +45,11 @@ class SlotHeap {
       slots[hole] = slots[child] as number;
       hole = child;
     }
-    this.rise(hole, times[count] as number, slots[count] as number, ids);
+    this.siftUp(hole, times[count] as number, slots[count] as number, ids);
   }
 
   /** Sifts a slot up from the hole at `index`. */
-  private rise(index: number, timeUs: number, slot: number, ids: Int32Array): void {
+  private siftUp(index: number, timeUs: number, slot: number, ids: Int32Array): void {
     const { slots, times } = this;
     const id = ids[slot] as number;
     while (index > 0) {
@@ -81,16 +81,16 @@ function widen<A extends Float64Array | Int32Array>(to: A, from: A): A {
  * this keeps the busy message heap shallow.
  */
 export class EventQueue {
-  private capacity = FIRST_CAPACITY;
+  private capacity = INITIAL_CAPACITY;
   private messages = new SlotHeap();
   private timers = new SlotHeap();
-  private times = new Float64Array(FIRST_CAPACITY);
-  private ids = new Int32Array(FIRST_CAPACITY);
-  private causes = new Int32Array(FIRST_CAPACITY);
+  private times = new Float64Array(INITIAL_CAPACITY);
+  private ids = new Int32Array(INITIAL_CAPACITY);
+  private causes = new Int32Array(INITIAL_CAPACITY);
   /** Three words per slot: sender, receiver, receiver's epoch. */
-  private routes = new Int32Array(FIRST_CAPACITY * ROUTE_WORDS);
-  private bodies: unknown[] = Array.from({ length: FIRST_CAPACITY }, () => undefined);
-  private free = new Int32Array(FIRST_CAPACITY);
+  private routes = new Int32Array(INITIAL_CAPACITY * ROUTE_WORDS);
+  private bodies: unknown[] = Array.from({ length: INITIAL_CAPACITY }, () => undefined);
+  private free = new Int32Array(INITIAL_CAPACITY);
   private freeCount = 0;
   private slotsUsed = 0;
   private slotOfTimer = new IdMap();

@@ -25,7 +25,7 @@ const CHUNK_BITS = 14;
 const CHUNK = 1 << CHUNK_BITS;
 const CHUNK_MASK = CHUNK - 1;
 /** Keeps ids within signed 32-bit integers, which the JavaScript engine stores unboxed. */
-const MOST_CHUNKS = 1 << (31 - CHUNK_BITS);
+const MAX_CHUNKS = 1 << (31 - CHUNK_BITS);
 
 /** Template for an empty column. Copying it is ten times faster than building a new one. */
 const VACANT: readonly undefined[] = Array.from({ length: CHUNK }, () => undefined);
@@ -90,7 +90,7 @@ export class Trace {
   }
 
   /** Records the message delivered at `position` (from 1) and whether it was received or lost. */
-  delivered(position: number, id: MessageId, fate: number): void {
+  recordDelivery(position: number, id: MessageId, fate: number): void {
     const number = (position - 1) >>> CHUNK_BITS;
     const order = this.order[number] ?? (this.order[number] = new OrderChunk());
     order.ids[(position - 1) & CHUNK_MASK] = id;
@@ -211,7 +211,7 @@ export class Trace {
   }
 
   private newChunk(number: number): Chunk {
-    assert(number < MOST_CHUNKS, 'more than 2 billion messages');
+    assert(number < MAX_CHUNKS, 'more than 2 billion messages');
     const fresh = new Chunk();
     this.chunks[number] = fresh;
     while ((this.chunks.length - this.firstChunk) * CHUNK > this.limit) this.chunks[this.firstChunk++] = undefined;

@@ -1,10 +1,10 @@
 // Parses HTTP/1.1 requests from a client's buffered input, and formats responses.
 import { bytesOfText, textOfBytes } from '../../base/byte-text.ts';
 import { formatTime } from '../../base/time.ts';
-import type { HttpAsked } from '../wire/http.ts';
+import type { RawHttpRequest } from '../wire/http.ts';
 /** `rest` is an incomplete request. `isHttp` is false if it can never become a valid one. */
 export interface HttpRead {
-  readonly requests: readonly HttpAsked[];
+  readonly requests: readonly RawHttpRequest[];
   readonly rest: string;
   readonly isHttp: boolean;
 }
@@ -12,18 +12,18 @@ export interface HttpRead {
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const DAY_US = 86_400_000_000;
 
-export function headerOf({ headers }: HttpAsked, name: string): string {
+export function headerOf({ headers }: RawHttpRequest, name: string): string {
   return headers.find(([each]) => each.toLowerCase() === name)?.[1] ?? '';
 }
 
 /** Whether the connection stays open after the answer. */
-export function isKeepAlive(asked: HttpAsked): boolean {
+export function isKeepAlive(asked: RawHttpRequest): boolean {
   const connection = headerOf(asked, 'connection').toLowerCase();
   return asked.version === 'HTTP/1.1' ? connection !== 'close' : connection === 'keep-alive';
 }
 
 export function readHttp(sent: string): HttpRead {
-  const requests: HttpAsked[] = [];
+  const requests: RawHttpRequest[] = [];
   let rest = sent;
   for (;;) {
     const end = rest.indexOf('\r\n\r\n');
@@ -37,7 +37,7 @@ export function readHttp(sent: string): HttpRead {
         const colon = each.indexOf(':');
         return colon < 0 ? [] : [[each.slice(0, colon), each.slice(colon + 1).trim()] as const];
       });
-    const asked: HttpAsked = { method: line[1] ?? '', path: line[2] ?? '', version: line[3] ?? '', headers };
+    const asked: RawHttpRequest = { method: line[1] ?? '', path: line[2] ?? '', version: line[3] ?? '', headers };
     const after = bodyEnd(rest.slice(end + 4), asked);
     if (after === undefined) return { requests, rest, isHttp: true };
     requests.push(asked);
@@ -46,7 +46,7 @@ export function readHttp(sent: string): HttpRead {
 }
 
 /** Returns the text after a request's body; undefined if the body is incomplete. */
-function bodyEnd(text: string, asked: HttpAsked): string | undefined {
+function bodyEnd(text: string, asked: RawHttpRequest): string | undefined {
   if (headerOf(asked, 'transfer-encoding').toLowerCase() === 'chunked') {
     const end = text.indexOf('0\r\n\r\n');
     return end < 0 ? undefined : text.slice(end + 5);
@@ -58,7 +58,7 @@ function bodyEnd(text: string, asked: HttpAsked): string | undefined {
 }
 
 /** A request as its client writes it. */
-export function requestText({ method, path, version, headers, body = '' }: HttpAsked): string {
+export function requestText({ method, path, version, headers, body = '' }: RawHttpRequest): string {
   const length = body === '' ? [] : [['Content-Length', String(bytesOfText(body).length)] as const];
   return `${method} ${path} ${version}\r\n${[...headers, ...length].map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n${body}`;
 }
@@ -93,7 +93,7 @@ export interface HttpAnswer {
 
 export function writeHttp(
   { status, reason = reasonOf(status), type, body, location }: HttpAnswer,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   server: string,
   unixUs: number,
 ): string {
@@ -134,4 +134,4 @@ export function httpDate(unixUs: number): string {
 }
 
 /** The Host header in lower case, without its port. */
-export const hostOf = (request: HttpAsked): string => headerOf(request, 'host').replace(/:\d+$/, '').toLowerCase();
+export const hostOf = (request: RawHttpRequest): string => headerOf(request, 'host').replace(/:\d+$/, '').toLowerCase();

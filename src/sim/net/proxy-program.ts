@@ -1,11 +1,11 @@
 // Request handling for nginx-based proxies, which either respond directly or forward to a pod.
 import type { Prng } from '../../base/prng.ts';
 import { headerOf, nginxPage, writeHttp } from './http-text.ts';
-import type { Header, HeaderChanges, HttpAsked } from '../wire/http.ts';
+import type { Header, HeaderChanges, RawHttpRequest } from '../wire/http.ts';
 import type { ProxyConfiguration } from '../wire/nginx.ts';
 
 export interface ProxyRequest {
-  readonly asked: HttpAsked;
+  readonly asked: RawHttpRequest;
   /** The client's address. */
   readonly client: string;
   readonly port: number;
@@ -23,7 +23,7 @@ export interface LocalResponse {
   readonly upstream: string;
 }
 export interface ForwardDecision {
-  readonly asked: HttpAsked;
+  readonly asked: RawHttpRequest;
   /** `address:port` of pods that can answer. */
   readonly addresses: readonly string[];
   /** The upstream's name in the access log. */
@@ -42,8 +42,8 @@ export interface UpstreamResult {
 /** The routing and logging of one kind of proxy. Add-ons register theirs with the container runtime. */
 export interface ProxyProgram<C extends ProxyConfiguration = ProxyConfiguration> {
   readonly kind: C['kind'];
-  decide(configuration: C, asking: ProxyRequest): Decision;
-  logLine(unixUs: number, client: string, asked: HttpAsked, response: string, passed: UpstreamResult, requestId: string): string;
+  decide(configuration: C, proxyRequest: ProxyRequest): Decision;
+  logLine(unixUs: number, client: string, asked: RawHttpRequest, response: string, passed: UpstreamResult, requestId: string): string;
 }
 
 const REASONS = {
@@ -66,7 +66,7 @@ const TITLES: Partial<Record<LocalStatus, string>> = { 302: 'Found' };
 
 export function writeLocalResponse(
   { status, location }: Omit<LocalResponse, 'upstream'>,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   server: string,
   unixUs: number,
 ): string {
@@ -86,7 +86,7 @@ export function withHeaders(text: string, { set = [], add = [], remove = [] }: H
 }
 
 /** Applies header changes to a request. A value added to an existing header is appended after a comma. */
-export function withRequestHeaders(asked: HttpAsked, { set = [], add = [], remove = [] }: HeaderChanges): HttpAsked {
+export function withRequestHeaders(asked: RawHttpRequest, { set = [], add = [], remove = [] }: HeaderChanges): RawHttpRequest {
   const added = add.map(({ name, value }) => ({ name, value: [headerOf(asked, name.toLowerCase()), value].filter(Boolean).join(',') }));
   const changed = [...set, ...added];
   const gone = new Set([...changed.map(({ name }) => name), ...remove].map((name) => name.toLowerCase()));

@@ -1,6 +1,6 @@
 // The simulated internet: the few sites that examples fetch.
 import { writeHttp } from './http-text.ts';
-import type { HttpAsked } from '../wire/http.ts';
+import type { RawHttpRequest } from '../wire/http.ts';
 
 interface Site {
   readonly name: string;
@@ -21,7 +21,7 @@ export function siteNamed(host: string): Site | undefined {
 export const siteAt = (address: string): Site | undefined => SITES.find((site) => site.address === address);
 
 /** Its only page. */
-export function pageOf({ title }: Site, asked: HttpAsked | undefined, unixUs: number): string {
+export function pageOf({ title }: Site, asked: RawHttpRequest | undefined, unixUs: number): string {
   const body = `<html><head><title>${title}</title></head>\n<body><h1>${title}</h1>\n<p>This page stands in for the real one: Wheelhouse does not simulate the network outside the cluster.</p>\n</body></html>\n`;
   return asked ? writeHttp({ status: 200, type: 'text/html', body }, asked, '', unixUs) : '';
 }

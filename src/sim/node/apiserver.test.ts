@@ -26,7 +26,7 @@ function podObject(name: string, spec: object): object {
   };
 }
 
-const podOf = (world: TestWorld, name: string): Pod => world.ask(getRequest(PODS, 'default', name)).body as unknown as Pod;
+const podOf = (world: TestWorld, name: string): Pod => world.call(getRequest(PODS, 'default', name)).body as unknown as Pod;
 
 /** Lists the kubelet's requests that the API server rejected, except the first GET of the lease. */
 function rejectedRequests(world: TestWorld): readonly string[] {
@@ -91,7 +91,7 @@ describe('a node with the real API server', () => {
     ]);
     world.must(deleteRequest(PODS, 'default', 'web'));
     world.run(5);
-    expect(world.ask(getRequest(PODS, 'default', 'web')).code).toBe(404);
+    expect(world.call(getRequest(PODS, 'default', 'web')).code).toBe(404);
     expect(rejectedRequests(world)).toEqual([]);
   });
 
@@ -129,7 +129,7 @@ describe('a node with the real API server', () => {
     expect(podOf(world, 'big').status).toMatchObject({ phase: 'Failed', reason: 'OutOfcpu' });
     for (const name of ['crash', 'typo', 'job', 'big']) world.must(deleteRequest(PODS, 'default', name));
     world.run(60);
-    for (const name of ['crash', 'typo', 'job', 'big']) expect(world.ask(getRequest(PODS, 'default', name)).code).toBe(404);
+    for (const name of ['crash', 'typo', 'job', 'big']) expect(world.call(getRequest(PODS, 'default', name)).code).toBe(404);
     expect(rejectedRequests(world)).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
 import type { ActorId } from '../kernel/actor.ts';
 import type { CniState } from './cni.ts';
 import type { CsiState } from './csi-node.ts';
-import { folded } from '../wire/files.ts';
+import { collapseEvents } from '../wire/files.ts';
 import { qosClassOf } from '../api/qos.ts';
 import type { QosClass } from '../api/qos.ts';
 import type { KubeletState, PodWorker, VolumePhase, WorkerPhase } from './kubelet/state.ts';
@@ -126,7 +126,7 @@ function podsOf(kubelet: KubeletState | undefined, runtime: RuntimeState | undef
 function filesIn(runtime: RuntimeState | undefined, volume: string, unixUs: number): readonly string[] {
   const events = runtime?.volumes.get(volume);
   return events
-    ? folded(events.filter((event) => event.unixUs <= unixUs))
+    ? collapseEvents(events.filter((event) => event.unixUs <= unixUs))
         .filter(({ is }) => is === 'file')
         .map(({ path }) => path)
     : [];

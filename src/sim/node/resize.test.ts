@@ -38,7 +38,9 @@ class ResizeWorld {
 
   /** kubectl patch pod NAME --subresource resize */
   resize(name: string, resources: Resources): ApiResponse {
-    return this.world.ask(patchRequest(PODS, 'default', name, 'strategic', { spec: { containers: [{ name: 'c', resources }] } }, 'resize'));
+    return this.world.call(
+      patchRequest(PODS, 'default', name, 'strategic', { spec: { containers: [{ name: 'c', resources }] } }, 'resize'),
+    );
   }
 
   /** Power-cycles the node, which restarts its kubelet. */

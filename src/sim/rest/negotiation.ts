@@ -22,8 +22,8 @@ const MEDIA: Readonly<Record<string, OutputForm['media'] | undefined>> = {
   'application/yaml': 'yaml',
   '*/*': 'json',
 };
-const ACCEPTED = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
-const STREAMED = ['application/json;stream=watch', 'application/vnd.kubernetes.protobuf;stream=watch'];
+const ACCEPTED_TYPES = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
+const STREAM_TYPES = ['application/json;stream=watch', 'application/vnd.kubernetes.protobuf;stream=watch'];
 const CONVERSIONS = new Set(['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList']);
 const META_VERSIONS = new Set(['v1', 'v1beta1']);
 
@@ -43,7 +43,7 @@ export function negotiate(accept: string | undefined, streams: boolean): OutputF
   if (accept === undefined || accept === '') return JSON_FORM;
   const ranges = parseAccept(accept);
   if (!ranges.some(({ type }) => routable(type))) {
-    return unroutable([...ACCEPTED, ...(streams ? STREAMED : [])]);
+    return unroutable([...ACCEPTED_TYPES, ...(streams ? STREAM_TYPES : [])]);
   }
   for (const { type, params } of ranges) {
     const media = MEDIA[type] ?? (type === 'application/*' ? 'json' : undefined);
@@ -67,7 +67,7 @@ export function isPretty(wish: string | undefined, userAgent: string | undefined
 }
 
 /** Returns an error if a discovery or version document cannot be served in the requested format. */
-export function documentRefusal(path: string, accept: string | undefined, negotiated: OutputForm | Status): Status | undefined {
+export function documentFormatError(path: string, accept: string | undefined, negotiated: OutputForm | Status): Status | undefined {
   // A client that takes nothing but protobuf gets JSON rather than nothing.
   if (accept?.includes('protobuf')) return undefined;
   const parts = path.split('/').filter((part) => part !== '');
@@ -86,12 +86,12 @@ function routable(type: string): boolean {
 }
 
 export function notAcceptable(): Status {
-  return failure(406, 'NotAcceptable', `only the following media types are accepted: ${ACCEPTED.join(', ')}`);
+  return failure(406, 'NotAcceptable', `only the following media types are accepted: ${ACCEPTED_TYPES.join(', ')}`);
 }
 
 /** Streams are not written as YAML. */
 export function notStreamable(): Status {
-  return failure(406, 'NotAcceptable', `only the following media types are accepted: ${STREAMED.join(', ')}`);
+  return failure(406, 'NotAcceptable', `only the following media types are accepted: ${STREAM_TYPES.join(', ')}`);
 }
 
 /** Returns a body's format, or a 415 status for unsupported types. An empty content type means JSON. */
@@ -106,7 +106,7 @@ export function bodyMedia(contentType: string | undefined): 'json' | 'yaml' | 'p
     case 'application/vnd.kubernetes.protobuf':
       return 'protobuf';
     default:
-      return unsupportedMedia(ACCEPTED);
+      return unsupportedMedia(ACCEPTED_TYPES);
   }
 }
 

@@ -8,7 +8,7 @@ import type { ApiObject } from '../api/meta.ts';
 import { isRegistered } from '../api/scheme.ts';
 import { componentStatusPrinter } from './component-status-table.ts';
 import type { ApiResponse, WatchEvent } from '../wire/api.ts';
-import { Refusal, failure } from '../api/status.ts';
+import { StatusError, failure } from '../api/status.ts';
 import type { Status } from '../api/status.ts';
 import { notAcceptable } from './negotiation.ts';
 import type { Presentation } from './request.ts';
@@ -28,11 +28,11 @@ export function isPlainText(body: object): body is PlainText {
   return 'plainText' in body;
 }
 
-type Answer = Pick<ApiResponse, 'code' | 'body' | 'warnings' | 'headers'>;
+type ResponseParts = Pick<ApiResponse, 'code' | 'body' | 'warnings' | 'headers'>;
 
 /** The answer to a request. `kind` is the one that the path names; undefined for paths outside resources. */
-export function present(
-  response: Answer,
+export function toHttpResponse(
+  response: ResponseParts,
   presentation: Presentation,
   kind: Kind | undefined,
   nowMs: number,
@@ -43,7 +43,7 @@ export function present(
 }
 
 function presentBody(
-  response: Answer,
+  response: ResponseParts,
   presentation: Presentation,
   kind: Kind | undefined,
   nowMs: number,
@@ -66,9 +66,9 @@ function presentBody(
   let value: unknown = body;
   if (code < 300 && kind) {
     try {
-      value = converted(body as unknown as ApiObject | List, presentation, kind, nowMs);
+      value = convertBody(body as unknown as ApiObject | List, presentation, kind, nowMs);
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof StatusError)) throw error;
       value = error.status;
       status = error.status.code ?? 500;
     }
@@ -134,18 +134,18 @@ function warningHeader(text: string): string {
   return `299 - "${escaped}"`;
 }
 
-function converted(body: ApiObject | List, { form, query }: Presentation, kind: Kind, nowMs: number): unknown {
+function convertBody(body: ApiObject | List, { form, query }: Presentation, kind: Kind, nowMs: number): unknown {
   if (body.kind === 'Status') return body;
   switch (form.as) {
     case 'Table': {
-      if (!isList(body) && body.kind !== kind.kind && body.kind !== 'Scale') throw new Refusal(notAcceptable());
+      if (!isList(body) && body.kind !== kind.kind && body.kind !== 'Scale') throw new StatusError(notAcceptable());
       const printer = body.kind === 'Scale' ? scalePrinter : kind;
       const include = includeObjectOf(query.get('includeObject')?.[0]);
       return tableOf(body, { kind: printer, version: form.asVersion, include, columns: query.get('noHeaders')?.[0] !== 'true', nowMs });
     }
     case 'PartialObjectMetadata':
       if (isList(body))
-        throw new Refusal(
+        throw new StatusError(
           failure(
             406,
             'NotAcceptable',
@@ -155,7 +155,7 @@ function converted(body: ApiObject | List, { form, query }: Presentation, kind: 
       return metadataOf(body, form.asVersion, kind);
     case 'PartialObjectMetadataList':
       if (!isList(body))
-        throw new Refusal(
+        throw new StatusError(
           failure(
             406,
             'NotAcceptable',
@@ -164,7 +164,11 @@ function converted(body: ApiObject | List, { form, query }: Presentation, kind: 
         );
       return metadataListOf(body, form.asVersion, kind);
     default:
-      return isList(body) ? shownList(body, kind) : isRegistered(body.apiVersion, kind.kind) ? kindFirst(inOrder(body)) : inOrder(body);
+      return isList(body)
+        ? serializeList(body, kind)
+        : isRegistered(body.apiVersion, kind.kind)
+          ? kindFirst(withSortedMaps(body))
+          : withSortedMaps(body);
   }
 }
 
@@ -177,25 +181,25 @@ function internalType({ group, kind }: Kind, suffix: 'List' | ''): string {
 }
 
 /** Items of a list do not repeat their kind: Go's typed lists cannot. Those of custom resources are not typed. */
-function shownList(list: List, { kind }: Kind): unknown {
-  const items = list.items.map(inOrder);
+function serializeList(list: List, { kind }: Kind): unknown {
+  const items = list.items.map(withSortedMaps);
   if (!isRegistered(list.apiVersion, kind)) return { ...list, items, metadata: { continue: '', ...list.metadata } };
   return { ...list, items: items.map((item) => ({ ...item, kind: undefined, apiVersion: undefined })) };
 }
 
-type Words = Readonly<Record<string, string>>;
+type StringMap = Readonly<Record<string, string>>;
 
-function sorted(words: Words | undefined): Words | undefined {
+function sortMap(words: StringMap | undefined): StringMap | undefined {
   const keys = Object.keys(words ?? {});
   if (!words || keys.every((key, at) => at === 0 || (keys[at - 1] ?? '') < key)) return words;
   return sortedMembers(words);
 }
 
 /** Go writes maps in the order of their keys: labels and annotations are where clients see it. */
-function inOrder(object: ApiObject): ApiObject {
+function withSortedMaps(object: ApiObject): ApiObject {
   // Reviews have no metadata.
   const { labels, annotations } = (object.metadata as ApiObject['metadata'] | undefined) ?? {};
-  const [orderedLabels, orderedAnnotations] = [sorted(labels), sorted(annotations)];
+  const [orderedLabels, orderedAnnotations] = [sortMap(labels), sortMap(annotations)];
   if (orderedLabels === labels && orderedAnnotations === annotations) return object;
   return {
     ...object,
@@ -243,7 +247,7 @@ function eventObject(
     case 'PartialObjectMetadata':
       return metadataOf(object, form.asVersion, kind);
     default:
-      return inOrder(object);
+      return withSortedMaps(object);
   }
 }
 

@@ -6,18 +6,19 @@ import { Errors, byteLength } from '../api/validation/field.ts';
 import type { ApiRequest, PatchType, RequestOptions } from '../wire/api.ts';
 import { isTrue } from './routes.ts';
 import type { Query } from './routes.ts';
-import { Refusal, badRequest, invalid } from '../api/status.ts';
+import { StatusError, badRequest, invalid } from '../api/status.ts';
 
 function integer(query: Query, name: string): number | undefined {
   const text = query.get(name)?.[0];
   if (text === undefined) return undefined;
-  if (!/^[+-]?\d+$/.test(text)) throw new Refusal(badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`));
+  if (!/^[+-]?\d+$/.test(text)) throw new StatusError(badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`));
   const value = Number(text);
-  if (!Number.isSafeInteger(value)) throw new Refusal(badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: value out of range`));
+  if (!Number.isSafeInteger(value))
+    throw new StatusError(badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: value out of range`));
   return value;
 }
 
-function text(query: Query, name: string): string | undefined {
+function stringParam(query: Query, name: string): string | undefined {
   return query.get(name)?.[0];
 }
 
@@ -26,28 +27,28 @@ function flag(query: Query, name: string): boolean | undefined {
 }
 
 /** Only what the query has: absent options stay absent. */
-function present<T extends object>(options: T): T {
+function omitUndefined<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }
 
-/** Options of a list or watch. Throws Refusal (400). */
+/** Options of a list or watch. Throws StatusError (400). */
 export function listOptions(query: Query): RequestOptions {
-  return present<RequestOptions>({
-    labelSelector: text(query, 'labelSelector'),
-    fieldSelector: text(query, 'fieldSelector'),
-    resourceVersion: text(query, 'resourceVersion'),
-    resourceVersionMatch: text(query, 'resourceVersionMatch'),
+  return omitUndefined<RequestOptions>({
+    labelSelector: stringParam(query, 'labelSelector'),
+    fieldSelector: stringParam(query, 'fieldSelector'),
+    resourceVersion: stringParam(query, 'resourceVersion'),
+    resourceVersionMatch: stringParam(query, 'resourceVersionMatch'),
     limit: integer(query, 'limit'),
-    continue: text(query, 'continue'),
+    continue: stringParam(query, 'continue'),
     timeoutSeconds: integer(query, 'timeoutSeconds'),
     allowWatchBookmarks: flag(query, 'allowWatchBookmarks'),
     sendInitialEvents: flag(query, 'sendInitialEvents'),
   });
 }
 
-/** Options of pods/log (PodLogOptions). Throws Refusal (400). */
+/** Options of pods/log (PodLogOptions). Throws StatusError (400). */
 export function logOptions(query: Query): RequestOptions {
-  const sinceTime = parseTime(text(query, 'sinceTime') ?? '');
+  const sinceTime = parseTime(stringParam(query, 'sinceTime') ?? '');
   const log: LogOptions = {
     follow: isTrue(query, 'follow'),
     previous: isTrue(query, 'previous'),
@@ -57,13 +58,13 @@ export function logOptions(query: Query): RequestOptions {
     sinceSeconds: integer(query, 'sinceSeconds') ?? 0,
     sinceUnixUs: sinceTime ?? 0,
   };
-  return { container: text(query, 'container') ?? '', log };
+  return { container: stringParam(query, 'container') ?? '', log };
 }
 
 /** Options of pods/exec, pods/attach and pods/portforward (PodExecOptions and its like). */
 export function streamOptions(query: Query): RequestOptions {
   return {
-    container: text(query, 'container') ?? '',
+    container: stringParam(query, 'container') ?? '',
     command: query.get('command') ?? [],
     streams: { stdin: isTrue(query, 'stdin'), tty: isTrue(query, 'tty') },
   };
@@ -85,7 +86,7 @@ export function isRead(request: Omit<ApiRequest, 'requestId'>): boolean {
 
 const MANAGER_MAX = 128;
 
-/** Options of a write, checked as CreateOptions, UpdateOptions or PatchOptions. Throws Refusal (422). */
+/** Options of a write, checked as CreateOptions, UpdateOptions or PatchOptions. Throws StatusError (422). */
 export function writeOptions(
   query: Query,
   kind: 'CreateOptions' | 'UpdateOptions' | 'PatchOptions',
@@ -93,21 +94,21 @@ export function writeOptions(
 ): RequestOptions {
   const errors = new Errors();
   const force = flag(query, 'force');
-  const fieldManager = text(query, 'fieldManager');
+  const fieldManager = stringParam(query, 'fieldManager');
   if (kind === 'PatchOptions') checkPatch(patchType, fieldManager, force, errors);
   checkManager(fieldManager ?? '', errors);
   const dryRun = checkDryRun(query, errors);
-  const fieldValidation = text(query, 'fieldValidation');
+  const fieldValidation = stringParam(query, 'fieldValidation');
   if (fieldValidation !== undefined && !['', 'Ignore', 'Warn', 'Strict'].includes(fieldValidation)) {
     errors.notSupported('fieldValidation', fieldValidation, ['', 'Ignore', 'Strict', 'Warn']);
   }
-  refuse(kind, errors.list);
+  requireValidOptions(kind, errors.list);
   const validation = fieldValidation === 'Ignore' || fieldValidation === 'Strict' ? fieldValidation : 'Warn';
-  return present<RequestOptions>({ dryRun: dryRun || undefined, fieldManager, fieldValidation: validation, force });
+  return omitUndefined<RequestOptions>({ dryRun: dryRun || undefined, fieldManager, fieldValidation: validation, force });
 }
 
-function refuse(kind: string, errors: readonly FieldError[]): void {
-  if (errors.length > 0) throw new Refusal(invalid('meta.k8s.io', kind, '', errors));
+function requireValidOptions(kind: string, errors: readonly FieldError[]): void {
+  if (errors.length > 0) throw new StatusError(invalid('meta.k8s.io', kind, '', errors));
 }
 
 function checkPatch(patchType: PatchType | undefined, fieldManager: string | undefined, force: boolean | undefined, errors: Errors): void {
@@ -139,12 +140,12 @@ function checkDryRun(query: Query, errors: Errors): boolean {
   return true;
 }
 
-/** Reads DeleteOptions from the query of a request without a body. They are validated later, like a body's. Throws Refusal (400). */
+/** Reads DeleteOptions from the query of a request without a body. They are validated later, like a body's. Throws StatusError (400). */
 export function deleteOptions(query: Query): DeleteOptions {
-  const preconditions = present({ uid: text(query, 'uid'), resourceVersion: text(query, 'resourceVersion') });
-  return present<DeleteOptions>({
+  const preconditions = omitUndefined({ uid: stringParam(query, 'uid'), resourceVersion: stringParam(query, 'resourceVersion') });
+  return omitUndefined<DeleteOptions>({
     gracePeriodSeconds: integer(query, 'gracePeriodSeconds'),
-    propagationPolicy: text(query, 'propagationPolicy') as DeleteOptions['propagationPolicy'],
+    propagationPolicy: stringParam(query, 'propagationPolicy') as DeleteOptions['propagationPolicy'],
     orphanDependents: flag(query, 'orphanDependents'),
     dryRun: query.get('dryRun'),
     preconditions: Object.keys(preconditions).length > 0 ? preconditions : undefined,

@@ -1,19 +1,19 @@
 // Translates an HTTP request into an API request, including the errors raised before any handler runs.
 import type { BodyText } from '../api/decode-body.ts';
-import type { HttpAsked } from '../wire/http.ts';
+import type { RawHttpRequest } from '../wire/http.ts';
 import { byteLength } from '../api/validation/field.ts';
 import { EncodedBody } from './body.ts';
 import type { ApiRequest, Credentials, PatchType, RequestOptions, RequestVerb } from '../wire/api.ts';
 import { parseQuery, patchTypes, requestInfo } from './routes.ts';
 import type { Query, RequestInfo } from './routes.ts';
-import { Refusal, failure, methodNotAllowed, noSuchResource } from '../api/status.ts';
+import { StatusError, failure, methodNotAllowed, noSuchResource } from '../api/status.ts';
 import type { Status } from '../api/status.ts';
 import type { YamlReader } from '../api/yaml.ts';
 import {
   JSON_FORM,
   aggregatedForm,
   bodyMedia,
-  documentRefusal,
+  documentFormatError,
   isPretty,
   negotiate,
   notStreamable,
@@ -44,20 +44,20 @@ export interface Presentation {
 }
 
 /** The request without its ID, which the sender assigns. A rejection is carried in its options. */
-export type Translated = { readonly request: Omit<ApiRequest, 'requestId'>; readonly presentation: Presentation } & (
+export type TranslatedRequest = { readonly request: Omit<ApiRequest, 'requestId'>; readonly presentation: Presentation } & (
   | { readonly ok: true }
   | { readonly ok: false; readonly status: Status }
 );
 
 const BODY_LIMIT_BYTES = 3_145_728;
 
-export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
+export function translate(http: HttpRequest, readYaml: YamlReader): TranslatedRequest {
   const question = http.url.indexOf('?');
   const path = question < 0 ? http.url : http.url.slice(0, question);
   const query = parseQuery(question < 0 ? '' : http.url.slice(question + 1));
   const info = requestInfo(http.method, path, query);
   const negotiated = negotiate(http.headers['accept'], info.verb === 'list' || info.verb === 'watch');
-  const form = indented('kind' in negotiated ? JSON_FORM : negotiated, http, path, query);
+  const form = withIndentation('kind' in negotiated ? JSON_FORM : negotiated, http, path, query);
   const presentation: Presentation = {
     form,
     query,
@@ -65,7 +65,7 @@ export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
     head: http.method === 'HEAD',
     aggregated: info.isResource ? undefined : aggregatedForm(http.headers['accept']),
   };
-  const request = (parts: Parts): Omit<ApiRequest, 'requestId'> => ({
+  const request = (parts: RequestParts): Omit<ApiRequest, 'requestId'> => ({
     ...address(info),
     ...withTimeout(parts, query),
     type: 'api-request',
@@ -73,16 +73,16 @@ export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
     userAgent: http.headers['user-agent'] ?? '',
   });
   try {
-    if (info.isResource && 'kind' in negotiated) throw new Refusal(negotiated);
+    if (info.isResource && 'kind' in negotiated) throw new StatusError(negotiated);
     // Validate a watch's output options now, because a stream cannot be rejected once it has started.
-    if (info.verb === 'watch' && form.media === 'yaml') throw new Refusal(notStreamable());
+    if (info.verb === 'watch' && form.media === 'yaml') throw new StatusError(notStreamable());
     if (info.verb === 'watch' && form.as === 'Table') includeObjectOf(query.get('includeObject')?.[0]);
     const parts = info.isResource
       ? resourceRequest(http, info, query, readYaml)
       : { options: documentOptions(http, path, query, negotiated), patchType: undefined, body: undefined };
     return { ok: true, presentation, request: request(parts) };
   } catch (error) {
-    if (error instanceof Refusal)
+    if (error instanceof StatusError)
       return {
         ok: false,
         status: error.status,
@@ -94,7 +94,7 @@ export function translate(http: HttpRequest, readYaml: YamlReader): Translated {
 }
 
 /** The version and the list of paths are always indented, OpenAPI documents never. */
-function indented(form: OutputForm, { headers }: HttpRequest, path: string, query: Query): OutputForm {
+function withIndentation(form: OutputForm, { headers }: HttpRequest, path: string, query: Query): OutputForm {
   const always = path === '/' || path === '/version' || path === '/version/';
   const pretty = always || (!path.startsWith('/openapi') && (form.pretty || isPretty(query.get('pretty')?.[0], headers['user-agent'])));
   return pretty === form.pretty ? form : { ...form, pretty };
@@ -103,7 +103,7 @@ function indented(form: OutputForm, { headers }: HttpRequest, path: string, quer
 function documentOptions({ headers }: HttpRequest, path: string, query: Query, negotiated: OutputForm | Status): RequestOptions {
   const discovery = aggregatedForm(headers['accept']);
   if (discovery) return { discovery };
-  const refusal = documentRefusal(path, headers['accept'], negotiated);
+  const refusal = documentFormatError(path, headers['accept'], negotiated);
   return refusal ? { refusal } : query.has('verbose') ? { verbose: true } : {};
 }
 
@@ -123,46 +123,50 @@ function address({ isResource, verb, group, version, resource, subresource, name
   };
 }
 
-interface Parts {
+interface RequestParts {
   readonly options: RequestOptions;
   readonly patchType: PatchType | undefined;
   readonly body: unknown;
 }
 
 /** Adds the `timeout` parameter, which applies even to requests rejected for other reasons. An empty value is ignored. */
-function withTimeout(parts: Parts, query: Query): Parts {
+function withTimeout(parts: RequestParts, query: Query): RequestParts {
   const timeout = query.get('timeout')?.[0];
   return timeout ? { ...parts, options: { ...parts.options, timeout } } : parts;
 }
 
-function resourceRequest(http: HttpRequest, info: RequestInfo, query: Query, readYaml: YamlReader): Parts {
+function resourceRequest(http: HttpRequest, info: RequestInfo, query: Query, readYaml: YamlReader): RequestParts {
   if (byteLength(http.body) > BODY_LIMIT_BYTES)
-    throw new Refusal(failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${BODY_LIMIT_BYTES}`));
-  if (info.subresource === 'proxy') return { options: { proxied: passedOn(http) }, patchType: undefined, body: undefined };
+    throw new StatusError(failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${BODY_LIMIT_BYTES}`));
+  if (info.subresource === 'proxy') return { options: { proxied: proxiedRequest(http) }, patchType: undefined, body: undefined };
   switch (info.verb) {
     case 'get':
       // No route takes HEAD.
-      if (http.method !== 'GET') throw new Refusal(methodNotAllowed());
+      if (http.method !== 'GET') throw new StatusError(methodNotAllowed());
       return { options: getOptions(info, query), patchType: undefined, body: undefined };
     case 'list':
     case 'watch':
-      if (http.method !== 'GET') throw new Refusal(methodNotAllowed());
+      if (http.method !== 'GET') throw new StatusError(methodNotAllowed());
       return { options: listOptions(query), patchType: undefined, body: undefined };
     case 'create':
-      if (info.name !== '' && info.subresource === '') throw new Refusal(methodNotAllowed());
+      if (info.name !== '' && info.subresource === '') throw new StatusError(methodNotAllowed());
       if (opensStream(info.subresource)) return { options: streamOptions(query), patchType: undefined, body: undefined };
-      return { options: writeOptions(query, 'CreateOptions', undefined), patchType: undefined, body: encoded(http, readYaml) };
+      return { options: writeOptions(query, 'CreateOptions', undefined), patchType: undefined, body: encodeBody(http, readYaml) };
     case 'update':
-      if (info.name === '') throw new Refusal(methodNotAllowed());
-      return { options: writeOptions(query, 'UpdateOptions', undefined), patchType: undefined, body: encoded(http, readYaml) };
+      if (info.name === '') throw new StatusError(methodNotAllowed());
+      return { options: writeOptions(query, 'UpdateOptions', undefined), patchType: undefined, body: encodeBody(http, readYaml) };
     case 'patch':
       return patchParts(http, info, query, readYaml);
     case 'delete':
-      return { options: {}, patchType: undefined, body: http.body === '' ? deleteOptions(query) : encoded(http, readYaml) };
+      return { options: {}, patchType: undefined, body: http.body === '' ? deleteOptions(query) : encodeBody(http, readYaml) };
     case 'deletecollection':
-      return { options: listOptions(query), patchType: undefined, body: http.body === '' ? deleteOptions(query) : encoded(http, readYaml) };
+      return {
+        options: listOptions(query),
+        patchType: undefined,
+        body: http.body === '' ? deleteOptions(query) : encodeBody(http, readYaml),
+      };
     default:
-      throw new Refusal(info.resource === '' ? noSuchResource() : methodNotAllowed());
+      throw new StatusError(info.resource === '' ? noSuchResource() : methodNotAllowed());
   }
 }
 
@@ -176,17 +180,17 @@ function readOptions(query: Query): RequestOptions {
   return resourceVersion === undefined ? {} : { resourceVersion };
 }
 
-function patchParts(http: HttpRequest, info: RequestInfo, query: Query, readYaml: YamlReader): Parts {
-  if (info.name === '') throw new Refusal(methodNotAllowed());
+function patchParts(http: HttpRequest, info: RequestInfo, query: Query, readYaml: YamlReader): RequestParts {
+  if (info.name === '') throw new StatusError(methodNotAllowed());
   const type = (http.headers['content-type'] ?? '').split(';')[0]?.trim() ?? '';
   const patchType = patchTypes[type];
-  if (!patchType) throw new Refusal(unsupportedPatch());
+  if (!patchType) throw new StatusError(unsupportedPatch());
   const options = writeOptions(query, 'PatchOptions', patchType);
   if (patchType !== 'apply') return { options, patchType, body: new EncodedBody({ text: http.body }) };
   return { options, patchType, body: yamlBody(http.body, readYaml) };
 }
 
-function encoded(http: HttpRequest, readYaml: YamlReader): EncodedBody {
+function encodeBody(http: HttpRequest, readYaml: YamlReader): EncodedBody {
   const media = bodyMedia(http.headers['content-type']);
   switch (media) {
     case 'json':
@@ -196,7 +200,7 @@ function encoded(http: HttpRequest, readYaml: YamlReader): EncodedBody {
     case 'protobuf':
       return new EncodedBody({ text: http.body }, 'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]');
     default:
-      throw new Refusal(media);
+      throw new StatusError(media);
   }
 }
 
@@ -208,7 +212,7 @@ function yamlBody(text: string, readYaml: YamlReader): EncodedBody {
 }
 
 /** Builds the request to proxy: the path after `/proxy`, with everything else unchanged. */
-function passedOn({ method, url, headers, body }: HttpRequest): HttpAsked {
+function proxiedRequest({ method, url, headers, body }: HttpRequest): RawHttpRequest {
   const path = /\/proxy(?=[/?]|$)(.*)$/s.exec(url)?.[1] ?? '';
   return {
     method,

@@ -3,7 +3,7 @@ import type { JsonObject, ObjectMeta, Scale } from '../api/generated/types.ts';
 import type { Kind } from '../api/kind.ts';
 import type { ApiObject } from '../api/meta.ts';
 import { age, columnsOf } from '../api/printing.ts';
-import { Refusal, badRequest } from '../api/status.ts';
+import { StatusError, badRequest } from '../api/status.ts';
 
 export interface List {
   readonly kind: string;
@@ -15,11 +15,11 @@ export interface List {
 /** What a row carries besides its cells (query parameter includeObject). */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
-/** Throws Refusal (400) for another value. */
+/** Throws StatusError (400) for another value. */
 export function includeObjectOf(text: string | undefined): IncludeObject {
   if (text === undefined || text === '' || text === 'Metadata') return 'Metadata';
   if (text === 'None' || text === 'Object') return text;
-  throw new Refusal(
+  throw new StatusError(
     badRequest(
       `Unable to convert to Table as requested: includeObject: Invalid value: ${JSON.stringify(text)}: must be 'Metadata', 'Object', 'None', or empty`,
     ),

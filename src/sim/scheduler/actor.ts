@@ -14,9 +14,9 @@ import { onBindAnswer, onVolumesCheck, sendWrite, startBinding } from './binding
 import type { VolumesCheck } from './binding.ts';
 import { defaultConfiguration } from './config/configuration.ts';
 import type { SchedulerConfiguration } from './config/configuration.ts';
-import { allocatedBy } from './devices/claim-writes.ts';
+import { allocatedClaims } from './devices/claim-writes.ts';
 import { onChange, wake } from './event-handlers.ts';
-import { failed, onPreemptAnswer, preempt } from './failure.ts';
+import { handleFailure, onPreemptAnswer, preempt } from './failure.ts';
 import type { Attempt } from './framework/attempt.ts';
 import { ACTION_ALL } from './framework/events.ts';
 import { SCHEDULER_INFORMERS } from './informers.ts';
@@ -89,7 +89,7 @@ export const schedulerActor: Actor<SchedulerState, Message> = {
   },
   receive(state, message, ctx) {
     handle(state, message, ctx);
-    next(state, ctx);
+    scheduleNextCycle(state, ctx);
   },
   clone: (state) => state.clone(),
 };
@@ -139,7 +139,7 @@ function reconfigure(state: SchedulerState, configuration: SchedulerConfiguratio
 function start(state: SchedulerState, ctx: Context): void {
   ctx.send(API_SERVER, { type: 'api-connect' });
   for (const spec of SCHEDULER_INFORMERS) state.client.watch(ctx, spec);
-  if (!state.flags.leaderElect) return lead(state, ctx);
+  if (!state.flags.leaderElect) return startLeading(state, ctx);
   const suffix = ctx.random.uint32().toString(16).padStart(8, '0');
   state.leader = new LeaderLoop({ namespace: 'kube-system', name: NAME, identity: `control-plane_${suffix}`, ...LEASE });
   state.leader.begin(ctx, leaseSender(state, ctx));
@@ -150,13 +150,13 @@ function leaseSender(state: SchedulerState, ctx: Context): (spec: RequestSpec, a
 }
 
 function onLeadership(state: SchedulerState, change: 'elected' | 'lost' | undefined, ctx: Context): void {
-  if (change === 'elected') lead(state, ctx);
+  if (change === 'elected') startLeading(state, ctx);
   // The real process exits when it loses the lease; whoever runs it starts it again.
   if (change === 'lost')
     ctx.spawn(ctx.self, { flags: { 'kube-api-qps': String(state.flags.qps), 'kube-api-burst': String(state.flags.burst) } });
 }
 
-function lead(state: SchedulerState, ctx: Context): void {
+function startLeading(state: SchedulerState, ctx: Context): void {
   state.working = true;
   const unschedulable: Flush = { type: 'flush-unschedulable' };
   ctx.after(FLUSH_UNSCHEDULABLE_US, unschedulable);
@@ -211,7 +211,7 @@ function onEventAnswer(state: SchedulerState, attempt: EventAttempt, code: numbe
 // ---- the queue's clock ----
 
 /** Starts a cycle if a pod is waiting and none is running, and schedules the backoff timer. */
-function next(state: SchedulerState, ctx: Context): void {
+function scheduleNextCycle(state: SchedulerState, ctx: Context): void {
   if (!state.working || !state.client.allSynced) return;
   if (!state.cycling && state.queue.hasWaiting()) {
     state.cycling = true;
@@ -264,8 +264,8 @@ function cycle(state: SchedulerState, ctx: Context): void {
   state.startNodeIndex = attempt.nextStartNodeIndex;
   ctx.explain(explanationOf(state, item, attempt));
   state.cycling = true;
-  if (attempt.outcome === 'scheduled' && attempt.node !== undefined) place(state, item, attempt, attempt.node, ctx);
-  else if (refuse(state, item, attempt, ctx)) return;
+  if (attempt.outcome === 'scheduled' && attempt.node !== undefined) assumeAndBind(state, item, attempt, attempt.node, ctx);
+  else if (handleUnschedulable(state, item, attempt, ctx)) return;
   const again: Cycle = { type: 'schedule-cycle' };
   const busyUs = CYCLE_US + attempt.evaluatedNodes * NODE_US;
   ctx.cause = ctx.messageId;
@@ -288,22 +288,22 @@ function skipDeleted(state: SchedulerState, item: QueuedPod, ctx: Context): void
 }
 
 /** Assumes the pod before the API server confirms the binding, so that the next cycle counts its resources. */
-function place(state: SchedulerState, item: QueuedPod, attempt: Attempt, node: string, ctx: Context): void {
+function assumeAndBind(state: SchedulerState, item: QueuedPod, attempt: Attempt, node: string, ctx: Context): void {
   state.nominator.delete(item.key);
   state.cache.assumePod(item.pod, node);
-  for (const claim of allocatedBy(attempt.writes)) state.assumedClaims.assume(claim, false);
+  for (const claim of allocatedClaims(attempt.writes)) state.assumedClaims.assume(claim, false);
   startBinding(state, { item, node, writes: attempt.writes, next: 0, waitsForVolumes: false }, ctx);
 }
 
 /** Handles an unschedulable pod. Returns true if the cycle must wait for the API server's response. */
-function refuse(state: SchedulerState, item: QueuedPod, attempt: Attempt, ctx: Context): boolean {
+function handleUnschedulable(state: SchedulerState, item: QueuedPod, attempt: Attempt, ctx: Context): boolean {
   const { preemption, unschedulablePlugins } = attempt;
   const nominated = preemption?.nominated;
   if (nominated) preempt(state, item.pod as Pod, nominated, ctx);
   for (const write of preemption?.writes ?? []) sendWrite(state, write, { kind: 'status' }, ctx);
   const nominate = nominated ? nominated.node : preemption?.clearNomination ? '' : undefined;
   const reason = attempt.outcome === 'error' ? 'SchedulerError' : 'Unschedulable';
-  return failed(state, item, { reason, message: attempt.message ?? '', unschedulablePlugins, nominate }, { kind: 'refused' }, ctx);
+  return handleFailure(state, item, { reason, message: attempt.message ?? '', unschedulablePlugins, nominate }, { kind: 'refused' }, ctx);
 }
 
 function explanationOf(state: SchedulerState, item: QueuedPod, attempt: Attempt): AttemptExplanation {

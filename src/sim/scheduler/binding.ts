@@ -7,8 +7,8 @@ import { BIND_COMPLETED, SELECTED_NODE } from '../api/volumes.ts';
 import type { ApiResponse } from '../wire/api.ts';
 import { createRequest, getRequest, patchRequest, updateRequest } from '../client/requests.ts';
 import type { Context } from '../kernel/actor.ts';
-import { continued, isClaimWrite, rebased, writeProblem } from './devices/claim-writes.ts';
-import { failed } from './failure.ts';
+import { withLatestVersion, isClaimWrite, rebaseWrite, writeProblem } from './devices/claim-writes.ts';
+import { handleFailure } from './failure.ts';
 import { objectEvent } from './framework/object-events.ts';
 import type { BindWrite } from './framework/attempt.ts';
 import { wake } from './event-handlers.ts';
@@ -62,13 +62,13 @@ export function onBindAnswer(state: SchedulerState, key: string, uid: string, re
   // A failed nomination write does not fail the binding.
   if ((response.code < 200 || response.code >= 300) && done?.resource !== NOMINATION) return bindingFailed(state, binding, response, ctx);
   if (done?.allocates) state.assumedClaims.assume(response.body as ResourceResourceClaim, true);
-  const writes = continued(binding.writes, binding.next + 1, response.body as ApiObject);
+  const writes = withLatestVersion(binding.writes, binding.next + 1, response.body as ApiObject);
   const next: Binding = { ...binding, writes, next: binding.next + 1 };
-  if (done?.resource === BINDING) return bound(state, next, ctx);
+  if (done?.resource === BINDING) return onBound(state, next, ctx);
   const last = isVolumeWrite(done) && !isVolumeWrite(next.writes[next.next]);
   const waiting: Binding = { ...next, waitsForVolumes: last };
   state.bindings.set(key, waiting);
-  if (last) lookLater(waiting, ctx.nowUs + VOLUMES_LIMIT_US, ctx);
+  if (last) scheduleVolumesCheck(waiting, ctx.nowUs + VOLUMES_LIMIT_US, ctx);
   else sendNext(state, waiting, ctx);
 }
 
@@ -85,14 +85,14 @@ function refresh(state: SchedulerState, binding: Binding, write: BindWrite, { co
     return state.client.request(ctx, getRequest(RESOURCE_CLAIMS, namespace, name), tagOf(binding), identityOf(state.flags));
   }
   if (code !== 200) return bindingFailed(state, binding, { code, body }, ctx);
-  const again = rebased(write, body as ResourceResourceClaim, item.pod);
-  if (typeof again === 'string') return giveUp(state, binding, again, ctx);
+  const again = rebaseWrite(write, body as ResourceResourceClaim, item.pod);
+  if (typeof again === 'string') return abortBinding(state, binding, again, ctx);
   const current: Binding = { ...binding, refreshes: false, writes: binding.writes.with(next, again) };
   state.bindings.set(item.key, current);
   return sendNext(state, current, ctx);
 }
 
-function lookLater({ item }: Binding, untilUs: number, ctx: Context): void {
+function scheduleVolumesCheck({ item }: Binding, untilUs: number, ctx: Context): void {
   const check: VolumesCheck = { type: 'volumes-check', key: item.key, uid: item.pod.metadata.uid ?? '', untilUs };
   ctx.after(VOLUMES_PERIOD_US, check);
 }
@@ -102,13 +102,13 @@ export function onVolumesCheck(state: SchedulerState, { key, uid, untilUs }: Vol
   const binding = state.bindings.get(key);
   if (!binding?.waitsForVolumes || binding.item.pod.metadata.uid !== uid) return;
   if (state.client.informer('pods').get(key)?.metadata.uid !== uid)
-    return giveUp(state, binding, 'binding volumes: pod does not exist any more', ctx);
+    return abortBinding(state, binding, 'binding volumes: pod does not exist any more', ctx);
   const reset = claimsOf(binding.item.pod).find((claim) => wasReset(state, binding, claim));
   if (reset !== undefined)
-    return giveUp(state, binding, `binding volumes: provisioning failed for PVC "${reset.slice(reset.indexOf('/') + 1)}"`, ctx);
+    return abortBinding(state, binding, `binding volumes: provisioning failed for PVC "${reset.slice(reset.indexOf('/') + 1)}"`, ctx);
   if (!claimsOf(binding.item.pod).every((claim) => isBound(state, claim))) {
-    if (ctx.nowUs < untilUs) lookLater(binding, untilUs, ctx);
-    else giveUp(state, binding, 'binding volumes: context deadline exceeded', ctx);
+    if (ctx.nowUs < untilUs) scheduleVolumesCheck(binding, untilUs, ctx);
+    else abortBinding(state, binding, 'binding volumes: context deadline exceeded', ctx);
     return undefined;
   }
   const ready: Binding = { ...binding, waitsForVolumes: false };
@@ -167,7 +167,7 @@ function requestFor({ resource, object }: BindWrite): ReturnType<typeof createRe
   return updateRequest(gvr, object, subresource);
 }
 
-function bound(state: SchedulerState, { item, node }: Binding, ctx: Context): void {
+function onBound(state: SchedulerState, { item, node }: Binding, ctx: Context): void {
   state.bindings.delete(item.key);
   state.queue.done(item.key);
   recordEvent(
@@ -180,7 +180,7 @@ function bound(state: SchedulerState, { item, node }: Binding, ctx: Context): vo
 function bindingFailed(state: SchedulerState, binding: Binding, { code, body }: Pick<ApiResponse, 'code' | 'body'>, ctx: Context): void {
   const message = (body as { readonly message?: string }).message ?? `code ${code}`;
   const write = binding.writes[binding.next];
-  giveUp(state, binding, write && isClaimWrite(write) ? writeProblem(write, message) : message, ctx);
+  abortBinding(state, binding, write && isClaimWrite(write) ? writeProblem(write, message) : message, ctx);
 }
 
 /** Releases the pod's devices and its claim reservations (Unreserve). */
@@ -197,7 +197,7 @@ function unreserve(state: SchedulerState, { item, writes, next }: Binding, ctx: 
 }
 
 /** Forgets the assumed pod, which may unblock other pods, and retries it after a backoff. */
-function giveUp(state: SchedulerState, binding: Binding, message: string, ctx: Context): void {
+function abortBinding(state: SchedulerState, binding: Binding, message: string, ctx: Context): void {
   const { item } = binding;
   state.bindings.delete(item.key);
   state.cache.forgetPod(item.key);
@@ -208,7 +208,7 @@ function giveUp(state: SchedulerState, binding: Binding, message: string, ctx: C
     write?.resource === BINDING && !binding.waitsForVolumes
       ? 'binding rejected: running Bind plugin "DefaultBinder"'
       : `running PreBind plugin "${isClaimWrite(write) && !binding.waitsForVolumes ? 'DynamicResources' : 'VolumeBinding'}"`;
-  failed(
+  handleFailure(
     state,
     item,
     { reason: 'SchedulerError', message: `${plugin}: ${message}`, unschedulablePlugins: [], nominate: undefined },

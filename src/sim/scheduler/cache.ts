@@ -129,7 +129,7 @@ export class SchedulerCache {
 
   /** Counts `pod` on `nodeName` before the API server has heard of it. */
   assumePod(pod: Pod, nodeName: string): void {
-    this.place(pod, nodeName, true);
+    this.storePod(pod, nodeName, true);
   }
 
   /** Takes an assumed pod back, because binding failed. */
@@ -143,7 +143,7 @@ export class SchedulerCache {
 
   /** A pod with spec.nodeName was seen: added, confirmed after assume, or updated. */
   setPod(pod: Pod): void {
-    this.place(pod, pod.spec?.nodeName ?? '', false);
+    this.storePod(pod, pod.spec?.nodeName ?? '', false);
   }
 
   removePod(key: string): void {
@@ -190,12 +190,12 @@ export class SchedulerCache {
     return this.#podGroups;
   }
 
-  private place(pod: Pod, nodeName: string, assumed: boolean): void {
+  private storePod(pod: Pod, nodeName: string, assumed: boolean): void {
     const known = this.pods.get(keyOf(pod));
     const info = podInfoOf(pod, known?.info);
     if (known !== undefined) {
       if (known.info === info && known.nodeName === nodeName && known.assumed === assumed) return;
-      if (known.nodeName === nodeName && countsTheSame(known.info, info) && this.writable(nodeName).replacePod(known.info, info)) {
+      if (known.nodeName === nodeName && hasSameAccounting(known.info, info) && this.writable(nodeName).replacePod(known.info, info)) {
         this.pods.set(info.key, { info, nodeName, assumed });
         return;
       }
@@ -215,7 +215,7 @@ export class SchedulerCache {
       this.slots.set(name, slot);
       this.infos.push(new NodeInfo(name, slot, this.owner));
     }
-    this.touch(slot);
+    this.bumpVersion(slot);
     let info = this.at(slot);
     if (info.owner !== this.owner) {
       info = info.clone(this.owner);
@@ -224,7 +224,7 @@ export class SchedulerCache {
     return info;
   }
 
-  private touch(slot: number): void {
+  private bumpVersion(slot: number): void {
     if (slot >= this.#versions.length) {
       const versions = new Float64Array(Math.max(slot + 1, 2 * this.#versions.length));
       versions.set(this.#versions);
@@ -249,7 +249,7 @@ export class SchedulerCache {
 }
 
 /** Whether an update leaves resource accounting unchanged, as most status updates do. */
-function countsTheSame(a: PodInfo, b: PodInfo): boolean {
+function hasSameAccounting(a: PodInfo, b: PodInfo): boolean {
   return (
     a.requests === b.requests &&
     a.nonZero === b.nonZero &&

@@ -27,7 +27,7 @@ function onPod(state: SchedulerState, { type, object, old }: Change, ctx: Contex
   const pod = object as Pod;
   const before = old as Pod | undefined;
   if (pod.spec?.resourceClaims !== undefined) watchDevices(state, ctx);
-  if (type === 'deleted') return podGone(state, before ?? pod, ctx);
+  if (type === 'deleted') return onPodDeleted(state, before ?? pod, ctx);
   if (isAssigned(pod)) return podAssigned(state, pod, before, ctx);
   if (state.cache.isAssumed(keyOf(pod)) || !state.frameworkFor(pod)) return;
   nominate(state, pod);
@@ -54,11 +54,11 @@ function podAssigned(state: SchedulerState, pod: Pod, before: Pod | undefined, c
   }
   state.cache.setPod(pod);
   if (!before || wasWaiting) return wake(state, objectEvent('AssignedPod', 'Add'), undefined, pod, ctx);
-  if (!state.queue.listens) return;
+  if (!state.queue.needsEvents) return;
   for (const event of podUpdateEvents(before, pod)) wake(state, event, before, pod, ctx);
 }
 
-function podGone(state: SchedulerState, pod: Pod, ctx: Context): void {
+function onPodDeleted(state: SchedulerState, pod: Pod, ctx: Context): void {
   const key = keyOf(pod);
   state.nominator.delete(key);
   if (isAssigned(pod)) {
@@ -77,13 +77,13 @@ function onNode(state: SchedulerState, { type, object, old }: Change, ctx: Conte
   }
   state.cache.setNode(node);
   if (!old) return wake(state, objectEvent('Node', 'Add'), undefined, node, ctx);
-  if (!state.queue.listens) return;
+  if (!state.queue.needsEvents) return;
   for (const event of nodeUpdateEvents(old as Node, node)) wake(state, event, old, node, ctx);
 }
 
 function onOther(state: SchedulerState, { informer, type, object, old }: Change, ctx: Context): void {
-  state.listers.changed(informer);
-  if (informer === 'resourceclaims') state.assumedClaims.seen(object as ResourceResourceClaim, type === 'deleted');
+  state.listers.invalidate(informer);
+  if (informer === 'resourceclaims') state.assumedClaims.observe(object as ResourceResourceClaim, type === 'deleted');
   const resource = EVENT_RESOURCES.get(informer);
   if (!resource) return;
   const after = type === 'deleted' ? undefined : object;

@@ -24,7 +24,7 @@ export interface Failure {
  * Models handleSchedulingFailure: requeue, nomination, FailedScheduling event, PodScheduled condition. True if the condition is
  * being written; `tag` comes with the answer.
  */
-export function failed(state: SchedulerState, item: QueuedPod, failure: Failure, tag: Tag, ctx: Context): boolean {
+export function handleFailure(state: SchedulerState, item: QueuedPod, failure: Failure, tag: Tag, ctx: Context): boolean {
   const known = state.client.informer('pods').get(item.key) as Pod | undefined;
   const current = known?.metadata.uid === item.pod.metadata.uid ? known : undefined;
   if (!current || current.spec?.nodeName) {
@@ -37,14 +37,14 @@ export function failed(state: SchedulerState, item: QueuedPod, failure: Failure,
   else if (failure.nominate === '') state.nominator.delete(item.key);
   recordEvent(
     state,
-    { regarding: current, type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: truncated(failure.message) },
+    { regarding: current, type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note: truncateMessage(failure.message) },
     ctx,
   );
   return patchCondition(state, current, failure, tag, ctx);
 }
 
 /** Event notes hold 1024 bytes (truncateMessage). */
-function truncated(message: string): string {
+function truncateMessage(message: string): string {
   const max = 1024;
   const suffix = ' ...';
   return message.length <= max ? message : message.slice(0, max - suffix.length) + suffix;

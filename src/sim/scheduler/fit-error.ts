@@ -12,7 +12,7 @@ export interface FitErrorInput {
 }
 
 /** Counts equal statuses. */
-export function countRefusals(refusals: readonly Status[]): Map<Status, number> {
+export function countRejections(refusals: readonly Status[]): Map<Status, number> {
   const counts = new Map<Status, number>();
   for (const refusal of refusals) counts.set(refusal, (counts.get(refusal) ?? 0) + 1);
   return counts;

@@ -91,7 +91,7 @@ export class InformerListers implements Listers {
     return list as readonly ApiObject[] as readonly ListedKinds[K][];
   }
 
-  changed(kind: string): void {
+  invalidate(kind: string): void {
     for (const id of this.lists.keys()) if (id === kind || id.startsWith(`${kind} `)) this.lists.delete(id);
   }
 

@@ -36,7 +36,7 @@ export class LazyHeap<T extends Keyed> {
   set(item: T, less: Less<T>): void {
     this.live.set(item.key, item);
     this.heap.push(item);
-    this.rise(this.heap.length - 1, less);
+    this.siftUp(this.heap.length - 1, less);
     if (this.heap.length > 2 * this.live.size + 16) this.compact(less);
   }
 
@@ -65,17 +65,17 @@ export class LazyHeap<T extends Keyed> {
   /** Drops replaced and removed items when they have become the majority. */
   private compact(less: Less<T>): void {
     this.heap = this.heap.filter((item) => this.live.get(item.key) === item);
-    for (let i = (this.heap.length >> 1) - 1; i >= 0; i--) this.sink(i, less);
+    for (let i = (this.heap.length >> 1) - 1; i >= 0; i--) this.siftDown(i, less);
   }
 
   private dropTop(less: Less<T>): void {
     const last = this.heap.pop();
     if (last === undefined || this.heap.length === 0) return;
     this.heap[0] = last;
-    this.sink(0, less);
+    this.siftDown(0, less);
   }
 
-  private rise(from: number, less: Less<T>): void {
+  private siftUp(from: number, less: Less<T>): void {
     let i = from;
     const item = this.heap[i];
     if (item === undefined) return;
@@ -89,7 +89,7 @@ export class LazyHeap<T extends Keyed> {
     this.heap[i] = item;
   }
 
-  private sink(from: number, less: Less<T>): void {
+  private siftDown(from: number, less: Less<T>): void {
     let i = from;
     const item = this.heap[i];
     if (item === undefined) return;

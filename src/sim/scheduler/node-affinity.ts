@@ -2,7 +2,7 @@
 // (component-helpers nodeaffinity.RequiredNodeAffinity).
 import type { Node, NodeSelectorTerm, Pod } from '../api/generated/types.ts';
 import { matchesNodeSelector, matchesNodeSelectorTerm } from '../api/selectors.ts';
-import type { Collision } from './framework/attempt.ts';
+import type { FilterConflict } from './framework/attempt.ts';
 import { labelPath } from './framework/plugin.ts';
 
 export function hasRequiredNodeAffinity(pod: Pod): boolean {
@@ -14,7 +14,7 @@ export function hasRequiredNodeAffinity(pod: Pod): boolean {
 const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
 
 /** Returns the first failing requirement of a node selector term. */
-function termCollisions(term: NodeSelectorTerm, path: string, node: Node): readonly Collision[] {
+function termCollisions(term: NodeSelectorTerm, path: string, node: Node): readonly FilterConflict[] {
   const { labels, name = '' } = node.metadata;
   for (const list of ['matchExpressions', 'matchFields'] as const) {
     for (const [i, requirement] of (term[list] ?? []).entries()) {
@@ -35,7 +35,7 @@ function termCollisions(term: NodeSelectorTerm, path: string, node: Node): reado
 }
 
 /** Lists the nodeSelector entries and required affinity terms that the node fails. */
-export function affinityCollisions(pod: Pod, node: Node): readonly Collision[] {
+export function affinityCollisions(pod: Pod, node: Node): readonly FilterConflict[] {
   const labels = node.metadata.labels ?? {};
   const selectors = Object.entries(pod.spec?.nodeSelector ?? {})
     .filter(([key, value]) => labels[key] !== value)

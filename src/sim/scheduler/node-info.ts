@@ -65,13 +65,13 @@ export class NodeInfo {
 
   clone(owner: Owner): NodeInfo {
     const copy = new NodeInfo(this.name, this.slot, owner);
-    copy.become(this);
+    copy.copyFrom(this);
     copy.owner = owner;
     return copy;
   }
 
   /** Turns this into a copy of `other` without allocating, so that a simulation can visit many nodes with one object. */
-  become(other: NodeInfo): void {
+  copyFrom(other: NodeInfo): void {
     this.name = other.name;
     this.slot = other.slot;
     this.node = other.node;

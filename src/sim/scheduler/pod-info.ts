@@ -141,7 +141,7 @@ function intern(resources: Resources): Resources {
 }
 
 /** Fields derived from the spec and labels, which status updates do not change. */
-type Derived = Pick<
+type DerivedFields = Pick<
   PodInfo,
   | 'requests'
   | 'nonZero'
@@ -158,7 +158,7 @@ type Derived = Pick<
 >;
 
 /** Whether the pod has changed only in status fields that scheduling ignores. */
-function followsFrom(before: PodInfo, pod: Pod): boolean {
+function isIrrelevantUpdate(before: PodInfo, pod: Pod): boolean {
   const { spec, metadata } = pod;
   return (
     before.pod.spec === spec &&
@@ -169,7 +169,7 @@ function followsFrom(before: PodInfo, pod: Pod): boolean {
   );
 }
 
-function derive(pod: Pod): Derived {
+function derive(pod: Pod): DerivedFields {
   const namespace = pod.metadata.namespace ?? '';
   const { podAffinity, podAntiAffinity } = pod.spec?.affinity ?? {};
   const labels = pod.metadata.labels ?? NO_LABELS;
@@ -192,7 +192,7 @@ function derive(pod: Pod): Derived {
 
 function build(pod: Pod, before: PodInfo | undefined): PodInfo {
   const startTime = pod.status?.startTime;
-  const known: Derived = before && followsFrom(before, pod) ? before : derive(pod);
+  const known: DerivedFields = before && isIrrelevantUpdate(before, pod) ? before : derive(pod);
   return {
     priority: pod.spec?.priority ?? 0,
     startTimeUs: startTime === undefined ? undefined : parseTime(startTime),
@@ -241,7 +241,7 @@ export function schedulingPart(spec: PodSpec | undefined): object | undefined {
     containers: spec.containers.map(schedulingContainer),
     initContainers: spec.initContainers?.map(schedulingContainer),
     ephemeralContainers: undefined,
-    volumes: spec.volumes?.filter(isForeign),
+    volumes: spec.volumes?.filter(isExternalVolume),
   });
 }
 
@@ -250,7 +250,7 @@ function schedulingContainer({ image, resources, ports, restartPolicy }: Contain
 }
 
 /** Whether a volume uses external storage, rather than a directory that the kubelet populates. */
-function isForeign({ projected, configMap, secret, downwardAPI, emptyDir }: Volume): boolean {
+function isExternalVolume({ projected, configMap, secret, downwardAPI, emptyDir }: Volume): boolean {
   return !projected && !configMap && !secret && !downwardAPI && !emptyDir;
 }
 

@@ -20,7 +20,7 @@ function sortByImportance(pods: PodInfo[], unixUs: number): void {
   pods.sort((a, b) => b.priority - a.priority || startOf(a, unixUs) - startOf(b, unixUs));
 }
 
-function covers(budget: PodDisruptionBudget, info: PodInfo): boolean {
+function budgetSelects(budget: PodDisruptionBudget, info: PodInfo): boolean {
   if (budget.metadata.namespace !== info.namespace) return false;
   const selector = selectorOf(budget.spec?.selector);
   // Here an empty selector covers no pod, and a pod that is already being disrupted counts no more.
@@ -39,7 +39,7 @@ function splitByBudgets(
   for (const info of pods) {
     let violates = false;
     for (const budget of Object.keys(info.labels).length > 0 ? budgets : []) {
-      if (!covers(budget, info)) continue;
+      if (!budgetSelects(budget, info)) continue;
       const left = (allowed.get(budget) ?? 0) - 1;
       allowed.set(budget, left);
       if (left < 0) violates = true;
@@ -64,7 +64,7 @@ export function selectVictims(
   const potential: PodInfo[] = [];
   for (const info of original.pods) if (info.priority < pod.priority) potential.push(info);
   if (potential.length === 0) return noVictims;
-  node.become(original);
+  node.copyFrom(original);
   for (const info of potential) context.removePod(info, node);
   const refusal = context.filter(node);
   if (refusal !== undefined) {
@@ -75,9 +75,9 @@ export function selectVictims(
   const { violating, others } = budgets.length === 0 ? { violating: NO_PODS, others: potential } : splitByBudgets(potential, budgets);
   const victims: PodInfo[] = [];
   const reprieved: PodInfo[] = [];
-  for (const info of violating) (staysIn(context, info, node) ? reprieved : victims).push(info);
+  for (const info of violating) (reprievePod(context, info, node) ? reprieved : victims).push(info);
   const pdbViolations = victims.length;
-  for (const info of others) (staysIn(context, info, node) ? reprieved : victims).push(info);
+  for (const info of others) (reprievePod(context, info, node) ? reprieved : victims).push(info);
   for (const info of victims) context.addPod(info, node);
   if (violating.length > 0 && others.length > 0) sortByImportance(victims, handle.unixUs);
   return candidate(node.name, victims, reprieved, pdbViolations);
@@ -101,7 +101,7 @@ function candidate(node: string, pods: readonly PodInfo[], reprieved: readonly P
 }
 
 /** Puts a pod back if the new one still fits beside it. */
-function staysIn(context: PostFilterContext, info: PodInfo, node: NodeInfo): boolean {
+function reprievePod(context: PostFilterContext, info: PodInfo, node: NodeInfo): boolean {
   context.addPod(info, node);
   if (context.filter(node) === undefined) return true;
   context.removePod(info, node);

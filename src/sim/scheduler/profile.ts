@@ -1,6 +1,6 @@
 // Builds a profile from plugin names, extension points and weights.
 import type { EnabledPlugins, ExtensionPoint } from './framework/framework.ts';
-import { Framework, givesScores } from './framework/framework.ts';
+import { Framework, isScorePlugin } from './framework/framework.ts';
 import type { Plugin } from './framework/plugin.ts';
 import type { PluginArgs } from './plugin-args.ts';
 import { DEFAULT_PLUGIN_ARGS } from './plugin-args.ts';
@@ -21,8 +21,8 @@ export const EXTENSION_POINTS: readonly ExtensionPoint[] = [
 ];
 
 /** Whether the plugin has something to do at that extension point. */
-export function takesPartIn(plugin: Plugin, point: ExtensionPoint): boolean {
-  if (point === 'score') return givesScores(plugin);
+export function implementsPoint(plugin: Plugin, point: ExtensionPoint): boolean {
+  if (point === 'score') return isScorePlugin(plugin);
   return plugin[point === 'queueSort' ? 'less' : point] !== undefined;
 }
 
@@ -42,7 +42,9 @@ export function pluginSetOf(at: (point: ExtensionPoint) => readonly EnabledPlugi
 /** The default plugins, each at every extension point that it has. */
 function defaultPluginSet(): PluginSet {
   const plugins = PLUGINS.map((registration) => ({ ...registration, plugin: registration.create(DEFAULT_PLUGIN_ARGS) }));
-  return pluginSetOf((point) => plugins.filter(({ plugin }) => takesPartIn(plugin, point)).map(({ name, weight }) => ({ name, weight })));
+  return pluginSetOf((point) =>
+    plugins.filter(({ plugin }) => implementsPoint(plugin, point)).map(({ name, weight }) => ({ name, weight })),
+  );
 }
 
 /** Instantiates a profile's plugins once each and wires them up. Names must be those of known plugins. */

@@ -5,7 +5,7 @@ import { CowMap } from '../../base/cow-map.ts';
 import type { Pod } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
 import type { MessageId } from '../kernel/actor.ts';
-import type { Refusal } from './framework/attempt.ts';
+import type { NodeRejection } from './framework/attempt.ts';
 import type { ClusterEvent, EventRegistration } from './framework/events.ts';
 import { Action, eventMatches } from './framework/events.ts';
 import type { Framework } from './framework/framework.ts';
@@ -41,7 +41,7 @@ export interface QueuedPod {
   readonly unschedulablePlugins: readonly string[];
   readonly pendingPlugins: readonly string[];
   /** The PreEnqueue plugin that keeps it out. */
-  readonly gatedBy: Refusal | undefined;
+  readonly gatedBy: NodeRejection | undefined;
   /** The event that queued or requeued the pod, and the message that delivered it. A backoff changes neither. */
   readonly wokenBy: string;
   readonly causedBy: MessageId;
@@ -70,7 +70,7 @@ export interface QueueContext {
   frameworkOf(schedulerName: string): Framework | undefined;
 }
 
-export type Place = 'active' | 'backoff' | 'unschedulable';
+export type SubQueue = 'active' | 'backoff' | 'unschedulable';
 type Strategy = 'skip' | 'afterBackoff' | 'immediately';
 
 interface InFlightEvent {
@@ -124,10 +124,10 @@ interface FromMissed {
   readonly strategy: Strategy;
   readonly missed: InFlightEvent | undefined;
 }
-const NOTHING_MISSED: FromMissed = { strategy: 'skip', missed: undefined };
+const NO_MISSED_EVENTS: FromMissed = { strategy: 'skip', missed: undefined };
 const AFTER_ERROR: FromMissed = { strategy: 'afterBackoff', missed: undefined };
 
-function woken(item: QueuedPod, wokenBy: string, causedBy: MessageId): QueuedPod {
+function markWoken(item: QueuedPod, wokenBy: string, causedBy: MessageId): QueuedPod {
   return { ...item, wokenBy, causedBy, backoff: 'none' };
 }
 
@@ -171,7 +171,7 @@ export class SchedulingQueue {
     return [...this.unschedulable.values()];
   }
 
-  find(key: string): { readonly place: Place; readonly item: QueuedPod } | undefined {
+  find(key: string): { readonly place: SubQueue; readonly item: QueuedPod } | undefined {
     const active = this.active.get(key);
     if (active !== undefined) return { place: 'active', item: active };
     const backoff = this.backoff.get(key) ?? this.errorBackoff.get(key);
@@ -206,12 +206,12 @@ export class SchedulingQueue {
   // ---- pod updates ----
 
   /** A new pod without a node. */
-  add(pod: Pod, ctx: QueueContext): Place {
+  add(pod: Pod, ctx: QueueContext): SubQueue {
     return this.toActive(this.newItem(pod, ctx), ctx);
   }
 
   /** A waiting pod has changed; it may be schedulable now. Returns where it is, undefined when it is being scheduled. */
-  update(before: Pod, after: Pod, ctx: QueueContext): Place | undefined {
+  update(before: Pod, after: Pod, ctx: QueueContext): SubQueue | undefined {
     const { key } = podInfoOf(after, podInfoOf(before));
     const events = podUpdateEvents(before, after);
     if (this.inFlight.has(key)) {
@@ -227,7 +227,7 @@ export class SchedulingQueue {
       this.unschedulable.set(key, item);
       for (const event of events) {
         const strategy = this.worthRequeuing(item, event, before, after, ctx);
-        if (strategy !== 'skip') return this.requeue(woken(item, event.label, ctx.messageId), strategy, ctx);
+        if (strategy !== 'skip') return this.requeue(markWoken(item, event.label, ctx.messageId), strategy, ctx);
       }
     }
     return found.place;
@@ -265,11 +265,11 @@ export class SchedulingQueue {
   }
 
   /** Requeues a pod after a failed attempt, considering events that arrived during it (AddUnschedulableIfNotPresent). */
-  addUnschedulable(attempted: QueuedPod, rejection: Rejection, ctx: QueueContext): Place {
+  addUnschedulable(attempted: QueuedPod, rejection: Rejection, ctx: QueueContext): SubQueue {
     const { unschedulablePlugins, pendingPlugins } = rejection;
     const isError = unschedulablePlugins.length === 0 && pendingPlugins.length === 0;
     const item: QueuedPod = {
-      ...woken(attempted, 'ScheduleAttemptFailure', ctx.messageId),
+      ...markWoken(attempted, 'ScheduleAttemptFailure', ctx.messageId),
       unschedulablePlugins,
       pendingPlugins,
       timestampUs: ctx.unixUs,
@@ -278,13 +278,13 @@ export class SchedulingQueue {
     };
     const { strategy, missed } = isError ? AFTER_ERROR : this.strategyFromMissedEvents(item, ctx);
     this.done(item.key);
-    return this.requeue(missed ? woken(item, missed.event.label, missed.messageId) : item, strategy, ctx);
+    return this.requeue(missed ? markWoken(item, missed.event.label, missed.messageId) : item, strategy, ctx);
   }
 
   // ---- cluster events and timers ----
 
   /** Whether events matter: some pod is unschedulable or in flight. */
-  get listens(): boolean {
+  get needsEvents(): boolean {
     return this.inFlight.size > 0 || this.unschedulable.size > 0;
   }
 
@@ -297,7 +297,7 @@ export class SchedulingQueue {
       if (item.gatedBy !== undefined && !gateListensTo(item, event, ctx)) continue;
       const strategy = this.worthRequeuing(item, event, before, after, ctx);
       if (strategy === 'skip') continue;
-      if (this.requeue(woken(item, event.label, ctx.messageId), strategy, ctx) !== 'unschedulable') moved.push(item.key);
+      if (this.requeue(markWoken(item, event.label, ctx.messageId), strategy, ctx) !== 'unschedulable') moved.push(item.key);
     }
     return moved;
   }
@@ -321,7 +321,7 @@ export class SchedulingQueue {
     const moved: string[] = [];
     for (const item of this.unschedulablePods()) {
       if (item.gatedBy !== undefined || ctx.unixUs - item.timestampUs <= MAX_UNSCHEDULABLE_US) continue;
-      this.requeue(woken(item, UNSCHEDULABLE_TIMEOUT.label, ctx.messageId), 'afterBackoff', ctx);
+      this.requeue(markWoken(item, UNSCHEDULABLE_TIMEOUT.label, ctx.messageId), 'afterBackoff', ctx);
       moved.push(item.key);
     }
     return moved;
@@ -372,7 +372,7 @@ export class SchedulingQueue {
     return item.gatedBy === undefined ? item : { ...item, gatedBy: undefined };
   }
 
-  private toActive(wanted: QueuedPod, ctx: QueueContext): Place {
+  private toActive(wanted: QueuedPod, ctx: QueueContext): SubQueue {
     const item = this.gate(wanted, ctx);
     this.remove(item.key);
     if (item.gatedBy !== undefined) {
@@ -383,7 +383,7 @@ export class SchedulingQueue {
     return 'active';
   }
 
-  private requeue(wanted: QueuedPod, strategy: Strategy, ctx: QueueContext): Place {
+  private requeue(wanted: QueuedPod, strategy: Strategy, ctx: QueueContext): SubQueue {
     if (strategy === 'skip') {
       this.unschedulable.set(wanted.key, wanted);
       return 'unschedulable';
@@ -399,7 +399,7 @@ export class SchedulingQueue {
   /** Picks the deciding event among those during the attempt: the first that requeues at once, else the first that requeues. */
   private strategyFromMissedEvents(item: QueuedPod, ctx: QueueContext): FromMissed {
     const first = this.inFlight.get(item.key);
-    let best: FromMissed = NOTHING_MISSED;
+    let best: FromMissed = NO_MISSED_EVENTS;
     for (let i = (first ?? Infinity) - this.firstEvent; i < this.events.length; i++) {
       const missed = this.events[i];
       if (missed === undefined) continue;
@@ -435,25 +435,25 @@ export class SchedulingQueue {
 }
 
 const TAINTS_CHANGED: EventRegistration = { resource: 'Node', action: Action.UpdateNodeTaint };
-const registered = new WeakMap<Plugin, readonly EventRegistration[]>();
+const registrationCache = new WeakMap<Plugin, readonly EventRegistration[]>();
 
 /** Returns the events that a plugin registers; undefined means all. As in the real scheduler, NodeAdd implies taint updates. */
 function registrationsOf(plugin: Plugin): readonly EventRegistration[] | undefined {
   const { events } = plugin;
-  const known = registered.get(plugin);
+  const known = registrationCache.get(plugin);
   if (events === undefined || known) return known;
   const ofNodes = events.reduce((all, { resource, action }) => (resource === 'Node' ? all | action : all), 0);
   const all = (ofNodes & Action.Add) !== 0 && (ofNodes & Action.UpdateNodeTaint) === 0 ? [...events, TAINTS_CHANGED] : events;
-  registered.set(plugin, all);
+  registrationCache.set(plugin, all);
   return all;
 }
 
 const listeners = new WeakMap<Framework, Map<string, readonly Plugin[]>>();
-const NOBODY: readonly Plugin[] = [];
+const NO_PLUGINS: readonly Plugin[] = [];
 
 /** The profile's plugins that registered for such events, or for none in particular; worked out once per kind of event. */
 function listenersTo(event: ClusterEvent, framework: Framework | undefined): readonly Plugin[] {
-  if (framework === undefined) return NOBODY;
+  if (framework === undefined) return NO_PLUGINS;
   const known = listeners.get(framework) ?? new Map<string, readonly Plugin[]>();
   listeners.set(framework, known);
   const kind = `${event.resource} ${event.action}`;

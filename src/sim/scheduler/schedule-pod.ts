@@ -79,7 +79,7 @@ export function schedulePod(input: ScheduleInput): Attempt {
   const cycle = new Cycle(input.framework, handle, pod, tieBreaker, input.detail);
   const search = findFeasibleNodes(cycle, input);
   const { nextStartNodeIndex } = search;
-  const broken = (error: Status): Attempt => ({
+  const errorAttempt = (error: Status): Attempt => ({
     ...attempt,
     outcome: 'error',
     message: messageOf(error),
@@ -87,10 +87,10 @@ export function schedulePod(input: ScheduleInput): Attempt {
     detail: detailOf(cycle, search, undefined),
   });
   const error = search.failure ?? search.refusal;
-  if (error !== undefined && !isRejected(error)) return broken(error);
+  if (error !== undefined && !isRejected(error)) return errorAttempt(error);
   if (search.feasible.length === 0) return { ...attempt, ...unschedulable(cycle, search), nextStartNodeIndex };
   const choice = choose(cycle, search.feasible);
-  if ('code' in choice) return broken(choice);
+  if ('code' in choice) return errorAttempt(choice);
   return {
     pod: pod.key,
     uid: pod.uid,
@@ -101,7 +101,7 @@ export function schedulePod(input: ScheduleInput): Attempt {
     feasibleNodes: search.feasible.length,
     nextStartNodeIndex,
     writes: writesFor(cycle, choice.node),
-    unschedulablePlugins: pluginsThatRefused(cycle, search.refusal),
+    unschedulablePlugins: rejectingPlugins(cycle, search.refusal),
     detail: detailOf(cycle, search, choice),
     ...(choice.total !== undefined && { total: choice.total }),
     ...(choice.runnerUp && { runnerUp: choice.runnerUp }),
@@ -136,7 +136,7 @@ function nominatedNode(cycle: Cycle, filterRows: FilterRow[]): NodeInfo | undefi
   if (node === undefined) return undefined;
   const refusal = cycle.filter(node);
   if (refusal !== undefined) {
-    if (isRejected(refusal) && cycle.candidates !== undefined) blame(cycle, node, refusal, cycle.candidates);
+    if (isRejected(refusal) && cycle.candidates !== undefined) addNominatedRejection(cycle, node, refusal, cycle.candidates);
     return undefined;
   }
   if (cycle.detail) filterRows.push(filterRow(cycle, node, refusal));
@@ -144,9 +144,9 @@ function nominatedNode(cycle: Cycle, filterRows: FilterRow[]): NodeInfo | undefi
 }
 
 /** When PreFilter narrowed the search, the real scheduler also names the plugin that rejected the nominated node. */
-function blame(cycle: Cycle, node: NodeInfo, refusal: Status, candidates: ReadonlySet<string>): void {
+function addNominatedRejection(cycle: Cycle, node: NodeInfo, refusal: Status, candidates: ReadonlySet<string>): void {
   if (!cycle.narrowedBy.includes(refusal.plugin)) cycle.narrowedBy.push(refusal.plugin);
-  if (!candidates.has(node.name)) cycle.refuse(node, refusal);
+  if (!candidates.has(node.name)) cycle.rejectNode(node, refusal);
 }
 
 function candidateSlots(cycle: Cycle, names: ReadonlySet<string>): Int32Array {
@@ -169,7 +169,7 @@ function searchNodes(cycle: Cycle, input: ScheduleInput, filterRows: FilterRow[]
     const refusal = cycle.check(slot);
     if (cycle.detail) filterRows.push(filterRow(cycle, cache.at(slot), refusal));
     if (refusal === undefined) feasible[found++] = slot;
-    else if (isRejected(refusal)) cycle.refuse(cache.at(slot), refusal);
+    else if (isRejected(refusal)) cycle.rejectNode(cache.at(slot), refusal);
     else failure = status(refusal.plugin, 'Error', `running "${refusal.plugin}" filter plugin: ${messageOf(refusal)}`);
   }
   const nextStartNodeIndex = (input.startNodeIndex + looked) % cache.nodeCount;
@@ -181,7 +181,7 @@ function filterRow(cycle: Cycle, node: NodeInfo, refusal: Status | undefined): F
   return {
     node: node.name,
     plugins: cycle.verdicts(node),
-    ...(refusal !== undefined && { why: cycle.why(node) }),
+    ...(refusal !== undefined && { why: cycle.explainRejection(node) }),
     ...(refusal !== undefined && { first: { plugin: refusal.plugin, code: refusal.code, reasons: refusal.reasons } }),
     ...(nominated.length > 0 && { nominated }),
   };
@@ -197,7 +197,7 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
   if ('code' in active) return active;
   const totals = new Float64Array(feasible.length);
   const columns = scoreColumns(cycle, active, feasible, totals);
-  const { best, second } = leadersOf(totals);
+  const { best, second } = topScorers(totals);
   const winner = best[cycle.tieBreaker.pick(best.length, (index) => nodeAt(best[index] ?? 0).name)] ?? 0;
   const next = best.length === 1 ? second : best[0] === winner ? best[1] : best[0];
   const runnerUp = next === undefined ? undefined : { node: nodeAt(next).name, total: totals[next] ?? 0 };
@@ -211,7 +211,7 @@ function choose(cycle: Cycle, feasible: Int32Array): Choice | Status {
 }
 
 /** Returns the indices with the highest total, and the first index with the second highest, in node order. */
-function leadersOf(totals: Float64Array): { readonly best: readonly number[]; readonly second: number | undefined } {
+function topScorers(totals: Float64Array): { readonly best: readonly number[]; readonly second: number | undefined } {
   let best = [0];
   let highest = totals[0] ?? 0;
   let second: number | undefined;
@@ -260,11 +260,11 @@ function fillRawScores(cycle: Cycle, { plugin, state }: ActiveScore, feasible: I
   const { pod, handle } = cycle;
   const { cache } = handle;
   const memo = cycle.scoreMemo(plugin);
-  const ask = (slot: number): number => plugin.score?.(state, pod, slot, handle) ?? 0;
+  const scoreSlot = (slot: number): number => plugin.score?.(state, pod, slot, handle) ?? 0;
   for (let i = 0; i < scores.length; i++) {
     const slot = feasible[i] ?? -1;
     const version = cache.versionAt(slot);
-    scores[i] = memo === undefined ? ask(slot) : (memo.get(slot, version) ?? memo.set(slot, version, ask(slot)));
+    scores[i] = memo === undefined ? scoreSlot(slot) : (memo.get(slot, version) ?? memo.set(slot, version, scoreSlot(slot)));
   }
 }
 
@@ -303,10 +303,10 @@ function writesFor(cycle: Cycle, node: NodeInfo): readonly BindWrite[] {
 
 // ---- failure ----
 
-function pluginsThatRefused(cycle: Cycle, refusal: Status | undefined): readonly string[] {
+function rejectingPlugins(cycle: Cycle, refusal: Status | undefined): readonly string[] {
   const names = new Set(cycle.narrowedBy);
   if (refusal !== undefined) names.add(refusal.plugin);
-  for (const each of cycle.refusalCounts().keys()) names.add(each.plugin);
+  for (const each of cycle.rejectionCounts().keys()) names.add(each.plugin);
   names.delete('');
   return [...names].sort();
 }
@@ -318,7 +318,7 @@ function unschedulable(
   const fitError = fitErrorMessage({
     nodes: cycle.handle.cache.nodeCount,
     preFilterMessage: messageOf(search.refusal),
-    refusals: cycle.refusalCounts(),
+    refusals: cycle.rejectionCounts(),
     absent: cycle.absent,
   });
   const preemption = cycle.runPostFilter();
@@ -327,7 +327,7 @@ function unschedulable(
     evaluatedNodes: cycle.refused.length,
     fitError,
     message: preemption.message === '' ? fitError : `${fitError} ${preemption.message}`,
-    unschedulablePlugins: pluginsThatRefused(cycle, search.refusal),
+    unschedulablePlugins: rejectingPlugins(cycle, search.refusal),
     preemption,
     detail: detailOf(cycle, search, undefined),
   };

@@ -53,7 +53,7 @@ function nonZeroRequested(node: NodeInfo, resource: string): number {
 }
 
 /** Whether a resource counts for this pod on this node: it exists there, and an extended one is asked for. */
-function counts(resource: string, capacity: number, amount: number): boolean {
+function isResourceScored(resource: string, capacity: number, amount: number): boolean {
   return capacity !== 0 && (amount !== 0 || !isScalarResource(resource));
 }
 
@@ -75,7 +75,7 @@ export function fitScorer(strategy: ScoringStrategy): FitScorer {
         const { name, weight } = resources[i] ?? { name: '', weight: 0 };
         const amount = amounts[i] ?? 0;
         const capacity = node.allocatable(name);
-        if (!counts(name, capacity, amount)) continue;
+        if (!isResourceScored(name, capacity, amount)) continue;
         const score = ofResource(nonZeroRequested(node, name) + amount, capacity);
         // With RequestedToCapacityRatio, a resource that scores 0 is left out of the weighted average.
         if (byRatio && score <= 0) continue;
@@ -88,7 +88,7 @@ export function fitScorer(strategy: ScoringStrategy): FitScorer {
     explain: (node, amounts) =>
       resources.flatMap(({ name, weight }, i) => {
         const capacity = node.allocatable(name);
-        if (!counts(name, capacity, amounts[i] ?? 0)) return [];
+        if (!isResourceScored(name, capacity, amounts[i] ?? 0)) return [];
         const requested = nonZeroRequested(node, name) + (amounts[i] ?? 0);
         return [
           {
@@ -141,7 +141,7 @@ export function balanceScorer(resources: readonly ResourceSpec[]): BalanceScorer
       const name = resources[i]?.name ?? '';
       const amount = amounts[i] ?? 0;
       const capacity = node.allocatable(name);
-      if (!counts(name, capacity, amount)) continue;
+      if (!isResourceScored(name, capacity, amount)) continue;
       const used = node.requested(name);
       before[count] = Math.min(1, used / capacity);
       after[count] = Math.min(1, (used + amount) / capacity);
@@ -158,7 +158,7 @@ export function balanceScorer(resources: readonly ResourceSpec[]): BalanceScorer
       const count = measure(node, amounts);
       const shares = resources.flatMap(({ name }, i) => {
         const [wanted, capacity] = [amounts[i] ?? 0, node.allocatable(name)];
-        return counts(name, capacity, wanted)
+        return isResourceScored(name, capacity, wanted)
           ? [{ code: 'share', params: { resource: name, used: node.requested(name), wanted, capacity } }]
           : [];
       });

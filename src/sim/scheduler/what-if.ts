@@ -11,7 +11,7 @@ import { schedulePod } from './schedule-pod.ts';
 import type { SchedulerState } from './state.ts';
 
 /** Changes to apply. Anything omitted stays as it was. */
-export interface Edits {
+export interface SchedulingEdits {
   readonly pod?: Pod | undefined;
   /** Replacement nodes. A node with a new name is added. */
   readonly nodes: readonly Node[];
@@ -22,10 +22,10 @@ export interface Edits {
   readonly disabled: readonly string[];
 }
 
-export const NO_EDITS: Edits = { nodes: [], weights: {}, disabled: [] };
+export const NO_EDITS: SchedulingEdits = { nodes: [], weights: {}, disabled: [] };
 
 /** The scheduler just before one of its cycles. `state` is only read. */
-export interface Moment {
+export interface CycleSnapshot {
   readonly state: SchedulerState;
   readonly pod: Pod;
   readonly random: Prng;
@@ -34,18 +34,18 @@ export interface Moment {
 }
 
 /** The pod is gated or no profile serves it. Names the responsible field and the reason. */
-export interface NotTried {
+export interface SkippedAttempt {
   readonly field: string;
   readonly message: string;
 }
 
 /** Re-runs the decision with the detailed table. Leaves `moment` unchanged, so that it can be reused. */
-export function decideAgain(moment: Moment, edits: Edits): Attempt | NotTried {
+export function replayDecision(moment: CycleSnapshot, edits: SchedulingEdits): Attempt | SkippedAttempt {
   const { unixUs } = moment;
   const state = moment.state.clone();
   const pod = edits.pod ?? moment.pod;
   for (const node of edits.nodes) state.cache.setNode(node);
-  state.reconfigure(edited(edits.configuration ?? state.configuration, edits));
+  state.reconfigure(applyEdits(edits.configuration ?? state.configuration, edits));
   const framework = state.frameworkFor(pod);
   if (!framework) return { field: 'spec.schedulerName', message: `no profile is called ${pod.spec?.schedulerName ?? ''}` };
   for (const plugin of framework.preEnqueue) {
@@ -68,14 +68,14 @@ export function decideAgain(moment: Moment, edits: Edits): Attempt | NotTried {
 /** Plugins at these extension points cannot be disabled, because nothing replaces them. */
 const INDISPENSABLE: ReadonlySet<string> = new Set(['queueSort', 'bind']);
 
-function edited(configuration: SchedulerConfiguration, { weights, disabled }: Edits): SchedulerConfiguration {
+function applyEdits(configuration: SchedulerConfiguration, { weights, disabled }: SchedulingEdits): SchedulerConfiguration {
   if (Object.keys(weights).length === 0 && disabled.length === 0) return configuration;
   const off = new Set(disabled);
   const profile = (old: SchedulerProfile): SchedulerProfile => ({ ...old, plugins: editedSet(old.plugins, weights, off) });
   return { ...configuration, profiles: configuration.profiles.map(profile) };
 }
 
-function editedSet(set: PluginSet, weights: Edits['weights'], off: ReadonlySet<string>): PluginSet {
+function editedSet(set: PluginSet, weights: SchedulingEdits['weights'], off: ReadonlySet<string>): PluginSet {
   return pluginSetOf((point) => {
     const kept = INDISPENSABLE.has(point) ? set[point] : set[point].filter(({ name }) => !off.has(name));
     if (point !== 'score') return kept;

@@ -1,7 +1,7 @@
 // Messages between the API server and its clients. All verbs share one request shape, which keeps the hot path monomorphic.
 import type { JsonObject } from '../api/generated/types.ts';
 import type { ApiObject } from '../api/meta.ts';
-import type { HttpAsked } from './http.ts';
+import type { RawHttpRequest } from './http.ts';
 import type { Status } from '../api/status.ts';
 import type { ActorId, Body } from '../kernel/actor.ts';
 import type { LogOptions, StreamSent, TerminalOptions } from './streams.ts';
@@ -53,7 +53,7 @@ export interface RequestOptions {
   readonly command?: readonly string[];
   readonly streams?: TerminalOptions;
   /** For pods/proxy and services/proxy: the HTTP request to forward to the pod. */
-  readonly proxied?: HttpAsked;
+  readonly proxied?: RawHttpRequest;
   /** An error found while parsing the HTTP request. It is returned only after authorization passes and the path is found. */
   readonly refusal?: Status;
 }

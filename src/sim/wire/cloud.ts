@@ -8,7 +8,7 @@ interface Call<T extends string> {
 }
 /** Answers 404 if there is none. */
 export type GetLoadBalancer = Call<'get-load-balancer'>;
-/** Creates or updates the load balancer. The response body is a `Balanced`. */
+/** Creates or updates the load balancer. The response body is a `LoadBalancerStatusResult`. */
 export interface EnsureLoadBalancer extends Call<'ensure-load-balancer'> {
   /** `namespace/name` */
   readonly service: string;
@@ -23,7 +23,7 @@ export interface UpdateLoadBalancer extends Call<'update-load-balancer'> {
 export type DeleteLoadBalancer = Call<'delete-load-balancer'>;
 export type LoadBalancerCall = GetLoadBalancer | EnsureLoadBalancer | UpdateLoadBalancer | DeleteLoadBalancer;
 
-export interface Balanced {
+export interface LoadBalancerStatusResult {
   readonly address: string;
 }
 

@@ -3,7 +3,7 @@ import type { HostAlias, Sysctl } from '../api/generated/types.ts';
 import type { QosClass } from '../api/qos.ts';
 import type { DeviceClaimReference } from './dra.ts';
 import type { PodStorage } from './machine.ts';
-import type { Mount, UserView } from './files.ts';
+import type { Mount, ProcessUser } from './files.ts';
 import type { Request, Response } from './rpc.ts';
 
 /** The ids of the Linux namespaces that the pause container of a sandbox holds open. */
@@ -65,7 +65,7 @@ export interface RuntimeImage {
 }
 
 /** The pod settings that the runtime needs to create a sandbox. */
-export interface PodSandboxConfig extends SandboxDemands {
+export interface PodSandboxConfig extends SandboxRequirements {
   readonly podUid: string;
   /** The pod's labels. */
   readonly labels: Readonly<Record<string, string>>;
@@ -350,7 +350,7 @@ export interface PodNames {
 }
 
 export interface Privileges {
-  readonly user: UserView;
+  readonly user: ProcessUser;
   /** Root's capabilities, as a bit mask by Linux capability number. Absent: the default set. */
   readonly capabilities?: number;
   /** allowPrivilegeEscalation: false */
@@ -366,7 +366,7 @@ export interface Privileges {
 }
 
 /** Sandbox settings that the runtime may reject. */
-export interface SandboxDemands {
+export interface SandboxRequirements {
   /** The handler of the pod's RuntimeClass. Absent: the runtime's default. */
   readonly runtimeHandler?: string;
   /** The value of runAsGroup when it is set without runAsUser. */

@@ -24,7 +24,7 @@ export interface FileEvent {
 }
 
 /** Orders events by time, then by process, so that all readers see the same order within one microsecond. */
-export function inOrder(a: FileEvent, b: FileEvent): number {
+export function compareFileEvents(a: FileEvent, b: FileEvent): number {
   return a.unixUs - b.unixUs || (a.by === b.by ? 0 : a.by < b.by ? -1 : 1);
 }
 
@@ -58,9 +58,9 @@ export interface Mount {
 export const NO_FILES: readonly FileEvent[] = [];
 
 /** Collapses a history of events into one event per path. */
-export function folded(events: readonly FileEvent[]): readonly FileEvent[] {
+export function collapseEvents(events: readonly FileEvent[]): readonly FileEvent[] {
   const last = new Map<string, FileEvent>();
-  for (const event of events.toSorted(inOrder)) {
+  for (const event of events.toSorted(compareFileEvents)) {
     const old = event.adds ? last.get(event.path) : undefined;
     const before = old?.content ?? '';
     const content = before === '' ? event.content : before + (event.content ?? '');
@@ -76,7 +76,7 @@ export function folded(events: readonly FileEvent[]): readonly FileEvent[] {
   return [...last.values()];
 }
 
-export interface UserView {
+export interface ProcessUser {
   readonly uid: number;
   readonly gid: number;
   readonly supplementalGroups: readonly number[];

@@ -1,6 +1,6 @@
 // An HTTP request carried inside another message.
 
-export interface HttpAsked {
+export interface RawHttpRequest {
   readonly method: string;
   readonly path: string;
   readonly version: string;

@@ -1,6 +1,6 @@
 // Connections and DNS queries between processes, network plugins and container runtimes.
 import type { ActorId } from '../kernel/actor.ts';
-import type { HttpAsked } from './http.ts';
+import type { RawHttpRequest } from './http.ts';
 import type { PullImageRequest, RemoveContainerRequest, StopContainerRequest } from './cri.ts';
 import type { ServiceName } from './machine.ts';
 import type { Request } from './rpc.ts';
@@ -15,11 +15,11 @@ export interface Dial {
   /** 0 unless the protocol is TCP. */
   readonly port: number;
   /** A command for the local service named by `host`. It does not use the network. */
-  readonly order?: Order;
+  readonly order?: NodeCommand;
   /** The client uses TLS. */
   readonly secure?: boolean;
   /** The HTTP request. Undefined: connect without sending data. */
-  readonly asked: HttpAsked | undefined;
+  readonly asked: RawHttpRequest | undefined;
   /** The DNS server to ask, in place of the container's. */
   readonly server?: string;
   /** How long the process waits for a response. */
@@ -37,7 +37,7 @@ export interface NameAnswer {
 /**
  * The result of a Dial. `unresolved`: the name does not exist or no DNS server responded. A DNS-only dial reports the latter as `timeout`.
  */
-export interface Dialled {
+export interface DialResult {
   readonly outcome: 'answered' | 'refused' | 'timeout' | 'unresolved';
   /** The fully qualified name that resolved, or the host if it is an IP address. */
   readonly name: string;
@@ -68,7 +68,7 @@ export interface NetDial extends Request<'net-dial'> {
   /** The external actor that gets the response. Absent: the node's container runtime. */
   readonly outside?: ActorId;
 }
-export interface NetDialResponse extends Request<'net-dial-response'>, Dialled {}
+export interface NetDialResponse extends Request<'net-dial-response'>, DialResult {}
 
 /** An incoming connection, from a network plugin to the runtime of the node that has the destination address. */
 export interface NetConnect extends Request<'net-connect'> {
@@ -80,7 +80,7 @@ export interface NetConnect extends Request<'net-connect'> {
   /** The pod that has the address; '' for the node itself. */
   readonly pod: string;
   readonly client: string;
-  readonly asked: HttpAsked | undefined;
+  readonly asked: RawHttpRequest | undefined;
   /** The client uses TLS. */
   readonly secure?: boolean;
   readonly isTyped: boolean;
@@ -104,7 +104,7 @@ export interface DnsQuery extends Request<'dns-query'> {
 }
 
 /** A command sent to a service on the node over its local socket. */
-export type Order =
+export type NodeCommand =
   | { readonly to: 'systemd'; readonly verb: 'start' | 'stop' | 'enable' | 'disable'; readonly service: ServiceName }
   /** Responds as soon as the journal has lines newer than `afterUnixUs`. */
   | { readonly to: 'journald'; readonly afterUnixUs: number }

@@ -23,11 +23,11 @@ export interface ProgramArgs {
 
 export const programId = (kind: ProgramKind, node: string, containerId: string): ActorId => `${kind}/${node}/${containerId.slice(0, 12)}`;
 
-interface OfProgram {
+interface ProgramRef {
   readonly containerId: string;
 }
 /** The program reads a file in its container. */
-export interface ReadFile extends OfProgram {
+export interface ReadFile extends ProgramRef {
   readonly type: 'read-file';
   readonly path: string;
 }
@@ -38,17 +38,17 @@ export interface FileRead {
   readonly text: string | undefined;
 }
 /** Lines for the container's log. */
-export interface ProgramPrints extends OfProgram {
+export interface ProgramPrints extends ProgramRef {
   readonly type: 'program-prints';
   readonly lines: readonly string[];
 }
 /** Sets the endpoints that the program serves: the HTTP status by `port/path`. A non-HTTP port has the key `port/`. */
-export interface ProgramServes extends OfProgram {
+export interface ProgramServes extends ProgramRef {
   readonly type: 'program-serves';
   readonly answers: Answers;
 }
 export type Answers = Readonly<Record<string, number>>;
-export interface ProgramExits extends OfProgram {
+export interface ProgramExits extends ProgramRef {
   readonly type: 'program-exits';
   readonly exitCode: number;
 }

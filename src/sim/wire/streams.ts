@@ -33,7 +33,7 @@ export interface TerminalOptions {
   readonly tty: boolean;
 }
 /** Data from the client: typed text, or bytes of a forwarded connection. */
-export interface Sent {
+export interface ClientData {
   /** For port forwarding, the connection number, from 1; otherwise 0. */
   readonly connection: number;
   readonly port: number;
@@ -57,32 +57,32 @@ export interface StreamChunk {
   readonly exitCode: number;
 }
 /** Data that a client sends on an open stream. */
-export interface StreamSent extends Sent {
+export interface StreamSent extends ClientData {
   readonly type: 'stream-sent';
   readonly requestId: number;
 }
 
-interface OfContainer {
+interface ContainerRef {
   readonly namespace: string;
   readonly pod: string;
   readonly container: string;
 }
 /** GET /containerLogs/NAMESPACE/POD/CONTAINER. The API server assigns the request id. */
-export interface ContainerLogsRequest extends Request<'kubelet-logs'>, OfContainer {
+export interface ContainerLogsRequest extends Request<'kubelet-logs'>, ContainerRef {
   readonly options: LogOptions;
 }
 /** POST /exec/NAMESPACE/POD/CONTAINER. */
-export interface ContainerExecRequest extends Request<'kubelet-exec'>, OfContainer, TerminalOptions {
+export interface ContainerExecRequest extends Request<'kubelet-exec'>, ContainerRef, TerminalOptions {
   readonly command: readonly string[];
 }
 /** POST /attach/NAMESPACE/POD/CONTAINER. */
-export interface ContainerAttachRequest extends Request<'kubelet-attach'>, OfContainer, TerminalOptions {}
+export interface ContainerAttachRequest extends Request<'kubelet-attach'>, ContainerRef, TerminalOptions {}
 /** POST /portForward/NAMESPACE/POD. */
 export interface PodForwardRequest extends Request<'kubelet-port-forward'> {
   readonly namespace: string;
   readonly pod: string;
 }
-export interface KubeletInput extends Request<'kubelet-input'>, Sent {}
+export interface KubeletInput extends Request<'kubelet-input'>, ClientData {}
 /** The client has disconnected or closed the stream. */
 export type StreamStop = Request<'kubelet-stop'>;
 /** Any other request to the kubelet's HTTP server. The response is a single part. */
@@ -101,7 +101,7 @@ export type KubeletServerRequest =
   | KubeletHttpRequest
   | ResourceMetricsRequest;
 /** A response chunk: part of a log, of process output, or of a forwarded connection. */
-export interface Part {
+export interface ResponsePart {
   /** With 200, more parts may follow until `done`. Otherwise `text` is the error message. */
   readonly status: number;
   /** Bytes as text (see byte-text.ts). */
@@ -114,7 +114,7 @@ export interface Part {
   readonly done: boolean;
   readonly exitCode: number;
 }
-export interface KubeletStream extends Request<'kubelet-stream'>, Part {
+export interface KubeletStream extends Request<'kubelet-stream'>, ResponsePart {
   /** Set if the content is not plain text. */
   readonly mediaType?: string;
 }
@@ -143,10 +143,10 @@ export type AttachRequest = Request<'cri-attach'> & ToContainer;
 export interface PortForwardRequest extends Request<'cri-port-forward'> {
   readonly sandboxId: string;
 }
-export interface StreamInput extends Request<'stream-input'>, Sent {}
+export interface StreamInput extends Request<'stream-input'>, ClientData {}
 export type StreamEnd = Request<'stream-end'>;
 export type StreamRequest = ReadLogRequest | ExecRequest | AttachRequest | PortForwardRequest | StreamInput | StreamEnd;
-export interface StreamPart extends Request<'stream-part'>, Part {}
+export interface StreamPart extends Request<'stream-part'>, ResponsePart {}
 
 /** A direct connection from outside to a machine, such as ssh. It is routed to the machine, and responses go straight to the client. */
 interface ToMachine<T extends string> extends Request<T> {
@@ -159,7 +159,7 @@ export interface Login extends ToMachine<'login'>, TerminalOptions {
   /** Undefined: start a shell. */
   readonly command: string | undefined;
 }
-export interface LoginInput extends ToMachine<'login-input'>, Sent {}
+export interface LoginInput extends ToMachine<'login-input'>, ClientData {}
 export type LoginEnd = ToMachine<'login-end'>;
 export type LoginMessage = Login | LoginInput | LoginEnd;
 
@@ -170,6 +170,6 @@ export const RESET = 'Connection reset by peer';
 export const DENIED = 'Permission denied (publickey).';
 
 /** Builds the final chunk of a failed connection, which holds only the error message. */
-export function brokenOff(requestId: number, why: string): StreamChunk {
+export function errorChunk(requestId: number, why: string): StreamChunk {
   return { type: 'stream-chunk', requestId, text: why, to: 'err', connection: 0, closes: true, done: true, exitCode: 255 };
 }

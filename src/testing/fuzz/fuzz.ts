@@ -68,7 +68,7 @@ const OWN_WRITES = [
 class Run {
   readonly problems: string[] = [];
   /** Prefixes of the problems reported so far, to avoid duplicates. */
-  private readonly told = new Set<string>();
+  private readonly reported = new Set<string>();
   readonly statuses: Record<string, number> = {};
   objects = 0;
   private readonly world: WorldServer;
@@ -172,8 +172,8 @@ class Run {
 
   private report(problem: string): void {
     const beginning = problem.slice(0, 120);
-    if (!this.told.has(beginning)) this.problems.push(problem);
-    this.told.add(beginning);
+    if (!this.reported.has(beginning)) this.problems.push(problem);
+    this.reported.add(beginning);
   }
 
   /** Checks that every stored object reads back unchanged and passes its kind's validation. */

@@ -57,7 +57,7 @@ function Problem({ located, next, fileId }: ProblemProps): React.JSX.Element {
 const HEADING = /^The \S+ ".*" is invalid: ?$/;
 
 const mentionsProblem = (text: string, { problem }: LocatedProblem): boolean =>
-  problem.message.split('\n').some((said) => said !== '' && (text.includes(said) || said.includes(text)));
+  problem.message.split('\n').some((outputText) => outputText !== '' && (text.includes(outputText) || outputText.includes(text)));
 
 /**
  * Returns the kubectl output lines that do not repeat a listed problem. Both lists are in the order in which objects were rejected, so each

@@ -93,10 +93,10 @@ export async function applyFile(dryRun: boolean): Promise<void> {
   useAnswers.setState({ turn, pending: dryRun ? 'dryRun' : 'apply', progress: undefined, answer: undefined });
   const isCurrent = (): boolean => useAnswers.getState().turn === turn;
   try {
-    const hear = (progress: Progress): void => {
+    const onProgress = (progress: Progress): void => {
       if (isCurrent()) useAnswers.setState({ progress });
     };
-    const { lines, problems } = await port.apply({ fileName: file.name, text: file.text, dryRun }, hear);
+    const { lines, problems } = await port.apply({ fileName: file.name, text: file.text, dryRun }, onProgress);
     const located = await locateProblems(file.text, problems);
     if (isCurrent()) useAnswers.setState({ pending: undefined, answer: { fileId: file.id, dryRun, lines, problems: located } });
   } catch (error) {
@@ -124,12 +124,12 @@ export const isSameField = (a: FieldProblem, b: FieldProblem): boolean =>
   a.field !== '' && a.field === b.field && a.item === b.item && a.document === b.document;
 
 /** Applies the fix for one problem, and locates the remaining problems in the new text. */
-export async function fixProblem(mended: string, solved: FieldProblem): Promise<void> {
+export async function fixProblem(fixedText: string, solved: FieldProblem): Promise<void> {
   const { answer, turn } = useAnswers.getState();
   if (answer === undefined) return;
-  setText(answer.fileId, mended);
+  setText(answer.fileId, fixedText);
   const others = answer.problems.map(({ problem }) => problem).filter((problem) => problem !== solved && !isSameField(problem, solved));
-  const problems = await locateProblems(mended, others);
+  const problems = await locateProblems(fixedText, others);
   if (useAnswers.getState().turn !== turn) return;
   // Drop kubectl's error lines, which still include the fixed problem.
   const lines = answer.lines.filter(({ problem }) => !problem);

@@ -21,10 +21,10 @@ export function MessageView({ id }: { readonly id: number }): React.JSX.Element 
   const answer = useAnswer({ type: 'explain', messageId: id }, true);
   if (!answer) return <p className={styles['quiet']}>{t('loading')}</p>;
   const causes = answer.causes.filter((cause) => cause.kind !== 'timer');
-  const told = answer.narration && sentence(answer.narration);
+  const captionText = answer.narration && sentence(answer.narration);
   return (
     <>
-      {told && <p className={styles['verdict']}>{told}</p>}
+      {captionText && <p className={styles['verdict']}>{captionText}</p>}
       <p className={styles['actions']}>
         <Button small look="outlined" onClick={() => void world.seek({ messageId: id })}>
           {t('goThere')}

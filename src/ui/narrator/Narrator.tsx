@@ -22,14 +22,14 @@ function useCaptionState(): CaptionState {
   const { t } = useTranslation('narrator');
   const sentence = useSentence();
   // In a lesson, the task gives the next action and the learner must find the fault, so hints are suppressed.
-  const taught = useLesson((state) => state.lesson !== undefined);
+  const hasLesson = useLesson((state) => state.lesson !== undefined);
   const state = useWorld();
   const { status, slow, playing, model, told } = state;
   if (status === 'dead') return { text: t('stopped') };
   if (slow) return { text: t(status === 'opening' ? 'slowOpening' : 'slow') };
   if (status === 'opening') return { text: t('opening') };
-  if (isFresh(state)) return { text: t(taught ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
-  const rest = idleOutcomeOf(state, taught);
+  if (isFresh(state)) return { text: t(hasLesson ? 'freshLesson' : model.nodes.size === 0 ? 'freshEmpty' : 'fresh') };
+  const rest = idleOutcomeOf(state, hasLesson);
   // A rejected request keeps its message, so that "Why?" can show the reason.
   if (rest)
     return { text: t(rest.text, rest), ...(rest.text === 'failed' && model.narration?.code === 'refused' && { message: model.narration }) };
@@ -99,9 +99,9 @@ function Caption(): React.JSX.Element {
 /** Offers the first lesson to a new user who has taken no lesson and done nothing yet. */
 function FirstLesson(): React.JSX.Element | null {
   const { t } = useTranslation('narrator');
-  const taught = useLesson((state) => state.lesson !== undefined);
+  const hasLesson = useLesson((state) => state.lesson !== undefined);
   const fresh = useWorld((state) => state.status === 'ready' && isFresh(state));
-  if (!fresh || taught || hasFinishedLessons()) return null;
+  if (!fresh || hasLesson || hasFinishedLessons()) return null;
   return (
     <div className={styles['ways']}>
       <Button small look="outlined" icon="lesson" data-testid="first-lesson" onClick={() => void startCourse()}>
@@ -131,7 +131,7 @@ type IdleOutcome =
  * Summarizes the result once the cluster is idle: a failed command, or how many pods are healthy or stuck. Returns undefined before that,
  * or if there are no pods.
  */
-function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean): IdleOutcome | undefined {
+function idleOutcomeOf({ model, flight, playing }: WorldState, hasLesson: boolean): IdleOutcome | undefined {
   if (playing || flight || !model.quiet || model.inputs.length === 0 || model.position !== model.endPosition) return undefined;
   const last = model.outputs.at(-1);
   // A non-zero exit code without stderr is not a failure, as with `systemctl status` of a stopped service.
@@ -140,7 +140,7 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean):
   if (members.length > 0 && !members.some(({ role }) => role === 'leader')) return { text: 'noLeader' };
   // One stopped etcd member out of several does not affect the cluster.
   const part = model.facts.parts.find(({ id, stopped }) => stopped && !members.some((member) => member.id === id));
-  if (part && !taught) return { text: 'partStopped', part: part.id };
+  if (part && !hasLesson) return { text: 'partStopped', part: part.id };
   if (model.pods.size === 0) return undefined;
   const pods = [...model.pods.values()];
   const phases = pods.map(({ phase }) => phase);
@@ -148,14 +148,14 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, taught: boolean):
   const stuck = phases.filter((phase) => phase !== 'Running' && phase !== 'Succeeded').length - leaving;
   const cut = model.facts.faults.find((fault) => fault.cut);
   // Mention a cut link first, unless pods are stuck terminating, which has a more specific caption.
-  if (cut && leaving === 0 && !taught) return { text: 'cut', a: cut.a, b: cut.b };
+  if (cut && leaving === 0 && !hasLesson) return { text: 'cut', a: cut.a, b: cut.b };
   if (stuck > 0) return { text: 'stuck', count: stuck };
   if (leaving > 0) return { text: 'leaving', count: leaving };
   const waiting = pods.filter(({ awaitsResize }) => awaitsResize).length;
   if (waiting > 0) return { text: 'awaitsResize', count: waiting };
   // After the first success, suggest what to try next.
   return {
-    text: phases.includes('Succeeded') ? 'doneEnded' : model.inputs.length === 1 && !taught ? 'doneFirst' : 'done',
+    text: phases.includes('Succeeded') ? 'doneEnded' : model.inputs.length === 1 && !hasLesson ? 'doneFirst' : 'done',
     count: phases.length,
   };
 }

@@ -1,7 +1,7 @@
 // The page's end of the bridge: passes the requests of a real kubectl to the cluster, and sends the responses back.
 import i18next from 'i18next';
 import { useWorld, world } from '../../state/store.ts';
-import type { HttpRequest, Sent } from '../../protocol/index.ts';
+import type { HttpRequest, ClientData } from '../../protocol/index.ts';
 import { notify } from '../shared/notices.ts';
 
 /** Vite's hot-reload socket in development, or the socket of the `wheelhouse` command. */
@@ -33,7 +33,7 @@ export function connectBridge(channel: BridgeChannel): void {
   });
   channel.on(
     'wheelhouse:sent',
-    ({ connection, sent }: { readonly connection: string; readonly sent: Sent }) =>
+    ({ connection, sent }: { readonly connection: string; readonly sent: ClientData }) =>
       void world.sendOn(connection, sent).catch(() => undefined),
   );
   channel.on('wheelhouse:gone', ({ connection }: { readonly connection: string }) => void world.hangUp(connection).catch(() => undefined));

@@ -37,8 +37,8 @@ const linesOf = (text: string, problem: boolean): ApplyAnswer['lines'] =>
 
 function answerOf({ stdout, stderr, problems, exitCode }: RunOutput): ApplyAnswer {
   // Warnings also go to stderr, but are not errors.
-  const said = linesOf(stderr, true).map((line) => ({ ...line, problem: exitCode !== 0 && !line.text.startsWith('Warning:') }));
-  return { lines: [...linesOf(stdout, false), ...said], problems };
+  const errorLines = linesOf(stderr, true).map((line) => ({ ...line, problem: exitCode !== 0 && !line.text.startsWith('Warning:') }));
+  return { lines: [...linesOf(stdout, false), ...errorLines], problems };
 }
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

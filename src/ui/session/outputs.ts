@@ -6,7 +6,7 @@ import type { CommandOutput, UserInput } from '../../protocol/index.ts';
 /** Waits for the input at `index` to finish, calling `onOutput` on new output. Rejects if an undo or a fork removes the input. */
 export function waitForExit(index: number, input: UserInput, onOutput?: (output: CommandOutput) => void): Promise<CommandOutput> {
   return new Promise((resolve, reject) => {
-    let heard: CommandOutput | undefined;
+    let lastOutput: CommandOutput | undefined;
     const look = (): boolean => {
       const { model, status } = useWorld.getState();
       if (status === 'dead' || (status === 'ready' && model.inputs[index]?.input.type !== input.type)) {
@@ -14,8 +14,8 @@ export function waitForExit(index: number, input: UserInput, onOutput?: (output:
         return true;
       }
       const output = model.outputs.find((candidate) => candidate.inputIndex === index);
-      if (output !== undefined && output !== heard) onOutput?.(output);
-      heard = output;
+      if (output !== undefined && output !== lastOutput) onOutput?.(output);
+      lastOutput = output;
       if (output?.exitCode === undefined) return false;
       resolve(output);
       return true;

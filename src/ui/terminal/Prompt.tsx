@@ -6,7 +6,7 @@ import { useTouch } from '../shared/screen.ts';
 import { TerminalKeys } from '../touch/TerminalKeys.tsx';
 import { draft, saveDraft, addToHistory, historyEntry } from './history.ts';
 import { completionSources } from './completion-sources.ts';
-import { isTaken, useLog } from './log.ts';
+import { isInputCaptured, useLog } from './log.ts';
 import { endInput, interrupt, submit } from './session.ts';
 import styles from './Terminal.module.css';
 
@@ -103,7 +103,7 @@ export function Prompt(props: PromptProps): React.JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useLine();
   const isTouch = useTouch();
-  const taken = useLog(isTaken);
+  const taken = useLog(isInputCaptured);
   // Focus the prompt if the user opened the panel, but not if a reload restored it. An on-screen keyboard would cover the output.
   useEffect(() => {
     if (!isTouch && globalThis.navigator.userActivation?.isActive) field.current?.focus({ preventScroll: true });

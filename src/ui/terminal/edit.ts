@@ -27,13 +27,13 @@ function editable(found: Found, subresource: string): object {
 /** `args` name the object as `kubectl get` takes it; `kubectl` runs a command to its end. */
 export async function edit(args: readonly string[], kubectl: (args: readonly string[]) => Promise<ProgramOutput>): Promise<ProgramOutput> {
   const subresource = /(?:^| )--subresource[= ](\S+)/.exec(args.join(' '))?.[1] ?? '';
-  const said = await kubectl(['get', ...args, '-o', 'json']);
-  if (said.exitCode !== 0) return said;
+  const getResult = await kubectl(['get', ...args, '-o', 'json']);
+  if (getResult.exitCode !== 0) return getResult;
   const { yamlText } = await import('../../view/yaml-text.ts');
-  const found = JSON.parse(said.stdout) as Found;
+  const found = JSON.parse(getResult.stdout) as Found;
   const objects = found.items ?? [found];
   const [first] = objects;
-  if (!first) return said;
+  if (!first) return getResult;
   addFile(`${String(first.metadata?.['name'])}.yaml`, objects.map((object) => yamlText(editable(object, subresource))).join('---\n'));
   const name = activeFile(useFiles.getState())?.name ?? '';
   // Apply targets the main resource, which does not accept changes reserved for a subresource.

@@ -1,5 +1,5 @@
 // Word expansion in the page's terminal, where a command substitution has to wait for the worker.
-import { counted } from '../../shell/programs/filters.ts';
+import { seq } from '../../shell/programs/filters.ts';
 import type { ShellScope } from '../../shell/words.ts';
 import { LimitError, WORDS_MAX, checkLength } from './limits.ts';
 
@@ -60,7 +60,7 @@ export function expandBraces(word: string): readonly string[] {
   const items =
     from === undefined
       ? inner?.split(',')
-      : counted([Number(from), Number(to)])
+      : seq([Number(from), Number(to)])
           .trimEnd()
           .split('\n');
   if (!items || items.length < 2) return [word];

@@ -48,6 +48,6 @@ export function clearLog(clearing = 0): void {
 export const isReading = ({ reads, exitCode }: ProgramOutput): boolean => reads !== undefined && exitCode === undefined;
 
 /** Whether what is typed goes to a running command. */
-export function isTaken({ entries }: { readonly entries: readonly Entry[] }): boolean {
+export function isInputCaptured({ entries }: { readonly entries: readonly Entry[] }): boolean {
   return entries.some(({ state, said }) => state === 'running' && said.some(isReading));
 }

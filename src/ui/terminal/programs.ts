@@ -2,9 +2,9 @@
 import { changeVariables, echoText, matchPattern } from '../../shell/builtins.ts';
 import { evaluateExpr, evaluateTest } from '../../shell/conditions.ts';
 import { parseLine } from '../../shell/parser.ts';
-import { counted, filesOf, filters, isInPlace } from '../../shell/programs/filters.ts';
-import type { Filtered } from '../../shell/programs/filters.ts';
-import { formatted } from '../../shell/programs/printf.ts';
+import { seq, filesOf, filters, isInPlace } from '../../shell/programs/filters.ts';
+import type { FilterResult } from '../../shell/programs/filters.ts';
+import { runPrintf } from '../../shell/programs/printf.ts';
 import { EXIT_CODE_XARGS_FAILED, xargsCommands } from '../../shell/programs/xargs.ts';
 import type { ShellNode } from '../../shell/syntax.ts';
 import type { Variables } from '../../shell/variables.ts';
@@ -56,7 +56,7 @@ const asResult = (programOutput: ProgramOutput): ProgramResult => ({
   ...programOutput,
   exitCode: programOutput.exitCode ?? EXIT_CODE_INTERRUPTED,
 });
-const printed = ({ text, exitCode, error }: Filtered): ProgramResult => ({
+const printed = ({ text, exitCode, error }: FilterResult): ProgramResult => ({
   stdout: text,
   stderr: error === undefined ? '' : `${error}\n`,
   exitCode,
@@ -132,9 +132,9 @@ function builtin(name: string, args: readonly string[], process: Process): Progr
     case 'echo':
       return out(echoText(args));
     case 'printf':
-      return out(formatted(args[0] === '--' ? args.slice(1) : args));
+      return out(runPrintf(args[0] === '--' ? args.slice(1) : args));
     case 'seq':
-      return out(counted(args.map(Number)));
+      return out(seq(args.map(Number)));
     case 'expr':
       return printed(evaluateExpr(args));
     // File names are relative, so that $(pwd)/FILE is one.

@@ -147,9 +147,9 @@ export function objectTree(
   const focused = trees.filter(({ isFocused }) => isFocused);
   const isListed = ({ root, isFocused }: (typeof trees)[number]): boolean =>
     trees.length <= room || (perKind.get(root.kind) ?? 0) <= KIND_MAX || (isFocused && focused.length <= KIND_MAX);
-  const listed = trees.filter(isListed);
+  const visibleTrees = trees.filter(isListed);
   const groups = foldByKind(trees.filter((tree) => !isListed(tree)).map(({ root }) => root));
-  const sorted = listed.toSorted((a, b) => compare(a.root, b.root));
+  const sorted = visibleTrees.toSorted((a, b) => compare(a.root, b.root));
   const unfolded = new Map<Item, readonly TreeRow[]>();
   let spare = room - sorted.length - groups.length;
   for (const { root, keys, isFocused } of sorted.toSorted((a, b) => Number(b.isFocused) - Number(a.isFocused))) {

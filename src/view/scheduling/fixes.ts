@@ -1,6 +1,6 @@
 // Changes to a pod or node that would resolve a rejection, and functions that apply them.
 import type { Node, Pod, Taint } from '../../sim/api/generated/types.ts';
-import type { Collision } from '../../sim/scheduler/framework/attempt.ts';
+import type { FilterConflict } from '../../sim/scheduler/framework/attempt.ts';
 import { parsePath } from './excerpt.ts';
 import { isBytes, MEBI, quantity, withRequest } from './requests.ts';
 
@@ -17,13 +17,13 @@ export type Fix =
   | { readonly kind: 'grow'; readonly node: string; readonly resource: string; readonly to: number }
   | { readonly kind: 'relax'; readonly index: number };
 
-const text = ({ params }: Collision, name: string): string => String(params[name] ?? '');
-const amount = ({ params }: Collision, name: string): number => Number(params[name] ?? 0);
+const text = ({ params }: FilterConflict, name: string): string => String(params[name] ?? '');
+const amount = ({ params }: FilterConflict, name: string): number => Number(params[name] ?? 0);
 /** The taint that a cordoned node has. */
 export const CORDONED = 'node.kubernetes.io/unschedulable';
 
 /** Returns the changes to the pod or node that would resolve a collision, if any. */
-export function fixesFor(collision: Collision, node: string): readonly Fix[] {
+export function fixesFor(collision: FilterConflict, node: string): readonly Fix[] {
   const key = text(collision, 'key');
   switch (collision.code) {
     case 'untoleratedTaint': {
@@ -64,10 +64,10 @@ export function fixesFor(collision: Collision, node: string): readonly Fix[] {
   }
 }
 
-const relaxed = ({ pod: path = '' }: Collision): Fix => ({ kind: 'relax', index: Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0) });
+const relaxed = ({ pod: path = '' }: FilterConflict): Fix => ({ kind: 'relax', index: Number(/\[(\d+)\]/.exec(path)?.[1] ?? 0) });
 
 /** The label change that satisfies one requirement; none if the requirement is on the node name. */
-function relabelled(collision: Collision, node: string): readonly Fix[] {
+function relabelled(collision: FilterConflict, node: string): readonly Fix[] {
   const [key, value] = [text(collision, 'key'), text(collision, 'values').split(', ')[0] ?? ''];
   const label = (wanted: string): readonly Fix[] => [{ kind: 'label', node, key, value: wanted }];
   if (collision.node === 'metadata.name') return [];
@@ -85,9 +85,10 @@ function relabelled(collision: Collision, node: string): readonly Fix[] {
   }
 }
 
-const dropped = ({ pod: path }: Collision, field: string): readonly Fix[] => (path === undefined ? [] : [{ kind: 'drop', field, path }]);
+const dropped = ({ pod: path }: FilterConflict, field: string): readonly Fix[] =>
+  path === undefined ? [] : [{ kind: 'drop', field, path }];
 
-function resourceFixes(collision: Collision, node: string): readonly Fix[] {
+function resourceFixes(collision: FilterConflict, node: string): readonly Fix[] {
   const resource = text(collision, 'resource');
   const free = amount(collision, 'capacity') - amount(collision, 'used');
   const rounded = isBytes(resource) ? Math.floor(free / MEBI) * MEBI : free;

@@ -1,5 +1,5 @@
 // Explains why a pod is pending, and what would have to change on each node.
-import type { Attempt, AttemptDetail, Collision, FilterRow } from '../../sim/scheduler/framework/attempt.ts';
+import type { Attempt, AttemptDetail, FilterConflict, FilterRow } from '../../sim/scheduler/framework/attempt.ts';
 import { CORDONED, fixesFor } from './fixes.ts';
 import type { Fix } from './fixes.ts';
 import { refusalBy } from './steps.ts';
@@ -8,7 +8,7 @@ import { refusalBy } from './steps.ts';
 export interface Obstacle {
   readonly plugin: string;
   readonly reasons: readonly string[];
-  readonly collision: Collision | undefined;
+  readonly collision: FilterConflict | undefined;
   readonly fixes: readonly Fix[];
 }
 

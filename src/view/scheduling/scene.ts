@@ -1,6 +1,6 @@
 // The picture of a scheduling attempt, as a pure function of the attempt and a step.
 import type { AttemptNode, AttemptSummary } from '../../protocol/index.ts';
-import type { Attempt, Collision } from '../../sim/scheduler/framework/attempt.ts';
+import type { Attempt, FilterConflict } from '../../sim/scheduler/framework/attempt.ts';
 
 export interface SceneStep {
   readonly kind: 'start' | 'filter' | 'score' | 'preempt' | 'retry' | 'result';
@@ -9,7 +9,7 @@ export interface SceneStep {
 export interface SceneNode {
   readonly node: AttemptNode;
   readonly verdict: 'pending' | 'rejected' | 'feasible' | 'chosen';
-  readonly rejection: { readonly plugin: string; readonly reason: string; readonly collision: Collision | undefined } | undefined;
+  readonly rejection: { readonly plugin: string; readonly reason: string; readonly collision: FilterConflict | undefined } | undefined;
   readonly scores: readonly { readonly plugin: string; readonly points: number; readonly max: number }[];
   readonly victims: readonly string[];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod } from '../../sim/api/generated/types.ts';
-import type { Attempt, AttemptDetail, Collision, FilterRow, ScoreRow } from '../../sim/scheduler/framework/attempt.ts';
+import type { Attempt, AttemptDetail, FilterConflict, FilterRow, ScoreRow } from '../../sim/scheduler/framework/attempt.ts';
 import type { NodeSummary, SessionInput } from '../../protocol/index.ts';
 import { compare } from './compare.ts';
 import { DEFAULT_CONFIGURATION, runningConfiguration } from './configuration.ts';
@@ -13,13 +13,13 @@ import { NOBODY, questionsOf, upTo } from './predict.ts';
 import { byReason, byTotal, byZone, edges, found, rowsOf } from './rows.ts';
 import { isKnown, refusalBy, skippedStations, stepOf, stepsOf, toNode, toStation } from './steps.ts';
 
-const taint: Collision = {
+const taint: FilterConflict = {
   code: 'untoleratedTaint',
   pod: 'spec.tolerations',
   node: 'spec.taints[0]',
   params: { key: 'team', value: 'a', effect: 'NoSchedule' },
 };
-const cpu: Collision = {
+const cpu: FilterConflict = {
   code: 'insufficient',
   pod: 'spec.containers[0].resources.requests["cpu"]',
   node: 'status.allocatable["cpu"]',
@@ -247,13 +247,13 @@ describe('why pending', () => {
     expect(fixedNode(node, grow).status?.allocatable).toEqual({ cpu: '5250m' });
   });
   test('a node name requirement gets no label fix, and conflicting labels are removed', () => {
-    const wish = (params: object, node = 'metadata.labels["disk"]'): Collision => ({
+    const wish = (params: object, node = 'metadata.labels["disk"]'): FilterConflict => ({
       code: 'nodeAffinity',
       pod: 'spec',
       node,
       params: { key: 'disk', values: '4, 5', ...params },
     });
-    const kinds = (collision: Collision): readonly string[] =>
+    const kinds = (collision: FilterConflict): readonly string[] =>
       fixesFor(collision, 'a').map((fix) => `${fix.kind} ${'value' in fix ? fix.value : ''}`.trim());
     expect(kinds(wish({ key: 'metadata.name', operator: 'In' }, 'metadata.name'))).toEqual(['drop']);
     expect(['In', 'Gt', 'NotIn', 'DoesNotExist'].map((operator) => kinds(wish({ operator }))[0])).toEqual([
@@ -278,7 +278,7 @@ describe('why pending', () => {
   });
   test('a cordon is one obstacle, although two plugins refuse it', () => {
     const refusal = { code: 'UnschedulableAndUnresolvable', reasons: ['no'] } as const;
-    const cordon: Collision = { ...taint, params: { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } };
+    const cordon: FilterConflict = { ...taint, params: { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } };
     const row: FilterRow = {
       node: 'a',
       first: { plugin: 'NodeUnschedulable', ...refusal },

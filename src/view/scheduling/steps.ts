@@ -1,5 +1,5 @@
 // Splits an attempt into steps of one plugin and one node, in the order of the scheduling cycle.
-import type { Attempt, FilterRow, Refusal } from '../../sim/scheduler/framework/attempt.ts';
+import type { Attempt, FilterRow, NodeRejection } from '../../sim/scheduler/framework/attempt.ts';
 
 export const STATIONS = [
   'queue',
@@ -38,7 +38,7 @@ export function filterColumns({ detail }: Attempt): readonly string[] {
 }
 
 /** A plugin's rejection of a node, including one caused only by nominated pods. */
-export function refusalBy({ first, plugins }: FilterRow, plugin: string): Pick<Refusal, 'code' | 'reasons'> | undefined {
+export function refusalBy({ first, plugins }: FilterRow, plugin: string): Pick<NodeRejection, 'code' | 'reasons'> | undefined {
   const verdict = plugins[plugin];
   return first?.plugin === plugin ? first : verdict === 'passed' ? undefined : verdict;
 }

@@ -2,8 +2,8 @@ import { isListening, outputOf } from '../../kubectl/actor.ts';
 import type { KubectlState } from '../../kubectl/actor.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { CommandLine, FileText, RunCommand, RunOutput } from '../../kubectl/messages.ts';
-import { isSession } from '../../kubectl/ssh.ts';
-import { runToEnd } from '../../kubectl/run-to-end.ts';
+import { isInteractive } from '../../kubectl/ssh.ts';
+import { runToEnd } from '../../kubectl/run-to-completion.ts';
 import { API_SERVER } from '../../sim/wire/actors.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
@@ -37,7 +37,7 @@ export function runReadOnlyCommand(kernel: Kernel, line: CommandLine): Omit<Read
   // `sleep` must advance the real cluster's clock, not a copy's.
   if (program === 'sleep') return { output: undefined, follows: false, changes: false };
   // An ssh login may change anything, so it never runs in a copy.
-  if (program === 'ssh') return { output: undefined, follows: isSession(args), changes: true };
+  if (program === 'ssh') return { output: undefined, follows: isInteractive(args), changes: true };
   const copy = kernel.copy();
   const { config } = copy.stateOf(KUBECTL) as KubectlState;
   const command: RunCommand = { type: 'kubectl-run', args, files, ...(program && { program }) };

@@ -12,8 +12,8 @@ import { podInfoOf } from '../../sim/scheduler/pod-info.ts';
 import { backoffEndUs } from '../../sim/scheduler/queue.ts';
 import type { SchedulerState } from '../../sim/scheduler/state.ts';
 import { NAME } from '../../sim/scheduler/state.ts';
-import { NO_EDITS, decideAgain } from '../../sim/scheduler/what-if.ts';
-import type { Edits } from '../../sim/scheduler/what-if.ts';
+import { NO_EDITS, replayDecision } from '../../sim/scheduler/what-if.ts';
+import type { SchedulingEdits } from '../../sim/scheduler/what-if.ts';
 import type { Session } from '../../sim/session.ts';
 import { parseManifest } from '../../kubectl/manifest.ts';
 import { placementConstraints, nodesOf } from './attempt-facts.ts';
@@ -106,7 +106,7 @@ function queuePlaceOf({ kernel }: Session, pod: string): QueuePlace | undefined 
 /** Recomputes an attempt's full table from the scheduler's state just before it. */
 export function attemptAnswer(session: Session, messageId: MessageId): AttemptAnswer {
   const moment = attemptMoment(session, messageId);
-  const decided = moment && decideAgain(moment, NO_EDITS);
+  const decided = moment && replayDecision(moment, NO_EDITS);
   if (!moment || !decided || !('outcome' in decided)) return { type: 'attempt', messageId, found: undefined };
   const { state, pod, atUs, explanation } = moment;
   const framework = state.frameworkFor(pod);
@@ -144,14 +144,18 @@ export function whatIfAnswer(session: Session, messageId: MessageId, wanted: Wha
   if (!moment) return { type: 'whatIf', messageId, attempt: undefined, problems: [] };
   const problems: EditProblem[] = [];
   const edits = editsOf(moment, wanted, problems);
-  const decided = problems.length === 0 ? decideAgain(moment, edits) : undefined;
+  const decided = problems.length === 0 ? replayDecision(moment, edits) : undefined;
   if (decided && 'outcome' in decided) return { type: 'whatIf', messageId, attempt: decided, problems };
   if (decided)
     problems.push({ where: 'pod', name: moment.pod.metadata.name ?? '', field: decided.field, message: decided.message, line: 0 });
   return { type: 'whatIf', messageId, attempt: undefined, problems };
 }
 
-function editsOf(moment: AttemptMoment, { pod, nodes, configuration, weights, disabled }: WhatIfEdits, problems: EditProblem[]): Edits {
+function editsOf(
+  moment: AttemptMoment,
+  { pod, nodes, configuration, weights, disabled }: WhatIfEdits,
+  problems: EditProblem[],
+): SchedulingEdits {
   const known = (name: string): Node | undefined => moment.state.cache.node(name)?.node;
   return {
     weights,

@@ -192,9 +192,9 @@ function endpointsChoice(members: readonly Milestone[]): Choice {
 /** Describes an action that stores nothing by its messages. */
 export function exchangeCaption(messages: readonly TraceEntry[]): Caption {
   const requests = messages.filter(({ body }) => body.type === 'api-request').map(({ body }) => body as ApiRequest);
-  const say = (code: CaptionCode): Caption => ({ code, params: { resource: requests.at(-1)?.resource ?? '' }, workloads: [] });
-  if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return say('stream');
-  if (requests.length > 0) return say('read');
-  if (messages.some(({ body }) => body.type.startsWith('login'))) return say('login');
-  return say(messages.some(({ body }) => body.type.startsWith('net-')) ? 'connect' : 'exchange');
+  const makeCaption = (code: CaptionCode): Caption => ({ code, params: { resource: requests.at(-1)?.resource ?? '' }, workloads: [] });
+  if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return makeCaption('stream');
+  if (requests.length > 0) return makeCaption('read');
+  if (messages.some(({ body }) => body.type.startsWith('login'))) return makeCaption('login');
+  return makeCaption(messages.some(({ body }) => body.type.startsWith('net-')) ? 'connect' : 'exchange');
 }

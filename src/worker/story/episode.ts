@@ -98,9 +98,9 @@ function draftsOf(kernel: Kernel, scan: Scan, followsLimit: boolean): readonly D
 
 /** @param followsLimit whether the scan continues one that had too many messages */
 export function episodeOf(kernel: Kernel, scan: Scan, followsLimit: boolean): Episode {
-  const told = draftsOf(kernel, scan, followsLimit);
-  const hasOutcome = scan.ending === 'rest' || told.length === 0;
-  const drafts: readonly Draft[] = hasOutcome ? [...told, { ...PLAIN, toPosition: scan.toPosition, caption: 'outcome' }] : told;
+  const stepDrafts = draftsOf(kernel, scan, followsLimit);
+  const hasOutcome = scan.ending === 'rest' || stepDrafts.length === 0;
+  const drafts: readonly Draft[] = hasOutcome ? [...stepDrafts, { ...PLAIN, toPosition: scan.toPosition, caption: 'outcome' }] : stepDrafts;
   const steps = drafts.map(({ waves, focus, wait, view, toPosition, ...rest }, index): PlannedStep => {
     const range = {
       fromPosition: drafts[index - 1]?.toPosition ?? scan.fromPosition,

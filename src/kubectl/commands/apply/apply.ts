@@ -9,14 +9,14 @@ import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { LAST_APPLIED, lastApplied, withLastApplied } from '../../last-applied.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
-import { RECORD, VALIDATE, recorded, validationOf, writeFlags } from '../../writes.ts';
+import { RECORD, VALIDATE, withChangeCause, validationOf, writeFlags } from '../../writes.ts';
 import { deletionFlags } from '../delete.ts';
-import { createLive, liveObject, patchFor, patchLive, patchedHere } from './patcher.ts';
+import { createLive, liveObject, patchFor, patchLive, patchLocally } from './patcher.ts';
 import { prune, prunedKinds } from './prune.ts';
 import { applyOnServer } from './server-side.ts';
 
@@ -63,7 +63,7 @@ export const apply: Command = {
     }
     shell.progress = undefined;
     if (shell.errors.length > 0) return;
-    if (isShown(shell)) showAll(shell, applied);
+    if (printsObjects(shell)) showAll(shell, applied);
     const uids = new Set(applied.map((object) => (object as unknown as ApiObject).metadata.uid ?? ''));
     if (flags.on('prune'))
       yield* prune(
@@ -101,7 +101,7 @@ function checkFlags(shell: Shell): void {
   if (found) throw new KubectlError(found[1]);
 }
 
-const isShown = ({ flags }: Shell): boolean => flags.text('output') !== '' && flags.text('output') !== 'name';
+const printsObjects = ({ flags }: Shell): boolean => flags.text('output') !== '' && flags.text('output') !== 'name';
 
 /** Output formats such as -o yaml print all objects together at the end. */
 function showAll(shell: Shell, all: readonly JsonObject[]): void {
@@ -119,25 +119,25 @@ const withoutFields = (object: JsonObject): JsonObject => {
   return { ...object, metadata };
 };
 
-function* applyItem(shell: Shell, read: Item): Work<JsonObject> {
-  const item = { ...read, object: recorded(shell, read.object) };
+function* applyItem(shell: Shell, read: Item): Task<JsonObject> {
+  const item = { ...read, object: withChangeCause(shell, read.object) };
   const { generateName = '' } = item.object['metadata'] as { readonly generateName?: string };
   if (item.name === '' && generateName !== '') throw new KubectlError(`from ${generateName}: cannot use generate name with apply`);
   const { word, object } = shell.flags.on('server-side')
     ? { word: 'serverside-applied', object: yield* applyOnServer(shell, item) }
-    : yield* applyHere(shell, item);
+    : yield* applyClientSide(shell, item);
   if (word !== 'created' && (object as unknown as ApiObject).metadata.deletionTimestamp !== undefined)
     shell.warn(`Detected changes to resource ${item.name} which is currently being deleted.`);
-  if (!isShown(shell)) report(shell, word, object);
+  if (!printsObjects(shell)) report(shell, word, object);
   return object;
 }
 
-interface Applied {
+interface ApplyResult {
   readonly word: string;
   readonly object: JsonObject;
 }
 
-function* applyHere(shell: Shell, item: Item): Work<Applied> {
+function* applyClientSide(shell: Shell, item: Item): Task<ApplyResult> {
   const live = yield* liveObject(shell, item);
   const isClient = dryRunOf(shell) === 'client';
   if (!live) {
@@ -147,7 +147,7 @@ function* applyHere(shell: Shell, item: Item): Work<Applied> {
   if (lastApplied(live) === undefined) shell.warn(missingAnnotation(item));
   const patch = patchFor(item, live);
   if (Object.keys(patch).length === 0) return { word: 'unchanged', object: live };
-  return { word: 'configured', object: isClient ? patchedHere(item, live, patch) : yield* patchLive(shell, item, live, patch) };
+  return { word: 'configured', object: isClient ? patchLocally(item, live, patch) : yield* patchLive(shell, item, live, patch) };
 }
 
 function missingAnnotation({ kind, name }: Item): string {

@@ -3,13 +3,13 @@ import { goYaml } from '../../../go/yaml.ts';
 import { formatMicroTime } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
-import { isRefused, refusal, KubectlError, usageError } from '../../errors.ts';
+import { isErrorResponse, serverError, KubectlError, usageError } from '../../errors.ts';
 import type { Command } from '../../command.ts';
 import { requireFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Mapping } from '../../mapping.ts';
 import { withoutManagedFields } from '../../printers.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { printedName } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { attempt, selectedItems } from '../../selection.ts';
@@ -19,7 +19,7 @@ import { unifiedDiff } from '../../../base/unified-diff.ts';
 import { managerFlag } from '../../writes.ts';
 import { APPLY_FLAGS } from './apply.ts';
 import { createLive, liveObject, patchFor, patchLive } from './patcher.ts';
-import { leftOver, prunedKinds } from './prune.ts';
+import { findPrunable, prunedKinds } from './prune.ts';
 import { applyRequest } from './server-side.ts';
 
 /** The live and merged text of one object, under the file name that `diff` would show. */
@@ -31,7 +31,7 @@ interface Pair {
 
 /** diff(1) exits with 1 if the texts differ, and with a higher code on errors. */
 const DIFFERENT = 1;
-const FAILED = 2;
+const EXIT_CODE_ERROR = 2;
 
 export const diff: Command = {
   name: 'diff',
@@ -49,13 +49,13 @@ export const diff: Command = {
     try {
       isDifferent = yield* compare(shell);
     } catch (error) {
-      throw error instanceof KubectlError ? error.but({ exitCode: FAILED }) : error;
+      throw error instanceof KubectlError ? error.copyWith({ exitCode: EXIT_CODE_ERROR }) : error;
     }
     if (isDifferent) throw new KubectlError('', { exitCode: DIFFERENT });
   },
 };
 
-function* compare(shell: Shell): Work<boolean> {
+function* compare(shell: Shell): Task<boolean> {
   const { flags } = shell;
   if (shell.words.length > 0) throw usageError('diff', `Unexpected args: [${shell.words.join(' ')}]`);
   requireFiles(shell);
@@ -73,16 +73,16 @@ function* compare(shell: Shell): Work<boolean> {
     // Only the first error is printed, but the page also marks the locations of the others.
     const problems = shell.errors.flatMap((error) => error.problems);
     shell.errors.length = 0;
-    throw first.but({ problems });
+    throw first.copyWith({ problems });
   }
   const namespaces = new Set(items.filter(({ kind }) => kind.namespaced).map(({ namespace }) => namespace));
   if (flags.on('prune'))
-    for (const { kind, object } of yield* leftOver(shell, kinds, namespaces, seen))
-      pairs.push({ name: fileName(kind, object), live: textOf(shell, object), merged: undefined });
-  return tell(shell, pairs);
+    for (const { kind, object } of yield* findPrunable(shell, kinds, namespaces, seen))
+      pairs.push({ name: fileName(kind, object), live: toYaml(shell, object), merged: undefined });
+  return printDiffs(shell, pairs);
 }
 
-function* pairOf(shell: Shell, item: Item, seen: Set<string>): Work<Pair> {
+function* pairOf(shell: Shell, item: Item, seen: Set<string>): Task<Pair> {
   const live = yield* liveObject(shell, item);
   const merged = yield* mergedObject(shell, item, live);
   shell.diffs = [
@@ -92,16 +92,16 @@ function* pairOf(shell: Shell, item: Item, seen: Set<string>): Work<Pair> {
       : [{ object: printedName(item), live: live as ApiObject | undefined, merged: merged as unknown as ApiObject }]),
   ];
   seen.add((live as ApiObject | undefined)?.metadata.uid ?? '');
-  const [from, to] = masked(shell, item.kind, live, merged);
-  return { name: fileName(item.kind, merged), live: from === undefined ? '' : textOf(shell, from), merged: textOf(shell, to) };
+  const [from, to] = maskSecrets(shell, item.kind, live, merged);
+  return { name: fileName(item.kind, merged), live: from === undefined ? '' : toYaml(shell, from), merged: toYaml(shell, to) };
 }
 
 /** The merged object, without updating the last-applied annotation, which would always differ. */
-function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): Work<JsonObject> {
+function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): Task<JsonObject> {
   if (shell.flags.on('server-side')) {
     const request = applyRequest(shell, item);
     const response = yield* send(shell, { ...request, options: { ...request.options, dryRun: true } });
-    if (isRefused(response)) throw refusal(response);
+    if (isErrorResponse(response)) throw serverError(response);
     return response.body as JsonObject;
   }
   if (!live) return yield* createLive(shell, item, item.object, { dryRun: true });
@@ -109,7 +109,7 @@ function* mergedObject(shell: Shell, item: Item, live: JsonObject | undefined): 
   return Object.keys(patch).length === 0 ? live : yield* patchLive(shell, item, live, patch, { dryRun: true });
 }
 
-const textOf = (shell: Shell, object: JsonObject): string =>
+const toYaml = (shell: Shell, object: JsonObject): string =>
   goYaml(shell.flags.on('show-managed-fields') ? object : withoutManagedFields(object));
 
 function fileName({ group, version, kind }: Mapping, object: JsonObject): string {
@@ -118,7 +118,7 @@ function fileName({ group, version, kind }: Mapping, object: JsonObject): string
 }
 
 /** Masks Secret values, showing only whether they change. */
-function masked(
+function maskSecrets(
   shell: Shell,
   { kind, group }: Mapping,
   live: JsonObject | undefined,
@@ -127,7 +127,7 @@ function masked(
   if (kind !== 'Secret' || group !== '' || shell.flags.on('show-secrets')) return [live, merged];
   const dataOf = (object: JsonObject | undefined): JsonObject | undefined => object?.['data'] as JsonObject | undefined;
   const [before, after] = [dataOf(live), dataOf(merged)];
-  const hide = (object: JsonObject, data: JsonObject | undefined, other: JsonObject | undefined, changed: string): JsonObject =>
+  const maskData = (object: JsonObject, data: JsonObject | undefined, other: JsonObject | undefined, changed: string): JsonObject =>
     data
       ? {
           ...object,
@@ -136,11 +136,11 @@ function masked(
           ),
         }
       : object;
-  return [live && hide(live, before, after, '*** (before)'), hide(merged, after, before, '*** (after)')];
+  return [live && maskData(live, before, after, '*** (before)'), maskData(merged, after, before, '*** (after)')];
 }
 
 /** Prints the diffs like `diff -u -N` on two directories, sorted by file name. Returns whether anything differs. */
-function tell(shell: Shell, pairs: readonly Pair[]): boolean {
+function printDiffs(shell: Shell, pairs: readonly Pair[]): boolean {
   const time = (unixUs: number): string => formatMicroTime(unixUs).replace('T', ' ').replace('Z', '000 +0000');
   const [from, to] = [`/tmp/LIVE-${shell.unixUs % 2 ** 32}`, `/tmp/MERGED-${(shell.unixUs + 1) % 2 ** 32}`];
   const different = pairs.filter(({ live, merged = '' }) => live !== merged).sort((a, b) => (a.name < b.name ? -1 : 1));

@@ -14,7 +14,7 @@ import type { Item } from '../../resources.ts';
 import { selectedItems, visit } from '../../selection.ts';
 import { fetch } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
-import { writing } from '../../writes.ts';
+import { withWriteOptions } from '../../writes.ts';
 import { liveObject } from './patcher.ts';
 
 export const viewLastApplied: Command = {
@@ -74,7 +74,7 @@ export const setLastApplied: Command = {
       live,
     } of changes) {
       const request = patchRequest(gvrOf(kind), namespace, name, 'merge', { metadata: { annotations: { [LAST_APPLIED]: text } } });
-      report(shell, 'configured', dryRunOf(shell) === 'client' ? live : yield* fetch<JsonObject>(shell, writing(shell, request)));
+      report(shell, 'configured', dryRunOf(shell) === 'client' ? live : yield* fetch<JsonObject>(shell, withWriteOptions(shell, request)));
     }
   },
 };

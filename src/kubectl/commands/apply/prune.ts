@@ -7,7 +7,7 @@ import { lastApplied } from '../../last-applied.ts';
 import { mappingFor } from '../../mapping.ts';
 import type { Mapping } from '../../mapping.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { customKinds, objectsIn, selectors } from '../../resources.ts';
 import { fetch } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
@@ -35,7 +35,7 @@ const KINDS = [
 ];
 
 /** The kinds in --prune-allowlist, or else the default kinds. */
-export function* prunedKinds(shell: Shell): Work<readonly Mapping[]> {
+export function* prunedKinds(shell: Shell): Task<readonly Mapping[]> {
   const given = shell.flags.all('prune-allowlist');
   const found: Mapping[] = [];
   for (const text of given.length > 0 ? given : KINDS) {
@@ -51,12 +51,12 @@ export function* prunedKinds(shell: Shell): Work<readonly Mapping[]> {
 }
 
 /** Previously applied objects of these kinds that this apply did not include. */
-export function* leftOver(
+export function* findPrunable(
   shell: Shell,
   kinds: readonly Mapping[],
   namespaces: ReadonlySet<string>,
   seen: ReadonlySet<string>,
-): Work<readonly { readonly kind: Mapping; readonly object: JsonObject }[]> {
+): Task<readonly { readonly kind: Mapping; readonly object: JsonObject }[]> {
   if (!shell.flags.has('prune-allowlist')) logWarning(shell, 'prune.go:71', WITHOUT_NAMESPACE);
   const found: { readonly kind: Mapping; readonly object: JsonObject }[] = [];
   const places = [
@@ -76,8 +76,8 @@ export function* leftOver(
 const WITHOUT_NAMESPACE =
   'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.';
 
-export function* prune(shell: Shell, kinds: readonly Mapping[], namespaces: ReadonlySet<string>, seen: ReadonlySet<string>): Work {
-  for (const { kind, object } of yield* leftOver(shell, kinds, namespaces, seen)) {
+export function* prune(shell: Shell, kinds: readonly Mapping[], namespaces: ReadonlySet<string>, seen: ReadonlySet<string>): Task {
+  for (const { kind, object } of yield* findPrunable(shell, kinds, namespaces, seen)) {
     const { name = '', namespace = '' } = object['metadata'] as { readonly name?: string; readonly namespace?: string };
     const request = deleteRequest(gvrOf(kind), namespace, name, deleteOptions(shell));
     if (dryRunOf(shell) !== 'client')

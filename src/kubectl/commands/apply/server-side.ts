@@ -3,20 +3,20 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { patchRequest } from '../../../sim/client/requests.ts';
 import type { RequestSpec } from '../../../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
 import { LAST_APPLIED, lastApplied } from '../../last-applied.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { writing } from '../../writes.ts';
+import { withWriteOptions } from '../../writes.ts';
 
 const MANAGER = 'kubectl';
 const managerOf = ({ flags }: Shell): string => (flags.has('field-manager') ? flags.text('field-manager') : MANAGER);
 
 export function applyRequest(shell: Shell, { kind, namespace, name, object }: Item): RequestSpec {
   const request = patchRequest(gvrOf(kind), namespace, name, 'apply', object, shell.flags.text('subresource'));
-  return writing(shell, request, { fieldManager: managerOf(shell), force: shell.flags.on('force-conflicts') });
+  return withWriteOptions(shell, request, { fieldManager: managerOf(shell), force: shell.flags.on('force-conflicts') });
 }
 
 const CONFLICT = `
@@ -32,10 +32,10 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 
-export function* applyOnServer(shell: Shell, item: Item): Work<JsonObject> {
+export function* applyOnServer(shell: Shell, item: Item): Task<JsonObject> {
   const response = yield* send(shell, applyRequest(shell, item));
-  if (response.code === 409) throw new KubectlError(`${refusal(response).message}${CONFLICT}`);
-  if (isRefused(response)) throw refusal(response);
+  if (response.code === 409) throw new KubectlError(`${serverError(response).message}${CONFLICT}`);
+  if (isErrorResponse(response)) throw serverError(response);
   const applied = yield* keepAnnotation(shell, item, response.body as JsonObject);
   const moved = movedFields(applied, managerOf(shell));
   if (!moved) return applied;
@@ -44,9 +44,9 @@ export function* applyOnServer(shell: Shell, item: Item): Work<JsonObject> {
     { op: 'replace', path: '/metadata/managedFields', value: moved },
     { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
   ];
-  const migrated = yield* send(shell, writing(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'json', patch)));
-  const again = isRefused(migrated) ? migrated : yield* send(shell, applyRequest(shell, item));
-  return isRefused(again) ? applied : (again.body as JsonObject);
+  const migrated = yield* send(shell, withWriteOptions(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'json', patch)));
+  const again = isErrorResponse(migrated) ? migrated : yield* send(shell, applyRequest(shell, item));
+  return isErrorResponse(again) ? applied : (again.body as JsonObject);
 }
 
 type Fields = { readonly [key: string]: Fields };
@@ -63,7 +63,7 @@ const entriesOf = (object: JsonObject): readonly Entry[] =>
 const hasAnnotation = ({ fieldsV1 }: Entry): boolean => fieldsV1?.['f:metadata']?.['f:annotations']?.[`f:${LAST_APPLIED}`] !== undefined;
 
 /** Gives the last-applied annotation its own manager, so that it survives the migration of the other fields. */
-function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Work<JsonObject> {
+function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Task<JsonObject> {
   const text = lastApplied(applied);
   if (
     managerOf(shell) !== MANAGER ||
@@ -79,9 +79,11 @@ function* keepAnnotation(shell: Shell, item: Item, applied: JsonObject): Work<Js
   };
   const response = yield* send(
     shell,
-    writing(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'apply', object), { fieldManager: 'kubectl-last-applied' }),
+    withWriteOptions(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'apply', object), {
+      fieldManager: 'kubectl-last-applied',
+    }),
   );
-  return isRefused(response) ? applied : (response.body as JsonObject);
+  return isErrorResponse(response) ? applied : (response.body as JsonObject);
 }
 
 /** Transfers the fields of client-side apply to the new manager; undefined if there is nothing to transfer. */
@@ -94,13 +96,13 @@ function movedFields(object: JsonObject, manager: string): readonly Entry[] | un
   const isNew = (entry: Entry): boolean => entry.manager === manager && entry.operation === 'Apply' && (entry.subresource ?? '') === '';
   const base = entries.find(isNew) ?? old[0];
   const fieldsV1 = [base, ...old.filter((entry) => entry.apiVersion === base?.apiVersion)].reduce<Fields>(
-    (all, entry) => united(all, entry?.fieldsV1 ?? {}),
+    (all, entry) => unionFields(all, entry?.fieldsV1 ?? {}),
     {},
   );
   return entries.flatMap((entry) => (entry === base ? [{ ...entry, manager, operation: 'Apply', fieldsV1 }] : isOld(entry) ? [] : [entry]));
 }
 
-function united(a: Fields, b: Fields): Fields {
-  const both = Object.keys(b).map((key): [string, Fields] => [key, a[key] ? united(a[key], b[key] ?? {}) : (b[key] ?? {})]);
+function unionFields(a: Fields, b: Fields): Fields {
+  const both = Object.keys(b).map((key): [string, Fields] => [key, a[key] ? unionFields(a[key], b[key] ?? {}) : (b[key] ?? {})]);
   return { ...a, ...Object.fromEntries(both) };
 }

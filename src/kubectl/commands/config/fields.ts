@@ -47,13 +47,13 @@ const isMap = (name: string): name is MapName => name in MAPS;
 type Entry = ClusterEntry | ContextEntry | UserEntry;
 
 /** A parsed property path such as `contexts.lab.namespace`. An entry name may contain dots; it ends where a known field begins. */
-interface Place {
+interface PropertyPath {
   readonly map: MapName;
   readonly entry: string;
   readonly field: string;
 }
 
-function placeOf(property: string): Place | 'current-context' {
+function parsePropertyPath(property: string): PropertyPath | 'current-context' {
   const [first = '', ...rest] = property.split('.');
   if (first === 'current-context' && rest.length === 0) return first;
   if (first === 'current-context') throw new KubectlError(`unable to parse one or more field values of ${property}`);
@@ -69,16 +69,19 @@ function placeOf(property: string): Place | 'current-context' {
 
 /** Sets a property. Throws KubectlError. */
 export function withValue(config: KubeConfig, property: string, value: string, isRaw: boolean): KubeConfig {
-  const place = placeOf(property);
+  const place = parsePropertyPath(property);
   if (place === 'current-context') return { ...config, currentContext: value };
   const { map, entry, field } = place;
   const entries: Readonly<Record<string, Entry>> = config[map];
   if (field === '')
     throw new KubectlError(`can't set a map to a value: ${goValue(Object.fromEntries(Object.keys(entries).map((name) => [name, {}])))}`);
-  return { ...config, [map]: { ...entries, [entry]: { ...entries[entry], [field]: typed(MAPS[map][1][field] ?? 'other', value, isRaw) } } };
+  return {
+    ...config,
+    [map]: { ...entries, [entry]: { ...entries[entry], [field]: parseTypedValue(MAPS[map][1][field] ?? 'other', value, isRaw) } },
+  };
 }
 
-function typed(type: Type, value: string, isRaw: boolean): string | boolean {
+function parseTypedValue(type: Type, value: string, isRaw: boolean): string | boolean {
   if (type === 'bool') {
     if (!/^(?:1|t|T|true|TRUE|True|0|f|F|false|FALSE|False)$/.test(value))
       throw new KubectlError(`strconv.ParseBool: parsing ${goQuote(value)}: invalid syntax`);
@@ -94,7 +97,7 @@ function typed(type: Type, value: string, isRaw: boolean): string | boolean {
 
 /** Unsets a property. Throws KubectlError. */
 export function withoutValue(config: KubeConfig, property: string): KubeConfig {
-  const place = placeOf(property);
+  const place = parsePropertyPath(property);
   if (place === 'current-context') return { ...config, currentContext: '' };
   const { map, entry, field } = place;
   if (entry === '') return { ...config, [map]: {} };

@@ -14,7 +14,7 @@ import { withValue, withoutValue } from './fields.ts';
 import { VIEW_COMMANDS } from './view.ts';
 
 /** Returns the arguments if there are exactly `count`; otherwise fails with the help text. */
-function exactly(shell: Shell, count: number): readonly string[] {
+function requireArgs(shell: Shell, count: number): readonly string[] {
   if (shell.words.length !== count) throw new KubectlError(`Unexpected args: [${shell.words.join(' ')}]`, { help: 'stdout' });
   return shell.words;
 }
@@ -25,7 +25,7 @@ const useContext: Command = {
   about: 'Set the current-context in a kubeconfig file.',
   flags: [],
   run(shell) {
-    const [name = ''] = exactly(shell, 1);
+    const [name = ''] = requireArgs(shell, 1);
     if (name === '') throw new KubectlError('empty context names are not allowed');
     if (!shell.config.contexts[name]) throw new KubectlError(`no context exists with the name: ${JSON.stringify(name)}`);
     shell.config = { ...shell.config, currentContext: name };
@@ -38,7 +38,7 @@ const renameContext: Command = {
   about: 'Renames a context from the kubeconfig file.',
   flags: [],
   run(shell) {
-    const [from = '', to = ''] = exactly(shell, 2);
+    const [from = '', to = ''] = requireArgs(shell, 2);
     const { contexts, currentContext } = shell.config;
     if (to === '') throw new KubectlError('You must specify a new non-empty context name');
     const { [from]: context, ...others } = contexts;
@@ -57,7 +57,7 @@ const renameContext: Command = {
 };
 
 /** The flags that were given, as fields. */
-const given = ({ flags }: Shell, names: readonly string[]): JsonObject =>
+const fieldsFromFlags = ({ flags }: Shell, names: readonly string[]): JsonObject =>
   Object.fromEntries(names.filter((name) => flags.has(name)).map((name) => [name, flags.text(name)]));
 
 const setContext: Command = {
@@ -66,7 +66,7 @@ const setContext: Command = {
   flags: [bool('current'), flag('cluster'), flag('user'), flag('namespace', 'string', { short: 'n' })],
   run(shell) {
     const { words, flags, config } = shell;
-    if (words.length > 1) exactly(shell, 1);
+    if (words.length > 1) requireArgs(shell, 1);
     const isCurrent = flags.on('current');
     if ((words[0] ?? '') === '' && !isCurrent) throw new KubectlError('you must specify a non-empty context name or --current');
     if (words.length > 0 && isCurrent) throw new KubectlError('you cannot specify both a context name and --current');
@@ -75,13 +75,16 @@ const setContext: Command = {
     const before = config.contexts[name];
     shell.config = {
       ...config,
-      contexts: { ...config.contexts, [name]: { cluster: '', user: '', ...before, ...given(shell, ['cluster', 'user', 'namespace']) } },
+      contexts: {
+        ...config.contexts,
+        [name]: { cluster: '', user: '', ...before, ...fieldsFromFlags(shell, ['cluster', 'user', 'namespace']) },
+      },
     };
     shell.print(`Context ${JSON.stringify(name)} ${before ? 'modified' : 'created'}.`);
   },
 };
 
-const EMBED: Flag = bool('embed-certs');
+const EMBED_CERTS: Flag = bool('embed-certs');
 
 /** The field for a file flag: the path, or the file's content with --embed-certs. */
 function certificate(shell: Shell, name: string): JsonObject {
@@ -110,11 +113,11 @@ const setCluster: Command = {
     flag('tls-server-name'),
     bool('insecure-skip-tls-verify'),
     flag('certificate-authority'),
-    EMBED,
+    EMBED_CERTS,
     flag('proxy-url'),
   ],
   run(shell) {
-    const [name = ''] = exactly(shell, 1);
+    const [name = ''] = requireArgs(shell, 1);
     const { flags, config } = shell;
     const isInsecure = flags.on('insecure-skip-tls-verify');
     const authority = flags.text('certificate-authority');
@@ -124,7 +127,7 @@ const setCluster: Command = {
     if (flags.on('embed-certs') && authority === '') throw new KubectlError('you must specify a --certificate-authority to embed');
     const changes = {
       ...(flags.has('server') && { 'tls-server-name': '' }),
-      ...given(shell, ['server', 'tls-server-name', 'proxy-url']),
+      ...fieldsFromFlags(shell, ['server', 'tls-server-name', 'proxy-url']),
       ...(flags.has('insecure-skip-tls-verify') && { 'insecure-skip-tls-verify': isInsecure }),
       ...(isInsecure && { 'certificate-authority': '', 'certificate-authority-data': '' }),
       ...certificate(shell, 'certificate-authority'),
@@ -150,13 +153,13 @@ const PLUGIN_FLAGS: readonly Flag[] = [
 function plugins(shell: Shell, before: UserEntry | undefined): JsonObject {
   const { flags } = shell;
   const [provider, command] = [flags.text('auth-provider'), flags.text('exec-command')];
-  const pairs = (name: string): Readonly<Record<string, string>> => parsePairs(flags.all(name), name, true).set;
+  const pairsFromFlag = (name: string): Readonly<Record<string, string>> => parsePairs(flags.all(name), name, true).set;
   const exec =
     (before?.['exec'] as JsonObject | undefined) ?? (command === '' ? undefined : { args: null, env: null, provideClusterInfo: false });
   const args = flags.all('exec-arg');
-  const env = Object.entries(pairs('exec-env')).map(([name, value]) => ({ name, value }));
+  const env = Object.entries(pairsFromFlag('exec-env')).map(([name, value]) => ({ name, value }));
   return {
-    ...(provider !== '' && { 'auth-provider': { name: provider, config: pairs('auth-provider-arg') } }),
+    ...(provider !== '' && { 'auth-provider': { name: provider, config: pairsFromFlag('auth-provider-arg') } }),
     ...(exec && {
       exec: {
         ...exec,
@@ -174,7 +177,7 @@ function plugins(shell: Shell, before: UserEntry | undefined): JsonObject {
 const setCredentials: Command = {
   name: 'config set-credentials',
   about: 'Set a user entry in kubeconfig.',
-  flags: [flag('client-certificate'), flag('client-key'), flag('token'), flag('username'), flag('password'), EMBED, ...PLUGIN_FLAGS],
+  flags: [flag('client-certificate'), flag('client-key'), flag('token'), flag('username'), flag('password'), EMBED_CERTS, ...PLUGIN_FLAGS],
   run(shell) {
     const { flags, words, config } = shell;
     const [name = ''] = words;
@@ -190,7 +193,7 @@ const setCredentials: Command = {
       ...certificate(shell, 'client-key'),
       ...(flags.text('token') !== '' && { username: '', password: '' }),
       ...(isBasic && { token: '' }),
-      ...given(shell, ['token', 'username', 'password']),
+      ...fieldsFromFlags(shell, ['token', 'username', 'password']),
       ...plugins(shell, config.users[name]),
     };
     shell.config = { ...config, users: { ...config.users, [name]: { ...config.users[name], ...changes } } };
@@ -203,7 +206,7 @@ const set: Command = {
   about: 'Set an individual value in a kubeconfig file.',
   flags: [bool('set-raw-bytes')],
   run(shell) {
-    const [property = '', value = ''] = exactly(shell, 2);
+    const [property = '', value = ''] = requireArgs(shell, 2);
     if (value === '') throw new KubectlError('you cannot use set to unset a property');
     if (property === '') throw new KubectlError('you must specify a property');
     shell.config = withValue(shell.config, property, value, shell.flags.on('set-raw-bytes'));
@@ -216,7 +219,7 @@ const unset: Command = {
   about: 'Unset an individual value in a kubeconfig file.',
   flags: [],
   run(shell) {
-    const [property = ''] = exactly(shell, 1);
+    const [property = ''] = requireArgs(shell, 1);
     if (property === '') throw new KubectlError('you must specify a property');
     shell.config = withoutValue(shell.config, property);
     shell.print(`Property ${JSON.stringify(property)} unset.`);

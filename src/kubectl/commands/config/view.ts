@@ -13,14 +13,14 @@ type Entries = Readonly<Record<string, object>>;
 const OMITTED = 'DATA+OMITTED';
 
 /** Entries sorted by name, with their fields in Go struct order; `null` if there are none. */
-function listed(entries: Entries, word: string, fields: Readonly<Record<string, unknown>>, isRaw: boolean): readonly object[] | null {
+function namedEntries(entries: Entries, word: string, fields: Readonly<Record<string, unknown>>, isRaw: boolean): readonly object[] | null {
   const names = Object.keys(entries).sort();
   if (names.length === 0) return null;
   return names.map((name) => {
     const entry = entries[name] as Readonly<Record<string, unknown>>;
     const shown = Object.keys(fields)
       .filter((field) => !isEmpty(entry[field]))
-      .map((field) => [field, isRaw ? entry[field] : redacted(field, entry[field])]);
+      .map((field) => [field, isRaw ? entry[field] : redact(field, entry[field])]);
     return {
       name,
       [word]: {
@@ -33,7 +33,7 @@ function listed(entries: Entries, word: string, fields: Readonly<Record<string, 
 }
 
 const isEmpty = (value: unknown): boolean => value === undefined || value === '' || value === false;
-const redacted = (field: string, value: unknown): unknown =>
+const redact = (field: string, value: unknown): unknown =>
   field.endsWith('-data') ? OMITTED : field === 'token' || field === 'password' ? 'REDACTED' : value;
 
 /** The kubeconfig in its file format. Secrets are redacted unless `isRaw`. */
@@ -41,20 +41,20 @@ export function configFile({ clusters, users, contexts, currentContext }: KubeCo
   return {
     kind: 'Config',
     apiVersion: 'v1',
-    clusters: listed(clusters, 'cluster', CLUSTER_FIELDS, isRaw),
-    users: listed(users, 'user', USER_FIELDS, isRaw),
-    contexts: listed(contexts, 'context', CONTEXT_FIELDS, isRaw),
+    clusters: namedEntries(clusters, 'cluster', CLUSTER_FIELDS, isRaw),
+    users: namedEntries(users, 'user', USER_FIELDS, isRaw),
+    contexts: namedEntries(contexts, 'context', CONTEXT_FIELDS, isRaw),
     'current-context': currentContext,
   };
 }
 
 /** Keeps only the entries that the current context uses. */
-function minified(config: KubeConfig, context: string): KubeConfig {
+function minify(config: KubeConfig, context: string): KubeConfig {
   const currentContext = context || config.currentContext;
   if (currentContext === '') throw new KubectlError('current-context must exist in order to minify');
   const found = config.contexts[currentContext];
   if (!found) throw new KubectlError(`cannot locate context ${currentContext}`);
-  const only = <T>(entries: Readonly<Record<string, T>>, name: string, word: string): Readonly<Record<string, T>> => {
+  const pickEntry = <T>(entries: Readonly<Record<string, T>>, name: string, word: string): Readonly<Record<string, T>> => {
     const entry = entries[name];
     if (name !== '' && !entry) throw new KubectlError(`cannot locate ${word} ${name}`);
     return entry ? { [name]: entry } : {};
@@ -62,8 +62,8 @@ function minified(config: KubeConfig, context: string): KubeConfig {
   return {
     currentContext,
     contexts: { [currentContext]: found },
-    clusters: only(config.clusters, found.cluster, 'cluster'),
-    users: only(config.users, found.user, 'user'),
+    clusters: pickEntry(config.clusters, found.cluster, 'cluster'),
+    users: pickEntry(config.users, found.user, 'user'),
   };
 }
 
@@ -83,7 +83,7 @@ const view: Command = {
     if (words.length > 0) throw usageError('config view', `unexpected arguments: [${words.join(' ')}]`);
     const printer = printerOf(shell, { isTyped: true });
     if (flags.text('merge') === 'false') throw new KubectlError('if merge==false a precise file must be specified');
-    const shown = flags.on('minify') ? minified(config, flags.text('context')) : config;
+    const shown = flags.on('minify') ? minify(config, flags.text('context')) : config;
     shell.stdout += printer?.(configFile(shown, flags.on('raw') || flags.on('flatten'))) ?? '';
   },
 };
@@ -127,7 +127,7 @@ const currentContext: Command = {
   },
 };
 
-const naming = (name: string, about: string, field: 'clusters' | 'users'): Command => ({
+const listNamesCommand = (name: string, about: string, field: 'clusters' | 'users'): Command => ({
   name,
   about,
   flags: [],
@@ -135,7 +135,7 @@ const naming = (name: string, about: string, field: 'clusters' | 'users'): Comma
 });
 
 /** Builds a `config delete-*` command. */
-const deleting = (word: string, field: 'clusters' | 'users' | 'contexts'): Command => ({
+const deleteEntryCommand = (word: string, field: 'clusters' | 'users' | 'contexts'): Command => ({
   name: `config delete-${word}`,
   about: `Delete the specified ${word} from the kubeconfig.`,
   flags: [],
@@ -148,7 +148,7 @@ const deleting = (word: string, field: 'clusters' | 'users' | 'contexts'): Comma
     const { [name]: found, ...others } = shell.config[field] as Readonly<Record<string, unknown>>;
     if (!found) throw new KubectlError(`cannot delete ${word} ${name}, not in ${CONFIG_FILE}`);
     if (word === 'context' && shell.config.currentContext === name)
-      shell.note('warning: this removed your active context, use "kubectl config use-context" to select a different one');
+      shell.printStderr('warning: this removed your active context, use "kubectl config use-context" to select a different one');
     shell.config = { ...shell.config, [field]: others };
     shell.print(`deleted ${word} ${name} from ${CONFIG_FILE}`);
   },
@@ -158,9 +158,9 @@ export const VIEW_COMMANDS: readonly Command[] = [
   view,
   currentContext,
   getContexts,
-  naming('config get-clusters', 'Display clusters defined in the kubeconfig.', 'clusters'),
-  naming('config get-users', 'Display users defined in the kubeconfig.', 'users'),
-  deleting('cluster', 'clusters'),
-  deleting('context', 'contexts'),
-  deleting('user', 'users'),
+  listNamesCommand('config get-clusters', 'Display clusters defined in the kubeconfig.', 'clusters'),
+  listNamesCommand('config get-users', 'Display users defined in the kubeconfig.', 'users'),
+  deleteEntryCommand('cluster', 'clusters'),
+  deleteEntryCommand('context', 'contexts'),
+  deleteEntryCommand('user', 'users'),
 ];

@@ -4,7 +4,7 @@ import { goJson } from '../../../go/format.ts';
 import { encodeUtf8 } from '../../../sim/api/utf8.ts';
 import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
-import { textOf } from '../../paths.ts';
+import { readFileText } from '../../paths.ts';
 import type { Shell } from '../../shell.ts';
 import { APPEND_HASH, DATA_FLAGS, addFile, dataOf, hashedName } from './data.ts';
 import type { Data } from './data.ts';
@@ -28,7 +28,7 @@ export const configMap: Generator = {
   },
 };
 
-const REFUSED = 'failed to create secret';
+const ERROR_PREFIX = 'failed to create secret';
 
 function secretOf(shell: Shell, name: string, type: string, texts: Data): JsonObject {
   const data = Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, encodeUtf8(text)]));
@@ -45,7 +45,7 @@ const genericSecret: Generator = {
   name: 'create secret generic',
   about: 'Create a secret based on a file, directory, or specified literal value.',
   flags: [...DATA_FLAGS, flag('type')],
-  refused: REFUSED,
+  refused: ERROR_PREFIX,
   make: (name, shell) => secretOf(shell, name, shell.flags.text('type'), dataOf('Secret', name, shell)),
 };
 
@@ -54,7 +54,7 @@ const DOCKER_KEY = '.dockerconfigjson';
 const registrySecret: Generator = {
   name: 'create secret docker-registry',
   about: 'Create a new secret for use with Docker registries.',
-  refused: REFUSED,
+  refused: ERROR_PREFIX,
   flags: [
     flag('docker-username'),
     flag('docker-password'),
@@ -88,11 +88,11 @@ const tlsSecret: Generator = {
   name: 'create secret tls',
   about: 'Create a TLS secret from the given public/private key pair.',
   flags: [flag('cert'), flag('key'), APPEND_HASH],
-  refused: REFUSED,
+  refused: ERROR_PREFIX,
   make(name, shell) {
     const [cert, key] = [shell.flags.text('cert'), shell.flags.text('key')];
     if (cert === '' || key === '') throw new KubectlError('key and cert must be specified');
-    const read = (path: string): string => textOf(shell, path, (problem) => `Cannot read file ${path}, open ${path}: ${problem}`);
+    const read = (path: string): string => readFileText(shell, path, (problem) => `Cannot read file ${path}, open ${path}: ${problem}`);
     const data = { 'tls.crt': read(cert), 'tls.key': read(key) };
     requireKeyPair(data['tls.crt'], data['tls.key']);
     return secretOf(shell, name, 'kubernetes.io/tls', data);

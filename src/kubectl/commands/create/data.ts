@@ -5,7 +5,7 @@ import { sha256Hex } from '../../../base/sha256.ts';
 import { KubectlError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
-import { fileNamed, filesIn, textOf } from '../../paths.ts';
+import { fileNamed, filesIn, readFileText } from '../../paths.ts';
 import type { Shell } from '../../shell.ts';
 import { sortedKeys } from '../../templates.ts';
 
@@ -67,7 +67,7 @@ function addLiteral(literal: string, add: (key: string, text: string) => void): 
   add(literal.slice(0, at), literal.slice(at + 1));
 }
 
-const unreadable =
+const readError =
   (path: string) =>
   (problem: string): string =>
     `error reading ${path}: ${problem}`;
@@ -84,7 +84,7 @@ export function addFile(shell: Shell, source: string, add: (key: string, text: s
   if (directory && second !== undefined) throw new KubectlError('cannot give a key name for a directory path');
   const keyOf = (name: string): string => name.split('/').at(-1) ?? '';
   if (directory) directory.forEach(({ name, text }) => add(keyOf(name), text));
-  else add(second === undefined ? keyOf(path) : first, textOf(shell, path, unreadable(path)));
+  else add(second === undefined ? keyOf(path) : first, readFileText(shell, path, readError(path)));
 }
 
 const VARIABLE = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
@@ -107,7 +107,7 @@ export function variableProblems(name: string): readonly string[] {
 function addVariables(shell: Shell, path: string, kind: 'ConfigMap' | 'Secret', add: (key: string, text: string) => void): void {
   if (!fileNamed(shell, path) && filesIn(shell, path))
     throw new KubectlError(`env ${kind === 'Secret' ? 'secret' : 'config'} file cannot be a directory`);
-  for (const line of textOf(shell, path, unreadable(path))
+  for (const line of readFileText(shell, path, readError(path))
     .replace(/^\uFEFF/, '')
     .split(/\r?\n/)) {
     const text = line.trimStart();

@@ -2,18 +2,18 @@
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../../errors.ts';
 import { FILE_FLAGS, requireFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import { withLastApplied } from '../../last-applied.ts';
 import { noEditor } from '../edit.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { visit } from '../../selection.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { RECORD, VALIDATE, checkWriteFlags, recorded, validationOf, writeFlags, writing } from '../../writes.ts';
+import { RECORD, VALIDATE, checkWriteFlags, withChangeCause, validationOf, writeFlags, withWriteOptions } from '../../writes.ts';
 
 export const create: Command = {
   name: 'create',
@@ -39,10 +39,10 @@ export const create: Command = {
   },
 };
 
-function* createItem(shell: Shell, item: Item): Work {
-  const object = recorded(shell, shell.flags.on('save-config') ? withLastApplied(item.object) : item.object);
+function* createItem(shell: Shell, item: Item): Task {
+  const object = withChangeCause(shell, shell.flags.on('save-config') ? withLastApplied(item.object) : item.object);
   if (dryRunOf(shell) === 'client') return report(shell, 'created', object);
-  const response = yield* send(shell, writing(shell, createRequest(gvrOf(item.kind), object, item.namespace)));
-  if (isRefused(response)) throw refusal(response, `error when creating "${item.file}": `);
+  const response = yield* send(shell, withWriteOptions(shell, createRequest(gvrOf(item.kind), object, item.namespace)));
+  if (isErrorResponse(response)) throw serverError(response, `error when creating "${item.file}": `);
   report(shell, 'created', response.body);
 }

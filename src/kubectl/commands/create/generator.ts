@@ -3,22 +3,22 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../../errors.ts';
 import { bool } from '../../flags.ts';
 import { withTypedLastApplied } from '../../last-applied.ts';
 import { mappingFor } from '../../mapping.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { fetch, send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { VALIDATE, checkWriteFlags, recorded, writeFlags, writing } from '../../writes.ts';
+import { VALIDATE, checkWriteFlags, withChangeCause, writeFlags, withWriteOptions } from '../../writes.ts';
 
 /** A subcommand that makes an object from its name and flags. */
 export interface Generator extends Omit<Command, 'run'> {
   /** The prefix for API server errors, for subcommands that wrap them. */
   readonly refused?: string;
   /** Builds the object. Throws if the command line is invalid. */
-  make(name: string, shell: Shell): JsonObject | Work<JsonObject>;
+  make(name: string, shell: Shell): JsonObject | Task<JsonObject>;
 }
 
 /** The single NAME argument before `--`. */
@@ -28,7 +28,7 @@ export function nameOf({ words, dash }: Shell, command: string): string {
   return names[0] ?? '';
 }
 
-export function generating(generator: Generator): Command {
+export function generatorCommand(generator: Generator): Command {
   const { name, about, aliases = [], flags, refused } = generator;
   return {
     name,
@@ -43,21 +43,25 @@ export function generating(generator: Generator): Command {
       report(
         shell,
         'created',
-        yield* createMade(shell, Symbol.iterator in made ? yield* made as Work<JsonObject> : made, { refused }),
+        yield* createGenerated(shell, Symbol.iterator in made ? yield* made as Task<JsonObject> : made, { refused }),
         true,
       );
     },
   };
 }
 
-interface Making {
+interface CreateOptions {
   readonly refused?: string | undefined;
   /** Some subcommands only set the object's namespace in a client dry run. */
   readonly isNamespaceLate?: boolean;
 }
 
 /** Creates a generated object, unless this is a client dry run. Returns the resulting object. */
-export function* createMade(shell: Shell, object: JsonObject, { refused, isNamespaceLate = false }: Making = {}): Work<JsonObject> {
+export function* createGenerated(
+  shell: Shell,
+  object: JsonObject,
+  { refused, isNamespaceLate = false }: CreateOptions = {},
+): Task<JsonObject> {
   const {
     apiVersion,
     kind: kindName,
@@ -72,11 +76,11 @@ export function* createMade(shell: Shell, object: JsonObject, { refused, isNames
     kind.namespaced && shell.isNamespaceGiven && (isHere || !isNamespaceLate)
       ? { ...object, metadata: { ...metadata, namespace } }
       : object;
-  const full = recorded(shell, shell.flags.on('save-config') ? withTypedLastApplied(named) : named);
+  const full = withChangeCause(shell, shell.flags.on('save-config') ? withTypedLastApplied(named) : named);
   if (isHere) return full;
-  const request = writing(shell, createRequest(gvrOf(kind), full, namespace));
+  const request = withWriteOptions(shell, createRequest(gvrOf(kind), full, namespace));
   if (refused === undefined) return yield* fetch(shell, request);
   const response = yield* send(shell, request);
-  if (isRefused(response)) throw new KubectlError(`${refused} ${refusal(response).message}`);
+  if (isErrorResponse(response)) throw new KubectlError(`${refused} ${serverError(response).message}`);
   return response.body as JsonObject;
 }

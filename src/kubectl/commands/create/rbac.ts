@@ -4,7 +4,7 @@ import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
 import type { Flag, Flags } from '../../flags.ts';
 import { mappingNamed } from '../../mapping.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { customKinds } from '../../resources.ts';
 import type { Shell } from '../../shell.ts';
 import type { Generator } from './generator.ts';
@@ -44,7 +44,7 @@ interface Resource {
 }
 
 /** Resolves --resource values such as `pods`, `deploy.apps` or `pods/log` to API resource names. */
-function* resourcesOf(shell: Shell): Work<readonly Resource[]> {
+function* resourcesOf(shell: Shell): Task<readonly Resource[]> {
   const texts = shell.flags.all('resource');
   const found: Resource[] = [];
   for (const text of texts.includes('*') ? ['*'] : texts) {
@@ -154,13 +154,14 @@ export const SUBJECT_FLAGS: readonly Flag[] = [flag('user', 'array'), flag('grou
 
 /** The subjects from --user, --group and --serviceaccount. `home` is the default namespace of accounts; if undefined, each needs one. */
 export function subjectsOf({ flags }: Shell, home?: string): readonly JsonObject[] {
-  const named = (kind: string, names: readonly string[]): readonly JsonObject[] => names.map((name) => ({ apiGroup: GROUP, kind, name }));
+  const subjectsOfKind = (kind: string, names: readonly string[]): readonly JsonObject[] =>
+    names.map((name) => ({ apiGroup: GROUP, kind, name }));
   const accounts = flags.all('serviceaccount').map((text) => {
     const [namespace = '', name = '', ...more] = text.split(':');
     if (name === '' || more.length > 0 || (namespace === '' && home === undefined)) throw new KubectlError(NO_ACCOUNT);
     return { kind: 'ServiceAccount', name, namespace: namespace || (home ?? '') };
   });
-  return [...named('User', flags.all('user')), ...named('Group', flags.all('group')), ...accounts];
+  return [...subjectsOfKind('User', flags.all('user')), ...subjectsOfKind('Group', flags.all('group')), ...accounts];
 }
 
 function binding(name: string, shell: Shell, kind: string, roleRef: { readonly kind: string; readonly name: string }): JsonObject {

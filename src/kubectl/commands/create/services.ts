@@ -40,7 +40,7 @@ function service(type: ServiceType, name: string, { flags }: Shell): ReturnType<
   >;
 }
 
-const of = (type: ServiceType, about: string, flags: readonly Flag[]): Generator => ({
+const serviceGenerator = (type: ServiceType, about: string, flags: readonly Flag[]): Generator => ({
   name: `create service ${type.toLowerCase()}`,
   about,
   flags: [flag('tcp', 'strings'), ...flags],
@@ -49,8 +49,10 @@ const of = (type: ServiceType, about: string, flags: readonly Flag[]): Generator
 });
 
 export const SERVICES: readonly Generator[] = [
-  of('ClusterIP', 'Create a ClusterIP service with the specified name.', [flag('clusterip')]),
-  of('NodePort', 'Create a NodePort service with the specified name.', [flag('node-port', 'int', { initial: '0' })]),
-  of('LoadBalancer', 'Create a LoadBalancer service with the specified name.', []),
-  of('ExternalName', 'Create an ExternalName service with the specified name.', [flag('external-name', 'string', { required: true })]),
+  serviceGenerator('ClusterIP', 'Create a ClusterIP service with the specified name.', [flag('clusterip')]),
+  serviceGenerator('NodePort', 'Create a NodePort service with the specified name.', [flag('node-port', 'int', { initial: '0' })]),
+  serviceGenerator('LoadBalancer', 'Create a LoadBalancer service with the specified name.', []),
+  serviceGenerator('ExternalName', 'Create an ExternalName service with the specified name.', [
+    flag('external-name', 'string', { required: true }),
+  ]),
 ];

@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../base/time.ts';
 import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { createRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, isRefused, refusal } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
 import { OUTPUT_FLAGS, report, requirePrinter } from '../../print.ts';
 import { send } from '../../shell.ts';
@@ -31,7 +31,7 @@ export const createToken: Command = {
       shell,
       createRequest({ group: '', version: 'v1', resource: 'serviceaccounts' }, request, shell.namespace, 'token', name),
     );
-    if (isRefused(response)) throw new KubectlError(`failed to create token: ${refusal(response).message}`);
+    if (isErrorResponse(response)) throw new KubectlError(`failed to create token: ${serverError(response).message}`);
     const { status } = response.body as { readonly status?: { readonly token?: string } };
     // No trailing newline, so that the token can go into a variable or a pipe.
     if (shell.flags.text('output') === '') shell.stdout += status?.token ?? '';

@@ -4,7 +4,7 @@ import { safeEncodeString } from '../../../sim/api/hash.ts';
 import type { ApiObject } from '../../../sim/api/meta.ts';
 import { KubectlError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import type { Generator } from './generator.ts';
@@ -76,7 +76,7 @@ const job: Generator = {
 };
 
 /** Builds a Job from a CronJob's template, annotated as manually instantiated. */
-function* jobFrom(shell: Shell, name: string, from: string): Work<JsonObject> {
+function* jobFrom(shell: Shell, name: string, from: string): Task<JsonObject> {
   const [found] = yield* selectedItems(shell, [from]);
   const error = shell.errors.shift();
   if (error) throw error;

@@ -3,11 +3,11 @@ import type { JsonObject } from '../../../sim/api/generated/types.ts';
 import { gvrOf } from '../../../sim/api/kind.ts';
 import { patchRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../../errors.ts';
 import { flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { DRY_RUN, dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { selectedItems } from '../../selection.ts';
 import { send } from '../../shell.ts';
@@ -16,7 +16,7 @@ import type { Shell } from '../../shell.ts';
 export const NODE_FLAGS: readonly Flag[] = [DRY_RUN, flag('selector', 'string', { short: 'l' })];
 
 /** The nodes named on the command line. Fails if any of them cannot be fetched. */
-export function* namedNodes(shell: Shell, command: string): Work<readonly Item[]> {
+export function* namedNodes(shell: Shell, command: string): Task<readonly Item[]> {
   const { flags, words } = shell;
   if (words.length === 0 && !flags.has('selector')) throw usageError(command, `USAGE: ${command} NODE [flags]`);
   if (words.length > 0 && flags.text('selector') !== '')
@@ -38,7 +38,7 @@ export function* namedNodes(shell: Shell, command: string): Work<readonly Item[]
 }
 
 /** Errors are printed immediately and do not stop the remaining nodes. */
-export function* setSchedulable(shell: Shell, nodes: readonly Item[], isWanted: boolean): Work {
+export function* setSchedulable(shell: Shell, nodes: readonly Item[], isWanted: boolean): Task {
   const word = isWanted ? 'uncordon' : 'cordon';
   for (const { kind, name, object } of nodes) {
     const { unschedulable = false } = (object['spec'] ?? {}) as JsonObject;
@@ -51,12 +51,13 @@ export function* setSchedulable(shell: Shell, nodes: readonly Item[], isWanted: 
       dryRunOf(shell) === 'client'
         ? undefined
         : yield* send(shell, dryRunOf(shell) === 'server' ? { ...request, options: { dryRun: true } } : request);
-    if (response && isRefused(response)) shell.note(`error: unable to ${word} node ${JSON.stringify(name)}: ${refusal(response).message}`);
+    if (response && isErrorResponse(response))
+      shell.printStderr(`error: unable to ${word} node ${JSON.stringify(name)}: ${serverError(response).message}`);
     else report(shell, `${word}ed`, object);
   }
 }
 
-const marking = (name: 'cordon' | 'uncordon', about: string): Command => ({
+const cordonCommand = (name: 'cordon' | 'uncordon', about: string): Command => ({
   name,
   about,
   flags: NODE_FLAGS,
@@ -65,5 +66,5 @@ const marking = (name: 'cordon' | 'uncordon', about: string): Command => ({
   },
 });
 
-export const cordon = marking('cordon', 'Mark node as unschedulable.');
-export const uncordon = marking('uncordon', 'Mark node as schedulable.');
+export const cordon = cordonCommand('cordon', 'Mark node as unschedulable.');
+export const uncordon = cordonCommand('uncordon', 'Mark node as schedulable.');

@@ -3,12 +3,12 @@ import type { Command } from '../../command.ts';
 import { KubectlError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Shell } from '../../shell.ts';
 import { parseSelector } from '../../../sim/api/selector-parser.ts';
 import { NODE_FLAGS, namedNodes, setSchedulable } from './cordon.ts';
-import { takeAway } from './evict.ts';
-import { messageOf, podsOn, together } from './filters.ts';
+import { evictOrDeletePods } from './evict.ts';
+import { messageOf, podsOn, joinErrors } from './filters.ts';
 
 export const drain: Command = {
   name: 'drain',
@@ -36,13 +36,13 @@ export const drain: Command = {
         report(shell, 'drained', object);
         continue;
       }
-      shell.note(`error: unable to drain node ${JSON.stringify(name)} due to error: ${together(errors)}, continuing command...`);
+      shell.printStderr(`error: unable to drain node ${JSON.stringify(name)} due to error: ${joinErrors(errors)}, continuing command...`);
       failed.push({ name, errors });
     }
     if (failed.length === 0) return;
-    shell.note(`There are pending nodes to be drained:\n${failed.map(({ name }) => ` ${name}`).join('\n')}`);
+    shell.printStderr(`There are pending nodes to be drained:\n${failed.map(({ name }) => ` ${name}`).join('\n')}`);
     const [only] = failed;
-    const lines = failed.length === 1 && only ? only.errors : failed.map(({ errors }) => together(errors));
+    const lines = failed.length === 1 && only ? only.errors : failed.map(({ errors }) => joinErrors(errors));
     shell.errors.push(...lines.map((line) => new KubectlError(line, { isPlain: true })));
   },
 };
@@ -56,7 +56,7 @@ function requireSelector(selector: string): void {
 }
 
 /** Returns the errors that prevented the drain. */
-function* drainNode(shell: Shell, node: string): Work<readonly string[]> {
+function* drainNode(shell: Shell, node: string): Task<readonly string[]> {
   try {
     const { taken, warnings, errors } = yield* podsOn(shell, node);
     if (errors.length > 0) return errors;
@@ -65,19 +65,19 @@ function* drainNode(shell: Shell, node: string): Work<readonly string[]> {
       for (const { metadata } of taken) shell.print(`evicting pod ${metadata.namespace ?? ''}/${metadata.name ?? ''} (dry run)`);
       return [];
     }
-    const failures = yield* takeAway(shell, taken);
-    if (failures.length > 0) yield* tellPending(shell, node, failures);
+    const failures = yield* evictOrDeletePods(shell, taken);
+    if (failures.length > 0) yield* reportPendingPods(shell, node, failures);
     return failures;
   } catch (error) {
     return [messageOf(error)];
   }
 }
 
-function* tellPending(shell: Shell, node: string, failures: readonly string[]): Work {
+function* reportPendingPods(shell: Shell, node: string, failures: readonly string[]): Task {
   const { taken, errors } = yield* podsOn(shell, node);
   if (taken.length > 0)
-    shell.note(
-      `There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${together(failures)}\n${taken.map(({ metadata }) => `pod/${metadata.name ?? ''}`).join('\n')}`,
+    shell.printStderr(
+      `There are pending pods in node ${JSON.stringify(node)} when an error occurred: ${joinErrors(failures)}\n${taken.map(({ metadata }) => `pod/${metadata.name ?? ''}`).join('\n')}`,
     );
-  if (errors.length > 0) shell.stderr += `Following errors occurred while getting the list of pods to delete:\n${together(errors)}`;
+  if (errors.length > 0) shell.stderr += `Following errors occurred while getting the list of pods to delete:\n${joinErrors(errors)}`;
 }

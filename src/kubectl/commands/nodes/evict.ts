@@ -3,18 +3,18 @@
 import { SECOND_US } from '../../../base/time.ts';
 import { createRequest, deleteRequest, getRequest } from '../../../sim/client/requests.ts';
 import { formatDuration } from '../../../go/duration.ts';
-import { isRefused, refusal } from '../../errors.ts';
+import { isErrorResponse, serverError } from '../../errors.ts';
 import type { Status } from '../../errors.ts';
 import { dryRunOf, dryRunSuffix } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { PODS, isLongGone } from './filters.ts';
+import { PODS, isPastDeleteTimeout } from './filters.ts';
 import type { PodObject } from './filters.ts';
 
 const RETRY_US = 5 * SECOND_US;
 
-interface Leaving {
+interface PendingEviction {
   pod: PodObject;
   dueUs: number;
   isEvicted: boolean;
@@ -22,15 +22,15 @@ interface Leaving {
 }
 
 /** Evicts or deletes the pods; returns the errors. */
-export function* takeAway(shell: Shell, pods: readonly PodObject[]): Work<readonly string[]> {
+export function* evictOrDeletePods(shell: Shell, pods: readonly PodObject[]): Task<readonly string[]> {
   const timeoutUs = shell.flags.durationUs('timeout');
   const untilUs = timeoutUs === 0 ? Infinity : shell.unixUs + timeoutUs;
   const usesEviction = !shell.flags.on('disable-eviction');
   const errors: string[] = [];
-  let waiting: readonly Leaving[] = pods.map((pod) => ({ pod, dueUs: shell.unixUs, isEvicted: false, isRetried: false }));
+  let waiting: readonly PendingEviction[] = pods.map((pod) => ({ pod, dueUs: shell.unixUs, isEvicted: false, isRetried: false }));
   if (!usesEviction) for (const each of waiting) yield* remove(shell, each);
   while (waiting.length > 0) {
-    const stillThere: Leaving[] = [];
+    const stillThere: PendingEviction[] = [];
     for (const each of waiting) {
       const isDue = each.dueUs <= shell.unixUs || (each.isEvicted && untilUs <= shell.unixUs);
       if (!isDue || !(yield* step(shell, each, untilUs, errors, usesEviction))) stillThere.push(each);
@@ -43,10 +43,11 @@ export function* takeAway(shell: Shell, pods: readonly PodObject[]): Work<readon
   return errors;
 }
 
-const nameOf = ({ pod: { metadata } }: Leaving): string => `pods/${JSON.stringify(metadata.name)} -n ${JSON.stringify(metadata.namespace)}`;
+const nameOf = ({ pod: { metadata } }: PendingEviction): string =>
+  `pods/${JSON.stringify(metadata.name)} -n ${JSON.stringify(metadata.namespace)}`;
 
 /** Performs the next step for a pod. Returns true when that pod is finished. */
-function* step(shell: Shell, each: Leaving, untilUs: number, errors: string[], usesEviction: boolean): Work<boolean> {
+function* step(shell: Shell, each: PendingEviction, untilUs: number, errors: string[], usesEviction: boolean): Task<boolean> {
   const {
     metadata: { name = '', namespace = '' },
   } = each.pod;
@@ -58,11 +59,11 @@ function* step(shell: Shell, each: Leaving, untilUs: number, errors: string[], u
           ? `error when waiting for pod ${JSON.stringify(name)} in namespace ${JSON.stringify(namespace)} to terminate: context deadline exceeded`
           : 'context deadline exceeded',
       );
-    return isLate || (yield* isGone(shell, each, usesEviction));
+    return isLate || (yield* isPodDeleted(shell, each, usesEviction));
   }
   if (each.isRetried) {
     const response = yield* send(shell, getRequest(PODS, namespace, name));
-    if (!isRefused(response)) each.pod = response.body as PodObject;
+    if (!isErrorResponse(response)) each.pod = response.body as PodObject;
   }
   const suffix = dryRunOf(shell) === 'server' ? dryRunSuffix(shell) : '';
   shell.print(`evicting pod ${namespace}/${name}${suffix}`);
@@ -78,27 +79,27 @@ function deletion(shell: Shell): object {
   return { ...(gracePeriodSeconds >= 0 && { gracePeriodSeconds }), ...(dryRunOf(shell) === 'server' && { dryRun: ['All'] }) };
 }
 
-function* evict(shell: Shell, each: Leaving, errors: string[]): Work<boolean> {
+function* evict(shell: Shell, each: PendingEviction, errors: string[]): Task<boolean> {
   const {
     metadata: { name = '', namespace = '', deletionTimestamp },
   } = each.pod;
   const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions: deletion(shell) };
   const response = yield* send(shell, createRequest(PODS, eviction, namespace, 'eviction', name));
-  const { message } = refusal(response);
+  const { message } = serverError(response);
   const { details } = response.body as Status;
   const isEnding =
     response.code === 403 &&
     (details?.causes ?? []).some((cause) => (cause as { readonly reason?: string }).reason === 'NamespaceTerminating');
-  if (!isRefused(response) || (isEnding && deletionTimestamp !== undefined)) {
+  if (!isErrorResponse(response) || (isEnding && deletionTimestamp !== undefined)) {
     each.isEvicted = true;
-    return dryRunOf(shell) === 'server' || (yield* isGone(shell, each, true));
+    return dryRunOf(shell) === 'server' || (yield* isPodDeleted(shell, each, true));
   }
   if (response.code === 404) return true;
   if (response.code !== 429 && !isEnding) {
     errors.push(`error when evicting ${nameOf(each)}: ${message}`);
     return true;
   }
-  shell.note(
+  shell.printStderr(
     isEnding
       ? `error when evicting pod ${JSON.stringify(name)} from terminating namespace ${JSON.stringify(namespace)} (will retry after 5s): ${message}`
       : `error when evicting ${nameOf(each)} (will retry after 5s): ${message}`,
@@ -109,7 +110,7 @@ function* evict(shell: Shell, each: Leaving, errors: string[]): Work<boolean> {
 }
 
 /** --disable-eviction: deletes the pod, bypassing PodDisruptionBudgets. */
-function* remove(shell: Shell, each: Leaving): Work {
+function* remove(shell: Shell, each: PendingEviction): Task {
   const {
     metadata: { name = '', namespace = '' },
   } = each.pod;
@@ -117,20 +118,20 @@ function* remove(shell: Shell, each: Leaving): Work {
     shell,
     deleteRequest(PODS, namespace, name, { apiVersion: 'v1', kind: 'DeleteOptions', ...deletion(shell) }),
   );
-  if (isRefused(response) && response.code !== 404) throw refusal(response);
+  if (isErrorResponse(response) && response.code !== 404) throw serverError(response);
   each.isEvicted = true;
 }
 
-function* isGone(shell: Shell, each: Leaving, usesEviction: boolean): Work<boolean> {
+function* isPodDeleted(shell: Shell, each: PendingEviction, usesEviction: boolean): Task<boolean> {
   const {
     metadata: { name = '', namespace = '', uid },
   } = each.pod;
   const response = yield* send(shell, getRequest(PODS, namespace, name));
-  const found = isRefused(response) ? undefined : (response.body as PodObject);
-  if (isRefused(response) && response.code !== 404) throw refusal(response);
+  const found = isErrorResponse(response) ? undefined : (response.body as PodObject);
+  if (isErrorResponse(response) && response.code !== 404) throw serverError(response);
   if (found?.metadata.uid === uid && found) {
     each.dueUs = shell.unixUs + SECOND_US;
-    if (!isLongGone(shell, found)) return false;
+    if (!isPastDeleteTimeout(shell, found)) return false;
     shell.print(
       `pod ${JSON.stringify(name)} has DeletionTimestamp older than ${shell.flags.text('skip-wait-for-delete-timeout')} seconds, skipping`,
     );

@@ -7,14 +7,14 @@ import { patchRequest } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
 import { KubectlError, usageError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
-import { afresh, dryRunOf, say } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import { resetPrinter, dryRunOf, printResult } from '../../print.ts';
+import type { Task } from '../../program.ts';
 import { kindNamed } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { visit } from '../../selection.ts';
 import { fetch } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { VALIDATE, checkWriteFlags, writeFlags, writing } from '../../writes.ts';
+import { VALIDATE, checkWriteFlags, writeFlags, withWriteOptions } from '../../writes.ts';
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
@@ -89,7 +89,7 @@ function parseTaint(spec: string): Taint {
   return { key, effect, ...(value !== undefined && value !== '' && { value }) };
 }
 
-function* checkTargets(shell: Shell, type: string, nodes: readonly string[], { add, remove }: Changes): Work {
+function* checkTargets(shell: Shell, type: string, nodes: readonly string[], { add, remove }: Changes): Task {
   const kind = yield* kindNamed(shell, type);
   if (kind.kind !== 'Node') throw new KubectlError(`invalid resource type ${type.toLowerCase()}, only node types are supported`);
   const both = add.flatMap((taint) => remove.filter(({ key, effect }) => key === taint.key && (effect === '' || effect === taint.effect)));
@@ -103,7 +103,7 @@ function* checkTargets(shell: Shell, type: string, nodes: readonly string[], { a
     throw new KubectlError("at least one resource name must be specified since 'all' parameter is not set");
 }
 
-function* taintNode(shell: Shell, item: Item, { add, remove }: Changes): Work {
+function* taintNode(shell: Shell, item: Item, { add, remove }: Changes): Task {
   const spec = (item.object['spec'] ?? {}) as JsonObject;
   const old = (spec['taints'] ?? []) as unknown as readonly Taint[];
   const isSame = (a: Taint, b: Taint): boolean => a.key === b.key && a.effect === b.effect;
@@ -123,13 +123,16 @@ function* taintNode(shell: Shell, item: Item, { add, remove }: Changes): Work {
   const isAdded = all.length !== old.length;
   const word = overwrite || (isAdded && remove.length > 0) ? 'modified' : isAdded ? 'tainted' : 'untainted';
   const next = { ...item.object, spec: { ...spec, taints } };
-  if (dryRunOf(shell) === 'client') return say(afresh(shell), word, next, true);
-  say(
-    afresh(shell),
+  if (dryRunOf(shell) === 'client') return printResult(resetPrinter(shell), word, next, true);
+  printResult(
+    resetPrinter(shell),
     word,
     yield* fetch(
       shell,
-      writing(shell, patchRequest(gvrOf(item.kind), '', item.name, 'strategic', { spec: { taints: taints.length > 0 ? taints : null } })),
+      withWriteOptions(
+        shell,
+        patchRequest(gvrOf(item.kind), '', item.name, 'strategic', { spec: { taints: taints.length > 0 ? taints : null } }),
+      ),
     ),
   );
 }

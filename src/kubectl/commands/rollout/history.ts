@@ -7,7 +7,7 @@ import { schemaOf } from '../../../sim/api/schema.ts';
 import { formatLabelSelector } from '../../../sim/api/selectors.ts';
 import { listRequest } from '../../../sim/client/requests.ts';
 import { KubectlError } from '../../errors.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { objectsIn } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { mappingFor } from '../../mapping.ts';
@@ -32,7 +32,7 @@ const isControlledBy = ({ metadata }: ApiObject, uid: string | undefined): boole
   (metadata.ownerReferences ?? []).some((owner) => owner.controller === true && owner.uid === uid);
 
 /** Sorted by revision number. */
-export function* revisionsOf(shell: Shell, item: Item): Work<readonly Revision[]> {
+export function* revisionsOf(shell: Shell, item: Item): Task<readonly Revision[]> {
   const { kind, namespace, object } = item;
   const { metadata, spec } = object as unknown as ApiObject & { readonly spec: { readonly selector: LabelSelector } };
   const ofDeployment = kind.kind === 'Deployment';
@@ -46,13 +46,13 @@ export function* revisionsOf(shell: Shell, item: Item): Work<readonly Revision[]
   );
   const owned = objectsIn(list, listed).filter((each) => isControlledBy(each, metadata.uid));
   const found = owned
-    .map((each) => (ofDeployment ? ofReplicaSet(each) : ofControllerRevision(each, item)))
+    .map((each) => (ofDeployment ? replicaSetRevision(each) : controllerRevisionEntry(each, item)))
     .filter((each) => each !== undefined);
   return found.sort((a, b) => a.number - b.number);
 }
 
 /** A ReplicaSet without a revision annotation is not part of the history. */
-function ofReplicaSet(object: ApiObject): Revision | undefined {
+function replicaSetRevision(object: ApiObject): Revision | undefined {
   const annotations = object.metadata.annotations ?? {};
   const text = annotations[REVISION] ?? '';
   const template = (object as unknown as ReplicaSet).spec?.template;
@@ -62,7 +62,7 @@ function ofReplicaSet(object: ApiObject): Revision | undefined {
 }
 
 /** The template to print. For a Deployment, the change cause is added to its annotations. */
-export function shownTemplate({ template, changeCause, patch }: Revision): PodTemplateSpec {
+export function templateToPrint({ template, changeCause, patch }: Revision): PodTemplateSpec {
   if (patch || changeCause === '') return template;
   return {
     ...template,
@@ -70,7 +70,7 @@ export function shownTemplate({ template, changeCause, patch }: Revision): PodTe
   };
 }
 
-function ofControllerRevision(revision: ApiObject, { kind, object }: Item): Revision {
+function controllerRevisionEntry(revision: ApiObject, { kind, object }: Item): Revision {
   const { data, revision: number } = revision as unknown as ControllerRevision;
   const patch = data as unknown as JsonObject;
   const before = applyStrategicMergePatch(object, patch, schemaOf(kind.schema ?? '')) as unknown as {

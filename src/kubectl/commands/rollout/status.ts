@@ -5,12 +5,12 @@ import type { Command } from '../../command.ts';
 import { KubectlError } from '../../errors.ts';
 import { FILE_FLAGS } from '../../files.ts';
 import { flag } from '../../flags.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { visit } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
-import { follow } from '../../watching.ts';
-import { nothingFound, requireResource } from './change.ts';
+import { watchUntil } from '../../watch-until.ts';
+import { printNoResources, requireResource } from './change.ts';
 
 interface Progress {
   readonly text: string;
@@ -32,11 +32,11 @@ export const status: Command = {
     const revision = shell.flags.number('revision');
     if (revision < 0) throw new KubectlError(`revision must be a positive integer: ${revision}`);
     const count = yield* visit(shell, shell.words, { everything: true, latest: true, isTyped: true }, (item) => watch(shell, item));
-    if (count === 0 && shell.errors.length === 0) nothingFound(shell);
+    if (count === 0 && shell.errors.length === 0) printNoResources(shell);
   },
 };
 
-function* watch(shell: Shell, item: Item): Work {
+function* watch(shell: Shell, item: Item): Task {
   const {
     kind: { kind, group },
     name,
@@ -44,7 +44,7 @@ function* watch(shell: Shell, item: Item): Work {
   const progressOf = group === 'apps' ? VIEWERS[kind] : undefined;
   if (!progressOf) throw new KubectlError(`no status viewer has been implemented for ${kind}${group === '' ? '' : `.${group}`}`);
   const timeoutUs = shell.flags.durationUs('timeout');
-  const isDone = yield* follow(shell, item, timeoutUs === 0 ? Infinity : shell.unixUs + timeoutUs, (event, object) => {
+  const isDone = yield* watchUntil(shell, item, timeoutUs === 0 ? Infinity : shell.unixUs + timeoutUs, (event, object) => {
     if (event === 'DELETED') throw new KubectlError('object has been deleted');
     if (event !== 'ADDED' && event !== 'MODIFIED') return undefined;
     const progress = progressOf(object, name, shell.flags.number('revision'));
@@ -87,11 +87,11 @@ function deploymentProgress(object: ApiObject, name: string, revision: number): 
   return { text: `deployment ${quoted} successfully rolled out`, isDone: true };
 }
 
-const ROLLING_ALONE = 'rollout status is only available for RollingUpdate strategy type';
+const ROLLING_UPDATE_ONLY = 'rollout status is only available for RollingUpdate strategy type';
 
 function daemonSetProgress(object: ApiObject, name: string): Progress {
   const { metadata, spec, status: set } = object as unknown as DaemonSet & ApiObject;
-  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new KubectlError(ROLLING_ALONE);
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new KubectlError(ROLLING_UPDATE_ONLY);
   if ((metadata.generation ?? 0) > (set?.observedGeneration ?? 0)) return { text: 'Waiting for daemon set spec update to be observed...' };
   const { updatedNumberScheduled: updated = 0, desiredNumberScheduled: wanted = 0, numberAvailable: available = 0 } = set ?? {};
   const quoted = JSON.stringify(name);
@@ -104,7 +104,7 @@ function daemonSetProgress(object: ApiObject, name: string): Progress {
 
 function statefulSetProgress(object: ApiObject): Progress {
   const { metadata, spec, status: set } = object as unknown as StatefulSet & ApiObject;
-  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new KubectlError(ROLLING_ALONE);
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new KubectlError(ROLLING_UPDATE_ONLY);
   const {
     observedGeneration = 0,
     readyReplicas: ready = 0,

@@ -7,29 +7,29 @@ import type { RequestSpec } from '../../../sim/client/requests.ts';
 import type { Command } from '../../command.ts';
 import { rawText } from '../../describe/page.ts';
 import { templateLines } from '../../describe/pod-template.ts';
-import { KubectlError, isRefused, refusal } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
 import { FILE_FLAGS } from '../../files.ts';
 import { flag } from '../../flags.ts';
 import { LAST_APPLIED } from '../../last-applied.ts';
-import { DRY_RUN, OUTPUT_FLAGS, afresh, dryRunOf, report, requirePrinter, say } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import { DRY_RUN, OUTPUT_FLAGS, resetPrinter, dryRunOf, report, requirePrinter, printResult } from '../../print.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { visit } from '../../selection.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 import { requireResource } from './change.ts';
-import { revisionsOf, shownTemplate } from './history.ts';
+import { revisionsOf, templateToPrint } from './history.ts';
 import type { Revision } from './history.ts';
 
 const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
 /** Kinds that kubectl knows to have pods, but no history. */
-const OTHERS = ['Job', 'Pod', 'ReplicaSet', 'ReplicationController', 'CronJob'];
+const KINDS_WITHOUT_HISTORY = ['Job', 'Pod', 'ReplicaSet', 'ReplicationController', 'CronJob'];
 
 function requireHistory({ kind: { kind, group } }: Item, what: 'history' | 'rollbacker', tool: string): void {
   if (group === 'apps' && KINDS.includes(kind)) return;
   const name = `"${kind}${group === '' ? '' : `.${group}`}"`;
   throw new KubectlError(
-    OTHERS.includes(kind)
+    KINDS_WITHOUT_HISTORY.includes(kind)
       ? `no ${tool} has been implemented for ${name}`
       : `error retrieving ${what} for ${name}, no visitor method exists for {${group} ${kind}}`,
   );
@@ -53,7 +53,7 @@ export const undo: Command = {
   },
 };
 
-function* undoItem(shell: Shell, item: Item): Work {
+function* undoItem(shell: Shell, item: Item): Task {
   const { annotations = {} } = item.object['metadata'] as { readonly annotations?: Readonly<Record<string, string>> };
   if (LAST_APPLIED in annotations) {
     shell.warn(
@@ -66,12 +66,12 @@ function* undoItem(shell: Shell, item: Item): Work {
   const revision = wanted < 0 ? undefined : chosen(item, yield* revisionsOf(shell, item), wanted);
   if (!revision) throw new KubectlError(`unable to find specified revision ${wanted} in history`);
   if (dryRunOf(shell) === 'client')
-    return report(afresh(shell), `${isDeployment ? '' : 'will roll back to '}${templateText(revision.template)}`, item.object, true);
+    return report(resetPrinter(shell), `${isDeployment ? '' : 'will roll back to '}${templateText(revision.template)}`, item.object, true);
   const { paused, template } = item.object['spec'] as unknown as { readonly paused?: boolean; readonly template: PodTemplateSpec };
   if (isDeployment && paused)
     throw new KubectlError("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
   if (jsonEqual(withoutHash(revision.template), withoutHash(template)))
-    return report(afresh(shell), `skipped rollback (current template already matches revision ${wanted})`, item.object, true);
+    return report(resetPrinter(shell), `skipped rollback (current template already matches revision ${wanted})`, item.object, true);
   const request = isDeployment
     ? deploymentPatch(item, revision, annotations)
     : patchRequest(gvrOf(item.kind), item.namespace, item.name, 'strategic', revision.patch);
@@ -79,8 +79,8 @@ function* undoItem(shell: Shell, item: Item): Work {
     shell,
     dryRunOf(shell) === 'server' ? { ...request, options: { ...request.options, dryRun: true } } : request,
   );
-  if (isRefused(response)) throw new KubectlError(`failed restoring revision ${wanted}: ${refusal(response).message}`);
-  report(afresh(shell), 'rolled back', item.object, true);
+  if (isErrorResponse(response)) throw new KubectlError(`failed restoring revision ${wanted}: ${serverError(response).message}`);
+  report(resetPrinter(shell), 'rolled back', item.object, true);
 }
 
 /** Revision 0 means the previous one. */
@@ -112,9 +112,9 @@ const KEPT = [
 ];
 
 function deploymentPatch({ kind, namespace, name }: Item, revision: Revision, present: Readonly<Record<string, string>>): RequestSpec {
-  const of = (all: Readonly<Record<string, string>>, isKept: boolean): readonly (readonly [string, string])[] =>
+  const filterAnnotations = (all: Readonly<Record<string, string>>, isKept: boolean): readonly (readonly [string, string])[] =>
     Object.entries(all).filter(([key]) => KEPT.includes(key) === isKept);
-  const annotations = Object.fromEntries([...of(present, true), ...of(revision.annotations, false)]);
+  const annotations = Object.fromEntries([...filterAnnotations(present, true), ...filterAnnotations(revision.annotations, false)]);
   const template = withoutHash(revision.template);
   return patchRequest(gvrOf(kind), namespace, name, 'json', [
     { op: 'replace', path: '/spec/template', value: template },
@@ -131,20 +131,20 @@ export const history: Command = {
     const wanted = shell.flags.number('revision');
     if (wanted < 0) throw new KubectlError(`revision must be a positive integer: ${wanted}`);
     requirePrinter(shell);
-    yield* visit(shell, shell.words, { everything: true, latest: true, isTyped: true }, (item) => tellHistory(shell, item, wanted));
+    yield* visit(shell, shell.words, { everything: true, latest: true, isTyped: true }, (item) => printHistory(shell, item, wanted));
   },
 };
 
-function* tellHistory(shell: Shell, item: Item, wanted: number): Work {
+function* printHistory(shell: Shell, item: Item, wanted: number): Task {
   requireHistory(item, 'history', 'history viewer');
   const revisions = yield* revisionsOf(shell, item);
   const found = revisions.find(({ number }) => number === wanted);
   if (wanted > 0 && !found && (revisions.length > 0 || shell.flags.text('output') !== ''))
     throw new KubectlError('unable to find the specified revision');
-  if (shell.flags.text('output') !== '') return (found ? [found] : revisions).forEach(({ object }) => say(shell, '', object, true));
+  if (shell.flags.text('output') !== '') return (found ? [found] : revisions).forEach(({ object }) => printResult(shell, '', object, true));
   const about = wanted > 0 ? `with revision #${wanted}` : '';
   shell.print(
-    `${item.kind.kind.toLowerCase()}.${item.kind.group}/${item.name} ${about}\n${found ? templateText(shownTemplate(found)) : listText(revisions)}`,
+    `${item.kind.kind.toLowerCase()}.${item.kind.group}/${item.name} ${about}\n${found ? templateText(templateToPrint(found)) : listText(revisions)}`,
   );
 }
 

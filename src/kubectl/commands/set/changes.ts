@@ -4,18 +4,18 @@ import { gvrOf } from '../../../sim/api/kind.ts';
 import { twoWayMergePatch } from '../../../sim/api/patch/patch.ts';
 import { schemaOf } from '../../../sim/api/schema.ts';
 import { patchRequest } from '../../../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from '../../errors.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
 import { FILE_FLAGS, hasFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { dryRunOf, report } from '../../print.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import { printedName } from '../../resources.ts';
 import type { Item } from '../../resources.ts';
 import { selectedItems } from '../../selection.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
-import { recorded, writeFlags, writing } from '../../writes.ts';
+import { withChangeCause, writeFlags, withWriteOptions } from '../../writes.ts';
 
 export const SET_FLAGS: readonly Flag[] = [
   ...FILE_FLAGS,
@@ -31,7 +31,7 @@ Example resource specifications include:
    '--filename=rsrc.json'`;
 
 /** The objects named on the command line; undefined if any could not be read. */
-export function* chosen(shell: Shell, words: readonly string[]): Work<readonly Item[] | undefined> {
+export function* chosen(shell: Shell, words: readonly string[]): Task<readonly Item[] | undefined> {
   const isLocal = shell.flags.on('local');
   if (isLocal && (words.length > 0 || !hasFiles(shell))) throw new KubectlError(LOCAL_NEEDS_FILES);
   const items = yield* selectedItems(shell, words, { everything: shell.flags.on('all'), latest: !isLocal, isTyped: true });
@@ -59,7 +59,7 @@ export interface Change {
 }
 
 /** Changes all objects. A failure on one does not stop the others. */
-export function* changeAll(shell: Shell, items: readonly Item[], of: Change): Work {
+export function* changeAll(shell: Shell, items: readonly Item[], of: Change): Task {
   const planned = items.map((item) => ({ item, next: plan(shell, item, of) }));
   for (const { item, next } of planned) {
     if (!next) continue;
@@ -69,9 +69,12 @@ export function* changeAll(shell: Shell, items: readonly Item[], of: Change): Wo
       report(shell, of.said, next, true);
       continue;
     }
-    const response = yield* send(shell, writing(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'strategic', patch)));
-    if (isRefused(response))
-      shell.errors.push(of.refused === '' ? refusal(response) : new KubectlError(`${of.refused} ${refusal(response).message}`));
+    const response = yield* send(
+      shell,
+      withWriteOptions(shell, patchRequest(gvrOf(item.kind), item.namespace, item.name, 'strategic', patch)),
+    );
+    if (isErrorResponse(response))
+      shell.errors.push(of.refused === '' ? serverError(response) : new KubectlError(`${of.refused} ${serverError(response).message}`));
     else report(shell, of.said, response.body, true);
   }
 }
@@ -79,7 +82,7 @@ export function* changeAll(shell: Shell, items: readonly Item[], of: Change): Wo
 function plan(shell: Shell, item: Item, { change }: Change): JsonObject | undefined {
   try {
     const next = change(item);
-    return next && recorded(shell, next);
+    return next && withChangeCause(shell, next);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
     // With --local, kubectl prints a newline after the name of a kind that has a group.
@@ -90,7 +93,7 @@ function plan(shell: Shell, item: Item, { change }: Change): JsonObject | undefi
 }
 
 /** `web`, `*` or `web-*`. */
-export function fits(name: string, pattern: string): boolean {
+export function matchesWildcard(name: string, pattern: string): boolean {
   return (
     pattern === '*' ||
     new RegExp(
@@ -104,8 +107,12 @@ export function fits(name: string, pattern: string): boolean {
 
 /** The spec with some of its containers changed, the init containers too. */
 export function withContainers(spec: PodSpec, pattern: string, change: (container: Container) => Container): PodSpec {
-  const each = (container: Container): Container => (fits(container.name, pattern) ? change(container) : container);
-  return { ...spec, containers: spec.containers.map(each), ...(spec.initContainers && { initContainers: spec.initContainers.map(each) }) };
+  const changeIfSelected = (container: Container): Container => (matchesWildcard(container.name, pattern) ? change(container) : container);
+  return {
+    ...spec,
+    containers: spec.containers.map(changeIfSelected),
+    ...(spec.initContainers && { initContainers: spec.initContainers.map(changeIfSelected) }),
+  };
 }
 
 export const containersOf = ({ containers, initContainers = [] }: PodSpec): readonly Container[] => [...containers, ...initContainers];

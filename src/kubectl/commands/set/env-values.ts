@@ -4,14 +4,14 @@ import type { ApiObject } from '../../../sim/api/meta.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
 import { decodeUtf8 } from '../../../sim/api/utf8.ts';
 import { getRequest } from '../../../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from '../../errors.ts';
-import type { Work } from '../../program.ts';
+import { KubectlError, isErrorResponse, serverError } from '../../errors.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { send } from '../../shell.ts';
 import type { Shell } from '../../shell.ts';
 
 /** Returns the value or an error. */
-export function* resolved(shell: Shell, item: Item, container: Container, source: EnvVarSource): Work<string | KubectlError> {
+export function* resolveEnvValue(shell: Shell, item: Item, container: Container, source: EnvVarSource): Task<string | KubectlError> {
   const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef } = source;
   const reference = configMapKeyRef ?? secretKeyRef;
   if (fieldRef) return fieldOf(item.object as unknown as ApiObject, fieldRef.fieldPath);
@@ -22,7 +22,7 @@ export function* resolved(shell: Shell, item: Item, container: Container, source
     shell,
     getRequest({ group: '', version: 'v1', resource: secretKeyRef ? 'secrets' : 'configmaps' }, shell.namespace, name),
   );
-  if (isRefused(response)) return refusal(response);
+  if (isErrorResponse(response)) return serverError(response);
   const text = (response.body as { readonly data?: Readonly<Record<string, string>> }).data?.[key];
   if (text === undefined) return new KubectlError(`key ${key} not found in ${secretKeyRef ? 'secret' : 'config map'} ${name}`);
   return secretKeyRef ? decodeUtf8(text) : text;
@@ -31,16 +31,16 @@ export function* resolved(shell: Shell, item: Item, container: Container, source
 function fieldOf({ metadata }: ApiObject, path: string): string | KubectlError {
   const [, map = '', key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? [];
   if (map !== '') return metadata[map as 'labels' | 'annotations']?.[key] ?? '';
-  const lines = (texts: Readonly<Record<string, string>> = {}): string =>
+  const formatPairs = (texts: Readonly<Record<string, string>> = {}): string =>
     Object.keys(texts)
       .sort()
       .map((name) => `${name}=${JSON.stringify(texts[name])}`)
       .join('\n');
   switch (path) {
     case 'metadata.labels':
-      return lines(metadata.labels);
+      return formatPairs(metadata.labels);
     case 'metadata.annotations':
-      return lines(metadata.annotations);
+      return formatPairs(metadata.annotations);
     case 'metadata.name':
       return metadata.name ?? '';
     case 'metadata.namespace':

@@ -6,14 +6,14 @@ import { hasFiles } from '../../files.ts';
 import { bool, flag } from '../../flags.ts';
 import { STDIN } from '../../paths.ts';
 import { withPodSpec } from '../../pod-templates.ts';
-import type { Work } from '../../program.ts';
+import type { Task } from '../../program.ts';
 import type { Item } from '../../resources.ts';
 import { selectedItems } from '../../selection.ts';
 import type { Shell } from '../../shell.ts';
 import { checkWriteFlags } from '../../writes.ts';
 import { variableProblems } from '../create/data.ts';
-import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, fits, withContainers } from './changes.ts';
-import { resolved } from './env-values.ts';
+import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
+import { resolveEnvValue } from './env-values.ts';
 
 export const setEnv: Command = {
   name: 'set env',
@@ -44,7 +44,7 @@ export const setEnv: Command = {
     if (flags.has('keys') && flags.text('from') === '')
       throw new KubectlError('when specifying --keys, a configmap or secret must be provided with --from');
     const { set, remove } = variablesIn(shell, [...flags.all('env'), ...pairs]);
-    if (flags.text('from') !== '') set.push(...(yield* imported(shell)));
+    if (flags.text('from') !== '') set.push(...(yield* importVariables(shell)));
     const variables = set.map((variable) => ({ ...variable, name: flags.text('prefix') + variable.name }));
     const items = yield* chosen(shell, names);
     const change = (item: Item): JsonObject =>
@@ -82,7 +82,7 @@ function variablesIn({ files }: Shell, words: readonly string[]): Variables {
 }
 
 /** --from: creates a variable that references each key. */
-function* imported(shell: Shell): Work<readonly EnvVar[]> {
+function* importVariables(shell: Shell): Task<readonly EnvVar[]> {
   const found = yield* selectedItems(shell, [shell.flags.text('from')], { everything: shell.flags.on('all') });
   const error = shell.errors.shift();
   if (error) throw error;
@@ -102,7 +102,7 @@ function* imported(shell: Shell): Work<readonly EnvVar[]> {
 
 function changedSpec(shell: Shell, { kind, name }: Item, spec: PodSpec, set: readonly EnvVar[], remove: readonly string[]): PodSpec {
   const pattern = shell.flags.text('containers');
-  if (!containersOf(spec).some((container) => fits(container.name, pattern)))
+  if (!containersOf(spec).some((container) => matchesWildcard(container.name, pattern)))
     shell.warn(`${kind.kind}/${name} does not have any containers matching ${JSON.stringify(pattern)}`);
   return withContainers(spec, pattern, (container) => {
     const { env = [], ...rest } = container;
@@ -110,13 +110,13 @@ function changedSpec(shell: Shell, { kind, name }: Item, spec: PodSpec, set: rea
       ? undefined
       : env.find((each) => set.some((other) => other.name === each.name && (other.value ?? '') !== (each.value ?? '')));
     if (taken) throw new KubectlError(`'${taken.name}' already has a value (${taken.value ?? ''}), and --overwrite is false`);
-    const next = updated(env, set, remove);
+    const next = updateEnv(env, set, remove);
     return next.length === 0 ? rest : { ...rest, env: next };
   });
 }
 
 /** Updates variables in place, without duplicates, and appends new ones. */
-function updated(env: readonly EnvVar[], set: readonly EnvVar[], remove: readonly string[]): readonly EnvVar[] {
+function updateEnv(env: readonly EnvVar[], set: readonly EnvVar[], remove: readonly string[]): readonly EnvVar[] {
   const kept = env
     .filter(({ name }) => !remove.includes(name))
     .map((variable) => set.find(({ name }) => name === variable.name) ?? variable);
@@ -127,14 +127,14 @@ function updated(env: readonly EnvVar[], set: readonly EnvVar[], remove: readonl
   return [...kept, ...fresh];
 }
 
-function* list(shell: Shell, item: Item): Work {
+function* list(shell: Shell, item: Item): Task {
   let spec: PodSpec = { containers: [] };
   withPodSpec(item.kind, item.object, (found) => (spec = found));
-  for (const container of containersOf(spec).filter(({ name }) => fits(name, shell.flags.text('containers')))) {
+  for (const container of containersOf(spec).filter(({ name }) => matchesWildcard(name, shell.flags.text('containers')))) {
     shell.print(`# ${item.kind.kind} ${item.name}, container ${container.name}`);
     const failed = new Map<string, string[]>();
     for (const { name, value = '', valueFrom } of container.env ?? []) {
-      const found = valueFrom && shell.flags.on('resolve') ? yield* resolved(shell, item, container, valueFrom) : undefined;
+      const found = valueFrom && shell.flags.on('resolve') ? yield* resolveEnvValue(shell, item, container, valueFrom) : undefined;
       if (found instanceof KubectlError) failed.set(found.message, [...(failed.get(found.message) ?? []), name]);
       if (!valueFrom || typeof found === 'string') shell.print(`${name}=${typeof found === 'string' ? found : value}`);
       else shell.print(`# ${name} from ${sourceText(valueFrom)}`);
@@ -142,7 +142,7 @@ function* list(shell: Shell, item: Item): Work {
     for (const line of [...failed]
       .map(([message, names]) => `error retrieving reference for ${names.sort().join(', ')}: ${message}`)
       .sort())
-      shell.note(line);
+      shell.printStderr(line);
   }
 }
 

@@ -5,7 +5,7 @@ import { flag } from '../../flags.ts';
 import { withPodSpec } from '../../pod-templates.ts';
 import { RECORD, checkWriteFlags } from '../../writes.ts';
 import { resourceList } from '../create/policies.ts';
-import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, fits, withContainers } from './changes.ts';
+import { SET_FLAGS, changeAll, checkAll, checkLocal, chosen, containersOf, matchesWildcard, withContainers } from './changes.ts';
 
 export const setResources: Command = {
   name: 'set resources',
@@ -29,7 +29,7 @@ export const setResources: Command = {
       refused: 'failed to patch resources update to pod template',
       change: ({ kind, object }) =>
         withPodSpec(kind, object, (spec) => {
-          if (!containersOf(spec).some(({ name }) => fits(name, pattern)))
+          if (!containersOf(spec).some(({ name }) => matchesWildcard(name, pattern)))
             missing.push(new KubectlError(`error: unable to find container named ${pattern}`));
           return withContainers(spec, pattern, (container) => {
             const before = container.resources ?? {};

@@ -14,8 +14,8 @@ import { KubectlError, usageError } from '../../errors.ts';
 import { bool, flag } from '../../flags.ts';
 import type { Flag } from '../../flags.ts';
 import { DISCOVERY } from '../../mapping.ts';
-import type { Discovered } from '../../mapping.ts';
-import type { Work } from '../../program.ts';
+import type { DiscoveryList } from '../../mapping.ts';
+import type { Task } from '../../program.ts';
 import { ALL_NAMESPACES, LABEL_SELECTOR, SELECTOR_FLAGS, selectors } from '../../resources.ts';
 import { fetch } from '../../shell.ts';
 import type { ListOf, Shell } from '../../shell.ts';
@@ -23,11 +23,11 @@ import { group } from '../groups.ts';
 import { printNodes, printPods } from './print.ts';
 import type { Available } from './print.ts';
 
-interface Top extends Pick<Command, 'name' | 'about' | 'flags'> {
+interface TopCommand extends Pick<Command, 'name' | 'about' | 'flags'> {
   readonly aliases: readonly string[];
   readonly usage: string;
   readonly selector: string;
-  readonly show: (shell: Shell, name: string) => Work<void>;
+  readonly show: (shell: Shell, name: string) => Task<void>;
 }
 
 const FLAGS: readonly Flag[] = [
@@ -41,7 +41,7 @@ const metricsOf = (resource: string): GroupVersionResource => ({ group: METRICS,
 /** How long a new pod may have no metrics. */
 const CREATION_DELAY_US = 120_000_000;
 
-const top = ({ usage, selector, show, ...command }: Top): Command => ({
+const top = ({ usage, selector, show, ...command }: TopCommand): Command => ({
   ...command,
   flags: [...FLAGS, ...command.flags],
   *run(shell) {
@@ -52,7 +52,7 @@ const top = ({ usage, selector, show, ...command }: Top): Command => ({
     if (name !== '' && (flags.text('selector') !== '' || flags.text('field-selector') !== ''))
       throw new KubectlError(`only one of NAME or ${selector} can be provided`);
     checkSelectors(shell);
-    const { items = [] } = yield* fetch<Discovered>(shell, DISCOVERY);
+    const { items = [] } = yield* fetch<DiscoveryList>(shell, DISCOVERY);
     if (!items.some(({ metadata, versions }) => metadata.name === METRICS && versions.some(({ version }) => version === 'v1beta1')))
       throw new KubectlError('Metrics API not available');
     yield* show(shell, name);
@@ -69,15 +69,15 @@ function checkSelectors({ flags }: Shell): void {
 }
 
 /** Fetches one object by name, or lists those that match the selectors. */
-function* found<T>(shell: Shell, resource: GroupVersionResource, namespace: string, name: string): Work<readonly T[]> {
+function* fetchResources<T>(shell: Shell, resource: GroupVersionResource, namespace: string, name: string): Task<readonly T[]> {
   if (name !== '') return [yield* fetch<T>(shell, getRequest(resource, namespace, name))];
   return (yield* fetch<ListOf<T>>(shell, listRequest(resource, namespace, selectors(shell)))).items;
 }
 
-function* topNodes(shell: Shell, name: string): Work<void> {
-  const metrics = yield* found<NodeMetrics>(shell, metricsOf('nodes'), '', name);
+function* topNodes(shell: Shell, name: string): Task<void> {
+  const metrics = yield* fetchResources<NodeMetrics>(shell, metricsOf('nodes'), '', name);
   if (metrics.length === 0) throw new KubectlError('metrics not available yet');
-  const nodes = yield* found<Node>(shell, NODES, '', name);
+  const nodes = yield* fetchResources<Node>(shell, NODES, '', name);
   printNodes(shell, metrics, new Map(nodes.map((node) => [node.metadata.name ?? '', availableOn(node, shell.flags.on('show-capacity'))])));
 }
 
@@ -87,18 +87,18 @@ function availableOn({ status }: Node, ofCapacity: boolean): Available {
   return { cpu: milliValue(resources['cpu'] ?? 0), memory: value(resources['memory'] ?? 0), ...(swap !== undefined && { swap }) };
 }
 
-function* topPods(shell: Shell, name: string): Work<void> {
+function* topPods(shell: Shell, name: string): Task<void> {
   const everywhere = shell.flags.on('all-namespaces');
-  const metrics = yield* found<PodMetrics>(shell, metricsOf('pods'), everywhere ? '' : shell.namespace, name);
+  const metrics = yield* fetchResources<PodMetrics>(shell, metricsOf('pods'), everywhere ? '' : shell.namespace, name);
   if (metrics.length === 0) {
-    const pods = yield* found<Pod>(shell, PODS, shell.namespace, '');
-    if (pods.length > 0) throw new KubectlError(whyMissing(pods, shell.unixUs));
-    shell.note(everywhere ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
+    const pods = yield* fetchResources<Pod>(shell, PODS, shell.namespace, '');
+    if (pods.length > 0) throw new KubectlError(missingMetricsMessage(pods, shell.unixUs));
+    shell.printStderr(everywhere ? 'No resources found' : `No resources found in ${shell.namespace} namespace.`);
   }
   printPods(shell, metrics);
 }
 
-function whyMissing(pods: readonly Pod[], unixUs: number): string {
+function missingMetricsMessage(pods: readonly Pod[], unixUs: number): string {
   for (const {
     metadata: { namespace = '', name = '', creationTimestamp = '' },
   } of pods) {

@@ -7,7 +7,7 @@ import { alignedLines } from '../../table-text.ts';
 
 type Resource = 'cpu' | 'memory' | 'swap';
 /** CPU in millicores, the rest in bytes. */
-type Used = Readonly<Record<Resource, number>>;
+type ResourceUsage = Readonly<Record<Resource, number>>;
 /** metrics-server does not report swap, but other providers may. */
 type Usage = NodeMetrics['usage'] & { readonly swap?: string };
 /** A node's available resources. Swap is absent if the node has none. */
@@ -18,24 +18,24 @@ const UNKNOWN = '<unknown>';
 
 const resourcesOf = ({ flags }: Shell): readonly Resource[] => ['cpu', 'memory', ...(flags.on('show-swap') ? ['swap' as const] : [])];
 
-const usedOf = (usage: Usage): Used => ({ cpu: milliValue(usage.cpu), memory: value(usage.memory), swap: value(usage.swap ?? 0) });
-const sumOf = (all: readonly Used[]): Used =>
+const parseUsage = (usage: Usage): ResourceUsage => ({ cpu: milliValue(usage.cpu), memory: value(usage.memory), swap: value(usage.swap ?? 0) });
+const sumOf = (all: readonly ResourceUsage[]): ResourceUsage =>
   all.reduce((sum, { cpu, memory, swap }) => ({ cpu: sum.cpu + cpu, memory: sum.memory + memory, swap: sum.swap + swap }), {
     cpu: 0,
     memory: 0,
     swap: 0,
   });
-const ofPod = ({ containers }: PodMetrics): Used => sumOf(containers.map(({ usage }) => usedOf(usage)));
+const podUsage = ({ containers }: PodMetrics): ResourceUsage => sumOf(containers.map(({ usage }) => parseUsage(usage)));
 
-const cell = (resource: Resource, used: Used): string => (resource === 'cpu' ? `${used.cpu}m` : `${Math.floor(used[resource] / MIB)}Mi`);
+const cell = (resource: Resource, used: ResourceUsage): string => (resource === 'cpu' ? `${used.cpu}m` : `${Math.floor(used[resource] / MIB)}Mi`);
 
 interface Row {
-  readonly used: Used;
+  readonly used: ResourceUsage;
   readonly key: string;
 }
 
 /** Sorts by highest usage, or by name. */
-function sorted<T extends Row>(rows: readonly T[], by: string): readonly T[] {
+function sortRows<T extends Row>(rows: readonly T[], by: string): readonly T[] {
   return rows.toSorted((a, b) => (by === 'cpu' || by === 'memory' ? compare(b.used[by], a.used[by]) : compare(a.key, b.key)));
 }
 
@@ -54,8 +54,8 @@ export function printNodes(shell: Shell, metrics: readonly NodeMetrics[], availa
     'MEMORY(%)',
     ...(resources.includes('swap') ? ['SWAP(bytes)', 'SWAP(%)'] : []),
   ];
-  const rows = sorted(
-    metrics.map(({ metadata: { name = '' }, usage }) => ({ key: name, used: usedOf(usage) })),
+  const rows = sortRows(
+    metrics.map(({ metadata: { name = '' }, usage }) => ({ key: name, used: parseUsage(usage) })),
     shell.flags.text('sort-by'),
   );
   const measured = new Set(rows.map(({ key }) => key));
@@ -67,7 +67,7 @@ export function printNodes(shell: Shell, metrics: readonly NodeMetrics[], availa
   ]);
 }
 
-function shares(resource: Resource, used: Used, available: Available): readonly string[] {
+function shares(resource: Resource, used: ResourceUsage, available: Available): readonly string[] {
   const whole = available[resource];
   if (whole === undefined) return resource === 'swap' ? [UNKNOWN, UNKNOWN] : [cell(resource, used)];
   return [cell(resource, used), `${whole === 0 ? 0 : Math.trunc((used[resource] / whole) * 100)}%`];
@@ -90,8 +90,8 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
     'MEMORY(bytes)',
     ...(resources.includes('swap') ? ['SWAP(bytes)'] : []),
   ];
-  const pods = sorted(
-    metrics.map((pod) => ({ pod, used: ofPod(pod), key: `${withNamespace ? `${pod.metadata.namespace}\u0000` : ''}${pod.metadata.name}` })),
+  const pods = sortRows(
+    metrics.map((pod) => ({ pod, used: podUsage(pod), key: `${withNamespace ? `${pod.metadata.namespace}\u0000` : ''}${pod.metadata.name}` })),
     by,
   );
   const rows = pods.flatMap(
@@ -104,8 +104,8 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
     }) => {
       const place = withNamespace ? [namespace] : [];
       if (!withContainers) return [[...place, name, ...resources.map((resource) => cell(resource, used))]];
-      return sorted(
-        containers.map((each) => ({ key: each.name, used: usedOf(each.usage) })),
+      return sortRows(
+        containers.map((each) => ({ key: each.name, used: parseUsage(each.usage) })),
         by,
       ).map((each) => [...place, name, each.key, ...resources.map((resource) => cell(resource, each.used))]);
     },
@@ -118,7 +118,7 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
 }
 
 /** With --no-headers the real kubectl undercounts the columns, which shifts the sum to the left. */
-function sumRows(shell: Shell, used: Used, columns: number): readonly (readonly string[])[] {
+function sumRows(shell: Shell, used: ResourceUsage, columns: number): readonly (readonly string[])[] {
   const resources = resourcesOf(shell);
   const width = shell.flags.on('no-headers') ? resources.length + 1 : columns;
   const blanks = (count: number): readonly string[] => Array.from({ length: count }, () => '');

@@ -5,7 +5,7 @@ import { randomUuid } from '../../../base/hex.ts';
 import type { Actor, Context, StartMessage } from '../../kernel/actor.ts';
 import { csiNodeId } from '../../wire/actors.ts';
 import type { ReadStorage, StorageContent, StorageWritten, WriteStorage } from '../../wire/volumes.ts';
-import { NO_FILES, folded } from '../../wire/files.ts';
+import { NO_FILES, collapseEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import type {
   ControllerExpandVolumeRequest,
@@ -148,7 +148,7 @@ function write(state: BackendState, { requestId, volumeId, files }: WriteStorage
   const volume = state.volumes.get(volumeId);
   const machines = volume?.nodes.map(csiNodeId) ?? [];
   if (volume && files.length > 0 && machines.includes(ctx.from)) {
-    state.volumes.set(volumeId, { ...volume, files: folded([...volume.files, ...files]) });
+    state.volumes.set(volumeId, { ...volume, files: collapseEvents([...volume.files, ...files]) });
     const content: StorageContent = {
       type: 'storage-read-response',
       requestId: 0,

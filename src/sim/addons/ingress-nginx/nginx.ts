@@ -1,6 +1,6 @@
 // The ingress controller's nginx: location matching, request forwarding and its own responses.
 import { hostOf, dateParts, headerOf } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import type { ProxyRequest, Decision, UpstreamResult, ProxyProgram } from '../../net/proxy-program.ts';
 import { capturesOf } from '../../../go/regexp.ts';
 import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
@@ -8,7 +8,7 @@ import type { Location, NginxConfiguration } from '../../wire/nginx.ts';
 const HTTPS = 443;
 
 /** Returns the location for a request. Every server has a catch-all. */
-function locationFor({ servers }: NginxConfiguration, asked: HttpAsked): Location | undefined {
+function locationFor({ servers }: NginxConfiguration, asked: RawHttpRequest): Location | undefined {
   const host = hostOf(asked);
   const server =
     servers.find((each) => each.host === host) ??
@@ -35,7 +35,7 @@ function rewritePath({ path: pattern, rewrite }: Location, path: string): string
 }
 
 /** Builds the upstream request, with headers that describe the original client and request. */
-function upstreamRequest(asked: HttpAsked, path: string, client: string, id: string, secure: boolean): HttpAsked {
+function upstreamRequest(asked: RawHttpRequest, path: string, client: string, id: string, secure: boolean): RawHttpRequest {
   const host = headerOf(asked, 'host');
   const scheme = secure ? 'https' : 'http';
   const added = [
@@ -72,7 +72,7 @@ function routeRequest(configuration: NginxConfiguration, asking: ProxyRequest): 
 function logLine(
   unixUs: number,
   client: string,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   text: string,
   { upstream, address, tookUs }: UpstreamResult,
   id: string,

@@ -7,7 +7,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { parseSelector } from '../../api/selector-parser.ts';
 import { EVERYTHING, matchesFieldSelector, matchesSelector, parseFieldSelector, SelectorError } from '../../api/selectors.ts';
 import type { ApiRequest, RequestOptions } from '../../wire/api.ts';
-import { badRequest, failure, methodNotAllowed, noSuchResource, notFound, Refusal } from '../../api/status.ts';
+import { badRequest, failure, methodNotAllowed, noSuchResource, notFound, StatusError } from '../../api/status.ts';
 import { API_VERSION, METRICS_GROUP } from '../../api/metrics.ts';
 import { nodeMetrics, podMetrics } from './usage.ts';
 import type { Rounds } from './usage.ts';
@@ -34,27 +34,27 @@ export function answerRequest(
 ): Answer {
   try {
     const { resource } = request;
-    if ((resource !== 'nodes' && resource !== 'pods') || request.subresource !== '') throw new Refusal(noSuchResource());
+    if ((resource !== 'nodes' && resource !== 'pods') || request.subresource !== '') throw new StatusError(noSuchResource());
     const source: Source =
       resource === 'nodes'
         ? { kind: 'NodeMetrics', objects: objectsOf(resource), metricsOf: (node) => nodeMetrics(rounds, node as Node, nowUs) }
         : { kind: 'PodMetrics', objects: objectsOf(resource), metricsOf: (pod) => podMetrics(rounds, pod as Pod, nowUs) };
     return { code: 200, body: answerOf(request, source) as JsonObject };
   } catch (error) {
-    if (error instanceof Refusal) return { code: error.status.code ?? 500, body: error.status as unknown as JsonObject };
+    if (error instanceof StatusError) return { code: error.status.code ?? 500, body: error.status as unknown as JsonObject };
     throw error;
   }
 }
 
-/** Throws Refusal. */
+/** Throws StatusError. */
 function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { kind, objects, metricsOf }: Source): object {
   switch (verb) {
     case 'get': {
-      if (kind === 'PodMetrics' && namespace === '') throw new Refusal(noSuchResource());
+      if (kind === 'PodMetrics' && namespace === '') throw new StatusError(noSuchResource());
       const object = objects.get(keyFor(namespace, name));
-      if (!object) throw new Refusal(notFound({ group: '', resource }, name));
+      if (!object) throw new StatusError(notFound({ group: '', resource }, name));
       const metrics = metricsOf(object);
-      if (!metrics) throw new Refusal(notFound({ group: METRICS_GROUP, resource: kind.toLowerCase() }, keyFor(namespace, name)));
+      if (!metrics) throw new StatusError(notFound({ group: METRICS_GROUP, resource: kind.toLowerCase() }, keyFor(namespace, name)));
       return { kind, apiVersion: API_VERSION, ...metrics };
     }
     case 'list': {
@@ -67,14 +67,14 @@ function answerOf({ verb, resource, namespace, name, options }: ApiRequest, { ki
       };
     }
     case 'watch':
-      throw new Refusal(
+      throw new StatusError(
         failure(405, 'MethodNotAllowed', `watch is not supported on resources of kind "${resource}.${METRICS_GROUP}"`, {
           group: METRICS_GROUP,
           kind: resource,
         }),
       );
     default:
-      throw new Refusal(methodNotAllowed());
+      throw new StatusError(methodNotAllowed());
   }
 }
 
@@ -87,7 +87,7 @@ function selectObjects(objects: readonly ApiObject[], namespace: string, { label
     const fields = parseFieldSelector(fieldSelector ?? '');
     const unknown = fields.find(({ field }) => !FIELDS.includes(field));
     if (unknown)
-      throw new Refusal(
+      throw new StatusError(
         badRequest(`${JSON.stringify(unknown.field)} is not a known field selector: only "metadata.name", "metadata.namespace"`),
       );
     return objects.filter(
@@ -97,7 +97,7 @@ function selectObjects(objects: readonly ApiObject[], namespace: string, { label
         matchesFieldSelector(fields, { 'metadata.name': metadata.name ?? '', 'metadata.namespace': metadata.namespace ?? '' }),
     );
   } catch (error) {
-    if (error instanceof SelectorError) throw new Refusal(badRequest(error.message));
+    if (error instanceof SelectorError) throw new StatusError(badRequest(error.message));
     throw error;
   }
 }

@@ -5,7 +5,7 @@ import { formatQuantity, quantityFromValue } from '../../api/quantity.ts';
 import { formatDuration } from '../../../go/duration.ts';
 import type { ContainerStats, MachineStats } from '../../wire/cri.ts';
 import type { ResourceMetrics } from '../../wire/streams.ts';
-import type { Measured, NodeMetrics, PodMetrics, Usage } from '../../api/metrics.ts';
+import type { MetricsSample, NodeMetrics, PodMetrics, Usage } from '../../api/metrics.ts';
 
 /** The samples of one scrape round, by node. */
 export type Measurements = ReadonlyMap<string, ResourceMetrics>;
@@ -28,7 +28,7 @@ function usageBetween(last: MachineStats, before: MachineStats, windowUs: number
   };
 }
 
-function measured({ name = '', namespace, labels }: ObjectMeta, atUs: number, windowUs: number, nowUs: number): Measured {
+function measured({ name = '', namespace, labels }: ObjectMeta, atUs: number, windowUs: number, nowUs: number): MetricsSample {
   const metadata = { name, ...(namespace !== undefined && { namespace }), creationTimestamp: formatTime(nowUs), ...(labels && { labels }) };
   return { metadata, timestamp: formatTime(atUs), window: formatDuration(windowUs) };
 }

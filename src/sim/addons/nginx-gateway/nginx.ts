@@ -1,7 +1,7 @@
 // A Gateway's nginx: rule matching and request handling (models the configuration that NGINX Gateway Fabric writes).
 import { capturesOf, matchesPattern } from '../../../go/regexp.ts';
 import { hostOf, headerOf, isKeepAlive } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { withRequestHeaders } from '../../net/proxy-program.ts';
 import type { ProxyRequest, Decision, LocalStatus, ProxyProgram } from '../../net/proxy-program.ts';
 import { accessLine } from '../../net/access-log.ts';
@@ -40,7 +40,7 @@ function serverFor({ servers }: GatewayConfiguration, port: number, host: string
   );
 }
 
-function matchesRule({ path, kind, method, headers, queryParams }: Rule, asked: HttpAsked): boolean {
+function matchesRule({ path, kind, method, headers, queryParams }: Rule, asked: RawHttpRequest): boolean {
   const [place = '/', query = ''] = asked.path.split('?');
   const isPlace =
     kind === 'Exact'
@@ -98,7 +98,7 @@ function rewritePath({ type, replaceFullPath = '', replacePrefixMatch = '' }: Pa
 }
 
 /** Builds the upstream request, with headers that describe the original client and request. */
-function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyRequest): HttpAsked {
+function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyRequest): RawHttpRequest {
   const before = headerOf(asked, 'x-forwarded-for');
   const known = [
     { name: 'Host', value: rule.hostname ?? headerOf(asked, 'host') },
@@ -114,7 +114,7 @@ function upstreamRequest(rule: Rule, { asked, client, port, secure }: ProxyReque
 }
 
 /** A line of the log, in nginx's format `combined`. */
-function logLine(unixUs: number, client: string, asked: HttpAsked, text: string): string {
+function logLine(unixUs: number, client: string, asked: RawHttpRequest, text: string): string {
   const [, status = '0'] = capturesOf(String.raw`^HTTP/\S+ (\d+)`, text) ?? [];
   const access = { unixUs, client, request: `${asked.method} ${asked.path} ${asked.version}`, status: Number(status), agent: '' };
   return `${accessLine('apache', access, text.length - text.indexOf('\r\n\r\n') - 4)} "-" "${headerOf(asked, 'user-agent') || '-'}"`;

@@ -79,6 +79,6 @@ export function withRouteStatus(
   );
   const before = route.status?.parents ?? [];
   const others = before.filter((parent) => parent.controllerName !== controllerName);
-  const said = [...others, ...parents];
-  return isSameStatus(before, said) ? undefined : { ...route, status: { parents: said } };
+  const parentStatuses = [...others, ...parents];
+  return isSameStatus(before, parentStatuses) ? undefined : { ...route, status: { parents: parentStatuses } };
 }

@@ -11,7 +11,7 @@ import type {
 } from '../generated/types.ts';
 import type { ApiObject } from '../meta.ts';
 import { authorizerValue, declareAuthorizer } from './authorizer.ts';
-import type { Ask } from './authorizer.ts';
+import type { Authorize } from './authorizer.ts';
 import { celTypeName } from './errors.ts';
 import type { CelCompilation, CelOutcome } from './expression.ts';
 import { compileCel } from './expression.ts';
@@ -70,14 +70,14 @@ const types: readonly (readonly [name: string, fields: Readonly<Record<string, s
   ['Namespace', { metadata: 'kubernetes.NamespaceMetadata', spec: 'kubernetes.NamespaceSpec', status: 'kubernetes.NamespaceStatus' }],
 ];
 
-let shared: { readonly bare: Environment; readonly common: Environment } | undefined;
+let cachedEnvironments: { readonly bare: Environment; readonly common: Environment } | undefined;
 
-function environments(): NonNullable<typeof shared> {
-  if (shared !== undefined) return shared;
+function environments(): NonNullable<typeof cachedEnvironments> {
+  if (cachedEnvironments !== undefined) return cachedEnvironments;
   const bare = celEnvironment();
   for (const [name, fields] of types) bare.registerType(`kubernetes.${name}`, { fields });
   bare.registerVariable('request', 'kubernetes.AdmissionRequest').registerVariable('namespaceObject', 'kubernetes.Namespace');
-  return (shared = { bare, common: bare.clone().registerVariable('object', 'dyn').registerVariable('oldObject', 'dyn') });
+  return (cachedEnvironments = { bare, common: bare.clone().registerVariable('object', 'dyn').registerVariable('oldObject', 'dyn') });
 }
 
 /** Declares the policy environment, except for the objects and the policy's own variables. */
@@ -218,7 +218,7 @@ export interface AdmissionInput {
   /** An AdmissionRequest without its objects. */
   readonly request: JsonObject;
   readonly namespace: Namespace | undefined;
-  readonly ask: Ask;
+  readonly ask: Authorize;
 }
 
 /** Binds the values that expressions can read. Policy variables are evaluated lazily. */
@@ -236,9 +236,9 @@ export function activationOf(variables: readonly CompiledVariable[], input: Admi
     readonly name?: string;
   };
   const activation: Record<string, unknown> = {
-    object: dynamic(object),
-    oldObject: dynamic(oldObject),
-    params: dynamic(params),
+    object: toDynamicValue(object),
+    oldObject: toDynamicValue(oldObject),
+    params: toDynamicValue(params),
     request: celDynamic(request),
     namespaceObject: namespace && namespaceValue(namespace),
     authorizer: authorizerValue(ask, {
@@ -255,10 +255,10 @@ export function activationOf(variables: readonly CompiledVariable[], input: Admi
 
 /** Replaces `object` in an activation. Variables keep their cached values. */
 export function withObject(activation: Readonly<Record<string, unknown>>, object: ApiObject): Readonly<Record<string, unknown>> {
-  return { ...activation, object: dynamic(object) };
+  return { ...activation, object: toDynamicValue(object) };
 }
 
-function dynamic(object: ApiObject | undefined): unknown {
+function toDynamicValue(object: ApiObject | undefined): unknown {
   return object === undefined ? null : celDynamic(object as unknown as Json);
 }
 

@@ -2,7 +2,7 @@
 import type { Environment } from '@marcbachmann/cel-js';
 
 /** An authorization query. Non-resource requests set `path` instead of a resource. */
-export interface AuthorizerQuestion {
+export interface AuthorizerQuery {
   /** undefined: the user of the request. */
   readonly serviceAccount: { readonly namespace: string; readonly name: string } | undefined;
   readonly verb: string;
@@ -18,11 +18,11 @@ export interface AuthorizerAnswer {
   readonly allowed: boolean;
   readonly reason: string;
 }
-export type Ask = (question: AuthorizerQuestion) => AuthorizerAnswer;
+export type Authorize = (question: AuthorizerQuery) => AuthorizerAnswer;
 
-type Check = Omit<AuthorizerQuestion, 'verb'>;
+type Check = Omit<AuthorizerQuery, 'verb'>;
 
-const anything: Check = {
+const emptyCheck: Check = {
   serviceAccount: undefined,
   path: '',
   group: '',
@@ -43,23 +43,23 @@ class Decision {
   }
 }
 
-class Asked {
-  readonly ask: Ask;
+class AuthorizerScope {
+  readonly ask: Authorize;
   readonly check: Check;
 
-  constructor(ask: Ask, check: Check) {
+  constructor(ask: Authorize, check: Check) {
     this.ask = ask;
     this.check = check;
   }
 }
-class PathCheck extends Asked {}
-class GroupCheck extends Asked {}
-class ResourceCheck extends Asked {}
+class PathCheck extends AuthorizerScope {}
+class GroupCheck extends AuthorizerScope {}
+class ResourceCheck extends AuthorizerScope {}
 
-class Authorizer extends Asked {
+class Authorizer extends AuthorizerScope {
   readonly requestResource: ResourceCheck;
 
-  constructor(ask: Ask, check: Check, requestResource: ResourceCheck) {
+  constructor(ask: Authorize, check: Check, requestResource: ResourceCheck) {
     super(ask, check);
     this.requestResource = requestResource;
   }
@@ -67,13 +67,13 @@ class Authorizer extends Asked {
 
 /** Builds the value of `authorizer` for one request. `requestResource` is the resource that the request targets. */
 export function authorizerValue(
-  ask: Ask,
+  ask: Authorize,
   requestResource: Pick<Check, 'group' | 'resource' | 'subresource' | 'namespace' | 'name'>,
 ): unknown {
-  return new Authorizer(ask, anything, new ResourceCheck(ask, { ...anything, ...requestResource }));
+  return new Authorizer(ask, emptyCheck, new ResourceCheck(ask, { ...emptyCheck, ...requestResource }));
 }
 
-function filled(text: string, what: string): string {
+function requireNonEmpty(text: string, what: string): string {
   if (text.trim() === '') throw new Error(`${what} must not be empty`);
   return text;
 }
@@ -96,7 +96,7 @@ export function declareAuthorizer(env: Environment): void {
     'Authorizer',
     'path(string)',
     `${prefix}PathCheck`,
-    ({ ask, check }, path = '') => new PathCheck(ask, { ...check, path: filled(path, 'path') }),
+    ({ ask, check }, path = '') => new PathCheck(ask, { ...check, path: requireNonEmpty(path, 'path') }),
   );
   method<Authorizer>(
     'Authorizer',
@@ -117,7 +117,7 @@ export function declareAuthorizer(env: Environment): void {
     'GroupCheck',
     'resource(string)',
     `${prefix}ResourceCheck`,
-    ({ ask, check }, resource = '') => new ResourceCheck(ask, { ...check, resource: filled(resource, 'resource') }),
+    ({ ask, check }, resource = '') => new ResourceCheck(ask, { ...check, resource: requireNonEmpty(resource, 'resource') }),
   );
   for (const part of ['subresource', 'namespace', 'name', 'fieldSelector'] as const) {
     method<ResourceCheck>(
@@ -130,7 +130,7 @@ export function declareAuthorizer(env: Environment): void {
   // A no-op, because RBAC does not authorize by label.
   method<ResourceCheck>('ResourceCheck', 'labelSelector(string)', `${prefix}ResourceCheck`, (self) => self);
   for (const on of ['PathCheck', 'ResourceCheck']) {
-    method<Asked>(on, 'check(string)', `${prefix}Decision`, ({ ask, check }, verb = '') => new Decision(ask({ ...check, verb })));
+    method<AuthorizerScope>(on, 'check(string)', `${prefix}Decision`, ({ ask, check }, verb = '') => new Decision(ask({ ...check, verb })));
   }
   method<Decision>('Decision', 'allowed()', 'bool', ({ answer }) => answer.allowed);
   method<Decision>('Decision', 'reason()', 'string', ({ answer }) => answer.reason);

@@ -1,14 +1,14 @@
 // Statically estimates the worst-case cost of an expression (models cel-go's checker/cost.go and apiserver/pkg/cel/library/cost.go).
 import type { Props } from '../custom/props.ts';
 import { additionalOf, itemsOf } from '../custom/props.ts';
-import { matchMethod } from './adjustments.ts';
+import { matchMethod } from './cel-go-compat.ts';
 import { callCost } from './call-costs.ts';
-import type { Entries, Estimate, Place } from './estimate.ts';
+import type { EntrySizes, Estimate, SchemaPosition } from './estimate.ts';
 import type { CelNode } from './expression.ts';
 import type { Range } from './ranges.ts';
-import { NOTHING, ONCE, UNKNOWN, exactly, plus, scaled, times, union } from './ranges.ts';
+import { ZERO_RANGE, ONCE, UNKNOWN, exactly, plus, scaleRange, times, union } from './ranges.ts';
 import { propertyCalled } from './schema-types.ts';
-import { mostElements } from './sizes.ts';
+import { maxElements } from './sizes.ts';
 
 const LIST_COST = exactly(10);
 const MAP_COST = exactly(30);
@@ -41,27 +41,28 @@ class Estimator {
 
   estimate(node: CelNode, variables: Variables): Estimate {
     const args = node.args as readonly CelNode[];
-    const of = (child: CelNode | undefined): Estimate => (child ? this.estimate(child, variables) : { cost: NOTHING, size: undefined });
+    const estimateChild = (child: CelNode | undefined): Estimate =>
+      child ? this.estimate(child, variables) : { cost: ZERO_RANGE, size: undefined };
     switch (node.op) {
       case 'value':
-        return { cost: NOTHING, size: exactly(typeof node.args === 'string' ? Array.from(node.args).length : 1) };
+        return { cost: ZERO_RANGE, size: exactly(typeof node.args === 'string' ? Array.from(node.args).length : 1) };
       case 'id':
         return this.variable(node, variables);
       case '.':
-        return this.member(node, of(args[0]), typeOf(args[0] as CelNode), node.args as readonly unknown[]);
+        return this.member(node, estimateChild(args[0]), typeOf(args[0] as CelNode), node.args as readonly unknown[]);
       case '[]':
-        return this.item(node, of(args[0]), of(args[1]), couldBe(args[0] as CelNode, 'list'));
+        return this.item(node, estimateChild(args[0]), estimateChild(args[1]), couldBe(args[0] as CelNode, 'list'));
       case 'list':
-        return this.list(args.map(of));
+        return this.list(args.map(estimateChild));
       case 'map':
-        return this.map((node.args as readonly (readonly CelNode[])[]).map((entry) => entry.map(of)));
+        return this.map((node.args as readonly (readonly CelNode[])[]).map((entry) => entry.map(estimateChild)));
       case '&&':
       case '||': {
-        const [left, right] = [of(args[0]).cost, of(args[1]).cost];
-        return this.known(node, { min: left.min, max: plus(left, right).max });
+        const [left, right] = [estimateChild(args[0]).cost, estimateChild(args[1]).cost];
+        return this.estimateByType(node, { min: left.min, max: plus(left, right).max });
       }
       case '?:':
-        return this.conditional(of(args[0]), of(args[1]), of(args[2]));
+        return this.conditional(estimateChild(args[0]), estimateChild(args[1]), estimateChild(args[2]));
       case 'call':
         return this.call(node, node.args as readonly [string, readonly CelNode[]], variables);
       case 'rcall': {
@@ -72,24 +73,24 @@ class Estimator {
       case '-_': {
         const operand = node.args as CelNode;
         // A negative literal is a constant, so the negation is free.
-        return this.known(node, node.op === '-_' && operand.op === 'value' ? NOTHING : plus(ONCE, of(operand).cost));
+        return this.estimateByType(node, node.op === '-_' && operand.op === 'value' ? ZERO_RANGE : plus(ONCE, estimateChild(operand).cost));
       }
       case '.?':
       case '[?]':
-        return this.known(node, plus(ONCE, of(args[0]).cost));
+        return this.estimateByType(node, plus(ONCE, estimateChild(args[0]).cost));
       default:
-        return this.binary(node, args[0] as CelNode, args[1] as CelNode, of(args[0]), of(args[1]));
+        return this.binary(node, args[0] as CelNode, args[1] as CelNode, estimateChild(args[0]), estimateChild(args[1]));
     }
   }
 
   /** Estimates a result whose size can be inferred only from its type. */
-  private known(node: CelNode, cost: Range): Estimate {
+  private estimateByType(node: CelNode, cost: Range): Estimate {
     return { cost, size: scalars.has(typeOf(node)) ? ONCE : undefined };
   }
 
-  private at(node: CelNode, cost: Range, place: Place | undefined): Estimate {
-    if (place === undefined || place === 'lost') return { ...this.known(node, cost), place };
-    return { cost, place, size: { min: 0, max: place === 'key' ? 0 : mostElements(place) } };
+  private at(node: CelNode, cost: Range, place: SchemaPosition | undefined): Estimate {
+    if (place === undefined || place === 'lost') return { ...this.estimateByType(node, cost), place };
+    return { cost, place, size: { min: 0, max: place === 'key' ? 0 : maxElements(place) } };
   }
 
   private variable(node: CelNode, variables: Variables): Estimate {
@@ -106,7 +107,7 @@ class Estimator {
     return this.at(node, cost, typeof object.place === 'string' ? 'lost' : (propertyCalled(object.place, String(name)) ?? 'lost'));
   }
 
-  private below({ place }: Estimate, isList: boolean, isKey: boolean): Place {
+  private childSchema({ place }: Estimate, isList: boolean, isKey: boolean): SchemaPosition {
     if (place === undefined) return this.root;
     if (typeof place === 'string') return 'lost';
     const values = additionalOf(place);
@@ -114,7 +115,7 @@ class Estimator {
   }
 
   private item(node: CelNode, container: Estimate, index: Estimate, isList: boolean): Estimate {
-    const found = this.at(node, plus(ONCE, plus(container.cost, index.cost)), this.below(container, isList, false));
+    const found = this.at(node, plus(ONCE, plus(container.cost, index.cost)), this.childSchema(container, isList, false));
     return container.entries ? { ...found, size: container.entries.value } : found;
   }
 
@@ -143,11 +144,13 @@ class Estimator {
     const texts = couldBe(left, 'string', 'bytes') && couldBe(right, 'string', 'bytes');
     switch (node.op) {
       case 'in':
-        return this.known(node, plus(args, couldBe(right, 'list') ? sizeB : ONCE));
+        return this.estimateByType(node, plus(args, couldBe(right, 'list') ? sizeB : ONCE));
       case '+':
         if (couldBe(left, 'list') && couldBe(right, 'list'))
           return { cost: plus(args, ONCE), size: plus(sizeA, sizeB), entries: mergedEntries(a.entries, b.entries) };
-        return texts ? { cost: plus(args, scaled(plus(sizeA, sizeB))), size: plus(sizeA, sizeB) } : this.known(node, plus(args, ONCE));
+        return texts
+          ? { cost: plus(args, scaleRange(plus(sizeA, sizeB))), size: plus(sizeA, sizeB) }
+          : this.estimateByType(node, plus(args, ONCE));
       case '==':
       case '!=':
       case '<':
@@ -155,12 +158,12 @@ class Estimator {
       case '>':
       case '>=': {
         const isEquality = node.op === '==' || node.op === '!=';
-        if (isEquality ? typeOf(left).startsWith('kubernetes.') : !texts) return this.known(node, plus(args, ONCE));
+        if (isEquality ? typeOf(left).startsWith('kubernetes.') : !texts) return this.estimateByType(node, plus(args, ONCE));
         const most = Math.min(sizeA.max, sizeB.max);
-        return this.known(node, plus(args, scaled({ min: most > 0 ? 1 : 0, max: most })));
+        return this.estimateByType(node, plus(args, scaleRange({ min: most > 0 ? 1 : 0, max: most })));
       }
       default:
-        return this.known(node, plus(args, ONCE));
+        return this.estimateByType(node, plus(args, ONCE));
     }
   }
 
@@ -168,30 +171,30 @@ class Estimator {
     const [first] = given;
     if (name === 'has' && first) {
       // The presence test is free; only evaluating its operand has a cost.
-      return this.known(node, this.estimate((first.args as readonly CelNode[])[0] as CelNode, variables).cost);
+      return this.estimateByType(node, this.estimate((first.args as readonly CelNode[])[0] as CelNode, variables).cost);
     }
     const args = given.map((arg) => this.estimate(arg, variables));
     if (name === 'dyn' && args[0]) return { ...args[0], cost: plus(ONCE, args[0].cost) };
-    return this.called(node, callCost(name, undefined, args, undefined), args);
+    return this.estimateCall(node, callCost(name, undefined, args, undefined), args);
   }
 
   private method(node: CelNode, name: string, target: CelNode, given: readonly CelNode[], variables: Variables): Estimate {
     const object = this.estimate(target, variables);
     const args = given.map((arg) => this.estimate(arg, variables));
     const items = typeOf(target).startsWith('list') ? this.elements(target, object) : undefined;
-    return this.called(node, callCost(name === matchMethod ? 'matches' : name, object, args, items), [object, ...args]);
+    return this.estimateCall(node, callCost(name === matchMethod ? 'matches' : name, object, args, items), [object, ...args]);
   }
 
   /** The size of a list's items; undefined where they count as one. */
   private elements(list: CelNode, estimate: Estimate): Range | undefined {
     if (!couldBe(list, 'list<string>', 'list<bytes>')) return undefined;
-    const place = this.below(estimate, true, false);
-    return typeof place === 'string' ? UNKNOWN : { min: 0, max: mostElements(place) };
+    const place = this.childSchema(estimate, true, false);
+    return typeof place === 'string' ? UNKNOWN : { min: 0, max: maxElements(place) };
   }
 
-  private called(node: CelNode, { cost, size }: Pick<Estimate, 'cost' | 'size'>, parts: readonly Estimate[]): Estimate {
+  private estimateCall(node: CelNode, { cost, size }: Pick<Estimate, 'cost' | 'size'>, parts: readonly Estimate[]): Estimate {
     const sum = parts.reduce((total, part) => plus(total, part.cost), cost);
-    return size ? { cost: sum, size } : this.known(node, sum);
+    return size ? { cost: sum, size } : this.estimateByType(node, sum);
   }
 
   /** Estimates a macro over a list or map. cel-go expands macros to loops and charges for each part of the loop. */
@@ -203,13 +206,13 @@ class Estimator {
     const element: Estimate = {
       cost: ONCE,
       size: range.entries && (isList ? range.entries.value : range.entries.key),
-      place: this.below(range, isList, true),
+      place: this.childSchema(range, isList, true),
     };
     const inside = new Map(variables).set(variable.args as string, element);
     const [first, second] = bodies.map((body) => this.estimate(body, inside));
     const count = range.size ?? UNKNOWN;
     const loop = (each: Range, around: number): Range => plus(plus(range.cost, times(count, each)), exactly(around));
-    const test = first?.cost ?? NOTHING;
+    const test = first?.cost ?? ZERO_RANGE;
     switch (name) {
       case 'all':
         return { cost: loop({ min: 3, max: 3 + test.max }, 1), size: ONCE };
@@ -225,7 +228,7 @@ class Estimator {
         };
       default: {
         const made = second ?? first;
-        const step = plus(exactly(12), made?.cost ?? NOTHING);
+        const step = plus(exactly(12), made?.cost ?? ZERO_RANGE);
         return { cost: loop(second ? plus(test, { min: 1, max: step.max }) : step, 11), size: count, entries: entriesOf(made?.size) };
       }
     }
@@ -235,13 +238,13 @@ class Estimator {
 const loops = new Set(['all', 'exists', 'exists_one', 'map', 'filter']);
 
 function sizesOf(items: readonly Estimate[]): Range {
-  return items.length === 0 ? NOTHING : items.map(({ size }) => size ?? UNKNOWN).reduce(union);
+  return items.length === 0 ? ZERO_RANGE : items.map(({ size }) => size ?? UNKNOWN).reduce(union);
 }
 
-function entriesOf(size: Range | undefined): Entries {
-  return { key: ONCE, value: union(NOTHING, size ?? UNKNOWN) };
+function entriesOf(size: Range | undefined): EntrySizes {
+  return { key: ONCE, value: union(ZERO_RANGE, size ?? UNKNOWN) };
 }
 
-function mergedEntries(a: Entries | undefined, b: Entries | undefined): Entries | undefined {
+function mergedEntries(a: EntrySizes | undefined, b: EntrySizes | undefined): EntrySizes | undefined {
   return a && b && { key: union(a.key, b.key), value: union(a.value, b.value) };
 }

@@ -6,10 +6,10 @@ import { compileCel } from './expression.ts';
 import { celEnvironment, celQuantity } from './library.ts';
 import { celVersion } from './semantic-versions.ts';
 
-let shared: Environment | undefined;
+let cachedEnvironment: Environment | undefined;
 
 function environment(): Environment {
-  shared ??= celEnvironment()
+  cachedEnvironment ??= celEnvironment()
     .registerType('kubernetes.DRADevice', {
       fields: {
         driver: 'string',
@@ -19,7 +19,7 @@ function environment(): Environment {
       },
     })
     .registerVariable('device', 'kubernetes.DRADevice');
-  return shared.clone();
+  return cachedEnvironment.clone();
 }
 
 /** Compiles `spec.selectors[].cel.expression`. */
@@ -65,18 +65,18 @@ const programs = new Map<string, CelCompilation>();
 const MAX_PROGRAMS = 100;
 
 /** Results cached per device and expression. This is safe because a device is immutable and has one driver. */
-const answers = new WeakMap<Device, Map<string, CelOutcome>>();
+const resultCache = new WeakMap<Device, Map<string, CelOutcome>>();
 
 /** Whether the expression of a selector is true of a device. */
 export function selectsDevice(expression: string, driver: string, device: Device): CelOutcome {
-  const known = answers.get(device) ?? new Map<string, CelOutcome>();
-  answers.set(device, known);
-  const answer = known.get(expression) ?? ask(expression, driver, device);
+  const known = resultCache.get(device) ?? new Map<string, CelOutcome>();
+  resultCache.set(device, known);
+  const answer = known.get(expression) ?? evaluateSelector(expression, driver, device);
   known.set(expression, answer);
   return answer;
 }
 
-function ask(expression: string, driver: string, device: Device): CelOutcome {
+function evaluateSelector(expression: string, driver: string, device: Device): CelOutcome {
   const compiled = programs.get(expression) ?? compileDeviceSelector(expression);
   if (programs.size >= MAX_PROGRAMS) programs.clear();
   programs.set(expression, compiled);

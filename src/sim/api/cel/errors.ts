@@ -1,7 +1,7 @@
 // Errors of CEL expressions in cel-go's words: `ERROR: <input>:1:5: undefined field 'b'`, the line and a caret.
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { ParseError, TypeError as CelTypeError } from '@marcbachmann/cel-js';
-import { matchMethod } from './adjustments.ts';
+import { matchMethod } from './cel-go-compat.ts';
 import type { CelSource } from './source.ts';
 
 const startsExpression = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
@@ -13,17 +13,17 @@ interface Issue {
 
 /** Formats an expression's errors as cel-go does. */
 export function celIssues(source: CelSource, error: unknown, isFunction: (name: string) => boolean): string {
-  if (error instanceof ParseError) return show(source, parseIssues(source.text, error));
-  if (error instanceof CelTypeError) return show(source, [typeIssue(source.text, error, isFunction)]);
+  if (error instanceof ParseError) return formatIssues(source, parseIssues(source.text, error));
+  if (error instanceof CelTypeError) return formatIssues(source, [typeIssue(source.text, error, isFunction)]);
   throw error;
 }
 
 /** Formats one error at an offset in an expression. */
 export function celIssueAt(source: CelSource, offset: number, message: string): string {
-  return show(source, [{ offset, message }]);
+  return formatIssues(source, [{ offset, message }]);
 }
 
-function show({ written: text, offsetOf }: CelSource, issues: readonly Issue[]): string {
+function formatIssues({ written: text, offsetOf }: CelSource, issues: readonly Issue[]): string {
   return issues
     .map(({ offset: read, message }) => {
       const offset = offsetOf(read);
@@ -72,16 +72,16 @@ function unexpectedCharacter(
   token: string,
   syntax: (message: string, at?: number) => Issue,
 ): readonly Issue[] {
-  if (/[\w)\]}"']/.test(token)) return [syntax(`${surplus(text, offset, token)} input '${token}' expecting <EOF>`)];
+  if (/[\w)\]}"']/.test(token)) return [syntax(`${tokenErrorKind(text, offset, token)} input '${token}' expecting <EOF>`)];
   const after = /^.\s*/s.exec(text.slice(offset))?.[0] ?? token;
   const next = offset + after.length;
   const rest = TOKEN.exec(text.slice(next))?.[0];
   const unknown = syntax(`token recognition error at: '${after}'`);
-  return rest === undefined ? [unknown] : [unknown, syntax(`${surplus(text, next, rest)} input '${rest}' expecting <EOF>`, next)];
+  return rest === undefined ? [unknown] : [unknown, syntax(`${tokenErrorKind(text, next, rest)} input '${rest}' expecting <EOF>`, next)];
 }
 
 /** The parser calls a single surplus token "extraneous", and several "mismatched". */
-function surplus(text: string, offset: number, token: string): 'extraneous' | 'mismatched' {
+function tokenErrorKind(text: string, offset: number, token: string): 'extraneous' | 'mismatched' {
   return text.slice(offset + token.length).trim() === '' ? 'extraneous' : 'mismatched';
 }
 

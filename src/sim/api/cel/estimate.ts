@@ -2,7 +2,7 @@ import type { Props } from '../custom/props.ts';
 import type { Range } from './ranges.ts';
 
 /** Sizes of the members of a list or map that an expression makes. */
-export interface Entries {
+export interface EntrySizes {
   readonly key: Range;
   readonly value: Range;
 }
@@ -12,9 +12,9 @@ export interface Estimate {
   readonly cost: Range;
   /** Items, members or characters; undefined: unknown. */
   readonly size: Range | undefined;
-  readonly entries?: Entries | undefined;
-  readonly place?: Place | undefined;
+  readonly entries?: EntrySizes | undefined;
+  readonly place?: SchemaPosition | undefined;
 }
 
 /** The schema of a value; 'key' for a map key, 'lost' if the schema is unknown. */
-export type Place = Props | 'key' | 'lost';
+export type SchemaPosition = Props | 'key' | 'lost';

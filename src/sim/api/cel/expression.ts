@@ -5,7 +5,7 @@ import { RE2JS } from 're2js';
 import { firstOf } from '../../../base/first-of.ts';
 import { parseTime } from '../../../base/time.ts';
 import { parseGoDuration } from '../../../go/duration.ts';
-import { adjust, matchMethod } from './adjustments.ts';
+import { adjust, matchMethod } from './cel-go-compat.ts';
 import { celIssueAt, celIssues } from './errors.ts';
 import { isCelFunction } from './library.ts';
 import type { CelSource } from './source.ts';

@@ -159,7 +159,7 @@ function splitHost(host: string): readonly [name: string, port: string] {
   return [name.replace(/^\[(.*)\]$/, '$1'), port];
 }
 
-function decoded(text: string): string {
+function decodeQueryPart(text: string): string {
   const spaced = text.replaceAll('+', ' ');
   try {
     return decodeURIComponent(spaced);
@@ -172,9 +172,9 @@ function queryOf({ query }: UrlParts): object {
   const found = new Map<string, string[]>();
   for (const pair of query.split('&').filter((part) => part !== '')) {
     const [key = '', ...rest] = pair.split('=');
-    const values = found.get(decoded(key)) ?? [];
-    values.push(decoded(rest.join('=')));
-    found.set(decoded(key), values);
+    const values = found.get(decodeQueryPart(key)) ?? [];
+    values.push(decodeQueryPart(rest.join('=')));
+    found.set(decodeQueryPart(key), values);
   }
   return found;
 }
@@ -244,9 +244,9 @@ function declareTimes(env: Environment): void {
 }
 
 /** A value as `%s` shows it. */
-function shown(value: unknown): string {
+function formatString(value: unknown): string {
   if (typeof value === 'string') return value;
-  if (Array.isArray(value)) return `[${(value as List).map(shown).join(', ')}]`;
+  if (Array.isArray(value)) return `[${(value as List).map(formatString).join(', ')}]`;
   if (value instanceof Ip) return formatIp(value.address);
   if (typeof value !== 'object' || value === null) return String(value);
   if ('toISOString' in value) return timeText(value as CelTime);
@@ -254,11 +254,11 @@ function shown(value: unknown): string {
   const entries = value instanceof Map ? [...(value as ReadonlyMap<string, unknown>)] : Object.entries(value);
   return `{${entries
     .sort(byKey)
-    .map(([key, each]) => `${key}: ${shown(each)}`)
+    .map(([key, each]) => `${key}: ${formatString(each)}`)
     .join(', ')}}`;
 }
 
-function whole(value: unknown, verb: string): bigint {
+function requireInteger(value: unknown, verb: string): bigint {
   if (typeof value === 'bigint') return value;
   throw new Error(`error during formatting: ${verb} clause can only be used on integers`);
 }
@@ -266,17 +266,17 @@ function whole(value: unknown, verb: string): bigint {
 function clause(verb: string, precision: number, value: unknown): string {
   switch (verb) {
     case 's':
-      return shown(value);
+      return formatString(value);
     case 'd':
-      return whole(value, 'decimal').toString();
+      return requireInteger(value, 'decimal').toString();
     case 'b':
-      return typeof value === 'boolean' ? (value ? '1' : '0') : whole(value, 'binary').toString(2);
+      return typeof value === 'boolean' ? (value ? '1' : '0') : requireInteger(value, 'binary').toString(2);
     case 'o':
-      return whole(value, 'octal').toString(8);
+      return requireInteger(value, 'octal').toString(8);
     case 'x':
-      return whole(value, 'hex').toString(16);
+      return requireInteger(value, 'hex').toString(16);
     case 'X':
-      return whole(value, 'hex').toString(16).toUpperCase();
+      return requireInteger(value, 'hex').toString(16).toUpperCase();
     case 'f':
       return Number(value).toFixed(precision);
     case 'e':

@@ -72,13 +72,13 @@ export function declareInitialisers(env: Environment, types: readonly string[]):
     if (types.includes(type))
       env.registerFunction(
         `${functionOf(types.indexOf(type))}(map<string, dyn>): ${type}`,
-        (fields: object) => new ctor(type, present(fields)),
+        (fields: object) => new ctor(type, presentFields(fields)),
       );
   }
 }
 
 /** `?name: value` sets a field only if the optional value is there. */
-function present(fields: object): readonly (readonly [string, unknown])[] {
+function presentFields(fields: object): readonly (readonly [string, unknown])[] {
   const entries =
     fields instanceof Map ? [...(fields as ReadonlyMap<string, unknown>)] : (Object.entries(fields) as (readonly [string, unknown])[]);
   return entries.flatMap(([name, value]) => {
@@ -89,13 +89,13 @@ function present(fields: object): readonly (readonly [string, unknown])[] {
 }
 
 /** Returns an error if a nested object's type name does not match its field path (CheckTypeNamesMatchFieldPathNames). */
-export function misnamed(value: unknown, path: string): string | undefined {
-  if (Array.isArray(value)) return firstOf<unknown, string>(value, (item) => misnamed(item, path));
+export function typeNameMismatch(value: unknown, path: string): string | undefined {
+  if (Array.isArray(value)) return firstOf<unknown, string>(value, (item) => typeNameMismatch(item, path));
   if (!(value instanceof CelInitialised))
-    return value instanceof Map ? firstOf(value.values(), (member) => misnamed(member, path)) : undefined;
+    return value instanceof Map ? firstOf(value.values(), (member) => typeNameMismatch(member, path)) : undefined;
   if (value.typeName !== path)
     return `unexpected type name ${JSON.stringify(value.typeName)}, expected ${JSON.stringify(path)}, which matches field name path from root Object type`;
-  return firstOf(value, ([name, member]) => misnamed(member, `${path}.${name}`));
+  return firstOf(value, ([name, member]) => typeNameMismatch(member, `${path}.${name}`));
 }
 
 /** Converts a CEL value to JSON. Throws if it has no JSON form. */

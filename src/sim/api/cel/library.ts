@@ -3,7 +3,7 @@
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import type { Quantity, QuantityText } from '../quantity.ts';
-import { matchMethod } from './adjustments.ts';
+import { matchMethod } from './cel-go-compat.ts';
 import { declareExtensions, extensionNames } from './extensions.ts';
 import { declareNamedFormats, namedFormatNames } from './named-formats.ts';
 import { declareSemanticVersions, semanticVersionNames } from './semantic-versions.ts';
@@ -20,7 +20,7 @@ function isSorted(list: CelList): boolean {
   return list.every((item, i) => i === 0 || compare(list[i - 1], item) <= 0);
 }
 
-function extreme(list: CelList, sign: 1 | -1): unknown {
+function minOrMax(list: CelList, sign: 1 | -1): unknown {
   if (list.length === 0) throw new Error(`${sign === 1 ? 'max' : 'min'} called on empty list`);
   return list.reduce((best, item) => (compare(item, best) * sign > 0 ? item : best));
 }
@@ -183,12 +183,12 @@ function registerQuantities(env: Environment): void {
   method('asApproximateFloat(): double', ({ nano }) => Number(nano) / Number(nanosPerUnit));
 }
 
-let shared: Environment | undefined;
+let cachedEnvironment: Environment | undefined;
 
 /** An environment without variables. */
 export function celEnvironment(): Environment {
-  shared ??= newEnvironment();
-  return shared.clone();
+  cachedEnvironment ??= newEnvironment();
+  return cachedEnvironment.clone();
 }
 
 function newEnvironment(): Environment {
@@ -197,8 +197,8 @@ function newEnvironment(): Environment {
   env.registerFunction('list.sum(): dyn', (list: CelList) =>
     list.reduce((sum, item) => (sum as number) + (item as number), typeof list[0] === 'number' ? 0 : 0n),
   );
-  env.registerFunction('list.min(): dyn', (list: CelList) => extreme(list, -1));
-  env.registerFunction('list.max(): dyn', (list: CelList) => extreme(list, 1));
+  env.registerFunction('list.min(): dyn', (list: CelList) => minOrMax(list, -1));
+  env.registerFunction('list.max(): dyn', (list: CelList) => minOrMax(list, 1));
   env.registerFunction('list.indexOf(dyn): int', (list: CelList, item: unknown) => BigInt(list.indexOf(item)));
   env.registerFunction('list.lastIndexOf(dyn): int', (list: CelList, item: unknown) => BigInt(list.lastIndexOf(item)));
   env.registerFunction('string.find(string): string', (text: string, pattern: string) => findAll(text, pattern, 1)[0] ?? '');

@@ -4,7 +4,7 @@ export interface Range {
   readonly max: number;
 }
 
-export const NOTHING: Range = { min: 0, max: 0 };
+export const ZERO_RANGE: Range = { min: 0, max: 0 };
 export const ONCE: Range = { min: 1, max: 1 };
 export const UNKNOWN: Range = { min: 0, max: Number.POSITIVE_INFINITY };
 /** Cost of scanning one character. */
@@ -25,7 +25,7 @@ export function times(a: Range, b: Range): Range {
 }
 
 /** Costs by the size, rounded up. */
-export function scaled({ min, max }: Range, factor: number = PER_CHARACTER): Range {
+export function scaleRange({ min, max }: Range, factor: number = PER_CHARACTER): Range {
   return { min: Math.ceil(min * factor), max: Math.ceil(max * factor) };
 }
 

@@ -48,7 +48,7 @@ function classOf(props: Props): StructClass {
 }
 
 /** Names of the types of objects that an environment knows already. */
-type Declared = Map<Props, string>;
+type DeclaredTypes = Map<Props, string>;
 
 /** Declares a schema's types and returns the name of its root type; undefined if the value is not accessible from CEL. */
 export function declareType(
@@ -56,7 +56,7 @@ export function declareType(
   props: Props,
   isResource: boolean,
   name: string,
-  declared: Declared = new Map(),
+  declared: DeclaredTypes = new Map(),
 ): string | undefined {
   if (props['x-kubernetes-int-or-string'] === true) return 'dyn';
   switch (props.type) {
@@ -94,7 +94,7 @@ function textType(format: string): string {
   }
 }
 
-function objectType(env: Environment, props: Props, isResource: boolean, name: string, declared: Declared): string | undefined {
+function objectType(env: Environment, props: Props, isResource: boolean, name: string, declared: DeclaredTypes): string | undefined {
   const additional = additionalOf(props);
   if (additional !== undefined) {
     const type = declareType(env, additional, isResourceRoot(additional), `${name}.values`, declared);
@@ -147,11 +147,11 @@ const readers = new Map<string, ParseResult>();
 
 /** Converts an RFC 3339 string to a CEL timestamp. Throws if it is invalid. */
 export function timestampValue(text: string): unknown {
-  return converted('timestamp', text);
+  return convertString('timestamp', text);
 }
 
 /** Converts a string with CEL's own conversion function. */
-function converted(to: 'timestamp' | 'duration', text: string): unknown {
+function convertString(to: 'timestamp' | 'duration', text: string): unknown {
   let reader = readers.get(to);
   if (reader === undefined) readers.set(to, (reader = celEnvironment().registerVariable('text', 'string').parse(`${to}(text)`)));
   return reader({ text });
@@ -163,7 +163,7 @@ function textValue(value: string, format: string): unknown {
       case 'byte':
         return Uint8Array.from(latin1Text(value), (c) => c.charCodeAt(0));
       case 'duration':
-        return converted('duration', value);
+        return convertString('duration', value);
       case 'date':
         return timestampValue(`${value}T00:00:00Z`);
       case 'date-time':

@@ -16,7 +16,7 @@ class SemanticVersion {
 }
 
 /** Strips a leading v and leading zeros, and pads the version to three numbers. */
-function normalized(text: string): string {
+function normalizeVersion(text: string): string {
   const [core = '', rest = ''] = /^v?([\d.]*)(.*)$/s.exec(text)?.slice(1) ?? [];
   const parts = core.split('.').map((part) => part.replace(/^0+(?=\d)/, ''));
   while (parts.length < 3 && rest === '') parts.push('0');
@@ -24,7 +24,7 @@ function normalized(text: string): string {
 }
 
 function parse(text: string, isLoose: boolean): SemanticVersion | undefined {
-  const match = form.exec(isLoose ? normalized(text) : text);
+  const match = form.exec(isLoose ? normalizeVersion(text) : text);
   if (match === null) return undefined;
   const parts = match[4]?.split('.') ?? [];
   if (parts.some((part) => /^0\d+$/.test(part))) return undefined;

@@ -15,7 +15,7 @@ const formats: Readonly<Record<string, { readonly longest: number; readonly shor
 };
 
 /** The fewest bytes that a value has as JSON. */
-export function leastBytes(props: Props): number {
+export function minJsonBytes(props: Props): number {
   if (props['x-kubernetes-int-or-string'] === true) return 1;
   switch (props.type) {
     case 'boolean':
@@ -28,7 +28,7 @@ export function leastBytes(props: Props): number {
       if (additionalOf(props)) return 2;
       const required = (props.required ?? []).flatMap((name) => {
         const child = props.properties?.[name];
-        return child && child.default === undefined ? [name.length + leastBytes(child) + 4] : [];
+        return child && child.default === undefined ? [name.length + minJsonBytes(child) + 4] : [];
       });
       return required.reduce((sum, bytes) => sum + bytes, 2);
     }
@@ -38,7 +38,7 @@ export function leastBytes(props: Props): number {
 }
 
 /** Returns the maximum number of items, members or bytes in a value; 0 for scalars. */
-export function mostElements(props: Props): number {
+export function maxElements(props: Props): number {
   const { type, maxLength, maxItems, maxProperties, format = '' } = props;
   if (props['x-kubernetes-int-or-string'] === true || type === 'string') {
     const known = formats[format];
@@ -49,9 +49,9 @@ export function mostElements(props: Props): number {
   }
   const items = itemsOf(props);
   if (type === 'array' && items)
-    return maxItems === undefined ? Math.floor((MAX_REQUEST_BYTES - 2) / (leastBytes(items) + 1)) : Math.max(0, maxItems);
+    return maxItems === undefined ? Math.floor((MAX_REQUEST_BYTES - 2) / (minJsonBytes(items) + 1)) : Math.max(0, maxItems);
   const values = additionalOf(props);
   if (type === 'object' && values)
-    return maxProperties === undefined ? Math.floor((MAX_REQUEST_BYTES - 2) / (leastBytes(values) + 6)) : Math.max(0, maxProperties);
+    return maxProperties === undefined ? Math.floor((MAX_REQUEST_BYTES - 2) / (minJsonBytes(values) + 6)) : Math.max(0, maxProperties);
   return 0;
 }

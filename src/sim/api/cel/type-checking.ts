@@ -67,11 +67,11 @@ export function propsOf(schema: Schema): Props {
 }
 
 /** A placeholder whose contents are not type-checked. */
-const anything: Props = { 'x-kubernetes-int-or-string': true };
+const uncheckedProps: Props = { 'x-kubernetes-int-or-string': true };
 
 function newProps({ structName, type, fields, items }: Schema): Props {
   // JSONSchemaProps is recursive.
-  if (structName === 'JSONSchemaProps') return anything;
+  if (structName === 'JSONSchemaProps') return uncheckedProps;
   switch (type) {
     case 'struct':
       return { type: 'object', properties: Object.fromEntries([...fields].map(([name, field]) => [name, propsOf(field.schema)])) };
@@ -95,7 +95,7 @@ function newProps({ structName, type, fields, items }: Schema): Props {
       return { type: 'string', format: 'date-time' };
     case 'quantity':
     case 'intOrString':
-      return anything;
+      return uncheckedProps;
     case 'any':
       return {};
   }

@@ -12,30 +12,30 @@ import { itemsOf, noProps } from './props.ts';
 import { runRulesOnDefault } from './rules.ts';
 import { validateValue } from './values.ts';
 
-interface Place {
+interface DefaultContext {
   /** Wraps a default in an otherwise empty object, at the default's path. */
-  surround(value: Json): Json;
+  wrapInObject(value: Json): Json;
   /** The schema of that object. */
   readonly root: Props;
   /** Inside apiVersion, kind or metadata of an object. */
   readonly insideMeta: boolean;
 }
 
-function rootPlace(root: Props): Place {
+function rootContext(root: Props): DefaultContext {
   return {
     root,
     insideMeta: false,
-    surround: (value) => (isObject(value) ? { kind: 'Validation', apiVersion: 'validation/v1', ...value } : value),
+    wrapInObject: (value) => (isObject(value) ? { kind: 'Validation', apiVersion: 'validation/v1', ...value } : value),
   };
 }
 
 /** Validates the defaults in a resource's schema. */
 export function validateDefaults(props: Props, requirePruned: boolean, path: Path, errors: Errors): void {
-  walk(props, true, rootPlace(props), requirePruned, path, errors);
+  walk(props, true, rootContext(props), requirePruned, path, errors);
 }
 
-function walk(props: Props, embedded: boolean, outer: Place, requirePruned: boolean, path: Path, errors: Errors): void {
-  const place = embedded ? rootPlace(props) : outer;
+function walk(props: Props, embedded: boolean, outer: DefaultContext, requirePruned: boolean, path: Path, errors: Errors): void {
+  const place = embedded ? rootContext(props) : outer;
   if (props.default !== undefined) {
     const at = path.child('default');
     if (place.insideMeta) checkInsideMeta(props.default, props, place, at, errors);
@@ -43,12 +43,19 @@ function walk(props: Props, embedded: boolean, outer: Place, requirePruned: bool
   }
   const items = itemsOf(props);
   if (items !== undefined)
-    walk(items, isEmbedded(items), { ...place, surround: (value) => place.surround([value]) }, requirePruned, path.child('items'), errors);
+    walk(
+      items,
+      isEmbedded(items),
+      { ...place, wrapInObject: (value) => place.wrapInObject([value]) },
+      requirePruned,
+      path.child('items'),
+      errors,
+    );
   for (const [name, child] of Object.entries(props.properties ?? noProps)) {
-    const inner: Place = {
+    const inner: DefaultContext = {
       root: place.root,
       insideMeta: place.insideMeta || (embedded && metaFields.has(name)),
-      surround: (value) => place.surround({ [name]: value }),
+      wrapInObject: (value) => place.wrapInObject({ [name]: value }),
     };
     walk(child, isEmbedded(child), inner, requirePruned, path.child('properties').key(name), errors);
   }
@@ -69,8 +76,8 @@ function checkDefault(value: Json, props: Props, embedded: boolean, requirePrune
   errors.list.push(...found.list);
 }
 
-function checkInsideMeta(value: Json, props: Props, place: Place, path: Path, errors: Errors): void {
-  const object = place.surround(value) as JsonObject;
+function checkInsideMeta(value: Json, props: Props, place: DefaultContext, path: Path, errors: Errors): void {
+  const object = place.wrapInObject(value) as JsonObject;
   const found = new Errors();
   try {
     validateEmbedded(coerceMetadata(object, place.root, true, []), place.root, true, '', found);

@@ -7,7 +7,7 @@ import type {
   CustomResourceValidation,
 } from '../generated/types.ts';
 import { jsonEqual } from '../json-equal.ts';
-import { Printed } from '../validation/field.ts';
+import { Preformatted } from '../validation/field.ts';
 import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { internalForm, internalText } from '../internal-form.ts';
@@ -93,7 +93,7 @@ export function isEstablished({ status }: CustomResourceDefinition): boolean {
 
 export function validateDefinition(crd: CustomResourceDefinition, errors: Errors): void {
   validateSpec(crd.spec, createOptions, errors);
-  validateRest(crd, undefined, errors);
+  validateNamesAndVersions(crd, undefined, errors);
 }
 
 export function validateDefinitionUpdate(next: CustomResourceDefinition, old: CustomResourceDefinition, errors: Errors): void {
@@ -108,10 +108,10 @@ export function validateDefinitionUpdate(next: CustomResourceDefinition, old: Cu
   }
   immutable(next.spec.group, old.spec.group, specPath.child('group'));
   immutable(next.spec.names.plural, old.spec.names.plural, names.child('plural'));
-  validateRest(next, old, errors);
+  validateNamesAndVersions(next, old, errors);
 }
 
-function validateRest(crd: CustomResourceDefinition, old: CustomResourceDefinition | undefined, errors: Errors): void {
+function validateNamesAndVersions(crd: CustomResourceDefinition, old: CustomResourceDefinition | undefined, errors: Errors): void {
   validateNames(crd.status?.acceptedNames, new Path('status').child('acceptedNames'), errors);
   validateStoredVersions(crd, errors);
   validateApproval(crd, old, errors);
@@ -221,8 +221,8 @@ function validateSchemaPresence(all: InternalSpec, options: Options, errors: Err
   });
 }
 
-function printedVersions(versions: readonly CustomResourceDefinitionVersion[]): Printed {
-  return new Printed(
+function printedVersions(versions: readonly CustomResourceDefinitionVersion[]): Preformatted {
+  return new Preformatted(
     versions.length === 0
       ? '[]'
       : `[${versions.map((version) => internalText(version, 'apiextensions.CustomResourceDefinitionVersion')).join(',')}]`,
@@ -232,10 +232,10 @@ function printedVersions(versions: readonly CustomResourceDefinitionVersion[]): 
 function validateVersionList(all: InternalSpec, errors: Errors): void {
   const { versions, version } = all;
   const names = versions.map(({ name }) => name);
-  const shown = (): Printed => (Array.isArray(all.spec.versions) ? printedVersions(versions) : new Printed('null'));
-  if (new Set(names).size < names.length) errors.invalid(versionsPath, shown(), 'must contain unique version names');
+  const printVersions = (): Preformatted => (Array.isArray(all.spec.versions) ? printedVersions(versions) : new Preformatted('null'));
+  if (new Set(names).size < names.length) errors.invalid(versionsPath, printVersions(), 'must contain unique version names');
   if (versions.filter(({ storage }) => storage).length !== 1)
-    errors.invalid(versionsPath, shown(), 'must have exactly one version marked as storage version');
+    errors.invalid(versionsPath, printVersions(), 'must have exactly one version marked as storage version');
   const messages = dns1035Label(version);
   if (version !== '' && messages.length > 0) errors.invalid(specPath.child('version'), version, messages.join(','));
 }

@@ -9,7 +9,7 @@ import { schemaHas } from './props.ts';
 const uuid = (version: string, variant: string): RegExp =>
   new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}-?${variant}-?[0-9a-f]{12}$`, 'i');
 const fourDigits = '[0-9a-f]{4}';
-const versioned = '[89ab][0-9a-f]{3}';
+const uuidVariant = '[89ab][0-9a-f]{3}';
 const hostname =
   /^([a-zA-Z0-9\p{S}\p{L}]((-?[a-zA-Z0-9\p{S}\p{L}]{0,62})?)|([a-zA-Z0-9\p{S}\p{L}](([a-zA-Z0-9\-\p{S}\p{L}]{0,61}[a-zA-Z0-9\p{S}\p{L}])?)(\.))+([a-zA-Z\p{L}]){2,63})$/u;
 const card =
@@ -107,8 +107,8 @@ const checks: Readonly<Record<string, ((text: string) => boolean) | undefined>> 
   mac: (text) => hexPairs.test(text) || hexQuads.test(text),
   uuid: (text) => uuid(fourDigits, fourDigits).test(text),
   uuid3: (text) => uuid('3[0-9a-f]{3}', fourDigits).test(text),
-  uuid4: (text) => uuid('4[0-9a-f]{3}', versioned).test(text),
-  uuid5: (text) => uuid('5[0-9a-f]{3}', versioned).test(text),
+  uuid4: (text) => uuid('4[0-9a-f]{3}', uuidVariant).test(text),
+  uuid5: (text) => uuid('5[0-9a-f]{3}', uuidVariant).test(text),
   isbn: (text) => isIsbn10(text) || isIsbn13(text),
   isbn10: isIsbn10,
   isbn13: isIsbn13,

@@ -7,7 +7,7 @@ import type {
   CustomResourceValidation,
   SelectableField,
 } from '../generated/types.ts';
-import { without } from '../defaults/fill.ts';
+import { omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Props } from './props.ts';
 import { schemaHas } from './props.ts';
@@ -29,17 +29,17 @@ export function internalSpec(spec: CustomResourceDefinitionSpec): InternalSpec {
   const given = spec.versions ?? [];
   const [first] = given;
   let versions = given;
-  const shared = <K extends 'schema' | 'subresources' | 'additionalPrinterColumns' | 'selectableFields'>(
+  const commonPart = <K extends 'schema' | 'subresources' | 'additionalPrinterColumns' | 'selectableFields'>(
     part: K,
   ): CustomResourceDefinitionVersion[K] | undefined => {
     if (first === undefined || !given.every((version) => jsonEqual(version[part], first[part]))) return undefined;
-    versions = versions.map((version) => without(version, part));
+    versions = versions.map((version) => omitField(version, part));
     return first[part];
   };
-  const subresources = shared('subresources');
-  const validation = shared('schema');
-  const additionalPrinterColumns = shared('additionalPrinterColumns');
-  const selectableFields = shared('selectableFields');
+  const subresources = commonPart('subresources');
+  const validation = commonPart('schema');
+  const additionalPrinterColumns = commonPart('additionalPrinterColumns');
+  const selectableFields = commonPart('selectableFields');
   return { spec, version: first?.name ?? '', subresources, validation, additionalPrinterColumns, selectableFields, versions };
 }
 

@@ -12,7 +12,7 @@ import { goQuote, goValue } from '../../../go/format.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { parseJsonPath } from '../json-path.ts';
 import type { Kind } from '../kind.ts';
-import { allVerbs, keep, withGeneration } from '../kinds/define.ts';
+import { allVerbs, restoreFields, withGeneration } from '../kinds/define.ts';
 import type { ApiObject, FieldError } from '../meta.ts';
 import { apiVersionOf, withMeta } from '../meta.ts';
 import { Errors } from '../validation/field.ts';
@@ -40,7 +40,7 @@ interface Version {
   readonly hasStatus: boolean;
 }
 
-const anything: Props = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+const openSchema: Props = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 
 /** All versions; those that are not served have no verbs. All are stored in the form of the storage version. */
 export function customKinds({ spec, status }: CustomResourceDefinition): readonly Kind[] {
@@ -61,7 +61,7 @@ function kindOf(
     kind: names.kind,
     namespaced: spec.scope === 'Namespaced',
     definition,
-    props: definition.schema?.openAPIV3Schema ?? anything,
+    props: definition.schema?.openAPIV3Schema ?? openSchema,
     preservesUnknown: spec.preserveUnknownFields === true,
     apiVersion: apiVersionOf(spec.group, definition.name),
     hasStatus: subresources?.status !== undefined,
@@ -86,7 +86,7 @@ function kindOf(
       apiVersion: storedVersion,
       kind: names.kind,
       toStored: (object) => (object.apiVersion === storedVersion ? object : { ...object, apiVersion: storedVersion }),
-      fromStored: (object) => shownAs(object, version),
+      fromStored: (object) => pruneAndDefault(object, version),
     },
     applyDefaults: (object) => objectOf(applySchemaDefaults(jsonOf(object), version.props)),
     ...strategyOf(version),
@@ -107,7 +107,7 @@ function objectOf(value: Json): ApiObject {
 }
 
 /** Applies the current schema to a stored object: prunes removed fields and applies new defaults. */
-function shownAs(stored: ApiObject, { props, preservesUnknown, apiVersion }: Version): ApiObject {
+function pruneAndDefault(stored: ApiObject, { props, preservesUnknown, apiVersion }: Version): ApiObject {
   const object = jsonOf(stored.apiVersion === apiVersion ? stored : { ...stored, apiVersion });
   const known = preservesUnknown ? object : pruneNulls(prune(object, props, true, []), props);
   return objectOf(applySchemaDefaults(known, props));
@@ -120,7 +120,7 @@ function statusOf(object: ApiObject): Json | undefined {
 }
 
 function withStatus(object: ApiObject, status: Json | undefined): ApiObject {
-  return keep(object as ApiObject & { status?: Json }, { ...object, status } as ApiObject & { status?: Json }, 'status');
+  return restoreFields(object as ApiObject & { status?: Json }, { ...object, status } as ApiObject & { status?: Json }, 'status');
 }
 
 function strategyOf(version: Version): Pick<Kind, 'prepareForCreate' | 'prepareForUpdate' | 'validate' | 'validateUpdate'> {
@@ -133,14 +133,14 @@ function strategyOf(version: Version): Pick<Kind, 'prepareForCreate' | 'prepareF
       return withGeneration(kept, changed ? (generation ?? 0) + 1 : generation);
     },
     validate: (object) =>
-      validated(object, undefined, version, (errors) => {
+      validateCustomObject(object, undefined, version, (errors) => {
         validateObjectMeta(object.metadata, version.namespaced, subdomainName, metadataPath, errors);
         validateValue(jsonOf(object), version.props, undefined, errors);
         validateScale(object, version, errors);
         validateEmbedded(jsonOf(object), version.props, false, '', errors);
       }),
     validateUpdate: (next, old) =>
-      validated(next, old, version, (errors) => {
+      validateCustomObject(next, old, version, (errors) => {
         validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
         validateValue(jsonOf(next), version.props, undefined, errors, { value: jsonOf(old) });
         validateScale(next, version, errors);
@@ -167,7 +167,7 @@ function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
       );
     },
     validateUpdate: (next, old) =>
-      validated(next, old, version, (errors) => {
+      validateCustomObject(next, old, version, (errors) => {
         validateObjectMetaUpdate(next.metadata, old.metadata, metadataPath, errors);
         const status = statusOf(next);
         const before = statusOf(old);
@@ -180,7 +180,7 @@ function statusStrategyOf(version: Version): NonNullable<Kind['status']> {
 }
 
 /** Validates kind and version first, then the write's own checks, then list types and CEL rules. */
-function validated(
+function validateCustomObject(
   object: ApiObject,
   old: ApiObject | undefined,
   version: Version,
@@ -194,7 +194,7 @@ function validated(
     const wasSound = old === undefined || collect((before) => validateListTypes(jsonOf(old), version.props, '', before)).length === 0;
     if (wasSound) validateListTypes(jsonOf(object), version.props, '', errors);
     if (!hasRules(version.props)) return;
-    if (errors.list.some(({ type }) => blocking.has(type))) {
+    if (errors.list.some(({ type }) => blockingErrorTypes.has(type))) {
       errors.invalid(
         '<nil>',
         null,
@@ -207,7 +207,7 @@ function validated(
 }
 
 /** These errors skip the CEL rules, which would only repeat them or fail. */
-const blocking: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
+const blockingErrorTypes: ReadonlySet<FieldError['type']> = new Set<FieldError['type']>([
   'FieldValueNotSupported',
   'FieldValueRequired',
   'FieldValueTooLong',

@@ -129,7 +129,7 @@ export function applySchemaDefaults(value: Json, props: Props | undefined): Json
 /** Lists that are sets or maps have every item or key once. */
 export function validateListTypes(value: Json, props: Props, path: string, errors: Errors): void {
   if (isList(value)) {
-    if (props['x-kubernetes-list-type'] === 'set') for (const i of repeated(value)) errors.duplicate(`${path}[${i}]`, value[i]);
+    if (props['x-kubernetes-list-type'] === 'set') for (const i of duplicateIndexes(value)) errors.duplicate(`${path}[${i}]`, value[i]);
     if (props['x-kubernetes-list-type'] === 'map') validateListMap(value, props['x-kubernetes-list-map-keys'] ?? [], path, errors);
     const items = itemsOf(props);
     if (items !== undefined) value.forEach((item, i) => validateListTypes(item, items, `${path}[${i}]`, errors));
@@ -145,7 +145,7 @@ export function validateListTypes(value: Json, props: Props, path: string, error
 }
 
 /** Returns the index of the second occurrence of each duplicated value. */
-function repeated(values: readonly Json[]): readonly number[] {
+function duplicateIndexes(values: readonly Json[]): readonly number[] {
   const times = new Map<string, number>();
   const found: number[] = [];
   values.forEach((value, i) => {
@@ -166,7 +166,7 @@ function validateListMap(list: readonly Json[], keys: readonly string[], path: s
   const keyOf = (item: Json): JsonObject =>
     isObject(item) ? Object.fromEntries(keys.filter((key) => item[key] !== undefined).map((key) => [key, item[key]])) : {};
   const found = list.map(keyOf);
-  for (const i of repeated(found)) errors.duplicate(`${path}[${i}]`, found[i]);
+  for (const i of duplicateIndexes(found)) errors.duplicate(`${path}[${i}]`, found[i]);
 }
 
 export type MetadataOutcome =

@@ -31,7 +31,7 @@ export class Result {
     return result;
   }
 
-  static counted(): Result {
+  static singleMatch(): Result {
     const result = new Result();
     result.matches = 1;
     return result;

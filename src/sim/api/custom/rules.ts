@@ -15,7 +15,7 @@ import { fieldPath } from './field-path.ts';
 import { isEmbedded, memberPath } from './objects.ts';
 import type { Props } from './props.ts';
 import { additionalOf, itemsOf, noProps } from './props.ts';
-import { RuleCosts, cardinalityInside } from './rule-costs.ts';
+import { RuleCosts, childCardinality } from './rule-costs.ts';
 
 const maxMessageBytes = 5 * 1024;
 
@@ -44,11 +44,11 @@ function compile(props: Props, isResource: boolean): readonly CompiledRule[] {
     const expression = rule.messageExpression ?? '';
     return {
       rule,
-      compiled: wanting(compileCel(env, rule.rule), 'bool', 'compilation failed: ', 'cel expression must evaluate to a bool'),
+      compiled: requireResultType(compileCel(env, rule.rule), 'bool', 'compilation failed: ', 'cel expression must evaluate to a bool'),
       message:
         expression === ''
           ? undefined
-          : wanting(
+          : requireResultType(
               compileCel(env, expression),
               'string',
               'messageExpression compilation failed: ',
@@ -60,7 +60,7 @@ function compile(props: Props, isResource: boolean): readonly CompiledRule[] {
   return compiled;
 }
 
-function wanting(compiled: CelCompilation, type: string, prefix: string, otherwise: string): CelCompilation {
+function requireResultType(compiled: CelCompilation, type: string, prefix: string, otherwise: string): CelCompilation {
   if (!compiled.ok) return { ok: false, message: prefix + compiled.message };
   return compiled.program.outputType === type ? compiled : { ok: false, message: otherwise };
 }
@@ -74,7 +74,7 @@ export function validateRules(props: Props, path: Path, errors: Errors): void {
 }
 
 /** A schema node. `uncorrelatable`: the enclosing list whose items cannot be matched with their old values. */
-interface Part {
+interface SchemaNode {
   readonly props: Props;
   readonly isResource: boolean;
   readonly uncorrelatable: Path | undefined;
@@ -82,17 +82,17 @@ interface Part {
   readonly path: Path;
 }
 
-function checkRules(part: Part, bad: readonly string[], costs: RuleCosts, errors: Errors): void {
+function checkRules(part: SchemaNode, bad: readonly string[], costs: RuleCosts, errors: Errors): void {
   const { props, isResource, uncorrelatable, path } = part;
-  const cardinality = cardinalityInside(props, part.cardinality);
-  const inner = (child: Props, at: Path, list = uncorrelatable): void =>
+  const cardinality = childCardinality(props, part.cardinality);
+  const checkChild = (child: Props, at: Path, list = uncorrelatable): void =>
     checkRules({ props: child, isResource: isEmbedded(child), uncorrelatable: list, cardinality, path: at }, bad, costs, errors);
   const additional = additionalOf(props);
-  if (additional !== undefined) inner(additional, path.child('additionalProperties'));
-  for (const [name, child] of Object.entries(props.properties ?? noProps)) inner(child, path.child('properties').key(name));
+  if (additional !== undefined) checkChild(additional, path.child('additionalProperties'));
+  for (const [name, child] of Object.entries(props.properties ?? noProps)) checkChild(child, path.child('properties').key(name));
   const items = itemsOf(props);
   if (items !== undefined)
-    inner(items, path.child('items'), props['x-kubernetes-list-type'] === 'map' ? uncorrelatable : (uncorrelatable ?? path));
+    checkChild(items, path.child('items'), props['x-kubernetes-list-type'] === 'map' ? uncorrelatable : (uncorrelatable ?? path));
   if (props['x-kubernetes-validations'] === undefined || bad.some((place) => place.startsWith(path.toString()))) return;
   compile(props, isResource).forEach((rule, i) => {
     const at = path.child('x-kubernetes-validations').index(i);
@@ -121,7 +121,7 @@ function checkRule(compiled: CompiledRule, uncorrelatable: Path | undefined, pat
 }
 
 /** The value that a rule is evaluated against. */
-interface Subject {
+interface RuleInput {
   readonly value: Json;
   readonly props: Props;
   readonly old: Json | undefined;
@@ -132,7 +132,7 @@ interface Subject {
 }
 
 /** Collects rule violations. Those in unchanged values become warnings. */
-interface Found {
+interface RuleViolations {
   readonly errors: Errors;
   readonly unchanged: Errors;
 }
@@ -161,7 +161,7 @@ export function hasRules(props: Props): boolean {
   );
 }
 
-function runAt(subject: Subject, isResource: boolean, found: Found): void {
+function runAt(subject: RuleInput, isResource: boolean, found: RuleViolations): void {
   const { value, props, old } = subject;
   if (value === null) return;
   if (props['x-kubernetes-validations'] !== undefined) {
@@ -169,7 +169,7 @@ function runAt(subject: Subject, isResource: boolean, found: Found): void {
     const oldSelf = old === undefined || old === null ? undefined : celValue(old, props, isResource);
     for (const rule of compile(props, isResource)) runRule(rule, self, oldSelf, subject, found);
   }
-  const inner = (child: Props, item: Json, before: Json | undefined, path: string): void => {
+  const checkChild = (child: Props, item: Json, before: Json | undefined, path: string): void => {
     if (hasRules(child))
       runAt(
         { value: item, props: child, old: before, unchanged: before === undefined ? subject.unchanged : jsonEqual(before, item), path },
@@ -181,7 +181,7 @@ function runAt(subject: Subject, isResource: boolean, found: Found): void {
     const items = itemsOf(props);
     const keys = props['x-kubernetes-list-type'] === 'map' ? props['x-kubernetes-list-map-keys'] : undefined;
     if (items !== undefined)
-      (value as readonly Json[]).forEach((item, i) => inner(items, item, oldItem(item, old, keys), `${subject.path}[${i}]`));
+      (value as readonly Json[]).forEach((item, i) => checkChild(items, item, oldItem(item, old, keys), `${subject.path}[${i}]`));
   } else if (isObject(value)) {
     const additional = additionalOf(props);
     for (const [name, member] of Object.entries(value)) {
@@ -189,7 +189,7 @@ function runAt(subject: Subject, isResource: boolean, found: Found): void {
       const child = property ?? additional;
       if (child === undefined || member === undefined) continue;
       const path = property === undefined ? `${subject.path}[${name}]` : memberPath(subject.path, name);
-      inner(child, member, isObject(old) ? old[name] : undefined, path);
+      checkChild(child, member, isObject(old) ? old[name] : undefined, path);
     }
   }
 }
@@ -199,7 +199,7 @@ function oldItem(item: Json, old: Json | undefined, keys: readonly string[] | un
   return (old as readonly Json[]).find((other) => isObject(other) && keys.every((key) => jsonEqual(other[key], item[key])));
 }
 
-function runRule(compiled: CompiledRule, self: unknown, oldSelf: unknown, subject: Subject, found: Found): void {
+function runRule(compiled: CompiledRule, self: unknown, oldSelf: unknown, subject: RuleInput, found: RuleViolations): void {
   const { rule } = compiled;
   const at = subject.path === '' ? '<nil>' : subject.path;
   const type = subject.props.type ?? '';
@@ -239,13 +239,13 @@ function ruleText({ rule, message = '' }: ValidationRule): string {
 function report(
   { rule, message }: CompiledRule,
   variables: Readonly<Record<string, unknown>>,
-  { value, props, path }: Subject,
+  { value, props, path }: RuleInput,
   errors: Errors,
 ): void {
   const target = (rule.fieldPath ?? '') === '' ? undefined : fieldPath(rule.fieldPath ?? '', props, true);
   const place = target?.ok === true ? memberPath(path, target.path) : path;
   const at = place === '' ? '<nil>' : place;
-  const detail = madeMessage(message, variables) ?? ((rule.message ?? '') === '' ? `failed rule: ${ruleText(rule)}` : ruleText(rule));
+  const detail = evaluateMessage(message, variables) ?? ((rule.message ?? '') === '' ? `failed rule: ${ruleText(rule)}` : ruleText(rule));
   switch (rule.reason) {
     case 'FieldValueForbidden':
       errors.forbidden(at, detail);
@@ -268,7 +268,7 @@ function isComposite({ type }: Props): boolean {
 }
 
 /** Evaluates the messageExpression; undefined if it fails or its result is unusable. */
-function madeMessage(message: CelCompilation | undefined, variables: Readonly<Record<string, unknown>>): string | undefined {
+function evaluateMessage(message: CelCompilation | undefined, variables: Readonly<Record<string, unknown>>): string | undefined {
   const made = message?.ok === true ? message.program.run(variables) : undefined;
   if (made?.ok !== true || typeof made.value !== 'string') return undefined;
   const text = made.value.trim();

@@ -9,7 +9,7 @@ import type { Errors } from '../validation/field.ts';
 
 const maxReplicas = 2_147_483_647;
 
-type Found<T> = { readonly ok: true; readonly value: T | undefined } | { readonly ok: false; readonly message: string };
+type FieldLookup<T> = { readonly ok: true; readonly value: T | undefined } | { readonly ok: false; readonly message: string };
 
 /** `.spec.replicas` as the names of fields. */
 function stepsOf(path: string): readonly string[] {
@@ -34,7 +34,7 @@ function goTypeOf(value: Json): string {
 }
 
 /** Models unstructured.NestedInt64 and NestedString. */
-function nested<T extends Json>(root: JsonObject, path: string, wanted: 'int64' | 'string'): Found<T> {
+function nestedField<T extends Json>(root: JsonObject, path: string, wanted: 'int64' | 'string'): FieldLookup<T> {
   const steps = stepsOf(path);
   let value: Json = root;
   for (const [i, step] of steps.entries()) {
@@ -47,14 +47,14 @@ function nested<T extends Json>(root: JsonObject, path: string, wanted: 'int64' 
   return goTypeOf(value) === wanted ? { ok: true, value: value as T } : wrongType(steps, value, wanted);
 }
 
-function wrongType<T>(steps: readonly string[], value: Json, wanted: string): Found<T> {
+function wrongType<T>(steps: readonly string[], value: Json, wanted: string): FieldLookup<T> {
   return {
     ok: false,
     message: `.${steps.join('.')} accessor error: ${goValue(value)} is of the type ${goTypeOf(value)}, expected ${wanted}`,
   };
 }
 
-function valueOr<T>(found: Found<T>, otherwise: T): T {
+function valueOr<T>(found: FieldLookup<T>, otherwise: T): T {
   return found.ok ? (found.value ?? otherwise) : otherwise;
 }
 
@@ -68,11 +68,11 @@ export function scaleOfKind({
   return {
     path,
     replicas: (object) => {
-      const found = nested<number>(jsonOf(object), specReplicasPath, 'int64');
+      const found = nestedField<number>(jsonOf(object), specReplicasPath, 'int64');
       return found.ok ? found.value : undefined;
     },
-    statusReplicas: (object) => valueOr(nested<number>(jsonOf(object), statusReplicasPath, 'int64'), 0),
-    selector: (object) => (labelSelectorPath === '' ? '' : valueOr(nested<string>(jsonOf(object), labelSelectorPath, 'string'), '')),
+    statusReplicas: (object) => valueOr(nestedField<number>(jsonOf(object), statusReplicasPath, 'int64'), 0),
+    selector: (object) => (labelSelectorPath === '' ? '' : valueOr(nestedField<string>(jsonOf(object), labelSelectorPath, 'string'), '')),
     withReplicas: (object, replicas) => withMember(jsonOf(object), path, replicas) as unknown as ApiObject,
   };
 }
@@ -95,12 +95,12 @@ export function validateScaleStatus(
 ): void {
   validateReplicas(object, statusReplicasPath, errors);
   if (labelSelectorPath === '') return;
-  const found = nested<string>(jsonOf(object), labelSelectorPath, 'string');
+  const found = nestedField<string>(jsonOf(object), labelSelectorPath, 'string');
   if (!found.ok) errors.invalid(labelSelectorPath, '', found.message);
 }
 
 function validateReplicas(object: ApiObject, path: string, errors: Errors): void {
-  const found = nested<number>(jsonOf(object), path, 'int64');
+  const found = nestedField<number>(jsonOf(object), path, 'int64');
   const replicas = valueOr(found, 0);
   if (!found.ok) errors.invalid(path, replicas, found.message);
   else if (replicas < 0) errors.invalid(path, replicas, 'should be a non-negative integer');

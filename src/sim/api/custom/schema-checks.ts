@@ -16,7 +16,7 @@ export interface SchemaOptions {
 }
 
 /** The context in which a schema node is validated. */
-export interface Surroundings {
+export interface SchemaContext {
   readonly options: SchemaOptions;
   /** Why defaults are forbidden here, if they are. */
   readonly noDefaults?: string;
@@ -25,7 +25,7 @@ export interface Surroundings {
   readonly uncorrelatable?: Path;
 }
 
-export function validateSchema(props: Props, isRoot: boolean, around: Surroundings, path: Path, errors: Errors): void {
+export function validateSchema(props: Props, isRoot: boolean, around: SchemaContext, path: Path, errors: Errors): void {
   validateUnsupported(props, around, path, errors);
   if (props.uniqueItems === true)
     errors.forbidden(path.child('uniqueItems'), 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic');
@@ -50,7 +50,7 @@ function isProps(value: Props | readonly string[] | null): value is Props {
   return value !== null && !Array.isArray(value);
 }
 
-function validateUnsupported(props: Props, around: Surroundings, path: Path, errors: Errors): void {
+function validateUnsupported(props: Props, around: SchemaContext, path: Path, errors: Errors): void {
   const type = props.type ?? '';
   if (around.options.requireValidPropertyType && type !== '' && !schemaTypes.includes(type))
     errors.notSupported(path.child('type'), type, schemaTypes);
@@ -72,7 +72,7 @@ function validateUnsupported(props: Props, around: Surroundings, path: Path, err
   }
 }
 
-function validateMembers(props: Props, isRoot: boolean, around: Surroundings, path: Path, errors: Errors): void {
+function validateMembers(props: Props, isRoot: boolean, around: SchemaContext, path: Path, errors: Errors): void {
   if (props.additionalProperties !== undefined) {
     if (props.properties !== undefined && props.additionalProperties !== true) {
       errors.forbidden(path.child('additionalProperties'), 'additionalProperties and properties are mutual exclusive');
@@ -82,14 +82,14 @@ function validateMembers(props: Props, isRoot: boolean, around: Surroundings, pa
     if (additional !== undefined) validateSchema(additional, false, inside, path.child('additionalProperties'), errors);
   }
   for (const [name, child] of Object.entries(props.properties ?? noProps)) {
-    validateSchema(child, false, propertySurroundings(name, props, isRoot, around, path), path.child('properties').key(name), errors);
+    validateSchema(child, false, propertyContext(name, props, isRoot, around, path), path.child('properties').key(name), errors);
   }
 }
 
-function propertySurroundings(name: string, props: Props, isRoot: boolean, around: Surroundings, path: Path): Surroundings {
+function propertyContext(name: string, props: Props, isRoot: boolean, around: SchemaContext, path: Path): SchemaContext {
   let inside = around;
   const mapType = props['x-kubernetes-map-type'];
-  if (mapType !== undefined && mapType !== 'granular' && mapType !== 'atomic') inside = uncorrelated(inside, path);
+  if (mapType !== undefined && mapType !== 'granular' && mapType !== 'atomic') inside = markUncorrelatable(inside, path);
   if ((isRoot || props['x-kubernetes-embedded-resource'] === true) && metaFields.includes(name)) {
     inside = { ...inside, insideMeta: true };
     if (isRoot) inside = { ...inside, noDefaults: `in top-level ${name}` };
@@ -97,12 +97,12 @@ function propertySurroundings(name: string, props: Props, isRoot: boolean, aroun
   return inside;
 }
 
-export function uncorrelated(around: Surroundings, path: Path): Surroundings {
+export function markUncorrelatable(around: SchemaContext, path: Path): SchemaContext {
   return around.uncorrelatable === undefined ? { ...around, uncorrelatable: path } : around;
 }
 
-function validateItems(props: Props, around: Surroundings, path: Path, errors: Errors): void {
-  const inside = props['x-kubernetes-list-type'] === 'map' ? around : uncorrelated(around, path);
+function validateItems(props: Props, around: SchemaContext, path: Path, errors: Errors): void {
+  const inside = props['x-kubernetes-list-type'] === 'map' ? around : markUncorrelatable(around, path);
   const items = itemsOf(props);
   if (items !== undefined) validateSchema(items, false, inside, path.child('items'), errors);
   itemListOf(props).forEach((child, i) => validateSchema(child, false, inside, path.child('items').index(i), errors));

@@ -22,7 +22,7 @@ const integerOrString = [{ type: 'integer' }, { type: 'string' }];
 export function unstructuredReason(props: Props | undefined): string | undefined {
   if (props === undefined) return undefined;
   return (
-    unsupported(props) ??
+    unsupportedKeyword(props) ??
     firstReason(props.not === undefined ? [] : [props.not]) ??
     firstReason(props.allOf) ??
     firstReason(props.anyOf) ??
@@ -44,7 +44,7 @@ function firstReason(all: readonly Props[] | undefined): string | undefined {
   return undefined;
 }
 
-function unsupported(props: Props): string | undefined {
+function unsupportedKeyword(props: Props): string | undefined {
   const set: readonly (readonly [string, boolean])[] = [
     ['id', (props.id ?? '') !== ''],
     ['schema', (props.$schema ?? '') !== ''],
@@ -63,8 +63,8 @@ export function structuralProblems(props: Props, path: Path): readonly FieldErro
   const errors = new Errors();
   invariants(props, 'root', path, errors);
   valueCompleteness(props, props, path, path, errors);
-  const text = (error: FieldError): string => `${error.path}: ${error.message}`;
-  return errors.list.sort(by(text));
+  const formatError = (error: FieldError): string => `${error.path}: ${error.message}`;
+  return errors.list.sort(by(formatError));
 }
 
 function invariants(props: Props, level: Level, path: Path, errors: Errors): void {

@@ -14,7 +14,7 @@ import type { ValueProblem } from './problems.ts';
 import { problem, problemAt, Result } from './problems.ts';
 
 /** The old value in the same place. */
-interface Before {
+interface OldValue {
   readonly value: Json;
 }
 
@@ -24,8 +24,8 @@ const typeMetaFields = ['apiVersion', 'kind'];
  * Validates a value. `prefix` is its path, undefined at the root. On update, `before` holds the old value, and errors in unchanged parts
  * are ignored.
  */
-export function validateValue(value: Json, props: Props, prefix: string | undefined, errors: Errors, before?: Before): void {
-  const result = validated(value, props, '', before);
+export function validateValue(value: Json, props: Props, prefix: string | undefined, errors: Errors, before?: OldValue): void {
+  const result = validateAgainstSchema(value, props, '', before);
   for (const found of result.problems) report(found, prefix, errors);
 }
 
@@ -60,12 +60,12 @@ function report({ code, name, text, value, limit, values }: ValueProblem, prefix
 }
 
 /** Models SchemaValidator.Validate, and the ratcheting one where there is an old value. */
-function validated(value: Json, props: Props, path: string, before: Before | undefined): Result {
+function validateAgainstSchema(value: Json, props: Props, path: string, before: OldValue | undefined): Result {
   const result = validatedAll(value, props, path, before);
   return result.valid || before === undefined || !jsonEqual(value, before.value) ? result : result.asWarnings();
 }
 
-function validatedAll(value: Json, props: Props, path: string, before: Before | undefined): Result {
+function validatedAll(value: Json, props: Props, path: string, before: OldValue | undefined): Result {
   const result = new Result();
   if (value === null) {
     result.merge(typeResult(value, props, path));
@@ -78,9 +78,9 @@ function validatedAll(value: Json, props: Props, path: string, before: Before | 
     typeof value === 'string' ? lengths(value, props, path) : undefined,
     typeof value === 'string' && knownFormat(props) !== '' ? formatResult(value, props, path) : undefined,
     typeof value === 'number' ? numbers(value, props, path) : undefined,
-    Array.isArray(value) ? items(value as readonly Json[], props, path, before) : undefined,
+    Array.isArray(value) ? validateItems(value as readonly Json[], props, path, before) : undefined,
     enumResult(value, props, path),
-    typeof value === 'object' && !Array.isArray(value) ? members(value as JsonObject, props, path, before) : undefined,
+    typeof value === 'object' && !Array.isArray(value) ? validateMembers(value as JsonObject, props, path, before) : undefined,
   ];
   for (const step of steps) {
     if (step === undefined) continue;
@@ -109,18 +109,20 @@ function typeOf(value: Json): readonly [type: string, format: string] {
 
 function typeResult(value: Json, props: Props, path: string): Result {
   const types = typesOf(props);
-  const wrong = (wanted: string, found: string): Result =>
+  const typeMismatch = (wanted: string, found: string): Result =>
     Result.of(problemAt(path, 'type', `must be of type ${wanted}: ${goQuote(found)}`, found));
   if (value === null)
-    return types.length > 0 && !types.includes('null') && props.nullable !== true ? wrong(types.join(','), 'null') : Result.counted();
+    return types.length > 0 && !types.includes('null') && props.nullable !== true
+      ? typeMismatch(types.join(','), 'null')
+      : Result.singleMatch();
   const [type, format] = typeOf(value);
   const wanted = knownFormat(props);
   const isIntegerForNumber = type === 'integer' && types.includes('number');
   const fits = types.includes(type) || isIntegerForNumber;
   const isText = type === 'string' || type === 'array';
-  if (!isText && wanted !== '' && !fits && format !== wanted) return wrong(wanted, format);
-  if (isText && wanted !== '' && !types.includes('number') && !types.includes('integer')) return Result.counted();
-  return fits ? Result.counted() : wrong(types.join(','), type);
+  if (!isText && wanted !== '' && !fits && format !== wanted) return typeMismatch(wanted, format);
+  if (isText && wanted !== '' && !types.includes('number') && !types.includes('integer')) return Result.singleMatch();
+  return fits ? Result.singleMatch() : typeMismatch(types.join(','), type);
 }
 
 function enumResult(value: Json, props: Props, path: string): Result {
@@ -162,11 +164,11 @@ function numbers(value: number, props: Props, path: string): Result {
   return result;
 }
 
-function items(list: readonly Json[], props: Props, path: string, before: Before | undefined): Result {
+function validateItems(list: readonly Json[], props: Props, path: string, before: OldValue | undefined): Result {
   const result = new Result();
   const itemProps = itemsOf(props);
   if (itemProps !== undefined) {
-    list.forEach((item, i) => result.merge(validated(item, itemProps, `${path}[${i}]`, itemBefore(item, props, before))));
+    list.forEach((item, i) => result.merge(validateAgainstSchema(item, itemProps, `${path}[${i}]`, itemBefore(item, props, before))));
   }
   const { minItems, maxItems } = props;
   if (minItems !== undefined && list.length < minItems)
@@ -179,7 +181,7 @@ function items(list: readonly Json[], props: Props, path: string, before: Before
 }
 
 /** Only items of map-type lists can be matched with an old value. */
-function itemBefore(item: Json, props: Props, before: Before | undefined): Before | undefined {
+function itemBefore(item: Json, props: Props, before: OldValue | undefined): OldValue | undefined {
   const keys = props['x-kubernetes-list-map-keys'] ?? [];
   if (before === undefined || props['x-kubernetes-list-type'] !== 'map' || !Array.isArray(before.value) || !isObject(item))
     return undefined;
@@ -187,7 +189,7 @@ function itemBefore(item: Json, props: Props, before: Before | undefined): Befor
   return old === undefined ? undefined : { value: old };
 }
 
-function members(object: JsonObject, props: Props, path: string, before: Before | undefined): Result {
+function validateMembers(object: JsonObject, props: Props, path: string, before: OldValue | undefined): Result {
   const result = new Result();
   const count = Object.keys(object).length;
   const { minProperties, maxProperties, properties = noProps } = props;
@@ -197,30 +199,30 @@ function members(object: JsonObject, props: Props, path: string, before: Before 
     result.add({ ...problemAt(path, 'tooMany', `should have at most ${maxProperties} properties`, count), limit: maxProperties });
   }
   const additional = additionalOf(props);
-  const old = (name: string): Before | undefined => memberBefore(name, path, before);
+  const old = (name: string): OldValue | undefined => memberBefore(name, path, before);
   for (const [name, value] of Object.entries(object)) {
     if (properties[name] !== undefined || value === undefined) continue;
     if (props.additionalProperties === false)
       result.add({ ...problemAt(path, 'other', 'is a forbidden property', name), text: `${path}.${name} in body is a forbidden property` });
-    else if (additional !== undefined) result.merge(validated(value, additional, `${path}.${name}`, old(name)));
+    else if (additional !== undefined) result.merge(validateAgainstSchema(value, additional, `${path}.${name}`, old(name)));
   }
   for (const [name, child] of Object.entries(properties)) {
     const value = object[name];
-    if (value !== undefined) result.merge(validated(value, child, path === '' ? name : `${path}.${name}`, old(name)));
+    if (value !== undefined) result.merge(validateAgainstSchema(value, child, path === '' ? name : `${path}.${name}`, old(name)));
   }
   for (const name of props.required ?? [])
     if (object[name] === undefined) result.add(problemAt(`${path}.${name}`, 'required', 'is required'));
   return result;
 }
 
-function memberBefore(name: string, path: string, before: Before | undefined): Before | undefined {
+function memberBefore(name: string, path: string, before: OldValue | undefined): OldValue | undefined {
   if (before === undefined || !isObject(before.value) || (path === '' && typeMetaFields.includes(name))) return undefined;
   const value = before.value[name];
   return value === undefined ? undefined : { value };
 }
 
 /** Validates anyOf, oneOf, allOf and not. If all alternatives fail, reports the errors of the closest match. */
-function junctors(value: Json, props: Props, path: string, before: Before | undefined): Result {
+function junctors(value: Json, props: Props, path: string, before: OldValue | undefined): Result {
   const result = new Result();
   const run = (child: Props): Result => validatedAll(value, child, path, before);
   if ((props.anyOf ?? []).length > 0) {

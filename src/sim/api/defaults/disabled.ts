@@ -2,25 +2,25 @@
 // (models pkg/api/pod DropDisabledPodFields with the gates ContainerStopSignals, ClusterTrustBundleProjection,
 // PodCertificateRequest and GenericWorkload off).
 import type { Container, PodSpec, VolumeProjection } from '../generated/types.ts';
-import { change, each, without } from './fill.ts';
+import { change, mapItems, omitField } from './fill.ts';
 
 function withoutStopSignal(container: Container): Container {
   if (container.lifecycle?.stopSignal === undefined) return container;
-  const lifecycle = without(container.lifecycle, 'stopSignal');
-  return Object.keys(lifecycle).length === 0 ? without(container, 'lifecycle') : { ...container, lifecycle };
+  const lifecycle = omitField(container.lifecycle, 'stopSignal');
+  return Object.keys(lifecycle).length === 0 ? omitField(container, 'lifecycle') : { ...container, lifecycle };
 }
 
 function withoutCertificates(projection: VolumeProjection): VolumeProjection {
-  return without(without(projection, 'clusterTrustBundle'), 'podCertificate');
+  return omitField(omitField(projection, 'clusterTrustBundle'), 'podCertificate');
 }
 
 export function withoutDisabledFields(before: PodSpec): PodSpec {
-  let spec = without(before, 'schedulingGroup');
-  spec = change(spec, 'containers', (containers) => each(containers, withoutStopSignal));
-  spec = change(spec, 'initContainers', (containers) => each(containers, withoutStopSignal));
+  let spec = omitField(before, 'schedulingGroup');
+  spec = change(spec, 'containers', (containers) => mapItems(containers, withoutStopSignal));
+  spec = change(spec, 'initContainers', (containers) => mapItems(containers, withoutStopSignal));
   return change(spec, 'volumes', (volumes) =>
-    each(volumes, (volume) =>
-      change(volume, 'projected', (projected) => change(projected, 'sources', (sources) => each(sources, withoutCertificates))),
+    mapItems(volumes, (volume) =>
+      change(volume, 'projected', (projected) => change(projected, 'sources', (sources) => mapItems(sources, withoutCertificates))),
     ),
   );
 }

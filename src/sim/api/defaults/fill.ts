@@ -18,14 +18,14 @@ export function change<T extends object, K extends keyof T>(object: T, key: K, c
 }
 
 /** Removes a member. */
-export function without<T extends object, K extends keyof T>(object: T, key: K): T {
+export function omitField<T extends object, K extends keyof T>(object: T, key: K): T {
   if (object[key] === undefined) return object;
   const { [key]: _, ...rest } = object;
   return rest as T;
 }
 
 /** Changes every item; the same list if none changed. */
-export function each<T>(items: readonly T[], change: (item: T) => T): readonly T[] {
+export function mapItems<T>(items: readonly T[], change: (item: T) => T): readonly T[] {
   let out: T[] | undefined;
   for (let i = 0; i < items.length; i++) {
     const before = items[i] as T;

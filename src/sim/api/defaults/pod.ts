@@ -18,7 +18,7 @@ import type {
 } from '../generated/types.ts';
 import { imageTag } from '../image-name.ts';
 import { withoutDisabledFields } from './disabled.ts';
-import { each, change, fill } from './fill.ts';
+import { mapItems, change, fill } from './fill.ts';
 import { defaultPodResources, requestsFromLimits, roundResources } from './resources.ts';
 
 const defaultedSpecs = new WeakSet<object>();
@@ -35,11 +35,11 @@ export function defaultPodSpec(before: PodSpec): PodSpec {
   });
   // The server has always read negative periods as one second.
   spec = serviceAccountAlias(spec);
-  spec = change(spec, 'volumes', (volumes) => each(volumes, defaultVolume));
-  spec = change(spec, 'containers', (containers) => each(containers, defaultContainer));
-  spec = change(spec, 'initContainers', (containers) => each(containers, defaultContainer));
+  spec = change(spec, 'volumes', (volumes) => mapItems(volumes, defaultVolume));
+  spec = change(spec, 'containers', (containers) => mapItems(containers, defaultContainer));
+  spec = change(spec, 'initContainers', (containers) => mapItems(containers, defaultContainer));
   spec = change(spec, 'ephemeralContainers', (containers) =>
-    each(containers, (container) => defaultContainer(container as Container) as typeof container),
+    mapItems(containers, (container) => defaultContainer(container as Container) as typeof container),
   );
   spec = change(spec, 'resources', (resources) => roundResources(resources));
   spec = change(spec, 'overhead', (overhead) => roundResources({ limits: overhead }).limits);
@@ -74,8 +74,8 @@ const defaultedPods = new WeakMap<PodSpec, PodSpec>();
 
 function defaultSpecOfPod(before: PodSpec): PodSpec {
   let spec = before;
-  spec = change(spec, 'containers', (containers) => each(containers, defaultRequests));
-  spec = change(spec, 'initContainers', (containers) => each(containers, defaultRequests));
+  spec = change(spec, 'containers', (containers) => mapItems(containers, defaultRequests));
+  spec = change(spec, 'initContainers', (containers) => mapItems(containers, defaultRequests));
   spec = defaultPodResources(spec);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = { ...spec, terminationGracePeriodSeconds: 1 };
   spec = fill(spec, { enableServiceLinks: true });
@@ -90,12 +90,12 @@ function defaultRequests(container: Container): Container {
 function defaultHostPorts(spec: PodSpec): PodSpec {
   const withHostPorts = (container: Container): Container =>
     change(container, 'ports', (ports) =>
-      each(ports, (port) => (port.hostPort === undefined ? { ...port, hostPort: port.containerPort } : port)),
+      mapItems(ports, (port) => (port.hostPort === undefined ? { ...port, hostPort: port.containerPort } : port)),
     );
   return change(
-    change(spec, 'containers', (list) => each(list, withHostPorts)),
+    change(spec, 'containers', (list) => mapItems(list, withHostPorts)),
     'initContainers',
-    (list) => each(list, withHostPorts),
+    (list) => mapItems(list, withHostPorts),
   );
 }
 
@@ -113,8 +113,8 @@ export function defaultContainer(before: Container): Container {
       terminationMessagePolicy: 'File',
     });
   }
-  container = change(container, 'ports', (ports) => each(ports, defaultPort));
-  container = change(container, 'env', (variables) => each(variables, defaultVariable));
+  container = change(container, 'ports', (ports) => mapItems(ports, defaultPort));
+  container = change(container, 'env', (variables) => mapItems(variables, defaultVariable));
   container = change(container, 'resources', (resources) => roundResources(resources));
   container = change(container, 'livenessProbe', defaultProbe);
   container = change(container, 'readinessProbe', defaultProbe);
@@ -161,7 +161,7 @@ export function defaultVolume(before: Volume): Volume {
   volume = change(volume, 'configMap', (source) => fill(source, volumeMode));
   volume = change(volume, 'downwardAPI', (source) =>
     fill(
-      change(source, 'items', (items) => each(items, (item) => change(item, 'fieldRef', defaultFieldRef))),
+      change(source, 'items', (items) => mapItems(items, (item) => change(item, 'fieldRef', defaultFieldRef))),
       volumeMode,
     ),
   );
@@ -182,14 +182,14 @@ export function defaultVolume(before: Volume): Volume {
 
 function defaultProjected(source: ProjectedVolumeSource): ProjectedVolumeSource {
   return fill(
-    change(source, 'sources', (sources) => each(sources, defaultProjection)),
+    change(source, 'sources', (sources) => mapItems(sources, defaultProjection)),
     volumeMode,
   );
 }
 
 function defaultProjection(projection: VolumeProjection): VolumeProjection {
   const downward = change(projection, 'downwardAPI', (source) =>
-    change(source, 'items', (items) => each(items, (item) => change(item, 'fieldRef', defaultFieldRef))),
+    change(source, 'items', (items) => mapItems(items, (item) => change(item, 'fieldRef', defaultFieldRef))),
   );
   return change(downward, 'serviceAccountToken', (token) => fill(token, { expirationSeconds: 3600 }));
 }

@@ -8,7 +8,7 @@ import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { metadataPath, validateObjectMeta } from '../validation/metadata.ts';
 import { dns1035Label, dns1123Subdomain, pathSegmentName } from '../validation/names.ts';
-import { defineKind, keep, keepMeta } from './define.ts';
+import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const specPath = new Path('spec');
 const empty: APIServiceSpec = { groupPriorityMinimum: 0, versionPriority: 0 };
@@ -98,14 +98,14 @@ export const apiServiceKind = defineKind<APIService>({
           ],
         },
   }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: validateAll,
   validateUpdate: (next, _old, errors, checks) => {
     checks.metadata();
     validateAll(next, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keepMeta(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
     validateUpdate: ({ status }, _old, errors, checks) => {
       checks.metadata();
       status?.conditions?.forEach((condition, i) => {

@@ -8,13 +8,13 @@ import { schemaName } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { immutable } from '../validation/metadata.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const conditionsPath = new Path('status').child('conditions');
 const decisions = ['Approved', 'Denied'];
 const PEM = /-----BEGIN ([A-Z ]+)-----/;
-const LEAST_SECONDS = 600;
+const MIN_EXPIRATION_SECONDS = 600;
 
 function validateSpec({ spec }: CertificateSigningRequest, errors: Errors): void {
   const block = PEM.exec(decodeUtf8(spec.request ?? ''))?.[1];
@@ -26,7 +26,7 @@ function validateSpec({ spec }: CertificateSigningRequest, errors: Errors): void
   else if (signer.split('/').length !== 2)
     errors.invalid(specPath.child('signerName'), signer, 'must be a fully qualified domain and path of the form "example.com/signer-name"');
   const seconds = spec.expirationSeconds;
-  if (seconds !== undefined && seconds < LEAST_SECONDS)
+  if (seconds !== undefined && seconds < MIN_EXPIRATION_SECONDS)
     errors.invalid(specPath.child('expirationSeconds'), seconds, 'may not specify a duration less than 600 seconds (10 minutes)');
 }
 
@@ -66,7 +66,7 @@ function withTimes(next: CertificateSigningRequest, old: CertificateSigningReque
   return conditions.length === 0 ? next : { ...next, status: { ...next.status, conditions } };
 }
 
-function shownStatus(request: CertificateSigningRequest): string {
+function conditionCell(request: CertificateSigningRequest): string {
   const has = (type: string): boolean => conditionsOf(request).some((condition) => condition.type === type);
   const decision = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending';
   return `${decision}${has('Failed') ? ',Failed' : ''}${request.status?.certificate ? ',Issued' : ''}`;
@@ -92,7 +92,7 @@ export const certificateSigningRequestKind = defineKind<CertificateSigningReques
     };
     return { ...request, spec: { ...spec, ...asker }, status: {} };
   },
-  prepareForUpdate: (next, old) => keep(next, old, 'spec', 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'spec', 'status'),
   validate: validateSpec,
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
@@ -104,7 +104,7 @@ export const certificateSigningRequestKind = defineKind<CertificateSigningReques
       const others = conditionsOf(next).filter(({ type }) => !decisions.includes(type));
       return withTimes(
         {
-          ...keep(next, old, 'spec'),
+          ...restoreFields(next, old, 'spec'),
           status: { ...next.status, ...(kept.length + others.length > 0 && { conditions: [...kept, ...others] }) },
         },
         old,
@@ -121,7 +121,7 @@ export const certificateSigningRequestKind = defineKind<CertificateSigningReques
       prepareForUpdate: (next, old, { now }) =>
         withTimes(
           {
-            ...keep(next, old, 'spec'),
+            ...restoreFields(next, old, 'spec'),
             status: { ...old.status, ...(conditionsOf(next).length > 0 && { conditions: conditionsOf(next) }) },
           },
           old,
@@ -144,7 +144,7 @@ export const certificateSigningRequestKind = defineKind<CertificateSigningReques
       signerName || '<none>',
       username ?? '',
       duration,
-      shownStatus(request),
+      conditionCell(request),
     ];
   },
 });

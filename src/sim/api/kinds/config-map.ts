@@ -29,7 +29,7 @@ function validateData(map: ConfigMap, errors: Errors): void {
 }
 
 /** Rejects changes to a ConfigMap or Secret that is marked immutable. */
-export function frozenParts<T extends { readonly immutable?: boolean }>(
+export function validateImmutableData<T extends { readonly immutable?: boolean }>(
   next: T,
   old: T,
   parts: readonly (keyof T & string)[],
@@ -54,7 +54,7 @@ export const configMapKind = defineKind<ConfigMap>({
   validate: validateData,
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
-    frozenParts(next, old, ['data', 'binaryData'], errors);
+    validateImmutableData(next, old, ['data', 'binaryData'], errors);
     checks.all();
   },
   row: (map, nowMs) => [

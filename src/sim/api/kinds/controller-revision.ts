@@ -3,7 +3,7 @@ import type { ControllerRevision } from '../generated/types.ts';
 import { goJson } from '../../../go/format.ts';
 import { age, ownerCell } from '../printing.ts';
 import { schemaName } from '../schema.ts';
-import { Path, Printed } from '../validation/field.ts';
+import { Path, Preformatted } from '../validation/field.ts';
 import { immutable, nonNegative } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { defineKind } from './define.ts';
@@ -28,7 +28,7 @@ export const controllerRevisionKind = defineKind<ControllerRevision>({
     checks.metadata();
     checks.names();
     nonNegative(next.revision, revisionPath, errors);
-    immutable(next.data, old.data, dataPath, errors, next.data === undefined ? null : new Printed(goJson(next.data)));
+    immutable(next.data, old.data, dataPath, errors, next.data === undefined ? null : new Preformatted(goJson(next.data)));
   },
   row: ({ metadata, revision }, nowMs) => [
     metadata.name ?? '',

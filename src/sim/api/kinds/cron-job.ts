@@ -11,7 +11,7 @@ import { validateJobTemplate } from '../validation/job.ts';
 import { metadataPath, nonNegative, orderedSelector } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { podNameWarnings } from '../validation/workloads.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 import { defaultJobTemplate, jobSpecWarnings } from './job.ts';
 
 const specPath = new Path('spec');
@@ -88,7 +88,7 @@ export const cronJobKind = defineKind<CronJob>({
       ),
     ),
   prepareForCreate: (job) => ({ ...job, status: {} }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ metadata, spec }, errors) => {
     validateSpec(spec ?? emptySpec, undefined, errors);
     if (byteLength(metadata.name ?? '') > maxNameBytes)
@@ -98,7 +98,7 @@ export const cronJobKind = defineKind<CronJob>({
     checks.metadata();
     validateSpec(next.spec ?? emptySpec, old.spec, errors);
   },
-  status: { prepareForUpdate: (next, old) => keep(next, old, 'spec'), validateUpdate: () => undefined },
+  status: { prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'), validateUpdate: () => undefined },
   warnings: (next, old) => {
     const changed = old === undefined || next.metadata.generation !== old.metadata.generation;
     const usesZone = old !== undefined && next.spec?.schedule.includes('TZ') === true;

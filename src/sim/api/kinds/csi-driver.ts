@@ -1,6 +1,6 @@
 // CSIDrivers (models pkg/registry/storage/csidriver).
 import type { CSIDriver, CSIDriverSpec, TokenRequest } from '../generated/types.ts';
-import { change, fill, without } from '../defaults/fill.ts';
+import { change, fill, omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
@@ -8,7 +8,7 @@ import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { immutable } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
-import { countUp, defineKind } from './define.ts';
+import { bumpGeneration, defineKind } from './define.ts';
 
 const specPath = new Path('spec');
 const groupPolicies = ['File', 'None', 'ReadWriteOnceWithFSType'];
@@ -76,7 +76,7 @@ function validateSpec(spec: CSIDriverSpec, errors: Errors): void {
 
 /** VolumeLimitScaling is off. */
 function withoutScaling(driver: CSIDriver): CSIDriver {
-  return change(driver, 'spec', (spec) => without(spec, 'preventPodSchedulingIfMissing'));
+  return change(driver, 'spec', (spec) => omitField(spec, 'preventPodSchedulingIfMissing'));
 }
 
 export const csiDriverKind = defineKind<CSIDriver>({
@@ -91,7 +91,7 @@ export const csiDriverKind = defineKind<CSIDriver>({
   defaults: (driver) => change(driver, 'spec', defaultSpec),
   prepareForCreate: withoutScaling,
   // Generation starts with the first change.
-  prepareForUpdate: (next, old) => countUp(withoutScaling(next), old, ['spec']),
+  prepareForUpdate: (next, old) => bumpGeneration(withoutScaling(next), old, ['spec']),
   validate: ({ spec }, errors) => validateSpec(spec, errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();

@@ -30,7 +30,7 @@ function validateDriver(driver: CSINodeDriver, seen: Set<string>, path: Path, er
 }
 
 /** A driver as the error prints it; its allocatable count may change. */
-function shownDriver({ name, nodeID, topologyKeys }: CSINodeDriver): unknown {
+function driverForError({ name, nodeID, topologyKeys }: CSINodeDriver): unknown {
   return { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys ?? null, Allocatable: null };
 }
 
@@ -52,7 +52,7 @@ export const csiNodeKind = defineKind<CSINode>({
     for (const before of old.spec?.drivers ?? []) {
       const after = next.spec?.drivers?.find((driver) => driver.name === before.name);
       if (after !== undefined)
-        immutable({ ...after, allocatable: undefined }, { ...before, allocatable: undefined }, driversPath, errors, shownDriver(after));
+        immutable({ ...after, allocatable: undefined }, { ...before, allocatable: undefined }, driversPath, errors, driverForError(after));
     }
   },
   row: (node, nowMs) => [node.metadata.name ?? '', node.spec?.drivers?.length ?? 0, age(node.metadata.creationTimestamp, nowMs)],

@@ -43,11 +43,11 @@ export const csiStorageCapacityKind = defineKind<CSIStorageCapacity>({
   warnings: ({ nodeTopology }) => [
     ...(nodeTopology?.matchExpressions ?? []).flatMap(({ key }, i) => {
       const message = deprecatedNodeLabel(key);
-      return message === undefined ? [] : [topologyPath.child('matchExpressions').index(i).child('key').note(`${key} is ${message}`)];
+      return message === undefined ? [] : [topologyPath.child('matchExpressions').index(i).child('key').warning(`${key} is ${message}`)];
     }),
     ...Object.keys(nodeTopology?.matchLabels ?? {}).flatMap((key) => {
       const message = deprecatedNodeLabel(key);
-      return message === undefined ? [] : [topologyPath.child('matchLabels').child(key).note(message)];
+      return message === undefined ? [] : [topologyPath.child('matchLabels').child(key).warning(message)];
     }),
   ],
   columnsLike: '',

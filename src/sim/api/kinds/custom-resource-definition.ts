@@ -8,7 +8,7 @@ import type { CustomResourceDefinition, CustomResourceDefinitionSpec, CustomReso
 import { Path } from '../validation/field.ts';
 import { metadataPath, validateObjectMeta } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 function defaultSpec(spec: CustomResourceDefinitionSpec): CustomResourceDefinitionSpec {
   const kind = spec.names?.kind ?? '';
@@ -87,7 +87,7 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
     validateDefinitionUpdate(next, old, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       validateNames(next.status?.acceptedNames, new Path('status').child('acceptedNames'), errors);

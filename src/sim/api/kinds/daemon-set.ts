@@ -22,9 +22,9 @@ import {
   validateCollisionCount,
   validateCounts,
   validateIntOrPercent,
-  validateLastingTemplate,
+  validateLongRunningTemplate,
 } from '../validation/workloads.ts';
-import { annotationsOf, defineKind, keep } from './define.ts';
+import { annotationsOf, defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -93,7 +93,7 @@ function validateSpec(spec: DaemonSetSpec, generation: number, errors: Errors): 
   if (selector && isEmptySelector(selector))
     errors.invalid(specPath.child('selector'), orderedSelector(selector), 'empty selector is invalid for daemonset');
   validatePodTemplateSpec(template, templatePath, errors);
-  validateLastingTemplate(template, 'DaemonSet', templatePath, errors);
+  validateLongRunningTemplate(template, 'DaemonSet', templatePath, errors);
   nonNegative(spec.minReadySeconds, specPath.child('minReadySeconds'), errors);
   nonNegative(generation, specPath.child('templateGeneration'), errors);
   validateStrategy(spec.updateStrategy ?? {}, specPath.child('updateStrategy'), errors);
@@ -133,7 +133,7 @@ export const daemonSetKind = defineKind<DaemonSet>({
   }),
   prepareForUpdate: (next, old) => {
     const changed = !jsonEqual(next.spec?.template, old.spec?.template);
-    return withTemplateGeneration(keep(next, old, 'status'), generationOf(old) + (changed ? 1 : 0));
+    return withTemplateGeneration(restoreFields(next, old, 'status'), generationOf(old) + (changed ? 1 : 0));
   },
   validate: (set, errors) => validateSpec(set.spec ?? emptySpec, generationOf(set), errors),
   validateUpdate: (next, old, errors, checks) => {
@@ -142,7 +142,7 @@ export const daemonSetKind = defineKind<DaemonSet>({
     validateSpec(next.spec ?? emptySpec, generationOf(next), errors);
   },
   status: {
-    prepareForUpdate: (next, old) => withTemplateGeneration(keep(next, old, 'spec'), generationOf(old)),
+    prepareForUpdate: (next, old) => withTemplateGeneration(restoreFields(next, old, 'spec'), generationOf(old)),
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();
       validateCounts({ ...next.status }, counts, statusPath, errors);

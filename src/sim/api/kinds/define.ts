@@ -84,7 +84,7 @@ export interface KindDescription<T extends ApiObject> {
     withReplicas(object: T, replicas: number): T;
   };
   gracePeriodSeconds?(object: T, requested: number | undefined): number | undefined;
-  refusesDeletion?(name: string): string | undefined;
+  deletionForbiddenReason?(name: string): string | undefined;
   readonly namesItself?: true;
   warnings?(object: T, old: T | undefined): readonly string[];
   earlyWarnings?(object: T): readonly string[];
@@ -106,7 +106,7 @@ export const allVerbs: readonly Verb[] = ['create', 'delete', 'deletecollection'
 
 /** The description of a kind of T as a Kind of any object. Callers only ever pass objects of the kind itself. */
 export function defineKind<T extends ApiObject>(description: KindDescription<T>): Kind {
-  const of = (object: ApiObject): T => object as T;
+  const asKind = (object: ApiObject): T => object as T;
   const rules = strategies(description);
   const columns: readonly Column[] = columnsOf(description.columnsLike ?? description.kind);
   return {
@@ -126,11 +126,11 @@ export function defineKind<T extends ApiObject>(description: KindDescription<T>)
     defaultPropagation: description.defaultPropagation ?? 'background',
     storedAs: description.storedAs && {
       ...description.storedAs,
-      toStored: (object) => description.storedAs?.toStored(of(object)) ?? object,
+      toStored: (object) => description.storedAs?.toStored(asKind(object)) ?? object,
     },
     versionAnnotations: description.versionAnnotations,
     hasGeneration: description.generation !== undefined,
-    asRead: description.asRead && ((object) => description.asRead?.(of(object)) ?? object),
+    asRead: description.asRead && ((object) => description.asRead?.(asKind(object)) ?? object),
     ...rules,
     status: description.status && writeStrategy(description, description.status),
     writeSubresources:
@@ -140,26 +140,28 @@ export function defineKind<T extends ApiObject>(description: KindDescription<T>)
       ),
     scale: description.scale && {
       path: replicasPath,
-      replicas: (object) => description.scale?.replicas(of(object)) ?? 0,
-      statusReplicas: (object) => description.scale?.statusReplicas(of(object)) ?? 0,
-      selector: (object) => description.scale?.selector(of(object)) ?? '',
-      withReplicas: (object, replicas) => description.scale?.withReplicas(of(object), replicas) ?? object,
+      replicas: (object) => description.scale?.replicas(asKind(object)) ?? 0,
+      statusReplicas: (object) => description.scale?.statusReplicas(asKind(object)) ?? 0,
+      selector: (object) => description.scale?.selector(asKind(object)) ?? '',
+      withReplicas: (object, replicas) => description.scale?.withReplicas(asKind(object), replicas) ?? object,
     },
-    gracePeriodSeconds: description.gracePeriodSeconds && ((object, requested) => description.gracePeriodSeconds?.(of(object), requested)),
-    refusesDeletion: description.refusesDeletion && ((name) => description.refusesDeletion?.(name)),
+    gracePeriodSeconds:
+      description.gracePeriodSeconds && ((object, requested) => description.gracePeriodSeconds?.(asKind(object), requested)),
+    deletionForbiddenReason: description.deletionForbiddenReason && ((name) => description.deletionForbiddenReason?.(name)),
     namesItself: description.namesItself,
-    warnings: description.warnings && ((object, old) => description.warnings?.(of(object), old && of(old)) ?? []),
-    earlyWarnings: description.earlyWarnings && ((object) => description.earlyWarnings?.(of(object)) ?? []),
+    warnings: description.warnings && ((object, old) => description.warnings?.(asKind(object), old && asKind(old)) ?? []),
+    earlyWarnings: description.earlyWarnings && ((object) => description.earlyWarnings?.(asKind(object)) ?? []),
     selectableFields: (object) => {
-      const fields = description.selectableFields?.(of(object)) ?? {};
+      const fields = description.selectableFields?.(asKind(object)) ?? {};
       fields['metadata.name'] = object.metadata.name ?? '';
       if (description.namespaced) fields['metadata.namespace'] = object.metadata.namespace ?? '';
       return fields;
     },
     columns,
-    row: (object, nowMs) => description.row?.(of(object), nowMs) ?? [object.metadata.name ?? '', object.metadata.creationTimestamp ?? null],
-    rowOrder: description.rowOrder && ((a, b) => description.rowOrder?.(of(a), of(b)) ?? 0),
-    rowCondition: description.rowCondition && ((object) => description.rowCondition?.(of(object))),
+    row: (object, nowMs) =>
+      description.row?.(asKind(object), nowMs) ?? [object.metadata.name ?? '', object.metadata.creationTimestamp ?? null],
+    rowOrder: description.rowOrder && ((a, b) => description.rowOrder?.(asKind(a), asKind(b)) ?? 0),
+    rowCondition: description.rowCondition && ((object) => description.rowCondition?.(asKind(object))),
   };
 }
 
@@ -175,11 +177,11 @@ function strategies<T extends ApiObject>(
     prepareForUpdate: (next, old, ctx) => {
       const kept = withGeneration(next as T, old.metadata.generation);
       const prepared = description.prepareForUpdate?.(kept, old as T, ctx) ?? kept;
-      return countUp(prepared, old as T, description.generation ?? []);
+      return bumpGeneration(prepared, old as T, description.generation ?? []);
     },
     validate: (object) => {
       const found = collect((errors) => validateAll(description, object as T, errors));
-      return found.length > 0 ? found : collect((errors) => validateAgain(description, object.metadata, errors));
+      return found.length > 0 ? found : collect((errors) => revalidateMetadata(description, object.metadata, errors));
     },
     validateUpdate: (next, old) =>
       collect((errors) => {
@@ -195,7 +197,7 @@ function validateNames<T extends ApiObject>(description: KindDescription<T>, { m
 }
 
 /** rest.BeforeCreate validates every kind's metadata again. If the kind has already done so, only the name rule differs. */
-function validateAgain<T extends ApiObject>(description: KindDescription<T>, metadata: ObjectMeta, errors: Errors): void {
+function revalidateMetadata<T extends ApiObject>(description: KindDescription<T>, metadata: ObjectMeta, errors: Errors): void {
   if (description.checksMetadata === false) validateObjectMeta(metadata, description.namespaced, pathSegmentName, metadataPath, errors);
   else validateName(metadata, pathSegmentName, metadataPath, errors);
 }
@@ -246,13 +248,13 @@ export function annotationsOf(object: ApiObject): Readonly<Record<string, string
 const noAnnotations: Readonly<Record<string, string>> = {};
 
 /** Increments the generation if any of the given fields changed. */
-export function countUp<T extends ApiObject>(next: T, old: T, parts: readonly (keyof T)[]): T {
+export function bumpGeneration<T extends ApiObject>(next: T, old: T, parts: readonly (keyof T)[]): T {
   const changed = parts.some((part) => !jsonEqual(next[part], old[part]));
   return changed ? withGeneration(next, (old.metadata.generation ?? 0) + 1) : next;
 }
 
 /** Restores the old values of fields that the client may not write here. */
-export function keep<T extends object>(next: T, old: T, ...parts: readonly (keyof T)[]): T {
+export function restoreFields<T extends object>(next: T, old: T, ...parts: readonly (keyof T)[]): T {
   let out = next;
   for (const part of parts) {
     if (out[part] === old[part]) continue;
@@ -274,7 +276,7 @@ export function keepLabels<T extends ApiObject>(next: T, old: T): T {
 }
 
 /** Keeps the old metadata that a status update may not change (models metav1.ResetObjectMetaForStatus). */
-export function keepMeta<T extends ApiObject>(next: T, old: T): T {
+export function resetMetaForStatus<T extends ApiObject>(next: T, old: T): T {
   const { deletionTimestamp, generation, selfLink, labels, annotations, finalizers, ownerReferences } = old.metadata;
   const kept = { deletionTimestamp, generation, selfLink, labels, annotations, finalizers, ownerReferences };
   const metadata: Record<string, unknown> = { ...next.metadata, ...kept };

@@ -22,7 +22,7 @@ import {
   validateNotAbove,
   validateSelectedTemplate,
 } from '../validation/workloads.ts';
-import { annotationsOf, defineKind, keep, keepLabels, withGeneration } from './define.ts';
+import { annotationsOf, defineKind, restoreFields, keepLabels, withGeneration } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -115,7 +115,7 @@ export const deploymentKind = defineKind<Deployment>({
   prepareForCreate: (deployment) => ({ ...deployment, status: {} }),
   // Annotations are copied to ReplicaSets, so that a change of them counts as well.
   prepareForUpdate: (next, old) => {
-    const kept = keep(next, old, 'status');
+    const kept = restoreFields(next, old, 'status');
     return jsonEqual(annotationsOf(next), annotationsOf(old)) ? kept : withGeneration(kept, (old.metadata.generation ?? 0) + 1);
   },
   validate: (deployment, errors) => validateSpec(deployment.spec ?? (emptySpec as DeploymentSpec), errors),
@@ -125,7 +125,7 @@ export const deploymentKind = defineKind<Deployment>({
     immutable(next.spec?.selector, old.spec?.selector, specPath.child('selector'), errors, orderedSelector(next.spec?.selector));
   },
   status: {
-    prepareForUpdate: (next, old) => keepLabels(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => keepLabels(restoreFields(next, old, 'spec'), old),
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();
       validateStatus(next.status ?? {}, old.status ?? {}, errors);

@@ -1,5 +1,5 @@
 // DeviceClasses, ResourceClaims and ResourceSlices (models pkg/registry/resource).
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import type {
   DeviceClaim,
   DeviceClass,
@@ -16,24 +16,24 @@ import { validateClaim, validateDeviceClass, validateSlice } from '../validation
 import { Path } from '../validation/field.ts';
 import { immutable, validateAnnotations, validateLabels } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
-import { defineKind, keep, keepMeta } from './define.ts';
+import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const group = 'resource.k8s.io';
 const specPath = new Path('spec');
 
-function defaultWanted<T extends ExactDeviceRequest | DeviceSubRequest>(wanted: T): T {
+function defaultRequest<T extends ExactDeviceRequest | DeviceSubRequest>(wanted: T): T {
   const filled = fill(wanted, { allocationMode: 'ExactCount' } as Partial<T>);
   const counted = filled.allocationMode === 'ExactCount' && (filled.count ?? 0) === 0 ? { ...filled, count: 1 } : filled;
-  return change(counted, 'tolerations', (all) => each(all ?? [], (toleration) => fill(toleration, { operator: 'Equal' })));
+  return change(counted, 'tolerations', (all) => mapItems(all ?? [], (toleration) => fill(toleration, { operator: 'Equal' })));
 }
 
 function defaultDevices(devices: DeviceClaim): DeviceClaim {
   return change(devices, 'requests', (requests) =>
-    each(requests ?? [], (request) => {
+    mapItems(requests ?? [], (request) => {
       return change(
-        change(request, 'exactly', (wanted) => defaultWanted(wanted)),
+        change(request, 'exactly', (wanted) => defaultRequest(wanted)),
         'firstAvailable',
-        (all) => each(all ?? [], defaultWanted),
+        (all) => mapItems(all ?? [], defaultRequest),
       );
     }),
   );
@@ -77,7 +77,7 @@ export const resourceClaimKind = defineKind<ResourceResourceClaim>({
   nameRule: subdomainName,
   defaults: (claim) => change(claim, 'spec', defaultClaim),
   prepareForCreate: (claim) => ({ ...claim, status: {} }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ spec }, errors) => validateClaim(spec, specPath, errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.names();
@@ -85,7 +85,7 @@ export const resourceClaimKind = defineKind<ResourceResourceClaim>({
     immutable(next.spec, old.spec, specPath, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keepMeta(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
     validateUpdate: ({ status = {} }, old, errors, checks) => {
       const path = new Path('status');
       checks.metadata();

@@ -1,6 +1,6 @@
 // EndpointSlices (models pkg/registry/discovery/endpointslice and pkg/apis/discovery/validation).
 import type { DiscoveryEndpointPort, Endpoint, EndpointHints, EndpointSlice } from '../generated/types.ts';
-import { change, each, fill, without } from '../defaults/fill.ts';
+import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { age, listWithMore } from '../printing.ts';
 import { schemaName } from '../schema.ts';
@@ -9,7 +9,7 @@ import { Path } from '../validation/field.ts';
 import { ipWarnings, isIpv4, parseIp, validateEndpointIp, validateIp, validateLegacyIp } from '../validation/ip.ts';
 import { immutable, validateLabels } from '../validation/metadata.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, qualifiedName, subdomainName } from '../validation/names.ts';
-import { countUp, defineKind, withGeneration } from './define.ts';
+import { bumpGeneration, defineKind, withGeneration } from './define.ts';
 
 const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
 const protocols = ['SCTP', 'TCP', 'UDP'];
@@ -74,10 +74,10 @@ function validateHints({ forZones = [], forNodes = [] }: EndpointHints, path: Pa
 }
 
 /** Caches endpoints that passed validation for an address type. They are immutable and shared between versions of a slice. */
-const goodEndpoints = new WeakMap<Endpoint, string>();
+const validatedEndpoints = new WeakMap<Endpoint, string>();
 
 function validateEndpoint(endpoint: Endpoint, type: string, path: Path, errors: Errors): void {
-  if (goodEndpoints.get(endpoint) === type) return;
+  if (validatedEndpoints.get(endpoint) === type) return;
   const count = errors.length;
   const addresses = endpoint.addresses ?? [];
   const at = path.child('addresses');
@@ -95,7 +95,7 @@ function validateEndpoint(endpoint: Endpoint, type: string, path: Path, errors: 
   }
   if (endpoint.hostname !== undefined) errors.invalidAll(path.child('hostname'), endpoint.hostname, dns1123Label(endpoint.hostname));
   if (endpoint.hints !== undefined) validateHints(endpoint.hints, path.child('hints'), errors);
-  if (errors.length === count) goodEndpoints.set(endpoint, type);
+  if (errors.length === count) validatedEndpoints.set(endpoint, type);
 }
 
 function validatePorts(ports: readonly DiscoveryEndpointPort[], errors: Errors): void {
@@ -130,13 +130,13 @@ function validateSlice(slice: EndpointSlice, old: EndpointSlice | undefined, err
 
 /** The old topology field cannot be written in this version; the node's name is all that is kept of it. */
 function withoutTopology(endpoints: readonly Endpoint[], old: readonly Endpoint[]): readonly Endpoint[] {
-  return each(endpoints, (endpoint) => {
+  return mapItems(endpoints, (endpoint) => {
     const topology = endpoint.deprecatedTopology;
     if (topology === undefined) return endpoint;
     const name = topology[hostLabel];
     const known =
       endpoint.nodeName === undefined && name !== undefined && old.some((before) => before.deprecatedTopology?.[hostLabel] === name);
-    return without(known ? { ...endpoint, nodeName: name } : endpoint, 'deprecatedTopology');
+    return omitField(known ? { ...endpoint, nodeName: name } : endpoint, 'deprecatedTopology');
   });
 }
 
@@ -154,12 +154,12 @@ export const endpointSliceKind = defineKind<EndpointSlice>({
   schema: schemaName('discovery.v1', 'EndpointSlice'),
   generation: [],
   nameRule: subdomainName,
-  defaults: (slice) => change(slice, 'ports', (ports) => each(ports, (port) => fill(port, { name: '', protocol: 'TCP' }))),
+  defaults: (slice) => change(slice, 'ports', (ports) => mapItems(ports, (port) => fill(port, { name: '', protocol: 'TCP' }))),
   prepareForCreate: (slice) => change(slice, 'endpoints', (endpoints) => withoutTopology(endpoints, [])),
   prepareForUpdate: (next, old) => {
     const generation = old.metadata.generation ?? 0;
     const counted = jsonEqual(next.metadata.labels ?? {}, old.metadata.labels ?? {})
-      ? countUp(next, old, ['addressType', 'endpoints', 'ports'])
+      ? bumpGeneration(next, old, ['addressType', 'endpoints', 'ports'])
       : withGeneration(next, generation + 1);
     const touched = counted.metadata.generation !== old.metadata.generation && !jsonEqual(next.endpoints, old.endpoints);
     return touched ? change(counted, 'endpoints', (endpoints) => withoutTopology(endpoints, old.endpoints ?? [])) : counted;

@@ -1,6 +1,6 @@
 // Endpoints, the old form of EndpointSlices (models pkg/registry/core/endpoint).
 import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '../generated/types.ts';
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { age, listWithMore } from '../printing.ts';
 import { schemaName } from '../schema.ts';
@@ -60,7 +60,7 @@ export const endpointsKind = defineKind<Endpoints>({
   nameRule: subdomainName,
   defaults: (endpoints) =>
     change(endpoints, 'subsets', (subsets) =>
-      each(subsets, (subset) => change(subset, 'ports', (ports) => each(ports, (port) => fill(port, { protocol: 'TCP' })))),
+      mapItems(subsets, (subset) => change(subset, 'ports', (ports) => mapItems(ports, (port) => fill(port, { protocol: 'TCP' })))),
     ),
   validate: ({ subsets }, errors) => subsets?.forEach((subset, i) => validateSubset(subset, subsetsPath.index(i), errors)),
   validateUpdate: (next, old, errors, checks) => {

@@ -80,7 +80,7 @@ function validateNew(event: Event, errors: Errors): void {
 }
 
 /** In the order in which they are compared; `reason` is compared twice. */
-const fixed = [
+const immutableFields = [
   'reason',
   'message',
   'source',
@@ -103,7 +103,7 @@ function validateChanges(next: Event, old: Event, errors: Errors): void {
     errors,
     internalForm(next.involvedObject, 'core.ObjectReference'),
   );
-  for (const name of fixed) {
+  for (const name of immutableFields) {
     const shown =
       name === 'source'
         ? internalForm(next.source, 'core.EventSource')

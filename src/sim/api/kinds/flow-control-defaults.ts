@@ -25,7 +25,7 @@ function resourceRule(
   return { verbs, apiGroups: [apiGroup], resources, ...(clusterScope && { clusterScope }), namespaces: ALL };
 }
 
-const everything = (subjects: readonly FlowcontrolSubject[]): PolicyRulesWithSubjects => ({
+const matchAllRules = (subjects: readonly FlowcontrolSubject[]): PolicyRulesWithSubjects => ({
   subjects,
   resourceRules: [resourceRule(ALL, '*', ALL, true)],
   nonResourceRules: [{ verbs: ALL, nonResourceURLs: ALL }],
@@ -71,8 +71,8 @@ function level(
 
 /** These cannot be modified. */
 export const MANDATORY_FLOW_SCHEMAS: readonly DefaultFlowSchema[] = [
-  schema('exempt', 'exempt', 1, undefined, everything([group('system:masters')])),
-  schema('catch-all', 'catch-all', 10_000, 'ByUser', everything(EVERYBODY)),
+  schema('exempt', 'exempt', 1, undefined, matchAllRules([group('system:masters')])),
+  schema('catch-all', 'catch-all', 10_000, 'ByUser', matchAllRules(EVERYBODY)),
 ];
 export const MANDATORY_PRIORITY_LEVELS: readonly DefaultPriorityLevel[] = [
   { name: 'exempt', spec: { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } } },
@@ -93,18 +93,18 @@ const NODES_HIGH = {
 
 export const DEFAULT_FLOW_SCHEMAS: readonly DefaultFlowSchema[] = [
   ...MANDATORY_FLOW_SCHEMAS,
-  schema('system-nodes', 'system', 500, 'ByUser', everything([group('system:nodes')])),
+  schema('system-nodes', 'system', 500, 'ByUser', matchAllRules([group('system:nodes')])),
   schema('system-node-high', 'node-high', 400, 'ByUser', NODES_HIGH),
   schema('probes', 'exempt', 2, undefined, {
     subjects: EVERYBODY,
     nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
   }),
   schema('system-leader-election', 'leader-election', 100, 'ByUser', LEADERS),
-  schema('kube-controller-manager', 'workload-high', 800, 'ByNamespace', everything([user('system:kube-controller-manager')])),
-  schema('kube-scheduler', 'workload-high', 800, 'ByNamespace', everything([user('system:kube-scheduler')])),
-  schema('kube-system-service-accounts', 'workload-high', 900, 'ByNamespace', everything([SYSTEM_ACCOUNTS])),
-  schema('service-accounts', 'workload-low', 9000, 'ByUser', everything([group('system:serviceaccounts')])),
-  schema('global-default', 'global-default', 9900, 'ByUser', everything(EVERYBODY)),
+  schema('kube-controller-manager', 'workload-high', 800, 'ByNamespace', matchAllRules([user('system:kube-controller-manager')])),
+  schema('kube-scheduler', 'workload-high', 800, 'ByNamespace', matchAllRules([user('system:kube-scheduler')])),
+  schema('kube-system-service-accounts', 'workload-high', 900, 'ByNamespace', matchAllRules([SYSTEM_ACCOUNTS])),
+  schema('service-accounts', 'workload-low', 9000, 'ByUser', matchAllRules([group('system:serviceaccounts')])),
+  schema('global-default', 'global-default', 9900, 'ByUser', matchAllRules(EVERYBODY)),
 ];
 export const DEFAULT_PRIORITY_LEVELS: readonly DefaultPriorityLevel[] = [
   ...MANDATORY_PRIORITY_LEVELS,

@@ -5,7 +5,7 @@ import { schemaName } from '../schema.ts';
 import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 import type { KindDescription } from './define.ts';
 
 const conditionsPath = new Path('status').child('conditions');
@@ -37,13 +37,13 @@ export function defineFlowControlKind<T extends FlowSchema | PriorityLevelConfig
     nameRule: subdomainName,
     ...description,
     prepareForCreate: (object) => ({ ...object, status: {} }),
-    prepareForUpdate: (next, old) => keep(next, old, 'status'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       description.validate(next, errors);
     },
     status: {
-      prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+      prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
       validateUpdate: ({ status }, _old, errors) => validateFlowConditions(status?.conditions ?? [], errors),
     },
   });

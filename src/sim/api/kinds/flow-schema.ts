@@ -26,7 +26,7 @@ const subjectKinds = ['Group', 'ServiceAccount', 'User'];
 const DEFAULT_PRECEDENCE = 1000;
 const MAX_PRECEDENCE = 10_000;
 /** A list that was sent empty is kept as null. */
-const listed = <T>(list: readonly T[] | null | undefined): readonly T[] => list ?? [];
+const orEmpty = <T>(list: readonly T[] | null | undefined): readonly T[] => list ?? [];
 
 function validateSpec(name: string, spec: FlowSchemaSpec, errors: Errors): void {
   const precedence = spec.matchingPrecedence ?? 0;
@@ -41,11 +41,11 @@ function validateSpec(name: string, spec: FlowSchemaSpec, errors: Errors): void 
   const levelPath = specPath.child('priorityLevelConfiguration').child('name');
   if (level) errors.invalidAll(levelPath, level, dns1123Subdomain(level));
   else errors.required(levelPath, 'must reference a priority level');
-  listed(spec.rules).forEach((rule, i) => validateRule(rule, specPath.child('rules').index(i), errors));
+  orEmpty(spec.rules).forEach((rule, i) => validateRule(rule, specPath.child('rules').index(i), errors));
 }
 
 function validateRule(rule: Partial<PolicyRulesWithSubjects>, path: Path, errors: Errors): void {
-  const [subjects, resourceRules, nonResourceRules] = [listed(rule.subjects), listed(rule.resourceRules), listed(rule.nonResourceRules)];
+  const [subjects, resourceRules, nonResourceRules] = [orEmpty(rule.subjects), orEmpty(rule.resourceRules), orEmpty(rule.nonResourceRules)];
   if (subjects.length === 0) errors.required(path.child('subjects'), 'subjects must contain at least one value');
   subjects.forEach((subject, i) => validateSubject(subject, path.child('subjects').index(i), errors));
   if (resourceRules.length === 0 && nonResourceRules.length === 0)
@@ -83,20 +83,20 @@ function validateVerbs(given: readonly string[], path: Path, errors: Errors): vo
   } else if (given.some((verb) => !verbs.includes(verb))) errors.notSupported(path, given, verbs);
 }
 
-function aloneIfAll(given: readonly string[], what: string, path: Path, errors: Errors): void {
+function requireLoneWildcard(given: readonly string[], what: string, path: Path, errors: Errors): void {
   if (given.length > 1 && given.includes(ALL)) errors.invalid(path, given, `if '*' is present, must not specify other ${what}`);
 }
 
 function validateResourceRule(rule: Partial<ResourcePolicyRule>, path: Path, errors: Errors): void {
-  const [apiGroups, resources, namespaces] = [listed(rule.apiGroups), listed(rule.resources), listed(rule.namespaces)];
-  validateVerbs(listed(rule.verbs), path.child('verbs'), errors);
+  const [apiGroups, resources, namespaces] = [orEmpty(rule.apiGroups), orEmpty(rule.resources), orEmpty(rule.namespaces)];
+  validateVerbs(orEmpty(rule.verbs), path.child('verbs'), errors);
   if (apiGroups.length === 0) errors.required(path.child('apiGroups'), 'resource rules must supply at least one api group');
-  aloneIfAll(apiGroups, 'api groups', path.child('apiGroups'), errors);
+  requireLoneWildcard(apiGroups, 'api groups', path.child('apiGroups'), errors);
   if (resources.length === 0) errors.required(path.child('resources'), 'resource rules must supply at least one resource');
-  aloneIfAll(resources, 'resources', path.child('resources'), errors);
+  requireLoneWildcard(resources, 'resources', path.child('resources'), errors);
   if (namespaces.length === 0 && !rule.clusterScope)
     errors.required(path.child('namespaces'), 'resource rules that are not cluster scoped must supply at least one namespace');
-  aloneIfAll(namespaces, 'namespaces', path.child('namespaces'), errors);
+  requireLoneWildcard(namespaces, 'namespaces', path.child('namespaces'), errors);
   if (namespaces.includes(ALL)) return;
   namespaces.forEach((namespace, i) => {
     for (const message of dns1123Label(namespace))
@@ -105,11 +105,11 @@ function validateResourceRule(rule: Partial<ResourcePolicyRule>, path: Path, err
 }
 
 function validateNonResourceRule(rule: Partial<NonResourcePolicyRule>, path: Path, errors: Errors): void {
-  const urls = listed(rule.nonResourceURLs);
-  validateVerbs(listed(rule.verbs), path.child('verbs'), errors);
+  const urls = orEmpty(rule.nonResourceURLs);
+  validateVerbs(orEmpty(rule.verbs), path.child('verbs'), errors);
   const urlsPath = path.child('nonResourceURLs');
   if (urls.length === 0) errors.required(urlsPath, 'nonResourceURLs must contain at least one value');
-  aloneIfAll(urls, 'non-resource URLs', urlsPath, errors);
+  requireLoneWildcard(urls, 'non-resource URLs', urlsPath, errors);
   if (urls.includes(ALL)) return;
   urls.forEach((url, i) => {
     const problem = urlProblem(url);

@@ -17,12 +17,12 @@ import type { ApiObject } from '../meta.ts';
 import { schemaName } from '../schema.ts';
 import {
   horizontalPodAutoscalerKind as hub,
-  ownAnnotations,
+  userAnnotations,
   roundTripAnnotations,
   roundTripPrefix as prefix,
 } from './horizontal-pod-autoscaler.ts';
 
-type First = AutoscalingHorizontalPodAutoscaler;
+type V1Autoscaler = AutoscalingHorizontalPodAutoscaler;
 
 function isCpu(metric: MetricSpec): boolean {
   return metric.type === 'Resource' && metric.resource?.name === 'cpu' && metric.resource.target.averageUtilization !== undefined;
@@ -35,8 +35,8 @@ function compact(members: JsonObject): JsonObject {
 const asJson = (value: unknown): Json | undefined => value as Json | undefined;
 
 /** A metric as the annotation holds it. */
-function metricToFirst({ type, object, external, pods, resource, containerResource }: MetricSpec): JsonObject {
-  const ofResource = (source: { readonly name: string; readonly target: MetricTarget } | undefined): Json | undefined =>
+function metricToV1({ type, object, external, pods, resource, containerResource }: MetricSpec): JsonObject {
+  const resourceToV1 = (source: { readonly name: string; readonly target: MetricTarget } | undefined): Json | undefined =>
     source &&
     compact({
       name: source.name,
@@ -61,9 +61,9 @@ function metricToFirst({ type, object, external, pods, resource, containerResour
         targetAverageValue: pods.target.averageValue ?? '0',
         selector: asJson(pods.metric.selector),
       }),
-    resource: ofResource(resource),
+    resource: resourceToV1(resource),
     containerResource:
-      containerResource && compact({ ...(ofResource(containerResource) as JsonObject), container: containerResource.container }),
+      containerResource && compact({ ...(resourceToV1(containerResource) as JsonObject), container: containerResource.container }),
     external:
       external &&
       compact({
@@ -75,8 +75,8 @@ function metricToFirst({ type, object, external, pods, resource, containerResour
   });
 }
 
-function statusToFirst({ type, object, external, pods, resource, containerResource }: MetricStatus): JsonObject {
-  const ofResource = (source: MetricStatus['resource']): Json | undefined =>
+function statusToV1({ type, object, external, pods, resource, containerResource }: MetricStatus): JsonObject {
+  const resourceToV1 = (source: MetricStatus['resource']): Json | undefined =>
     source &&
     compact({
       name: source.name,
@@ -101,9 +101,9 @@ function statusToFirst({ type, object, external, pods, resource, containerResour
         currentAverageValue: pods.current.averageValue ?? '0',
         selector: asJson(pods.metric.selector),
       }),
-    resource: ofResource(resource),
+    resource: resourceToV1(resource),
     containerResource:
-      containerResource && compact({ ...(ofResource(containerResource) as JsonObject), container: containerResource.container }),
+      containerResource && compact({ ...(resourceToV1(containerResource) as JsonObject), container: containerResource.container }),
     external:
       external &&
       compact({
@@ -116,9 +116,9 @@ function statusToFirst({ type, object, external, pods, resource, containerResour
 }
 
 /** An untyped object parsed from an annotation. */
-type Loose = Readonly<Record<string, Json | undefined>>;
+type UntypedObject = Readonly<Record<string, Json | undefined>>;
 
-function loose(value: Json | undefined): Loose | undefined {
+function asObject(value: Json | undefined): UntypedObject | undefined {
   return isObject(value) ? value : undefined;
 }
 
@@ -126,7 +126,7 @@ function identifier(name: Json | undefined, selector: Json | undefined): JsonObj
   return compact({ name: name ?? '', selector });
 }
 
-function resourceFromFirst(source: Loose | undefined): JsonObject | undefined {
+function resourceFromV1(source: UntypedObject | undefined): JsonObject | undefined {
   if (source === undefined) return undefined;
   const { name, container, targetAverageUtilization: averageUtilization, targetAverageValue: averageValue } = source;
   return compact({
@@ -136,9 +136,9 @@ function resourceFromFirst(source: Loose | undefined): JsonObject | undefined {
   });
 }
 
-function metricFromFirst(metric: Json): JsonObject {
-  const { type, ...sources } = loose(metric) ?? {};
-  const [object, external, pods] = [loose(sources['object']), loose(sources['external']), loose(sources['pods'])];
+function metricFromV1(metric: Json): JsonObject {
+  const { type, ...sources } = asObject(metric) ?? {};
+  const [object, external, pods] = [asObject(sources['object']), asObject(sources['external']), asObject(sources['pods'])];
   const average = object?.['averageValue'];
   const value = average !== undefined && object?.['targetValue'] === '0' ? undefined : object?.['targetValue'];
   return compact({
@@ -152,8 +152,8 @@ function metricFromFirst(metric: Json): JsonObject {
       metric: identifier(pods['metricName'], pods['selector']),
       target: compact({ type: 'AverageValue', averageValue: pods['targetAverageValue'] }),
     },
-    resource: resourceFromFirst(loose(sources['resource'])),
-    containerResource: resourceFromFirst(loose(sources['containerResource'])),
+    resource: resourceFromV1(asObject(sources['resource'])),
+    containerResource: resourceFromV1(asObject(sources['containerResource'])),
     external: external && {
       metric: identifier(external['metricName'], external['metricSelector']),
       target: compact({
@@ -165,7 +165,7 @@ function metricFromFirst(metric: Json): JsonObject {
   });
 }
 
-function currentFromFirst(source: Loose | undefined): JsonObject | undefined {
+function currentFromV1(source: UntypedObject | undefined): JsonObject | undefined {
   return (
     source &&
     compact({
@@ -176,9 +176,9 @@ function currentFromFirst(source: Loose | undefined): JsonObject | undefined {
   );
 }
 
-function statusFromFirst(status: Json): JsonObject {
-  const { type, ...sources } = loose(status) ?? {};
-  const [object, external, pods] = [loose(sources['object']), loose(sources['external']), loose(sources['pods'])];
+function statusFromV1(status: Json): JsonObject {
+  const { type, ...sources } = asObject(status) ?? {};
+  const [object, external, pods] = [asObject(sources['object']), asObject(sources['external']), asObject(sources['pods'])];
   return compact({
     type,
     object: object && {
@@ -190,8 +190,8 @@ function statusFromFirst(status: Json): JsonObject {
       metric: identifier(pods['metricName'], pods['selector']),
       current: compact({ averageValue: pods['currentAverageValue'] }),
     },
-    resource: currentFromFirst(loose(sources['resource'])),
-    containerResource: currentFromFirst(loose(sources['containerResource'])),
+    resource: currentFromV1(asObject(sources['resource'])),
+    containerResource: currentFromV1(asObject(sources['containerResource'])),
     external: external && {
       metric: identifier(external['metricName'], external['metricSelector']),
       current: compact({ value: external['currentValue'], averageValue: external['currentAverageValue'] }),
@@ -200,7 +200,7 @@ function statusFromFirst(status: Json): JsonObject {
 }
 
 /** The annotation holds the behaviour with its Go field names. */
-function rulesToFirst(rules: HPAScalingRules | undefined): Json {
+function rulesToV1(rules: HPAScalingRules | undefined): Json {
   if (rules === undefined) return null;
   return {
     StabilizationWindowSeconds: rules.stabilizationWindowSeconds ?? null,
@@ -210,10 +210,10 @@ function rulesToFirst(rules: HPAScalingRules | undefined): Json {
   };
 }
 
-function rulesFromFirst(value: Json | undefined): JsonObject | undefined {
-  const rules = loose(value);
+function rulesFromV1(value: Json | undefined): JsonObject | undefined {
+  const rules = asObject(value);
   if (rules === undefined) return undefined;
-  const policies = rules['Policies'] as readonly Loose[] | null | undefined;
+  const policies = rules['Policies'] as readonly UntypedObject[] | null | undefined;
   return compact({
     stabilizationWindowSeconds: rules['StabilizationWindowSeconds'] ?? undefined,
     selectPolicy: rules['SelectPolicy'] ?? undefined,
@@ -224,22 +224,22 @@ function rulesFromFirst(value: Json | undefined): JsonObject | undefined {
 
 function withAnnotations(meta: ObjectMeta, added: Readonly<Record<string, string>>): ObjectMeta {
   const { annotations: _, ...rest } = meta;
-  const annotations = { ...ownAnnotations(meta), ...added };
+  const annotations = { ...userAnnotations(meta), ...added };
   return Object.keys(annotations).length === 0 ? rest : { ...rest, annotations };
 }
 
-function toFirst(stored: HorizontalPodAutoscaler): First {
+function toV1(stored: HorizontalPodAutoscaler): V1Autoscaler {
   const { spec, status } = stored;
   const metrics = spec.metrics ?? [];
-  const others = metrics.filter((metric) => !isCpu(metric)).map(metricToFirst);
+  const others = metrics.filter((metric) => !isCpu(metric)).map(metricToV1);
   const current = status?.currentMetrics ?? [];
   const added: Record<string, string> = {};
   if (others.length > 0) added[`${prefix}metrics`] = JSON.stringify(others);
-  if (current.length > 0) added[`${prefix}current-metrics`] = JSON.stringify(current.map(statusToFirst));
+  if (current.length > 0) added[`${prefix}current-metrics`] = JSON.stringify(current.map(statusToV1));
   if (spec.behavior)
     added[`${prefix}behavior`] = JSON.stringify({
-      ScaleUp: rulesToFirst(spec.behavior.scaleUp),
-      ScaleDown: rulesToFirst(spec.behavior.scaleDown),
+      ScaleUp: rulesToV1(spec.behavior.scaleUp),
+      ScaleDown: rulesToV1(spec.behavior.scaleDown),
     });
   if ((status?.conditions ?? []).length > 0)
     added[`${prefix}conditions`] = JSON.stringify(
@@ -262,18 +262,18 @@ function toFirst(stored: HorizontalPodAutoscaler): First {
       minReplicas: spec.minReplicas,
       maxReplicas: spec.maxReplicas,
       targetCPUUtilizationPercentage: percentage,
-    }) as unknown as First['spec'],
+    }) as unknown as V1Autoscaler['spec'],
     status: compact({
       observedGeneration: status?.observedGeneration,
       lastScaleTime: status?.lastScaleTime,
       currentReplicas: status?.currentReplicas ?? 0,
       desiredReplicas: status?.desiredReplicas ?? 0,
       currentCPUUtilizationPercentage: used,
-    }) as unknown as NonNullable<First['status']>,
+    }) as unknown as NonNullable<V1Autoscaler['status']>,
   };
 }
 
-function annotation(object: First, part: string): Json | undefined {
+function annotation(object: V1Autoscaler, part: string): Json | undefined {
   const text = object.metadata.annotations?.[prefix + part];
   if (text === undefined) return undefined;
   try {
@@ -288,19 +288,19 @@ function list(value: Json | undefined): readonly Json[] | undefined {
   return Array.isArray(value) ? (value as readonly Json[]) : undefined;
 }
 
-function fromFirst(object: First): HorizontalPodAutoscaler {
+function fromV1(object: V1Autoscaler): HorizontalPodAutoscaler {
   const { spec, status } = object;
   const percentage = spec.targetCPUUtilizationPercentage;
   const cpu: readonly JsonObject[] =
     percentage === undefined
       ? []
       : [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: percentage } } }];
-  const metrics = [...(list(annotation(object, 'metrics')) ?? []).map(metricFromFirst), ...cpu];
-  const behavior = loose(annotation(object, 'behavior'));
+  const metrics = [...(list(annotation(object, 'metrics')) ?? []).map(metricFromV1), ...cpu];
+  const behavior = asObject(annotation(object, 'behavior'));
   const used = status?.currentCPUUtilizationPercentage;
   const ownStatus =
     used === undefined ? undefined : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } }];
-  const current = list(annotation(object, 'current-metrics'))?.map(statusFromFirst) ?? ownStatus ?? null;
+  const current = list(annotation(object, 'current-metrics'))?.map(statusFromV1) ?? ownStatus ?? null;
   const stored = {
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
@@ -312,7 +312,7 @@ function fromFirst(object: First): HorizontalPodAutoscaler {
       metrics: metrics.length === 0 ? undefined : metrics,
       behavior:
         behavior && (behavior['ScaleUp'] || behavior['ScaleDown'])
-          ? compact({ scaleUp: rulesFromFirst(behavior['ScaleUp']), scaleDown: rulesFromFirst(behavior['ScaleDown']) })
+          ? compact({ scaleUp: rulesFromV1(behavior['ScaleUp']), scaleDown: rulesFromV1(behavior['ScaleDown']) })
           : undefined,
     }),
     status: compact({
@@ -327,8 +327,8 @@ function fromFirst(object: First): HorizontalPodAutoscaler {
   return hub.applyDefaults(stored as unknown as HorizontalPodAutoscaler) as HorizontalPodAutoscaler;
 }
 
-const toStored = (object: ApiObject): ApiObject => fromFirst(object as First);
-const fromStored = (object: ApiObject): ApiObject => toFirst(object as HorizontalPodAutoscaler);
+const toStored = (object: ApiObject): ApiObject => fromV1(object as V1Autoscaler);
+const fromStored = (object: ApiObject): ApiObject => toV1(object as HorizontalPodAutoscaler);
 
 /** All strategies are those of the version that is stored. */
 export const horizontalPodAutoscalerV1Kind: Kind = {
@@ -338,8 +338,8 @@ export const horizontalPodAutoscalerV1Kind: Kind = {
   versionAnnotations: roundTripAnnotations,
   storedAs: { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', toStored, fromStored },
   applyDefaults: (object) => {
-    const first = object as First;
-    return first.spec?.minReplicas === undefined ? ({ ...first, spec: { ...first.spec, minReplicas: 1 } } as First) : first;
+    const first = object as V1Autoscaler;
+    return first.spec?.minReplicas === undefined ? ({ ...first, spec: { ...first.spec, minReplicas: 1 } } as V1Autoscaler) : first;
   },
   prepareForCreate: (object, ctx) => fromStored(hub.prepareForCreate(toStored(object), ctx)),
   prepareForUpdate: (next, old, ctx) => fromStored(hub.prepareForUpdate(toStored(next), toStored(old), ctx)),

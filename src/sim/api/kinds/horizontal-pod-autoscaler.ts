@@ -18,7 +18,7 @@ import { nonNegative } from '../validation/metadata.ts';
 import type { ApiVersionRule } from '../validation/metrics.ts';
 import { apiVersionProblem, validateMetrics, validateScalingRules, validateTargetReference } from '../validation/metrics.ts';
 import { subdomainName } from '../validation/names.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -35,14 +35,14 @@ export const roundTripAnnotations = [
 ].map((part) => roundTripPrefix + part);
 
 /** Returns the annotations other than the round-trip ones. */
-export function ownAnnotations({ annotations = {} }: ObjectMeta): Readonly<Record<string, string>> {
+export function userAnnotations({ annotations = {} }: ObjectMeta): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(annotations).filter(([name]) => !roundTripAnnotations.includes(name)));
 }
 
 function withoutRoundTrip(autoscaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
   const { annotations, ...metadata } = autoscaler.metadata;
   if (annotations === undefined || !roundTripAnnotations.some((name) => name in annotations)) return autoscaler;
-  const own = ownAnnotations(autoscaler.metadata);
+  const own = userAnnotations(autoscaler.metadata);
   return { ...autoscaler, metadata: Object.keys(own).length === 0 ? metadata : { ...metadata, annotations: own } };
 }
 
@@ -103,7 +103,7 @@ function validateSpec(spec: HorizontalPodAutoscalerSpec, rules: Rules, errors: E
 
 const unknown = '<unknown>';
 
-function text(amount: QuantityText | undefined): string {
+function formatAmount(amount: QuantityText | undefined): string {
   return canonicalQuantity(amount ?? 0);
 }
 
@@ -112,8 +112,9 @@ function valueCell(spec: MetricSpec, status: MetricStatus | undefined): string {
   const source = spec.external ?? spec.object;
   const current = (spec.external ? status?.external : status?.object)?.current;
   const average = source?.target.averageValue;
-  if (average !== undefined) return `${current?.averageValue === undefined ? unknown : text(current.averageValue)}/${text(average)} (avg)`;
-  return `${current === undefined ? unknown : text(current.value)}/${text(source?.target.value)}`;
+  if (average !== undefined)
+    return `${current?.averageValue === undefined ? unknown : formatAmount(current.averageValue)}/${formatAmount(average)} (avg)`;
+  return `${current === undefined ? unknown : formatAmount(current.value)}/${formatAmount(source?.target.value)}`;
 }
 
 function resourceCell(spec: MetricSpec, status: MetricStatus | undefined): string {
@@ -121,7 +122,7 @@ function resourceCell(spec: MetricSpec, status: MetricStatus | undefined): strin
   const current = (spec.resource ? status?.resource : status?.containerResource)?.current;
   const { averageValue, averageUtilization } = source?.target ?? { type: '' };
   if (averageValue !== undefined)
-    return `${source?.name ?? ''}: ${current === undefined ? unknown : text(current.averageValue)}/${text(averageValue)}`;
+    return `${source?.name ?? ''}: ${current === undefined ? unknown : formatAmount(current.averageValue)}/${formatAmount(averageValue)}`;
   const percent = current?.averageUtilization === undefined ? unknown : `${current.averageUtilization}%`;
   return `${source?.name ?? ''}: ${percent}/${averageUtilization === undefined ? '<auto>' : `${averageUtilization}%`}`;
 }
@@ -132,7 +133,7 @@ function metricCell(spec: MetricSpec, status: MetricStatus | undefined): string 
     case 'Object':
       return valueCell(spec, status);
     case 'Pods':
-      return `${status?.pods === undefined ? unknown : text(status.pods.current.averageValue)}/${text(spec.pods?.target.averageValue)}`;
+      return `${status?.pods === undefined ? unknown : formatAmount(status.pods.current.averageValue)}/${formatAmount(spec.pods?.target.averageValue)}`;
     case 'Resource':
     case 'ContainerResource':
       return resourceCell(spec, status);
@@ -168,14 +169,14 @@ export const horizontalPodAutoscalerKind = defineKind<HorizontalPodAutoscaler>({
     ...autoscaler,
     status: { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>,
   }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ spec }, errors) => validateSpec(spec, rulesFor(spec, undefined), errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
     validateSpec(next.spec, rulesFor(next.spec, old.spec), errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: ({ status }, _old, errors, checks) => {
       checks.metadata();
       nonNegative(status?.currentReplicas, statusPath.child('currentReplicas'), errors);

@@ -26,7 +26,7 @@ import {
   subdomainName,
   wildcardSubdomain,
 } from '../validation/names.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 import { balancerCell } from './service.ts';
 
 const specPath = new Path('spec');
@@ -157,7 +157,7 @@ export const ingressKind = defineKind<Ingress>({
   generation: ['spec'],
   nameRule: subdomainName,
   prepareForCreate: (ingress) => ({ ...ingress, status: { loadBalancer: {} } }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ metadata, spec = {} }, errors) => {
     validateSpec(spec, noExceptions, errors);
     const annotation = metadata.annotations?.[classAnnotation];
@@ -171,7 +171,7 @@ export const ingressKind = defineKind<Ingress>({
     validateSpec(next.spec ?? {}, rulesFor(old), errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();
       const before = (old.status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => (ip ? [ip] : []));

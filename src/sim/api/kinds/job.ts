@@ -3,7 +3,7 @@ import { sortedMembers } from '../../../base/order.ts';
 import { formatTime } from '../../../base/time.ts';
 import { isConditionTrue } from '../conditions.ts';
 import type { Job, JobSpec, PodTemplateSpec } from '../generated/types.ts';
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import { defaultPodTemplate } from '../defaults/pod.ts';
 import { withMeta } from '../meta.ts';
 import { age, containerCells, elapsedMs, humanDuration } from '../printing.ts';
@@ -18,7 +18,7 @@ import { collect, metadataPath, orderedSelector, validateLabelSelector } from '.
 import { dns1123Label, subdomainName } from '../validation/names.ts';
 import { templateWarnings } from '../validation/pod-warnings.ts';
 import { isUsableSelector, podNameWarnings } from '../validation/workloads.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const labelsPath = specPath.child('template').child('metadata').child('labels');
@@ -32,9 +32,9 @@ const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'];
 export function defaultJobTemplate(before: JobSpec): JobSpec {
   const spec = change(before, 'podFailurePolicy', (policy) =>
     change(policy, 'rules', (rules) =>
-      each(rules, (rule) =>
+      mapItems(rules, (rule) =>
         change(rule, 'onPodConditions', (patterns) =>
-          each(patterns, (pattern) => (pattern.status ? pattern : { ...pattern, status: 'True' })),
+          mapItems(patterns, (pattern) => (pattern.status ? pattern : { ...pattern, status: 'True' })),
         ),
       ),
     ),
@@ -122,7 +122,7 @@ export function jobSpecWarnings(spec: JobSpec | undefined, path: Path): readonly
   const isLarge = spec?.completionMode === 'Indexed' && (spec.completions ?? 0) > manyCompletions && (spec.parallelism ?? 0) > manyPods;
   const message =
     'In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail';
-  return [...(isLarge ? [path.note(message)] : []), ...templateWarnings(spec?.template, path.child('template'))];
+  return [...(isLarge ? [path.warning(message)] : []), ...templateWarnings(spec?.template, path.child('template'))];
 }
 
 function statusCell({ metadata, status }: Job): string {
@@ -160,7 +160,7 @@ export const jobKind = defineKind<Job>({
   defaults: (job) => withLabels(change(job, 'spec', defaultSpec)),
   prepareForCreate: (job) => ({ ...withSelector(job), status: {} }),
   asRead: withLabels,
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: (job, errors) => validateJob(job, true, false, errors),
   validateUpdate: (next, old, errors, checks) => {
     const rules = updateRules(old);
@@ -172,7 +172,7 @@ export const jobKind = defineKind<Job>({
     validateJobSpecUpdate(next.spec ?? emptySpec, old.spec ?? emptySpec, rules, specPath, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();
       validateJobStatusUpdate(next, old, errors);

@@ -1,6 +1,6 @@
 // Leases (models pkg/registry/coordination/lease). Coordinated leader election is off, as by default.
 import type { Lease } from '../generated/types.ts';
-import { change, without } from '../defaults/fill.ts';
+import { change, omitField } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { Path } from '../validation/field.ts';
@@ -12,7 +12,7 @@ import { defineKind } from './define.ts';
 const specPath = new Path('spec');
 
 function withoutCoordination(lease: Lease): Lease {
-  return change(lease, 'spec', (spec) => without(without(spec, 'strategy'), 'preferredHolder'));
+  return change(lease, 'spec', (spec) => omitField(omitField(spec, 'strategy'), 'preferredHolder'));
 }
 
 function validateSpec(lease: Lease, errors: Errors): void {

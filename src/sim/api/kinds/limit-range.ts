@@ -1,6 +1,6 @@
 // LimitRanges (models pkg/registry/core/limitrange).
 import type { LimitRange, LimitRangeItem } from '../generated/types.ts';
-import { change, each } from '../defaults/fill.ts';
+import { change, mapItems } from '../defaults/fill.ts';
 import { roundResources } from '../defaults/resources.ts';
 import type { Quantity, QuantityText } from '../quantity.ts';
 import { canonicalQuantity, compareQuantities, parseQuantity } from '../quantity.ts';
@@ -18,7 +18,7 @@ const types = ['Pod', 'Container', 'PersistentVolumeClaim'];
 const lists = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
 const nanoPerMilli = 1_000_000n;
 
-function rounded(item: LimitRangeItem): LimitRangeItem {
+function roundItem(item: LimitRangeItem): LimitRangeItem {
   let out = item;
   for (const name of lists) out = change(out, name, (list) => roundResources({ limits: list }).limits);
   return out;
@@ -26,7 +26,7 @@ function rounded(item: LimitRangeItem): LimitRangeItem {
 
 /** For containers, the default limit falls back to max, and the default request to the default limit, then to min. */
 function defaultItem(before: LimitRangeItem): LimitRangeItem {
-  const item = rounded(before);
+  const item = roundItem(before);
   if (item.type !== 'Container') return item;
   const limits: ResourceList = { ...item.max, ...item.default };
   const requests: ResourceList = { ...item.min, ...limits, ...item.defaultRequest };
@@ -80,27 +80,27 @@ function validateAmounts(item: LimitRangeItem, name: string, path: Path, errors:
   const { min, max, maxLimitRequestRatio: ratios } = item;
   const defaults = isPod ? undefined : item.default;
   const requests = isPod ? undefined : item.defaultRequest;
-  const above = (a: ResourceList | undefined, b: ResourceList | undefined): boolean => {
+  const exceeds = (a: ResourceList | undefined, b: ResourceList | undefined): boolean => {
     const [x, y] = [at(a), at(b)];
     return x !== undefined && y !== undefined && compareQuantities(x, y) > 0;
   };
-  if (above(min, max))
+  if (exceeds(min, max))
     errors.invalid(path.child('min').key(name), text(min), `min value ${text(min)} is greater than max value ${text(max)}`);
   const requestPath = path.child('defaultRequest').key(name);
-  if (above(min, requests))
+  if (exceeds(min, requests))
     errors.invalid(requestPath, text(requests), `min value ${text(min)} is greater than default request value ${text(requests)}`);
-  if (above(requests, max))
+  if (exceeds(requests, max))
     errors.invalid(requestPath, text(requests), `default request value ${text(requests)} is greater than max value ${text(max)}`);
-  if (above(requests, defaults))
+  if (exceeds(requests, defaults))
     errors.invalid(
       requestPath,
       text(requests),
       `default request value ${text(requests)} is greater than default limit value ${text(defaults)}`,
     );
   const defaultPath = path.child('default').key(name);
-  if (above(min, defaults))
+  if (exceeds(min, defaults))
     errors.invalid(defaultPath, text(min), `min value ${text(min)} is greater than default value ${text(defaults)}`);
-  if (above(defaults, max))
+  if (exceeds(defaults, max))
     errors.invalid(defaultPath, text(max), `default value ${text(defaults)} is greater than max value ${text(max)}`);
   validateRatio(at(ratios), at(min), at(max), text(ratios), path.child('maxLimitRequestRatio').key(name), errors);
   const [limit, request] = [at(defaults), at(requests)];
@@ -140,7 +140,7 @@ export const limitRangeKind = defineKind<LimitRange>({
   createOnUpdate: true,
   nameRule: subdomainName,
   namesItself: true,
-  defaults: (range) => change(range, 'spec', (spec) => change(spec, 'limits', (limits) => each(limits, defaultItem))),
+  defaults: (range) => change(range, 'spec', (spec) => change(spec, 'limits', (limits) => mapItems(limits, defaultItem))),
   validate: ({ spec }, errors) => {
     const seen = new Set<string>();
     spec?.limits?.forEach((item, i) => {

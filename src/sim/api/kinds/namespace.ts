@@ -8,7 +8,7 @@ import type { Errors } from '../validation/field.ts';
 import { Path } from '../validation/field.ts';
 import { validateStandardFinalizer } from '../validation/metadata.ts';
 import { labelName, qualifiedName } from '../validation/names.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const nameLabel = 'kubernetes.io/metadata.name';
 const finalizersPath = new Path('spec').child('finalizers');
@@ -44,7 +44,7 @@ export const namespaceKind = defineKind<Namespace>({
       status: { phase: 'Active' },
     });
   },
-  prepareForUpdate: (next, old) => withNameLabel(keep(next, old, 'spec', 'status')),
+  prepareForUpdate: (next, old) => withNameLabel(restoreFields(next, old, 'spec', 'status')),
   validate: (namespace, errors) => {
     for (const name of namespace.spec?.finalizers ?? []) validateFinalizer(name, finalizersPath, errors);
   },
@@ -53,7 +53,7 @@ export const namespaceKind = defineKind<Namespace>({
     checks.metadata();
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       const terminating = next.metadata.deletionTimestamp !== undefined;
@@ -69,7 +69,7 @@ export const namespaceKind = defineKind<Namespace>({
   },
   writeSubresources: {
     finalize: {
-      prepareForUpdate: (next, old) => keep(next, old, 'status'),
+      prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
       validateUpdate: (next, _old, errors, checks) => {
         checks.metadata();
         next.spec?.finalizers?.forEach((name, i) => validateFinalizer(name, finalizersPath.index(i), errors));

@@ -1,6 +1,6 @@
 // NetworkPolicies (models pkg/registry/networking/networkpolicy).
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../generated/types.ts';
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { formatLabelSelector } from '../selectors.ts';
@@ -24,8 +24,8 @@ interface Rules {
 
 function defaultSpec(before: NetworkPolicySpec): NetworkPolicySpec {
   const port = (item: NetworkPolicyPort): NetworkPolicyPort => fill(item, { protocol: 'TCP' });
-  let spec = change(before, 'ingress', (rules) => each(rules, (rule) => change(rule, 'ports', (ports) => each(ports, port))));
-  spec = change(spec, 'egress', (rules) => each(rules, (rule) => change(rule, 'ports', (ports) => each(ports, port))));
+  let spec = change(before, 'ingress', (rules) => mapItems(rules, (rule) => change(rule, 'ports', (ports) => mapItems(ports, port))));
+  spec = change(spec, 'egress', (rules) => mapItems(rules, (rule) => change(rule, 'ports', (ports) => mapItems(ports, port))));
   if ((spec.policyTypes ?? []).length > 0) return spec;
   return { ...spec, policyTypes: (spec.egress ?? []).length > 0 ? ['Ingress', 'Egress'] : ['Ingress'] };
 }

@@ -1,6 +1,6 @@
 // Nodes (models pkg/registry/core/node).
 import type { Node, NodeSpec } from '../generated/types.ts';
-import { change, fill, without } from '../defaults/fill.ts';
+import { change, fill, omitField } from '../defaults/fill.ts';
 import { roundResources } from '../defaults/resources.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
@@ -8,21 +8,21 @@ import { Path } from '../validation/field.ts';
 import { cidrWarnings } from '../validation/ip.ts';
 import { subdomainName } from '../validation/names.ts';
 import { validateNode, validateNodeChanges } from '../validation/node.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const rolePrefix = 'node-role.kubernetes.io/';
 const roleLabel = 'kubernetes.io/role';
 const rangesPath = new Path('spec').child('podCIDRs');
 
 /** podCIDR must be the first of podCIDRs. If they differ, podCIDR wins. */
-function agreeOnRanges(spec: NodeSpec): NodeSpec {
+function syncPodCidrs(spec: NodeSpec): NodeSpec {
   const { podCIDR, podCIDRs = [] } = spec;
   if (podCIDR) return podCIDRs[0] === podCIDR ? spec : { ...spec, podCIDRs: [podCIDR] };
   return podCIDRs[0] === undefined ? spec : { ...spec, podCIDR: podCIDRs[0] };
 }
 
 function defaultNode(before: Node): Node {
-  const node = change(before, 'spec', agreeOnRanges);
+  const node = change(before, 'spec', syncPodCidrs);
   return change(node, 'status', (status) => {
     const { capacity, allocatable } = status;
     const rounded = roundResources({ ...(capacity ? { limits: capacity } : {}), ...(allocatable ? { requests: allocatable } : {}) });
@@ -40,7 +40,7 @@ function defaultNode(before: Node): Node {
 
 /** Kubelets no longer take their configuration from the API. */
 function withoutConfig(node: Node): Node {
-  return change(node, 'spec', (spec) => without(spec, 'configSource'));
+  return change(node, 'spec', (spec) => omitField(spec, 'configSource'));
 }
 
 /** Returns a node's roles from its labels. */
@@ -70,9 +70,9 @@ export const nodeKind = defineKind<Node>({
   schema: schemaName('core.v1', 'Node'),
   nameRule: subdomainName,
   defaults: defaultNode,
-  prepareForCreate: (node) => change(withoutConfig(node), 'status', (status) => without(status, 'config')),
+  prepareForCreate: (node) => change(withoutConfig(node), 'status', (status) => omitField(status, 'config')),
   prepareForUpdate: (next, old) => {
-    const kept = keep(next, old, 'status');
+    const kept = restoreFields(next, old, 'status');
     return old.spec?.configSource === undefined ? withoutConfig(kept) : kept;
   },
   validate: validateNode,
@@ -83,8 +83,8 @@ export const nodeKind = defineKind<Node>({
   },
   status: {
     prepareForUpdate: (next, old) => {
-      const kept = keep(next, old, 'spec');
-      return old.status?.config === undefined ? change(kept, 'status', (status) => without(status, 'config')) : kept;
+      const kept = restoreFields(next, old, 'spec');
+      return old.status?.config === undefined ? change(kept, 'status', (status) => omitField(status, 'config')) : kept;
     },
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();

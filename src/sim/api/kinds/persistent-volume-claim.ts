@@ -1,7 +1,7 @@
 // PersistentVolumeClaims (models pkg/registry/core/persistentvolumeclaim).
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus } from '../generated/types.ts';
 import { unifiedDiff } from '../../../base/unified-diff.ts';
-import { change, fill, without } from '../defaults/fill.ts';
+import { change, fill, omitField } from '../defaults/fill.ts';
 import { defaultClaimSpec } from '../defaults/pod.ts';
 import { roundResources } from '../defaults/resources.ts';
 import { indentedInternal } from '../internal-form.ts';
@@ -19,7 +19,7 @@ import { dns1123Subdomain, qualifiedName, subdomainName } from '../validation/na
 import { claimWarnings } from '../validation/pod-warnings.ts';
 import { isNativeResource, validateResourceAmount } from '../validation/resources.ts';
 import { CLASS_ANNOTATION, storageClassOf } from '../volumes.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -35,7 +35,7 @@ function withoutForeignSource(spec: PersistentVolumeClaimSpec, old: PersistentVo
   const group = source.apiGroup ?? '';
   const isKnown =
     (source.kind === 'PersistentVolumeClaim' && group === '') || (source.kind === 'VolumeSnapshot' && group === 'snapshot.storage.k8s.io');
-  return isKnown ? spec : without(spec, 'dataSource');
+  return isKnown ? spec : omitField(spec, 'dataSource');
 }
 
 /** If only one of dataSource and dataSourceRef is set, copies it to the other. */
@@ -43,12 +43,12 @@ function agreeOnSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSp
   const { dataSource, dataSourceRef } = spec;
   if (dataSource !== undefined && dataSourceRef === undefined) return { ...spec, dataSourceRef: dataSource };
   if (dataSourceRef === undefined || dataSource !== undefined || dataSourceRef.namespace) return spec;
-  return { ...spec, dataSource: without(dataSourceRef, 'namespace') };
+  return { ...spec, dataSource: omitField(dataSourceRef, 'namespace') };
 }
 
 /** Sources in other namespaces belong to a feature that is off. */
 function withoutDistantSource(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
-  return spec.dataSourceRef?.namespace ? without(spec, 'dataSourceRef') : spec;
+  return spec.dataSourceRef?.namespace ? omitField(spec, 'dataSourceRef') : spec;
 }
 
 function sourcesOf(spec: PersistentVolumeClaimSpec, old: PersistentVolumeClaimSpec | undefined): PersistentVolumeClaimSpec {
@@ -102,10 +102,10 @@ function withOldClass(
   const name = spec.storageClassName;
   const unset = old.spec?.storageClassName === undefined;
   if (annotation !== undefined && unset && name === annotation && (nextAnnotation === undefined || nextAnnotation === annotation))
-    return without(spec, 'storageClassName');
+    return omitField(spec, 'storageClassName');
   if ((annotation ?? '') !== (nextAnnotation ?? ''))
     errors.invalid(metadataPath.child('annotations').child(CLASS_ANNOTATION), nextAnnotation ?? '', fieldImmutable);
-  return name !== undefined && unset && (annotation === undefined || name === annotation) ? without(spec, 'storageClassName') : spec;
+  return name !== undefined && unset && (annotation === undefined || name === annotation) ? omitField(spec, 'storageClassName') : spec;
 }
 
 function validateChanges(next: PersistentVolumeClaim, old: PersistentVolumeClaim, errors: Errors): void {
@@ -187,7 +187,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   nameRule: subdomainName,
   defaults: defaultClaim,
   prepareForCreate: (claim) => change({ ...claim, status: { phase: 'Pending' as const } }, 'spec', (spec) => sourcesOf(spec, undefined)),
-  prepareForUpdate: (next, old) => change(keep(next, old, 'status'), 'spec', (spec) => sourcesOf(spec, old.spec)),
+  prepareForUpdate: (next, old) => change(restoreFields(next, old, 'status'), 'spec', (spec) => sourcesOf(spec, old.spec)),
   validate: (claim, errors) => validateClaimSpec(claim.spec ?? emptySpec, specPath, errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
@@ -196,7 +196,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
     validateChanges(next, old, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       if (!next.metadata.resourceVersion) errors.required('resourceVersion');
@@ -207,7 +207,7 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   warnings: ({ metadata, spec = emptySpec }) => [
     ...(metadata.annotations?.[CLASS_ANNOTATION] === undefined
       ? []
-      : [metadataPath.child('annotations').key(CLASS_ANNOTATION).note('deprecated since v1.8; use "storageClassName" attribute instead')]),
+      : [metadataPath.child('annotations').key(CLASS_ANNOTATION).warning('deprecated since v1.8; use "storageClassName" attribute instead')]),
     ...claimWarnings(spec, specPath),
   ],
   row: ({ metadata, spec = emptySpec, status }, nowMs) => [

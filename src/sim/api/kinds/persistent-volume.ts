@@ -11,7 +11,7 @@ import { subdomainName } from '../validation/names.ts';
 import { hasBadLabels, validateMountOptions, validateVolumeChanges, validateVolumeSpec } from '../validation/persistent-volume.ts';
 import { nodeTermWarnings } from '../validation/pod-warnings.ts';
 import { CLASS_ANNOTATION, storageClassOf } from '../volumes.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const emptySpec: PersistentVolumeSpec = {};
@@ -40,21 +40,21 @@ function warningsOf({ metadata, spec = emptySpec }: PersistentVolume): readonly 
   const annotations = metadataPath.child('annotations');
   const mountOptions = 'volume.beta.kubernetes.io/mount-options';
   if (metadata.annotations?.[CLASS_ANNOTATION] !== undefined)
-    warnings.push(annotations.key(CLASS_ANNOTATION).note('deprecated since v1.8; use "storageClassName" attribute instead'));
+    warnings.push(annotations.key(CLASS_ANNOTATION).warning('deprecated since v1.8; use "storageClassName" attribute instead'));
   if (metadata.annotations?.[mountOptions] !== undefined)
-    warnings.push(annotations.key(mountOptions).note('deprecated since v1.31; use "mountOptions" attribute instead'));
+    warnings.push(annotations.key(mountOptions).warning('deprecated since v1.31; use "mountOptions" attribute instead'));
   if (spec.persistentVolumeReclaimPolicy === 'Recycle') {
     warnings.push(
       specPath
         .child('persistentVolumeReclaimPolicy')
-        .note('The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.'),
+        .warning('The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.'),
     );
   }
   spec.nodeAffinity?.required?.nodeSelectorTerms?.forEach((term, i) =>
     warnings.push(...nodeTermWarnings(term, false, specPath.child('nodeAffinity').child('required').child('nodeSelectorTerms').index(i))),
   );
   for (const [name, text] of deprecatedSources)
-    if (spec[name] !== undefined) warnings.push(specPath.child(name === 'storageos' ? 'storageOS' : name).note(text));
+    if (spec[name] !== undefined) warnings.push(specPath.child(name === 'storageos' ? 'storageOS' : name).warning(text));
   return warnings;
 }
 
@@ -73,7 +73,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
     return change(withPhase, 'spec', defaultSpec);
   },
   prepareForCreate: (volume, ctx) => ({ ...volume, status: { phase: 'Pending', lastPhaseTransitionTime: ctx.now } }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: (volume, errors) => {
     validateVolumeSpec(volume.spec ?? emptySpec, volume.metadata.name ?? '', true, errors);
     validateMountOptions(volume, errors);
@@ -91,7 +91,7 @@ export const persistentVolumeKind = defineKind<PersistentVolume>({
   },
   status: {
     prepareForUpdate: (next, old, ctx) => {
-      const kept = keep(next, old, 'spec');
+      const kept = restoreFields(next, old, 'spec');
       const time = kept.status?.lastPhaseTransitionTime;
       const before = old.status?.lastPhaseTransitionTime;
       const samePhase = kept.status?.phase === old.status?.phase;

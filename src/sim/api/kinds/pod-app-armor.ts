@@ -1,6 +1,6 @@
 // AppArmor profiles in the old annotations, which the server copies into their fields (models applyAppArmorVersionSkew).
 import type { AppArmorProfile, Container, Pod, PodSpec } from '../generated/types.ts';
-import { change, each } from '../defaults/fill.ts';
+import { change, mapItems } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { metadataPath } from '../validation/metadata.ts';
 import { appArmorPrefix } from '../validation/pod.ts';
@@ -34,9 +34,9 @@ export function withAppArmorFields(pod: Pod): Pod {
   };
   return change(pod, 'spec', (spec) =>
     change(
-      change(spec, 'containers', (list) => each(list, withField)),
+      change(spec, 'containers', (list) => mapItems(list, withField)),
       'initContainers',
-      (list) => each(list, withField),
+      (list) => mapItems(list, withField),
     ),
   );
 }
@@ -53,6 +53,6 @@ export function appArmorWarnings(pod: Pod): readonly string[] {
     const profile = profileOf(annotation);
     return profile !== undefined && jsonEqual(profile, own)
       ? []
-      : [annotationsPath.key(key).note('deprecated since v1.30; use the "appArmorProfile" field instead')];
+      : [annotationsPath.key(key).warning('deprecated since v1.30; use the "appArmorProfile" field instead')];
   });
 }

@@ -9,7 +9,7 @@ import { Path } from '../validation/field.ts';
 import { collect, nonNegative, orderedSelector, validateLabelSelector } from '../validation/metadata.ts';
 import { pathSegmentName } from '../validation/names.ts';
 import { validateAtMost100Percent, validateIntOrPercent } from '../validation/workloads.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -56,14 +56,14 @@ export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
       PodDisruptionBudget['status']
     >,
   }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ spec }, errors) => validateSpec(spec ?? {}, false, errors),
   validateUpdate: ({ spec }, old, errors) => {
     const hadBadValues = collect((found) => validateLabelSelector(old.spec?.selector, specPath, found)).length > 0;
     validateSpec(spec ?? {}, hadBadValues, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: ({ status }, _old, errors) => {
       validateConditions(status?.conditions ?? [], statusPath.child('conditions'), errors);
       for (const name of counts) nonNegative(status?.[name], statusPath.child(name), errors);

@@ -11,7 +11,7 @@ import type {
   PodSpec,
   PodStatus,
 } from '../generated/types.ts';
-import { change, each } from '../defaults/fill.ts';
+import { change, mapItems } from '../defaults/fill.ts';
 import { defaultPod } from '../defaults/pod.ts';
 import { qosClass } from '../qos.ts';
 import { schemaName } from '../schema.ts';
@@ -21,7 +21,7 @@ import { validatePodResize } from '../validation/pod-resize.ts';
 import { validatePodStatusUpdate } from '../validation/pod-status.ts';
 import { validatePod } from '../validation/pod.ts';
 import { podWarnings } from '../validation/pod-warnings.ts';
-import { countUp, defineKind, keep, keepMeta } from './define.ts';
+import { bumpGeneration, defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 import { appArmorWarnings, withAppArmorFields } from './pod-app-armor.ts';
 import { podRow } from './pod-row.ts';
 
@@ -61,14 +61,14 @@ function mergeLabelKeys(pod: Pod): Pod {
   };
   const terms = (affinity: PodAffinity): PodAffinity => {
     const preferred = change(affinity, 'preferredDuringSchedulingIgnoredDuringExecution', (list) =>
-      each(list, (weighted) => change(weighted, 'podAffinityTerm', term)),
+      mapItems(list, (weighted) => change(weighted, 'podAffinityTerm', term)),
     );
-    return change(preferred, 'requiredDuringSchedulingIgnoredDuringExecution', (list) => each(list, term));
+    return change(preferred, 'requiredDuringSchedulingIgnoredDuringExecution', (list) => mapItems(list, term));
   };
   return change(pod, 'spec', (spec) => {
     const withAffinity = change(spec, 'affinity', (affinity) => change(change(affinity, 'podAffinity', terms), 'podAntiAffinity', terms));
     return change(withAffinity, 'topologySpreadConstraints', (list) =>
-      each(list, (constraint) => {
+      mapItems(list, (constraint) => {
         const selector = withLabelKeys(constraint.labelSelector, labels, constraint.matchLabelKeys ?? [], 'In');
         return selector === constraint.labelSelector ? constraint : { ...constraint, labelSelector: selector };
       }),
@@ -113,7 +113,7 @@ function metadataForStatus(next: ObjectMeta, old: ObjectMeta): ObjectMeta {
 function prepareStatus(next: Pod, old: Pod): Pod {
   const status = keepObservedGenerations(next.status ?? {}, old.status ?? {});
   const qosClass = status.qosClass ?? old.status?.qosClass;
-  const kept = keep(next, old, 'spec');
+  const kept = restoreFields(next, old, 'spec');
   const metadata = metadataForStatus(next.metadata, old.metadata);
   if (metadata === next.metadata && status === next.status && status.qosClass === qosClass) return kept;
   return extend(kept, { metadata, status: status.qosClass === qosClass ? status : extend(status, { qosClass }) });
@@ -122,7 +122,10 @@ function prepareStatus(next: Pod, old: Pod): Pod {
 function onlyEphemeralContainers(next: Pod, old: Pod): Pod {
   const ephemeralContainers = next.spec?.ephemeralContainers;
   const { ephemeralContainers: _, ...spec } = old.spec ?? ({} as PodSpec);
-  return { ...keepMeta(keep(next, old, 'status'), old), spec: ephemeralContainers === undefined ? spec : { ...spec, ephemeralContainers } };
+  return {
+    ...resetMetaForStatus(restoreFields(next, old, 'status'), old),
+    spec: ephemeralContainers === undefined ? spec : { ...spec, ephemeralContainers },
+  };
 }
 
 /** A resize changes resources and resize policies of the containers that are there; anything else is left for validation to refuse. */
@@ -132,13 +135,15 @@ function onlyResources(next: Pod, old: Pod): Pod {
   if (after.containers.length !== before.containers.length || after.initContainers?.length !== before.initContainers?.length) return next;
   const resources = after.resources === undefined ? {} : { resources: after.resources };
   const { resources: _, ...rest } = before;
-  const spec: PodSpec = { ...rest, ...resources, containers: resized(after.containers, before.containers) };
+  const spec: PodSpec = { ...rest, ...resources, containers: withResizedResources(after.containers, before.containers) };
   const withInit =
-    after.initContainers === undefined ? spec : { ...spec, initContainers: resized(after.initContainers, before.initContainers ?? []) };
-  return { ...keepMeta(keep(next, old, 'status'), old), spec: withInit };
+    after.initContainers === undefined
+      ? spec
+      : { ...spec, initContainers: withResizedResources(after.initContainers, before.initContainers ?? []) };
+  return { ...resetMetaForStatus(restoreFields(next, old, 'status'), old), spec: withInit };
 }
 
-function resized(next: readonly Container[], old: readonly Container[]): readonly Container[] {
+function withResizedResources(next: readonly Container[], old: readonly Container[]): readonly Container[] {
   if (next.some((container, i) => container.name !== old[i]?.name)) return next;
   return old.map((container, i) => {
     const { resizePolicy: _, ...rest } = container;
@@ -148,7 +153,7 @@ function resized(next: readonly Container[], old: readonly Container[]): readonl
   });
 }
 
-const finished: Readonly<Record<string, { readonly reason: string; readonly message: string } | undefined>> = {
+const terminalPhases: Readonly<Record<string, { readonly reason: string; readonly message: string } | undefined>> = {
   Succeeded: { reason: 'Succeeded', message: 'The pod has completed successfully.' },
   Failed: { reason: 'Failed', message: 'The pod failed.' },
 };
@@ -176,16 +181,16 @@ export const podKind = defineKind<Pod>({
   defaults: (pod, stored) => withBothAddresses(pod.spec === stored?.spec ? pod : defaultPod(pod)),
   prepareForCreate: (pod, ctx) =>
     withAppArmorFields(mergeLabelKeys({ ...pod, status: startingStatus(pod.spec ?? { containers: [] }, ctx.now) })),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: validatePod,
   validateUpdate: validatePodUpdate,
   status: { prepareForUpdate: prepareStatus, validateUpdate: validatePodStatusUpdate },
   writeSubresources: {
     ephemeralcontainers: {
-      prepareForUpdate: (next, old) => countUp(onlyEphemeralContainers(next, old), old, ['spec']),
+      prepareForUpdate: (next, old) => bumpGeneration(onlyEphemeralContainers(next, old), old, ['spec']),
       validateUpdate: validateEphemeralContainersUpdate,
     },
-    resize: { prepareForUpdate: (next, old) => countUp(onlyResources(next, old), old, ['spec']), validateUpdate: validatePodResize },
+    resize: { prepareForUpdate: (next, old) => bumpGeneration(onlyResources(next, old), old, ['spec']), validateUpdate: validatePodResize },
   },
   gracePeriodSeconds: (pod, requested) => {
     const ended = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
@@ -214,5 +219,5 @@ export const podKind = defineKind<Pod>({
     'status.nominatedNodeName': pod.status?.nominatedNodeName ?? '',
   }),
   row: podRow,
-  rowCondition: (pod) => finished[pod.status?.phase ?? ''],
+  rowCondition: (pod) => terminalPhases[pod.status?.phase ?? ''],
 });

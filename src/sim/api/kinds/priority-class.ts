@@ -36,7 +36,7 @@ export const priorityClassKind = defineKind<PriorityClass>({
   schema: schemaName('scheduling.v1', 'PriorityClass'),
   generation: [],
   nameRule: subdomainName,
-  refusesDeletion: (name) =>
+  deletionForbiddenReason: (name) =>
     name === 'system-node-critical' || name === 'system-cluster-critical'
       ? 'this is a system priority class and cannot be deleted'
       : undefined,

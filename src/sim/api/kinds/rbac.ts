@@ -1,6 +1,6 @@
 // Roles and their bindings (models pkg/apis/rbac/validation and pkg/registry/rbac).
 import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject } from '../generated/types.ts';
-import { change, each } from '../defaults/fill.ts';
+import { change, mapItems } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import type { Cell } from '../kind.ts';
 import { age } from '../printing.ts';
@@ -84,11 +84,11 @@ function defaultSubject(subject: Subject): Subject {
 
 function defaultBinding<T extends RoleBinding | ClusterRoleBinding>(binding: T): T {
   const withGroup = binding.roleRef.apiGroup ? binding : { ...binding, roleRef: { ...binding.roleRef, apiGroup: group } };
-  return change(withGroup as RoleBinding, 'subjects', (subjects) => each(subjects, defaultSubject)) as T;
+  return change(withGroup as RoleBinding, 'subjects', (subjects) => mapItems(subjects, defaultSubject)) as T;
 }
 
 function bindingRow({ metadata, roleRef, subjects = [] }: RoleBinding | ClusterRoleBinding, nowMs: number): readonly Cell[] {
-  const names = (kind: string): string =>
+  const subjectNames = (kind: string): string =>
     subjects
       .filter((subject) => subject.kind === kind)
       .map(({ namespace = '', name }) => (kind === 'ServiceAccount' ? `${namespace}/${name}` : name))
@@ -97,9 +97,9 @@ function bindingRow({ metadata, roleRef, subjects = [] }: RoleBinding | ClusterR
     metadata.name ?? '',
     `${roleRef.kind}/${roleRef.name}`,
     age(metadata.creationTimestamp, nowMs),
-    names('User'),
-    names('Group'),
-    names('ServiceAccount'),
+    subjectNames('User'),
+    subjectNames('Group'),
+    subjectNames('ServiceAccount'),
   ];
 }
 

@@ -11,7 +11,7 @@ import { immutable, nonNegative, orderedSelector } from '../validation/metadata.
 import { subdomainName } from '../validation/names.ts';
 import type { Counts } from '../validation/workloads.ts';
 import { workloadWarnings, selectorText, validateCounts, validateNotAbove, validateSelectedTemplate } from '../validation/workloads.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -47,7 +47,7 @@ export const replicaSetKind = defineKind<ReplicaSet>({
   nameRule: subdomainName,
   defaults: (set) => change(set, 'spec', (spec) => change(fill(spec, { replicas: 1 }), 'template', defaultPodTemplate)),
   prepareForCreate: (set) => ({ ...set, status: { replicas: 0 } }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: (set, errors) => validateSpec(set.spec, errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
@@ -55,7 +55,7 @@ export const replicaSetKind = defineKind<ReplicaSet>({
     immutable(next.spec?.selector, old.spec?.selector, specPath.child('selector'), errors, orderedSelector(next.spec?.selector));
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       validateReplicaCounts({ ...next.status }, counts, errors);

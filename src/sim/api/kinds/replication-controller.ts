@@ -12,8 +12,8 @@ import { Path } from '../validation/field.ts';
 import { nonNegative } from '../validation/metadata.ts';
 import { maxBytesMessage, maxLengthMessage, subdomainName } from '../validation/names.ts';
 import { validatePodTemplateSpec } from '../validation/pod.ts';
-import { workloadWarnings, validateLastingTemplate } from '../validation/workloads.ts';
-import { defineKind, keep } from './define.ts';
+import { workloadWarnings, validateLongRunningTemplate } from '../validation/workloads.ts';
+import { defineKind, restoreFields } from './define.ts';
 import { validateReplicaCounts } from './replica-set.ts';
 
 const specPath = new Path('spec');
@@ -49,7 +49,7 @@ function validateSpec(spec: ReplicationControllerSpec, errors: Errors): void {
     );
   }
   validatePodTemplateSpec(template, templatePath, errors);
-  validateLastingTemplate(template, 'ReplicationController', templatePath, errors);
+  validateLongRunningTemplate(template, 'ReplicationController', templatePath, errors);
 }
 
 const counts = ['replicas', 'fullyLabeledReplicas', 'readyReplicas', 'availableReplicas', 'observedGeneration'];
@@ -72,14 +72,14 @@ export const replicationControllerKind = defineKind<ReplicationController>({
   defaults: (controller) =>
     defaultLabels(change(controller, 'spec', (spec) => change(fill(spec, { replicas: 1 }), 'template', defaultPodTemplate))),
   prepareForCreate: (controller) => ({ ...controller, status: { replicas: 0 } }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: (controller, errors) => validateSpec(controller.spec ?? {}, errors),
   validateUpdate: (next, _old, errors, checks) => {
     checks.metadata();
     validateSpec(next.spec ?? {}, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       validateReplicaCounts({ ...next.status }, counts, errors);

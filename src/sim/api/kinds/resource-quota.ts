@@ -11,7 +11,7 @@ import { Path } from '../validation/field.ts';
 import { fieldImmutable } from '../validation/metadata.ts';
 import { subdomainName } from '../validation/names.ts';
 import { isQuotaResource, validateResourceAmount, validateResourceName } from '../validation/resources.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 type ResourceList = Readonly<Record<string, QuantityText>>;
 
@@ -41,15 +41,15 @@ function validateList(list: ResourceList | undefined, path: Path, errors: Errors
   }
 }
 
-function suits(scope: string, resource: string): boolean {
+function scopeSupports(scope: string, resource: string): boolean {
   if (scope === 'BestEffort') return resource === 'pods';
   if (scope === 'VolumeAttributesClass') return claimResources.includes(resource);
   return !scopes.has(scope) || podResources.includes(resource);
 }
 
 /** Lists the quota's resources that the scope does not support. */
-function unsuited(spec: ResourceQuotaSpec, scope: string): readonly string[] {
-  return Object.keys(spec.hard ?? {}).filter((name) => isQuotaResource(name) && !suits(scope, name));
+function unsupportedResources(spec: ResourceQuotaSpec, scope: string): readonly string[] {
+  return Object.keys(spec.hard ?? {}).filter((name) => isQuotaResource(name) && !scopeSupports(scope, name));
 }
 
 function hasConflict(names: readonly string[]): number {
@@ -64,7 +64,7 @@ function validateScopes(spec: ResourceQuotaSpec, errors: Errors): void {
   const path = specPath.child('scopes');
   for (const scope of list) {
     if (!scopes.has(scope)) errors.invalid(path, list, 'unsupported scope');
-    for (const _ of unsuited(spec, scope)) errors.invalid(path, list, 'unsupported scope applied to resource');
+    for (const _ of unsupportedResources(spec, scope)) errors.invalid(path, list, 'unsupported scope applied to resource');
   }
   for (let i = hasConflict(list); i > 0; i--) errors.invalid(path, list, 'conflicting scopes');
 }
@@ -99,7 +99,7 @@ function validateScopeSelector(spec: ResourceQuotaSpec, errors: Errors): void {
   };
   for (const requirement of expressions) {
     if (!scopes.has(requirement.scopeName)) errors.invalid(path.child('scopeName'), requirement.scopeName, 'unsupported scope');
-    for (const _ of unsuited(spec, requirement.scopeName)) errors.invalid(path, shown, 'unsupported scope applied to resource');
+    for (const _ of unsupportedResources(spec, requirement.scopeName)) errors.invalid(path, shown, 'unsupported scope applied to resource');
     validateRequirement(requirement, path, errors);
   }
   for (let i = hasConflict(expressions.map(({ scopeName }) => scopeName)); i > 0; i--)
@@ -138,7 +138,7 @@ function usage({ status }: ResourceQuota, ofLimits: boolean): string {
     .join(', ');
 }
 
-function rounded(list: ResourceList): ResourceList {
+function roundAmounts(list: ResourceList): ResourceList {
   return roundResources({ limits: list }).limits ?? list;
 }
 
@@ -154,12 +154,12 @@ export const resourceQuotaKind = defineKind<ResourceQuota>({
   nameRule: subdomainName,
   defaults: (quota) =>
     change(
-      change(quota, 'spec', (spec) => change(spec, 'hard', rounded)),
+      change(quota, 'spec', (spec) => change(spec, 'hard', roundAmounts)),
       'status',
-      (status) => change(change(status, 'hard', rounded), 'used', rounded),
+      (status) => change(change(status, 'hard', roundAmounts), 'used', roundAmounts),
     ),
   prepareForCreate: (quota) => ({ ...quota, status: {} }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: (quota, errors) => {
     validateSpec(quota.spec ?? {}, errors);
     validateStatus(quota, errors);
@@ -172,7 +172,7 @@ export const resourceQuotaKind = defineKind<ResourceQuota>({
     if (after !== before) errors.invalid(specPath.child('scopes'), next.spec?.scopes ?? null, fieldImmutable);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, _old, errors, checks) => {
       checks.metadata();
       if (!next.metadata.resourceVersion) errors.required('resourceVersion');

@@ -58,7 +58,7 @@ export const runtimeClassKind = defineKind<RuntimeClass>({
   warnings: ({ scheduling }) =>
     Object.keys(scheduling?.nodeSelector ?? {}).flatMap((key) => {
       const message = deprecatedNodeLabel(key);
-      return message === undefined ? [] : [schedulingPath.child('nodeSelector').note(message)];
+      return message === undefined ? [] : [schedulingPath.child('nodeSelector').warning(message)];
     }),
   row: ({ metadata, handler }, nowMs) => [metadata.name ?? '', handler, age(metadata.creationTimestamp, nowMs)],
 });

@@ -10,7 +10,7 @@ import { Path } from '../validation/field.ts';
 import { immutable } from '../validation/metadata.ts';
 import { configMapKey, subdomainName } from '../validation/names.ts';
 import { decodeUtf8, encodeUtf8 } from '../utf8.ts';
-import { frozenParts } from './config-map.ts';
+import { validateImmutableData } from './config-map.ts';
 import { defineKind } from './define.ts';
 
 const maxDataBytes = 1024 * 1024;
@@ -114,7 +114,7 @@ export const secretKind = defineKind<Secret>({
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
     immutable(next.type ?? '', old.type ?? '', new Path('type'), errors);
-    frozenParts(next, old, ['data'], errors);
+    validateImmutableData(next, old, ['data'], errors);
     checks.all();
   },
   warnings: tlsWarnings,

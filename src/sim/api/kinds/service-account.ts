@@ -1,6 +1,6 @@
 // ServiceAccounts (models pkg/registry/core/serviceaccount).
 import type { ServiceAccount } from '../generated/types.ts';
-import { each } from '../defaults/fill.ts';
+import { mapItems } from '../defaults/fill.ts';
 import { age } from '../printing.ts';
 import { schemaName } from '../schema.ts';
 import { subdomainName } from '../validation/names.ts';
@@ -12,7 +12,7 @@ const mountableWarning = `metadata.annotations[${mountableAnnotation}]: deprecat
 /** Keeps only the names in secret references. */
 function namesOnly(account: ServiceAccount): ServiceAccount {
   if (account.secrets === undefined) return account;
-  const secrets = each(account.secrets, (secret) =>
+  const secrets = mapItems(account.secrets, (secret) =>
     Object.keys(secret).every((key) => key === 'name') ? secret : secret.name ? { name: secret.name } : {},
   );
   return secrets === account.secrets ? account : { ...account, secrets };

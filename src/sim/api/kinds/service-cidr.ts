@@ -8,7 +8,7 @@ import { isIpv4, parseCidr, validateCidr, validateIp } from '../validation/ip.ts
 import { collect, fieldImmutable, immutable } from '../validation/metadata.ts';
 import type { NameRule } from '../validation/names.ts';
 import { dns1123Subdomain, pathSegmentName, subdomainName } from '../validation/names.ts';
-import { defineKind, keep, keepMeta } from './define.ts';
+import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const rangesPath = new Path('spec').child('cidrs');
 const parentPath = new Path('spec').child('parentRef');
@@ -52,14 +52,14 @@ export const serviceCidrKind = defineKind<ServiceCIDR>({
   schema: schemaName('networking.v1', 'ServiceCIDR'),
   nameRule: subdomainName,
   prepareForCreate: (item) => ({ ...item, status: {} }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ spec }, errors) => validateRanges(spec?.cidrs ?? [], errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
     validateRangeChanges(next.spec?.cidrs ?? [], old.spec?.cidrs ?? [], errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keepMeta(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
     validateUpdate: (_next, _old, _errors, checks) => checks.metadata(),
   },
   row: ({ metadata, spec }, nowMs) => [metadata.name ?? '', (spec?.cidrs ?? []).join(','), age(metadata.creationTimestamp, nowMs)],

@@ -1,6 +1,6 @@
 // Services (models pkg/registry/core/service). Cluster IPs and node ports are given out by the server.
 import type { Service, ServicePort, ServiceSpec } from '../generated/types.ts';
-import { change, each, fill, without } from '../defaults/fill.ts';
+import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { age, formatLabels } from '../printing.ts';
 import { schemaName } from '../schema.ts';
@@ -9,7 +9,7 @@ import { cidrWarnings, ipWarnings } from '../validation/ip.ts';
 import { ingressPath, validateServiceAddresses } from '../validation/load-balancer.ts';
 import { labelName } from '../validation/names.ts';
 import { isExternallyAccessible, needsHealthCheck, validateService, validateServiceChanges } from '../validation/service.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const affinitySeconds = 10_800;
@@ -22,7 +22,7 @@ function defaultPort(port: ServicePort): ServicePort {
 
 function defaultAffinity(before: ServiceSpec): ServiceSpec {
   const spec = before.sessionAffinity ? before : { ...before, sessionAffinity: 'None' as const };
-  if (spec.sessionAffinity === 'None') return without(spec, 'sessionAffinityConfig');
+  if (spec.sessionAffinity === 'None') return omitField(spec, 'sessionAffinityConfig');
   if (spec.sessionAffinity !== 'ClientIP' || spec.sessionAffinityConfig?.clientIP?.timeoutSeconds !== undefined) return spec;
   return { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: affinitySeconds } } };
 }
@@ -30,7 +30,7 @@ function defaultAffinity(before: ServiceSpec): ServiceSpec {
 function defaultSpec(before: ServiceSpec): ServiceSpec {
   let spec = defaultAffinity(before);
   if (!spec.type) spec = { ...spec, type: 'ClusterIP' };
-  spec = change(spec, 'ports', (ports) => each(ports, defaultPort));
+  spec = change(spec, 'ports', (ports) => mapItems(ports, defaultPort));
   if (isExternallyAccessible(spec) && !spec.externalTrafficPolicy) spec = { ...spec, externalTrafficPolicy: 'Cluster' };
   if (spec.type === 'NodePort' || spec.type === 'LoadBalancer' || spec.type === 'ClusterIP')
     spec = fill(spec, { internalTrafficPolicy: 'Cluster' });
@@ -42,7 +42,7 @@ function defaultService(before: Service): Service {
   if (service.spec?.type !== 'LoadBalancer') return service;
   return change(service, 'status', (status) =>
     change(status, 'loadBalancer', (balancer) =>
-      change(balancer, 'ingress', (list) => each(list, (ingress) => (ingress.ip ? fill(ingress, { ipMode: 'VIP' }) : ingress))),
+      change(balancer, 'ingress', (list) => mapItems(list, (ingress) => (ingress.ip ? fill(ingress, { ipMode: 'VIP' }) : ingress))),
     ),
   );
 }
@@ -60,33 +60,33 @@ function withoutOldFields(before: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let spec = before;
   if (old.type !== 'ExternalName' && spec.type === 'ExternalName') {
     if ((spec.clusterIP ?? '') === (old.clusterIP ?? '') && jsonEqual(spec.clusterIPs ?? [], old.clusterIPs ?? []))
-      spec = without(without(spec, 'clusterIP'), 'clusterIPs');
-    if (jsonEqual(spec.ipFamilies, old.ipFamilies)) spec = without(spec, 'ipFamilies');
-    if (spec.ipFamilyPolicy === old.ipFamilyPolicy) spec = without(spec, 'ipFamilyPolicy');
+      spec = omitField(omitField(spec, 'clusterIP'), 'clusterIPs');
+    if (jsonEqual(spec.ipFamilies, old.ipFamilies)) spec = omitField(spec, 'ipFamilies');
+    if (spec.ipFamilyPolicy === old.ipFamilyPolicy) spec = omitField(spec, 'ipFamilyPolicy');
   }
   const oldPorts = nodePorts(old);
   if (usesNodePorts(old) && !usesNodePorts(spec) && nodePorts(spec).every((port) => oldPorts.includes(port))) {
-    spec = change(spec, 'ports', (ports) => each(ports, (port) => without(port, 'nodePort')));
+    spec = change(spec, 'ports', (ports) => mapItems(ports, (port) => omitField(port, 'nodePort')));
   }
   if (needsHealthCheck(old) && !needsHealthCheck(spec) && spec.healthCheckNodePort === old.healthCheckNodePort)
-    spec = without(spec, 'healthCheckNodePort');
+    spec = omitField(spec, 'healthCheckNodePort');
   if (old.type === 'LoadBalancer' && spec.type !== 'LoadBalancer') {
-    if (spec.allocateLoadBalancerNodePorts === old.allocateLoadBalancerNodePorts) spec = without(spec, 'allocateLoadBalancerNodePorts');
-    if (spec.loadBalancerClass === old.loadBalancerClass) spec = without(spec, 'loadBalancerClass');
+    if (spec.allocateLoadBalancerNodePorts === old.allocateLoadBalancerNodePorts) spec = omitField(spec, 'allocateLoadBalancerNodePorts');
+    if (spec.loadBalancerClass === old.loadBalancerClass) spec = omitField(spec, 'loadBalancerClass');
   }
   if (isExternallyAccessible(old) && !isExternallyAccessible(spec) && spec.externalTrafficPolicy === old.externalTrafficPolicy)
-    spec = without(spec, 'externalTrafficPolicy');
+    spec = omitField(spec, 'externalTrafficPolicy');
   return spec;
 }
 
 /** Drops internalTrafficPolicy from ExternalName Services, where it was once defaulted but has no meaning. */
 function withoutInternalPolicy(service: Service): Service {
-  return service.spec?.type === 'ExternalName' ? change(service, 'spec', (spec) => without(spec, 'internalTrafficPolicy')) : service;
+  return service.spec?.type === 'ExternalName' ? change(service, 'spec', (spec) => omitField(spec, 'internalTrafficPolicy')) : service;
 }
 
 function prepareForUpdate(before: Service, old: Service): Service {
   const next = withoutInternalPolicy(before);
-  const kept = change(keep(next, old, 'status'), 'spec', (spec) => withoutOldFields(spec, old.spec ?? emptySpec));
+  const kept = change(restoreFields(next, old, 'status'), 'spec', (spec) => withoutOldFields(spec, old.spec ?? emptySpec));
   return kept.spec?.type === 'LoadBalancer' || kept.status?.loadBalancer?.ingress === undefined
     ? kept
     : { ...kept, status: { ...kept.status, loadBalancer: {} } };
@@ -171,7 +171,7 @@ export const serviceKind = defineKind<Service>({
     validateService(next, old, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, old, errors, checks) => {
       checks.metadata();
       const addresses = next.status?.loadBalancer?.ingress ?? [];

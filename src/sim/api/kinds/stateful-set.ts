@@ -7,7 +7,7 @@ import type {
   StatefulSetStatus,
   Volume,
 } from '../generated/types.ts';
-import { change, each, fill, without } from '../defaults/fill.ts';
+import { change, mapItems, fill, omitField } from '../defaults/fill.ts';
 import { defaultClaimSpec, defaultPodTemplate } from '../defaults/pod.ts';
 import { internalForm } from '../internal-form.ts';
 import { jsonEqual } from '../json-equal.ts';
@@ -28,13 +28,13 @@ import {
   validateCollisionCount,
   validateCounts,
   validateIntOrPercent,
-  validateLastingTemplate,
+  validateLongRunningTemplate,
   validateNotAbove,
   validateRequiredSelector,
   validateTemplateLabels,
 } from '../validation/workloads.ts';
 import { collect } from '../validation/metadata.ts';
-import { defineKind, keep } from './define.ts';
+import { defineKind, restoreFields } from './define.ts';
 
 const specPath = new Path('spec');
 const statusPath = new Path('status');
@@ -63,14 +63,14 @@ function defaultSpec(before: StatefulSetSpec): StatefulSetSpec {
   });
   spec = change(spec, 'updateStrategy', defaultStrategy);
   spec = change(spec, 'persistentVolumeClaimRetentionPolicy', (policy) => fill(policy, { whenDeleted: 'Retain', whenScaled: 'Retain' }));
-  spec = change(spec, 'volumeClaimTemplates', (claims) => each(claims, defaultClaim));
+  spec = change(spec, 'volumeClaimTemplates', (claims) => mapItems(claims, defaultClaim));
   return change(spec, 'template', defaultPodTemplate);
 }
 
 /** maxUnavailable belongs to a feature that is off. */
 function withoutMaxUnavailable(set: StatefulSet): StatefulSet {
   return change(set, 'spec', (spec) =>
-    change(spec, 'updateStrategy', (strategy) => change(strategy, 'rollingUpdate', (rolling) => without(rolling, 'maxUnavailable'))),
+    change(spec, 'updateStrategy', (strategy) => change(strategy, 'rollingUpdate', (rolling) => omitField(rolling, 'maxUnavailable'))),
   );
 }
 
@@ -104,7 +104,7 @@ function validateStrategy(spec: StatefulSetSpec, errors: Errors): void {
   }
 }
 
-const validated = new WeakMap<StatefulSetSpec, PodTemplateSpec>();
+const validatedTemplates = new WeakMap<StatefulSetSpec, PodTemplateSpec>();
 
 /** Returns the template as the controller will complete it, with claim volumes and a hostname. */
 function templateAsRun(spec: StatefulSetSpec): PodTemplateSpec {
@@ -112,14 +112,14 @@ function templateAsRun(spec: StatefulSetSpec): PodTemplateSpec {
   const pod = template?.spec;
   const claims = spec.volumeClaimTemplates ?? [];
   if (template === undefined || pod === undefined || (!pod.subdomain && !pod.hostname && claims.length === 0)) return template ?? {};
-  const known = validated.get(spec);
+  const known = validatedTemplates.get(spec);
   if (known !== undefined) return known;
   const { subdomain: _, hostname: __, ...rest } = pod;
   const names = new Set(claims.map(({ metadata }) => metadata.name ?? ''));
   const added: readonly Volume[] = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
   const kept = (rest.volumes ?? []).filter(({ name }) => !names.has(name));
   const changed = { ...template, spec: claims.length === 0 ? rest : { ...rest, volumes: [...added, ...kept] } };
-  validated.set(spec, changed);
+  validatedTemplates.set(spec, changed);
   return changed;
 }
 
@@ -162,7 +162,7 @@ function validateSpec(spec: StatefulSetSpec, rules: Rules, errors: Errors): void
   validateRequiredSelector(spec.selector, 'statefulset', specPath.child('selector'), errors);
   if (isUsableSelector(spec.selector)) validateTemplate(spec, rules, errors);
   else errors.invalid(specPath.child('selector'), orderedSelector(spec.selector), '');
-  validateLastingTemplate(spec.template ?? {}, 'StatefulSet', templatePath, errors);
+  validateLongRunningTemplate(spec.template ?? {}, 'StatefulSet', templatePath, errors);
 }
 
 const changeable = [
@@ -174,7 +174,7 @@ const changeable = [
   'revisionHistoryLimit',
   'persistentVolumeClaimRetentionPolicy',
 ] as const;
-const others =
+const forbiddenUpdateMessage =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 const emptySpec = {} as StatefulSetSpec;
 const counts = [
@@ -209,7 +209,7 @@ export const statefulSetKind = defineKind<StatefulSet>({
   nameRule: labelName,
   defaults: (set) => change(set, 'spec', defaultSpec),
   prepareForCreate: (set) => ({ ...withoutMaxUnavailable(set), status: { replicas: 0, availableReplicas: 0 } }),
-  prepareForUpdate: (next, old) => keep(withoutMaxUnavailable(next), old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(withoutMaxUnavailable(next), old, 'status'),
   validate: (set, errors) => validateSpec(set.spec ?? emptySpec, { isUpdate: false, skipTemplate: false }, errors),
   validateUpdate: (next, old, errors, checks) => {
     checks.metadata();
@@ -217,10 +217,10 @@ export const statefulSetKind = defineKind<StatefulSet>({
     const before = old.spec ?? emptySpec;
     const oldProblems = collect((found) => validateSpec(before, { isUpdate: true, skipTemplate: false }, found));
     validateSpec(after, { isUpdate: true, skipTemplate: oldProblems.length > 0 }, errors);
-    if (!jsonEqual(keep(after, before, ...changeable), before)) errors.forbidden(specPath, others);
+    if (!jsonEqual(restoreFields(after, before, ...changeable), before)) errors.forbidden(specPath, forbiddenUpdateMessage);
   },
   status: {
-    prepareForUpdate: (next, old) => keep(next, old, 'spec'),
+    prepareForUpdate: (next, old) => restoreFields(next, old, 'spec'),
     validateUpdate: (next, old, errors, checks) => {
       validateStatus(next.status, errors);
       checks.metadata();

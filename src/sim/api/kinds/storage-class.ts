@@ -102,7 +102,7 @@ export const storageClassKind = defineKind<StorageClass>({
         const message = deprecatedNodeLabel(key);
         return message === undefined
           ? []
-          : [new Path('allowedTopologies').index(i).child('matchLabelExpressions').index(j).child('key').note(message)];
+          : [new Path('allowedTopologies').index(i).child('matchLabelExpressions').index(j).child('key').warning(message)];
       }),
     ),
   row: (sc, nowMs) => [

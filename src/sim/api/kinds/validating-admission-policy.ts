@@ -1,5 +1,5 @@
 // Admission policies in CEL, and what binds them to resources and parameters (models pkg/registry/admissionregistration).
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import type {
   LabelSelector,
   MatchResources,
@@ -15,14 +15,14 @@ import { validateBinding, validatePolicy } from '../validation/admission-policie
 import { validateConditions } from '../validation/conditions.ts';
 import { Path } from '../validation/field.ts';
 import { subdomainName } from '../validation/names.ts';
-import { defineKind, keep, keepMeta } from './define.ts';
+import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const group = 'admissionregistration.k8s.io';
 const statusPath = new Path('status');
 
 export function defaultMatch(match: MatchResources): MatchResources {
   const rules = (all: readonly NamedRuleWithOperations[]): readonly NamedRuleWithOperations[] =>
-    each(all, (rule) => fill(rule, { scope: '*' }));
+    mapItems(all, (rule) => fill(rule, { scope: '*' }));
   const filled = fill(match, { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} });
   return change(change(filled, 'resourceRules', rules), 'excludeResourceRules', rules);
 }
@@ -61,14 +61,14 @@ export const validatingAdmissionPolicyKind = defineKind<ValidatingAdmissionPolic
     return change(filled, 'spec', (spec) => change(fill(spec, { failurePolicy: 'Fail' }), 'matchConstraints', defaultMatch));
   },
   prepareForCreate: (policy) => ({ ...policy, status: {} }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: ({ metadata, spec = {} }, errors) => validatePolicy(metadata.name ?? '', spec, undefined, errors),
   validateUpdate: ({ metadata, spec = {} }, old, errors, checks) => {
     checks.names();
     validatePolicy(metadata.name ?? '', spec, old.spec, errors);
   },
   status: {
-    prepareForUpdate: (next, old) => keepMeta(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
     validateUpdate: ({ status }, _old, errors) => {
       status?.typeChecking?.expressionWarnings?.forEach(({ fieldRef, warning }, i) => {
         const at = statusPath.child('typeChecking').child('expressionWarnings').index(i);

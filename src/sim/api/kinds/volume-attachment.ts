@@ -8,7 +8,7 @@ import { byteLength, Path } from '../validation/field.ts';
 import { immutable } from '../validation/metadata.ts';
 import { dns1123Subdomain, rangeMessage, subdomainName } from '../validation/names.ts';
 import { validateInlineVolumeSpec } from '../validation/persistent-volume.ts';
-import { defineKind, keep, keepMeta } from './define.ts';
+import { defineKind, restoreFields, resetMetaForStatus } from './define.ts';
 
 const maxMetadataBytes = 256 * 1024;
 const maxMessageBytes = 1024;
@@ -44,7 +44,7 @@ function validateAttachment(attachment: VolumeAttachment, errors: Errors): void 
 }
 
 /** The spec as the error prints it. */
-function shownSpec(attachment: VolumeAttachment): unknown {
+function specForError(attachment: VolumeAttachment): unknown {
   const { spec } = attachment;
   return {
     Attacher: spec?.attacher ?? '',
@@ -64,17 +64,17 @@ export const volumeAttachmentKind = defineKind<VolumeAttachment>({
   unconditionalUpdate: false,
   nameRule: subdomainName,
   prepareForCreate: (attachment) => ({ ...attachment, status: { attached: false } }),
-  prepareForUpdate: (next, old) => keep(next, old, 'status'),
+  prepareForUpdate: (next, old) => restoreFields(next, old, 'status'),
   validate: validateAttachment,
   validateUpdate: (next, old, errors, checks) => {
     checks.all();
-    immutable(next.spec, old.spec, specPath, errors, shownSpec(next));
+    immutable(next.spec, old.spec, specPath, errors, specForError(next));
   },
   status: {
-    prepareForUpdate: (next, old) => keepMeta(keep(next, old, 'spec'), old),
+    prepareForUpdate: (next, old) => resetMetaForStatus(restoreFields(next, old, 'spec'), old),
     validateUpdate: (next, old, errors, checks) => {
       checks.all();
-      immutable(next.spec, old.spec, specPath, errors, shownSpec(next));
+      immutable(next.spec, old.spec, specPath, errors, specForError(next));
     },
   },
   row: (attachment, nowMs) => [

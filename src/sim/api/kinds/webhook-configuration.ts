@@ -1,5 +1,5 @@
 // Admission webhook configurations (models pkg/registry/admissionregistration).
-import { change, each, fill } from '../defaults/fill.ts';
+import { change, mapItems, fill } from '../defaults/fill.ts';
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
@@ -21,7 +21,7 @@ function defaultWebhook<T extends MutatingWebhook | ValidatingWebhook>(webhook: 
     objectSelector: {},
     timeoutSeconds: 10,
   });
-  const ruled = change(filled, 'rules', (rules) => each(rules, (rule) => fill(rule, { scope: '*' })));
+  const ruled = change(filled, 'rules', (rules) => mapItems(rules, (rule) => fill(rule, { scope: '*' })));
   return change(ruled, 'clientConfig', (client) => change(client, 'service', (service) => fill(service, { port: 443 }))) as T;
 }
 
@@ -41,7 +41,7 @@ function kindOf<T extends Configuration>(kind: T['kind'], plural: string, defaul
     nameRule: subdomainName,
     defaults: (configuration) =>
       change(configuration as MutatingWebhookConfiguration, 'webhooks', (webhooks) =>
-        each(webhooks, (webhook) => defaultOwn(defaultWebhook(webhook))),
+        mapItems(webhooks, (webhook) => defaultOwn(defaultWebhook(webhook))),
       ),
     validate: ({ webhooks = [] }, errors) => validateWebhooks(webhooks, undefined, errors),
     validateUpdate: ({ webhooks = [] }, old, errors, checks) => {

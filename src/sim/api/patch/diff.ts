@@ -159,8 +159,8 @@ function diffScalarList(
   patch: Record<string, Json>,
   options: DiffOptions,
 ): void {
-  const added = options.ignoreChangesAndAdditions ? [] : sortScalars(surplus(after, before));
-  const deleted = options.ignoreDeletions ? [] : deduplicateScalars([...sortScalars(surplus(before, after))]);
+  const added = options.ignoreChangesAndAdditions ? [] : sortScalars(subtractItems(after, before));
+  const deleted = options.ignoreDeletions ? [] : deduplicateScalars([...sortScalars(subtractItems(before, after))]);
   if (added.length > 0) setMember(patch, key, sortByOrder(added, after, ''));
   if (deleted.length > 0) patch[`${deleteListPrefix}/${key}`] = deleted;
   const changed = (!options.ignoreDeletions && deleted.length > 0) || (!options.ignoreChangesAndAdditions && !jsonEqual(before, after));
@@ -168,7 +168,7 @@ function diffScalarList(
 }
 
 /** The items that the first list has more often than the second. */
-function surplus(items: readonly Json[], others: readonly Json[]): Json[] {
+function subtractItems(items: readonly Json[], others: readonly Json[]): Json[] {
   const rest = [...others];
   return items.filter((item) => {
     const at = rest.indexOf(item);

@@ -33,7 +33,7 @@ function mergeObjects(document: JsonObject, patch: JsonObject): JsonObject {
 
 /** Removes null members at any depth, but keeps nulls in lists. Unchanged parts are shared. */
 export function withoutNulls(value: Json): Json {
-  if (typeof value !== 'object' || value === null || !needsCleaning(value, isNull)) return value;
+  if (typeof value !== 'object' || value === null || !containsUnwanted(value, isNull)) return value;
   if (Array.isArray(value)) return value.map((item: Json) => withoutNulls(item));
   if (!isObject(value)) return value;
   const out: Record<string, Json> = {};
@@ -49,13 +49,14 @@ function isNull(_: string, value: Json): boolean {
 }
 
 /** Whether a value contains an unwanted member at any depth. A value without one can be shared. */
-export function needsCleaning(value: Json, unwanted: (key: string, member: Json) => boolean): boolean {
-  if (Array.isArray(value)) return value.some((item: Json) => typeof item === 'object' && item !== null && needsCleaning(item, unwanted));
+export function containsUnwanted(value: Json, unwanted: (key: string, member: Json) => boolean): boolean {
+  if (Array.isArray(value))
+    return value.some((item: Json) => typeof item === 'object' && item !== null && containsUnwanted(item, unwanted));
   if (!isObject(value)) return false;
   for (const key in value) {
     const member = value[key];
     if (member === undefined || unwanted(key, member)) return true;
-    if (typeof member === 'object' && member !== null && needsCleaning(member, unwanted)) return true;
+    if (typeof member === 'object' && member !== null && containsUnwanted(member, unwanted)) return true;
   }
   return false;
 }

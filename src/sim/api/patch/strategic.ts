@@ -7,7 +7,7 @@ import { goValue } from '../../../go/format.ts';
 import { setMember } from '../../../go/json.ts';
 import { jsonEqual } from '../json-equal.ts';
 import { PatchError } from './error.ts';
-import { needsCleaning, withoutNulls } from './merge.ts';
+import { containsUnwanted, withoutNulls } from './merge.ts';
 import type { Field, Schema } from '../schema.ts';
 import {
   badType,
@@ -66,8 +66,8 @@ export function patchMeta(
 
 export function mergeMap(originalMap: JsonObject, patchMap: JsonObject, schema: Schema | undefined, options: MergeOptions): JsonObject {
   const directive = patchMap[directiveMarker];
-  if (directive !== undefined) return wholeMap(directive, patchMap);
-  if (changesNothing(originalMap, patchMap)) return originalMap;
+  if (directive !== undefined) return applyMapDirective(directive, patchMap);
+  if (isNoOp(originalMap, patchMap)) return originalMap;
   const original: Mutable = { ...originalMap };
   let patch: Mutable = patchMap;
   if (hasDirectives(patchMap)) {
@@ -83,7 +83,7 @@ export function mergeMap(originalMap: JsonObject, patchMap: JsonObject, schema: 
 }
 
 /** A patch may repeat existing values as a precondition, as the kubelet does with the pod's UID. */
-function changesNothing(original: JsonObject, patch: JsonObject): boolean {
+function isNoOp(original: JsonObject, patch: JsonObject): boolean {
   for (const key in patch) if (patch[key] !== original[key]) return false;
   return true;
 }
@@ -109,7 +109,7 @@ function definedOnly(object: Mutable): JsonObject {
   return out;
 }
 
-function wholeMap(directive: Json, patch: JsonObject): JsonObject {
+function applyMapDirective(directive: Json, patch: JsonObject): JsonObject {
   if (directive === 'replace') {
     const { [directiveMarker]: _, ...rest } = patch;
     return rest;
@@ -369,7 +369,7 @@ function isDirective(key: string): boolean {
 
 /** The value without maps that carry a directive; undefined if it is one itself. */
 function withoutDirectives(value: Json): Json | undefined {
-  if (typeof value !== 'object' || value === null || !needsCleaning(value, isDirective)) return value;
+  if (typeof value !== 'object' || value === null || !containsUnwanted(value, isDirective)) return value;
   if (Array.isArray(value)) return value.map((item: Json) => withoutDirectives(item)).filter((item) => item !== undefined);
   if (!isObject(value)) return value;
   if (value[directiveMarker] !== undefined) return undefined;

@@ -139,7 +139,7 @@ function largest(requested: Quantity, allocated: string | number | undefined): Q
 }
 
 /** Whether a change of such an object can change usage at all. */
-export function counts(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELETE', subresource: string): boolean {
+export function affectsUsage(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELETE', subresource: string): boolean {
   if (operation === 'CREATE') return subresource === '';
   if (operation === 'DELETE') return false;
   switch (resource) {
@@ -154,7 +154,7 @@ export function counts(resource: string, operation: 'CREATE' | 'UPDATE' | 'DELET
 }
 
 /** Reports requests and limits that the quota requires and the pod omits: `must specify limits.cpu for: app`; '' if none. */
-export function missingOf(resource: string, object: ApiObject, names: readonly string[]): string {
+export function missingRequirements(resource: string, object: ApiObject, names: readonly string[]): string {
   if (resource !== 'pods') return '';
   const { spec } = object as Pod;
   if (!spec || spec.resources?.requests || spec.resources?.limits) return '';
@@ -220,7 +220,7 @@ function podInScope(term: ScopeTerm, pod: Pod): boolean {
     case 'PriorityClass':
       return matchesClass(term, pod.spec?.priorityClassName ?? '');
     case 'CrossNamespacePodAffinity':
-      return reachesOut(pod);
+      return hasCrossNamespaceAffinity(pod);
     default:
       return false;
   }
@@ -246,7 +246,7 @@ function isBestEffort({ spec }: Pod): boolean {
   return !spec || (qosClass(spec) === 'BestEffort' && qosClass({ ...spec, resources: undefined }) === 'BestEffort');
 }
 
-function reachesOut({ spec }: Pod): boolean {
+function hasCrossNamespaceAffinity({ spec }: Pod): boolean {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {};
   return [podAffinity, podAntiAffinity].some((affinity) => {
     const terms = [

@@ -8,11 +8,11 @@ type Part = 'requests' | 'limits';
 /** Containers and sidecars run together; init containers one after another, beside the sidecars started before them. */
 export function podAmounts(spec: PodSpec, part: Part): Amounts {
   let sum: Amounts = new Map();
-  for (const container of spec.containers) sum = add(sum, of(container, part));
+  for (const container of spec.containers) sum = add(sum, containerAmounts(container, part));
   let sidecars: Amounts = new Map();
   let starting: Amounts = new Map();
   for (const container of spec.initContainers ?? []) {
-    const own = of(container, part);
+    const own = containerAmounts(container, part);
     if (container.restartPolicy === 'Always') {
       sum = add(sum, own);
       sidecars = add(sidecars, own);
@@ -28,7 +28,7 @@ export function podAmounts(spec: PodSpec, part: Part): Amounts {
 export function heldAmounts({ spec, status }: Pod, part: Part): Amounts {
   if (!spec) return new Map();
   const isInfeasible = status?.conditions?.some(({ type, reason }) => type === 'PodResizePending' && reason === 'Infeasible') ?? false;
-  const held = (container: Container, statuses: readonly ContainerStatus[] = []): Container => {
+  const withStatusResources = (container: Container, statuses: readonly ContainerStatus[] = []): Container => {
     const found = statuses.find(({ name }) => name === container.name);
     if (!found?.resources || found.resources === container.resources) return container;
     const lists = [
@@ -39,19 +39,19 @@ export function heldAmounts({ spec, status }: Pod, part: Part): Amounts {
     return { ...container, resources: { [part]: listOf(lists.map(amountsOf).reduce((a, b) => max(a, b))) } };
   };
   const initContainers = spec.initContainers?.map((container) =>
-    container.restartPolicy === 'Always' ? held(container, status?.initContainerStatuses) : container,
+    container.restartPolicy === 'Always' ? withStatusResources(container, status?.initContainerStatuses) : container,
   );
   return podAmounts(
     {
       ...spec,
-      containers: spec.containers.map((container) => held(container, status?.containerStatuses)),
+      containers: spec.containers.map((container) => withStatusResources(container, status?.containerStatuses)),
       ...(initContainers && { initContainers }),
     },
     part,
   );
 }
 
-function of(container: Container, part: Part): Amounts {
+function containerAmounts(container: Container, part: Part): Amounts {
   return amountsOf(container.resources?.[part]);
 }
 

@@ -53,7 +53,7 @@ export function withoutZeros(amounts: Amounts): Map<string, Quantity> {
 }
 
 /** Names of which `amounts` has more than `limits` allows. */
-export function exceeding(amounts: Amounts, limits: Amounts): readonly string[] {
+export function exceededNames(amounts: Amounts, limits: Amounts): readonly string[] {
   return [...amounts]
     .filter(([name, quantity]) => {
       const limit = limits.get(name);

@@ -39,7 +39,7 @@ const maxMatchConditions = 64;
 const maxAuditAnnotations = 20;
 const maxValueExpressionBytes = 5 * 1024;
 const specPath = new Path('spec');
-const needsOne = 'validations or auditAnnotations must contain at least one item';
+const emptyPolicyMessage = 'validations or auditAnnotations must contain at least one item';
 
 /** `old` is the previous spec on update. Unchanged match conditions are not revalidated. */
 export function validatePolicy(
@@ -53,8 +53,8 @@ export function validatePolicy(
   validateCommon(spec, old, compiled, errors);
   const annotationsPath = specPath.child('auditAnnotations');
   if (validations.length + auditAnnotations.length === 0) {
-    errors.required(specPath.child('validations'), needsOne);
-    errors.required(annotationsPath, needsOne);
+    errors.required(specPath.child('validations'), emptyPolicyMessage);
+    errors.required(annotationsPath, emptyPolicyMessage);
     return;
   }
   validations.forEach((validation, i) =>
@@ -129,7 +129,7 @@ function validateMutation(
   const text = given?.expression?.trim() ?? '';
   if (!given) errors.required(path.child(wanted), `must be specified when patchType is ${patchType}`);
   else if (text === '') errors.required(path.child(wanted).child('expression'));
-  else complain(compiled, text, path.child(wanted).child('expression'), errors);
+  else reportCompileError(compiled, text, path.child(wanted).child('expression'), errors);
   if (surplus) errors.invalid(path.child(other), `{${other}}`, `must not be specified when patchType is ${patchType}`);
 }
 
@@ -233,7 +233,7 @@ function validateResources(resources: readonly string[], path: Path, errors: Err
 // ---- expressions ----
 
 /** Says why an expression cannot be compiled. */
-function complain(compiled: CelCompilation | undefined, text: string, path: Path, errors: Errors): void {
+function reportCompileError(compiled: CelCompilation | undefined, text: string, path: Path, errors: Errors): void {
   if (compiled?.ok === false) errors.invalid(path, text, compiled.message);
 }
 
@@ -247,7 +247,7 @@ export function validateMatchConditions(
   conditions.forEach(({ name, expression }, i) => {
     const at = path.index(i);
     if (expression.trim() === '') errors.required(at.child('expression'));
-    else complain(compiled[i], expression.trim(), at.child('expression'), errors);
+    else reportCompileError(compiled[i], expression.trim(), at.child('expression'), errors);
     if (name === '') errors.required(at.child('name'));
     else errors.invalidAll(at.child('name'), name, qualifiedName(name));
     if (name !== '' && conditions.findIndex((other) => other.name === name) < i) errors.duplicate(at.child('name'), name);
@@ -259,7 +259,7 @@ function validateVariable({ name, expression }: Variable, compiled: CelCompilati
   else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) || reservedWords.has(name))
     errors.invalid(path.child('name'), name, 'must be a valid CEL identifier');
   if (expression.trim() === '') errors.required(path.child('expression'), 'expression is not specified');
-  else complain(compiled, expression, path.child('expression'), errors);
+  else reportCompileError(compiled, expression, path.child('expression'), errors);
 }
 
 function validateValidation(
@@ -270,10 +270,10 @@ function validateValidation(
 ): void {
   const { expression, message = '', messageExpression = '', reason } = validation;
   if (expression.trim() === '') errors.required(path.child('expression'), 'expression is not specified');
-  else complain(compiled?.expression, expression, path.child('expression'), errors);
+  else reportCompileError(compiled?.expression, expression, path.child('expression'), errors);
   if (messageExpression !== '' && messageExpression.trim() === '')
     errors.invalid(path.child('messageExpression'), messageExpression, 'must be non-empty if specified');
-  else complain(compiled?.message, messageExpression, path.child('messageExpression'), errors);
+  else reportCompileError(compiled?.message, messageExpression, path.child('messageExpression'), errors);
   if (message !== '' && message.trim() === '') errors.invalid(path.child('message'), message, 'must be non-empty if specified');
   else if (/[\n\r]/.test(message.trim())) errors.invalid(path.child('message'), message, 'must not contain line breaks');
   if (reason !== undefined && !reasons.includes(reason)) errors.notSupported(path.child('reason'), reason, reasons);
@@ -292,7 +292,7 @@ function validateAuditAnnotation(
   const text = valueExpression.trim();
   if (text === '') errors.required(at, 'valueExpression is not specified');
   else if (byteLength(text) > maxValueExpressionBytes) errors.required(at, `must not exceed ${maxValueExpressionBytes} bytes in length`);
-  else complain(compiled, valueExpression, at, errors);
+  else reportCompileError(compiled, valueExpression, at, errors);
 }
 
 // ---- bindings ----

@@ -2,7 +2,7 @@
 import type { PersistentVolumeClaimSpec, PersistentVolumeClaimTemplate, TypedObjectReference } from '../generated/types.ts';
 import { parseQuantity } from '../quantity.ts';
 import type { Errors, Path } from './field.ts';
-import { Printed } from './field.ts';
+import { Preformatted } from './field.ts';
 import { validateAnnotations, validateLabels, validateLabelSelector } from './metadata.ts';
 import { dns1123Subdomain, labelName, subdomainName } from './names.ts';
 import { validateResourceAmount } from './resources.ts';
@@ -35,7 +35,7 @@ function validateSource(source: TypedObjectReference, allowInvalidGroup: boolean
 }
 
 /** A path as a value: the real server prints the structure of its path object, which has no exported fields. */
-const printedPath = new Printed('{}');
+const printedPath = new Preformatted('{}');
 
 function validateSources(spec: PersistentVolumeClaimSpec, rules: ClaimRules, path: Path, errors: Errors): void {
   const { dataSource, dataSourceRef } = spec;

@@ -105,7 +105,7 @@ function validateToleration({ key = '', operator, value = '', effect }: DeviceTo
   if (effect !== undefined && !effects.includes(effect)) errors.notSupported(path.child('effect'), effect, effects);
 }
 
-function validateWanted(
+function validateExactRequest(
   { deviceClassName, selectors, allocationMode, count = 0, tolerations }: ExactDeviceRequest | DeviceSubRequest,
   path: Path,
   errors: Errors,
@@ -132,7 +132,7 @@ const exactlyOneRequest = 'exactly one of `exactly` or `firstAvailable` is requi
 function validateRequest({ name, exactly, firstAvailable = [] }: DeviceRequest, path: Path, errors: Errors): void {
   errors.invalidAll(path.child('name'), name, dns1123Label(name));
   if (exactly !== undefined && firstAvailable.length > 0) errors.invalid(path, null, `${exactlyOneRequest}, but multiple fields are set`);
-  else if (exactly !== undefined) validateWanted(exactly, path.child('exactly'), errors);
+  else if (exactly !== undefined) validateExactRequest(exactly, path.child('exactly'), errors);
   else if (firstAvailable.length === 0) errors.required(path, exactlyOneRequest);
   else {
     validateUnique(
@@ -142,7 +142,7 @@ function validateRequest({ name, exactly, firstAvailable = [] }: DeviceRequest, 
       errors,
       (alternative, at) => {
         errors.invalidAll(at.child('name'), alternative.name, dns1123Label(alternative.name));
-        validateWanted(alternative, at, errors);
+        validateExactRequest(alternative, at, errors);
       },
       (alternative) => alternative.name,
     );
@@ -279,10 +279,14 @@ function validatePool({ name, resourceSliceCount, generation }: ResourceSliceSpe
   if (generation < 0) errors.invalid(path.child('generation'), generation, 'must be greater than or equal to zero');
 }
 
-const exactlyOnePlace = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
+const nodeSelectionMessage = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
 
 /** Validates the fields that select a slice's nodes. */
-function validatePlace({ nodeName, nodeSelector, allNodes, perDeviceNodeSelection }: ResourceSliceSpec, path: Path, errors: Errors): void {
+function validateNodeSelection(
+  { nodeName, nodeSelector, allNodes, perDeviceNodeSelection }: ResourceSliceSpec,
+  path: Path,
+  errors: Errors,
+): void {
   if (nodeName === '') errors.invalid(path.child('nodeName'), nodeName, 'must be either unset or set to a non-empty string');
   else if (nodeName !== undefined) errors.invalidAll(path.child('nodeName'), nodeName, dns1123Subdomain(nodeName));
   const terms = nodeSelector?.nodeSelectorTerms;
@@ -294,8 +298,8 @@ function validatePlace({ nodeName, nodeSelector, allNodes, perDeviceNodeSelectio
   const set = Object.entries(places)
     .filter(([, value]) => value !== undefined && value !== '' && value !== false)
     .map(([name]) => `\`${name}\``);
-  if (set.length === 0) errors.required(path, exactlyOnePlace);
-  else if (set.length > 1) errors.invalid(path, `{${set.join(', ')}}`, `${exactlyOnePlace}, but multiple fields are set`);
+  if (set.length === 0) errors.required(path, nodeSelectionMessage);
+  else if (set.length > 1) errors.invalid(path, `{${set.join(', ')}}`, `${nodeSelectionMessage}, but multiple fields are set`);
 }
 
 function validateDevice({ name, attributes = {}, capacity = {} }: Device, path: Path, errors: Errors): void {
@@ -328,7 +332,7 @@ export function validateSlice(spec: ResourceSliceSpec, old: ResourceSliceSpec | 
     immutable(spec.driver, old.driver, path.child('driver'), errors);
     immutable(spec.nodeName, old.nodeName, path.child('nodeName'), errors);
   }
-  validatePlace(spec, path, errors);
+  validateNodeSelection(spec, path, errors);
   if (spec.sharedCounters !== undefined && spec.devices !== undefined)
     errors.invalid(path, '', 'only one of `sharedCounters` or `devices` is allowed');
   const hasExtras = (spec.devices ?? []).some(({ taints = [], consumesCounters = [] }) => taints.length + consumesCounters.length > 0);

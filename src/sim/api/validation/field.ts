@@ -28,7 +28,7 @@ export class Path {
   }
 
   /** Formats a warning for this path. */
-  note(text: string): string {
+  warning(text: string): string {
     return `${this.toString()}: ${text}`;
   }
 
@@ -40,7 +40,7 @@ export class Path {
 }
 
 /** A value to print as it is, for Go types whose printing differs from JSON's. */
-export class Printed {
+export class Preformatted {
   readonly text: string;
   constructor(text: string) {
     this.text = text;
@@ -60,8 +60,8 @@ const titles: Readonly<Record<FieldError['type'], string>> = {
   InternalError: 'Internal error',
 };
 
-function printed(value: unknown): string {
-  if (value instanceof Printed) return value.text;
+function formatValue(value: unknown): string {
+  if (value instanceof Preformatted) return value.text;
   if (typeof value === 'string') return goQuote(value);
   if (value === undefined || value === null) return 'null';
   return goJson(value);
@@ -80,7 +80,7 @@ export class Errors {
   }
 
   private withValue(type: FieldError['type'], path: Path | string, value: unknown, detail: string): void {
-    this.add(type, path, `${titles[type]}: ${printed(value)}${detail === '' ? '' : `: ${detail}`}`);
+    this.add(type, path, `${titles[type]}: ${formatValue(value)}${detail === '' ? '' : `: ${detail}`}`);
   }
 
   private withoutValue(type: FieldError['type'], path: Path | string, detail: string): void {

@@ -123,7 +123,7 @@ export interface IpRange {
   readonly prefixZeros: boolean;
 }
 
-function masked({ bytes }: IpAddress, prefix: number): readonly number[] {
+function applyMask({ bytes }: IpAddress, prefix: number): readonly number[] {
   return bytes.map((byte, i) => byte & (0xff << Math.max(0, Math.min(8, (i + 1) * 8 - prefix))) & 0xff);
 }
 
@@ -136,13 +136,13 @@ export function parseCidr(text: string): IpRange | undefined {
   const written = Number(digits);
   const prefix = ip.mapped ? written - 96 : written;
   if (written > (ip.mapped || !isIpv4(ip) ? 128 : 32) || prefix < 0) return undefined;
-  return { ip, prefix, network: { ...ip, bytes: masked(ip, prefix) }, prefixZeros: digits.length > 1 && digits.startsWith('0') };
+  return { ip, prefix, network: { ...ip, bytes: applyMask(ip, prefix) }, prefixZeros: digits.length > 1 && digits.startsWith('0') };
 }
 
 /** Whether a CIDR contains another network. A single address has a full-length prefix. */
 export function cidrContains(text: string, ip: IpAddress, prefix: number): boolean {
   const outer = parseCidr(text);
-  return outer !== undefined && outer.prefix <= prefix && outer.network.bytes.join() === masked(ip, outer.prefix).join();
+  return outer !== undefined && outer.prefix <= prefix && outer.network.bytes.join() === applyMask(ip, outer.prefix).join();
 }
 
 export function formatCidr(range: IpRange): string {
@@ -179,9 +179,9 @@ export function validateCidr(text: string, path: Path, errors: Errors): void {
 export function ipWarnings(text: string, path: Path): readonly string[] {
   const ip = parseIp(text);
   if (ip === undefined) return [];
-  if (ip.leadingZeros || ip.mapped) return [path.note(`non-standard IP address "${text}" is invalid: use "${formatIp(ip)}"`)];
+  if (ip.leadingZeros || ip.mapped) return [path.warning(`non-standard IP address "${text}" is invalid: use "${formatIp(ip)}"`)];
   if (!isIpv4(ip) && formatIp(ip) !== text)
-    return [path.note(`IPv6 address "${text}" should be in RFC 5952 canonical format ("${formatIp(ip)}")`)];
+    return [path.warning(`IPv6 address "${text}" should be in RFC 5952 canonical format ("${formatIp(ip)}")`)];
   return [];
 }
 
@@ -192,13 +192,15 @@ export function cidrWarnings(text: string, path: Path): readonly string[] {
   const size = isIpv4(range.ip) ? 32 : 128;
   if (range.ip.bytes.some((byte, i) => byte !== range.network.bytes[i])) {
     warnings.push(
-      path.note(`CIDR value "${text}" is ambiguous in this context (should be "${formatCidr(range)}" or "${formatIp(range.ip)}/${size}"?)`),
+      path.warning(
+        `CIDR value "${text}" is ambiguous in this context (should be "${formatCidr(range)}" or "${formatIp(range.ip)}/${size}"?)`,
+      ),
     );
   }
   if (range.ip.leadingZeros || range.prefixZeros || range.ip.mapped)
-    warnings.push(path.note(`non-standard CIDR value "${text}" is invalid: use "${formatCidr(range)}"`));
+    warnings.push(path.warning(`non-standard CIDR value "${text}" is invalid: use "${formatCidr(range)}"`));
   if (warnings.length === 0 && !isIpv4(range.ip) && formatCidr(range) !== text) {
-    warnings.push(path.note(`IPv6 CIDR value "${text}" should be in RFC 5952 canonical format ("${formatCidr(range)}")`));
+    warnings.push(path.warning(`IPv6 CIDR value "${text}" should be in RFC 5952 canonical format ("${formatCidr(range)}")`));
   }
   return warnings;
 }

@@ -306,7 +306,10 @@ function withScheduling(old: PodTemplateSpec, next: PodTemplateSpec): PodTemplat
 
 /** Returns the old spec with the new containers' resources, provided that the containers match. */
 function withResources(old: PodSpec, next: PodSpec): PodSpec {
-  const copied = (before: readonly Container[] | undefined, after: readonly Container[] | undefined): readonly Container[] | undefined =>
+  const copyResources = (
+    before: readonly Container[] | undefined,
+    after: readonly Container[] | undefined,
+  ): readonly Container[] | undefined =>
     before?.length !== after?.length
       ? before
       : before?.map((container, i) => {
@@ -315,6 +318,6 @@ function withResources(old: PodSpec, next: PodSpec): PodSpec {
             ? container
             : { ...container, resources: same.resources ?? {} };
         });
-  const initContainers = copied(old.initContainers, next.initContainers);
-  return { ...old, containers: copied(old.containers, next.containers) ?? [], ...(initContainers ? { initContainers } : {}) };
+  const initContainers = copyResources(old.initContainers, next.initContainers);
+  return { ...old, containers: copyResources(old.containers, next.containers) ?? [], ...(initContainers ? { initContainers } : {}) };
 }

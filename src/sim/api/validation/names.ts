@@ -6,7 +6,7 @@ export type TextRule = (text: string) => readonly string[];
 /** `prefix` is true for generateName, which may end in a dash. */
 export type NameRule = (name: string, prefix: boolean) => readonly string[];
 
-const fine: readonly string[] = [];
+const noProblems: readonly string[] = [];
 
 export function maxLengthMessage(length: number): string {
   return `must be no more than ${length} characters`;
@@ -36,7 +36,7 @@ const subdomainMessage =
 
 /** At most 63 characters of [a-z0-9-]. */
 export const dns1123Label: TextRule = (text) => {
-  if (text.length <= 63 && labelPattern.test(text)) return fine;
+  if (text.length <= 63 && labelPattern.test(text)) return noProblems;
   const messages: string[] = [];
   if (byteLength(text) > 63) messages.push(maxLengthMessage(63));
   if (!labelPattern.test(text)) {
@@ -47,7 +47,7 @@ export const dns1123Label: TextRule = (text) => {
 
 /** At most 253 characters: labels joined by dots. */
 export const dns1123Subdomain: TextRule = (text) => {
-  if (text.length <= 253 && subdomainPattern.test(text)) return fine;
+  if (text.length <= 253 && subdomainPattern.test(text)) return noProblems;
   const messages: string[] = [];
   if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
   if (!subdomainPattern.test(text)) messages.push(regexMessage(subdomainMessage, subdomainFormat, 'example.com'));
@@ -78,7 +78,7 @@ const dns1035Pattern = /^[a-z](?:[-a-z0-9]*[a-z0-9])?$/;
 
 /** A DNS label that starts with a letter: Service names. */
 export const dns1035Label: TextRule = (text) => {
-  if (text.length <= 63 && dns1035Pattern.test(text)) return fine;
+  if (text.length <= 63 && dns1035Pattern.test(text)) return noProblems;
   const messages: string[] = [];
   if (byteLength(text) > 63) messages.push(maxLengthMessage(63));
   if (!dns1035Pattern.test(text)) {
@@ -119,7 +119,7 @@ const keyMessage = "must consist of alphanumeric characters, '-', '_' or '.', an
 
 /** A label key: `name` or `prefix/name`. Also the form of annotation keys, finalizers and resource names. */
 export const qualifiedName: TextRule = (text) => {
-  if (text.length <= 63 && keyPattern.test(text)) return fine;
+  if (text.length <= 63 && keyPattern.test(text)) return noProblems;
   const parts = text.split('/');
   if (parts.length > 2) {
     return [
@@ -147,7 +147,7 @@ function prefixRule(prefix: string): readonly string[] {
 const valueFormat = `(${keyFormat})?`;
 
 export const labelValue: TextRule = (text) => {
-  if (text === '' || (text.length <= 63 && keyPattern.test(text))) return fine;
+  if (text === '' || (text.length <= 63 && keyPattern.test(text))) return noProblems;
   const messages: string[] = [];
   if (byteLength(text) > 63) messages.push(maxBytesMessage(63));
   if (!keyPattern.test(text)) {
@@ -165,7 +165,7 @@ export const labelValue: TextRule = (text) => {
 };
 
 export function portNumber(port: number): readonly string[] {
-  return port >= 1 && port <= 65_535 ? fine : [rangeMessage(1, 65_535)];
+  return port >= 1 && port <= 65_535 ? noProblems : [rangeMessage(1, 65_535)];
 }
 
 /** Named ports: at most 15 of [a-z0-9-], with a letter. */
@@ -181,7 +181,7 @@ export const portName: TextRule = (text) => {
 
 export const percent: TextRule = (text) =>
   /^[0-9]+%$/.test(text)
-    ? fine
+    ? noProblems
     : [regexMessage("a valid percent string must be a numeric string followed by an ending '%'", '[0-9]+%', '1%', '93%')];
 
 const httpPathFormat = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
@@ -199,25 +199,31 @@ export function domainPrefixedPathProblems(text: string): readonly { readonly va
 
 export const httpHeaderName: TextRule = (text) =>
   /^[-A-Za-z0-9]+$/.test(text)
-    ? fine
+    ? noProblems
     : [regexMessage("a valid HTTP header must consist of alphanumeric characters or '-'", '[-A-Za-z0-9]+', 'X-Header-Name')];
 
 /** Printable ASCII without "=" (RelaxedEnvironmentVariableValidation). */
 export const environmentName: TextRule = (text) => {
   if (text === '') return ['environment variable name must be non-empty'];
   return /^[\x20-\x3c\x3e-\x7e]*$/.test(text)
-    ? fine
+    ? noProblems
     : ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
 };
 
 const parentMessages = (text: string): readonly string[] =>
-  text === '.' ? ["must not be '.'"] : text === '..' ? ["must not be '..'"] : text.startsWith('..') ? ["must not start with '..'"] : fine;
+  text === '.'
+    ? ["must not be '.'"]
+    : text === '..'
+      ? ["must not be '..'"]
+      : text.startsWith('..')
+        ? ["must not start with '..'"]
+        : noProblems;
 
 const configKeyFormat = '[-._a-zA-Z0-9]+';
 
 /** Keys of ConfigMaps and Secrets. */
 export const configMapKey: TextRule = (text) => {
-  if (text.length <= 253 && /^[-_a-zA-Z0-9][-._a-zA-Z0-9]*$/.test(text)) return fine;
+  if (text.length <= 253 && /^[-_a-zA-Z0-9][-._a-zA-Z0-9]*$/.test(text)) return noProblems;
   const messages: string[] = [];
   if (byteLength(text) > 253) messages.push(maxLengthMessage(253));
   if (!/^[-._a-zA-Z0-9]+$/.test(text)) {
@@ -248,5 +254,5 @@ export const pathSegmentName: NameRule = (name, prefix) => {
   if (!prefix && (name === '.' || name === '..')) return [`may not be '${name}'`];
   const messages: string[] = [];
   for (const part of ['/', '%']) if (name.includes(part)) messages.push(`may not contain '${part}'`);
-  return messages.length === 0 ? fine : messages;
+  return messages.length === 0 ? noProblems : messages;
 };

@@ -15,7 +15,7 @@ type ResourceList = Readonly<Record<string, QuantityText>>;
 const specPath = new Path('spec');
 const statusPath = new Path('status');
 const rangesPath = specPath.child('podCIDRs');
-const onlyOnce = (name: string): string => `node updates may not change ${name} except from "" to valid`;
+const setOnceMessage = (name: string): string => `node updates may not change ${name} except from "" to valid`;
 
 /** Validates everything except metadata, on create and update. */
 export function validateNode(node: Node, errors: Errors): void {
@@ -35,7 +35,8 @@ export function validateNodeChanges(next: Node, old: Node, errors: Errors): void
   validateFeatures(next.status?.declaredFeatures ?? [], errors);
   validateAddresses(next, errors);
   validateKeptRanges(after.podCIDRs ?? [], before.podCIDRs ?? [], errors);
-  if (before.providerID && before.providerID !== after.providerID) errors.forbidden(specPath.child('providerID'), onlyOnce('providerID'));
+  if (before.providerID && before.providerID !== after.providerID)
+    errors.forbidden(specPath.child('providerID'), setOnceMessage('providerID'));
   if (after.taints) validateTaints(after.taints, metadataPath.child('taints'), errors);
   if ((after.externalID ?? '') !== (before.externalID ?? '')) errors.forbidden(specPath.child('externalID'), 'may not be updated');
 }
@@ -101,7 +102,7 @@ function validateRanges({ podCIDRs = [] }: NodeSpec, errors: Errors): void {
 function validateKeptRanges(after: readonly string[], before: readonly string[], errors: Errors): void {
   if (before.length === 0) return;
   const changes = before.length === after.length ? before.filter((range, i) => range !== after[i]).length : 1;
-  for (let i = 0; i < changes; i++) errors.forbidden(rangesPath, onlyOnce('podCIDR'));
+  for (let i = 0; i < changes; i++) errors.forbidden(rangesPath, setOnceMessage('podCIDR'));
 }
 
 function validateAddresses({ status }: Node, errors: Errors): void {

@@ -9,7 +9,7 @@ interface File {
   readonly name?: string | undefined;
 }
 
-function described({ path, source, name }: File): string {
+function describeFile({ path, source, name }: File): string {
   if (source === '') return goQuote(path);
   return `${goQuote(path)} (${name === undefined ? source : `${source} ${goQuote(name)}`})`;
 }
@@ -32,7 +32,7 @@ function compare(list: readonly File[], volume: string, what: string, warnings: 
     for (let j = 0; j < i; j++) {
       const other = list[j] as File;
       if (overlaps(file, other))
-        warnings.push(`volume ${goQuote(volume)} (${what}): overlapping paths: ${described(file)} with ${described(other)}`);
+        warnings.push(`volume ${goQuote(volume)} (${what}): overlapping paths: ${describeFile(file)} with ${describeFile(other)}`);
     }
   });
 }

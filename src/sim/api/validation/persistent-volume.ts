@@ -163,18 +163,18 @@ const INLINE = 'in the context of inline volumes';
 
 /** Validates the inline volume spec of a VolumeAttachment, which must be a CSI volume. */
 export function validateInlineVolumeSpec(spec: PersistentVolumeSpec, at: Path, errors: Errors): void {
-  const refuse = (name: keyof PersistentVolumeSpec): void => {
+  const forbidInline = (name: keyof PersistentVolumeSpec): void => {
     if (spec[name] !== undefined) errors.forbidden(at.child(name), `may not be specified ${INLINE}`);
   };
-  refuse('claimRef');
-  refuse('capacity');
+  forbidInline('claimRef');
+  forbidInline('capacity');
   if (spec.csi === undefined) errors.required(at.child('csi'), `has to be specified ${INLINE}`);
   validateAccessModes(spec.accessModes, at.child('accessModes'), errors);
   if (spec.persistentVolumeReclaimPolicy && spec.persistentVolumeReclaimPolicy !== 'Retain')
     errors.forbidden(at.child('persistentVolumeReclaimPolicy'), `may only be Retain ${INLINE}`);
-  refuse('nodeAffinity');
+  forbidInline('nodeAffinity');
   validateSources(spec, '', at, errors);
-  refuse('storageClassName');
+  forbidInline('storageClassName');
   if (spec.volumeMode !== undefined && spec.volumeMode !== 'Filesystem')
     errors.forbidden(at.child('volumeMode'), `may not specify volumeMode other than Filesystem ${INLINE}`);
 }
@@ -261,7 +261,7 @@ function withNewLabels(before: VolumeNodeAffinity, after: VolumeNodeAffinity | u
   const terms = after?.required?.nodeSelectorTerms;
   // Sent as null, terms stay null.
   if (before.required === undefined || !terms) return before;
-  const renamed = (
+  const withNewKeys = (
     list: readonly NodeSelectorRequirement[] | undefined,
     next: readonly NodeSelectorRequirement[] | undefined,
   ): readonly NodeSelectorRequirement[] | undefined =>
@@ -271,7 +271,7 @@ function withNewLabels(before: VolumeNodeAffinity, after: VolumeNodeAffinity | u
     });
   const nodeSelectorTerms = (before.required.nodeSelectorTerms ?? []).map((term, i) => ({
     ...term,
-    ...(term.matchExpressions ? { matchExpressions: renamed(term.matchExpressions, terms[i]?.matchExpressions) ?? [] } : {}),
+    ...(term.matchExpressions ? { matchExpressions: withNewKeys(term.matchExpressions, terms[i]?.matchExpressions) ?? [] } : {}),
   }));
   return { required: { nodeSelectorTerms } };
 }

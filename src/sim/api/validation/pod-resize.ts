@@ -12,7 +12,7 @@ type ResourceList = Readonly<Record<string, QuantityText>>;
 
 const specPath = new Path('spec');
 const emptySpec: PodSpec = { containers: [] };
-const onlyThese = 'only cpu and memory resources are mutable';
+const immutableResourcesMessage = 'only cpu and memory resources are mutable';
 
 export function validatePodResize(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
   checks.metadata();
@@ -48,7 +48,7 @@ function hasResources(spec: PodSpec): boolean {
   return Object.keys(spec.resources?.requests ?? {}).length + Object.keys(spec.resources?.limits ?? {}).length > 0;
 }
 
-function removed(after: ResourceList | undefined, before: ResourceList | undefined): boolean {
+function hasRemovedResource(after: ResourceList | undefined, before: ResourceList | undefined): boolean {
   return Object.keys(before ?? {}).some((name) => after?.[name] === undefined);
 }
 
@@ -58,9 +58,9 @@ function validatePodLevel(after: PodSpec, before: PodSpec, errors: Errors): void
     errors.forbidden(path, 'pod-level resources cannot be removed');
     return;
   }
-  if (removed(after.resources?.requests, before.resources?.requests))
+  if (hasRemovedResource(after.resources?.requests, before.resources?.requests))
     errors.forbidden(path.child('requests'), 'pod-level resource requests cannot be removed');
-  if (removed(after.resources?.limits, before.resources?.limits))
+  if (hasRemovedResource(after.resources?.limits, before.resources?.limits))
     errors.forbidden(path.child('limits'), 'pod-level resource limits cannot be removed');
   if (!sameWithoutCompute(after.resources, before.resources))
     errors.forbidden(specPath, 'only cpu and memory resources are mutable at pod-level');
@@ -90,8 +90,9 @@ function validateRemovals(
   before?.forEach(({ resources }, i) => {
     const now = after?.[i]?.resources;
     const at = path.index(i).child('resources');
-    if (removed(now?.requests, resources?.requests)) errors.forbidden(at.child('requests'), 'resource requests cannot be removed');
-    if (removed(now?.limits, resources?.limits)) errors.forbidden(at.child('limits'), 'resource limits cannot be removed');
+    if (hasRemovedResource(now?.requests, resources?.requests))
+      errors.forbidden(at.child('requests'), 'resource requests cannot be removed');
+    if (hasRemovedResource(now?.limits, resources?.limits)) errors.forbidden(at.child('limits'), 'resource limits cannot be removed');
   });
 }
 
@@ -120,7 +121,7 @@ function sameContainer(after: Container, before: Container): boolean {
 
 function validateOtherChanges(after: PodSpec, before: PodSpec, podLevel: boolean, errors: Errors): void {
   after.containers.forEach((container, i) => {
-    if (!sameContainer(container, before.containers[i] ?? container)) errors.forbidden(specPath, onlyThese);
+    if (!sameContainer(container, before.containers[i] ?? container)) errors.forbidden(specPath, immutableResourcesMessage);
   });
   after.initContainers?.forEach((container, i) => {
     const old = before.initContainers?.[i] ?? container;
@@ -139,5 +140,5 @@ function validateOtherChanges(after: PodSpec, before: PodSpec, podLevel: boolean
     initContainers: before.initContainers,
     ...(podLevel ? { resources: before.resources } : {}),
   };
-  if (!jsonEqual(rest, before)) errors.forbidden(specPath, onlyThese);
+  if (!jsonEqual(rest, before)) errors.forbidden(specPath, immutableResourcesMessage);
 }

@@ -51,7 +51,7 @@ export function validatePodSpec(spec: PodSpec, rules: PodSpecRules, path: Path, 
   if (spec.topologySpreadConstraints)
     validateTopologySpread(spec.topologySpreadConstraints, path.child('topologySpreadConstraints'), errors);
   validateHostProcess(spec, path, errors);
-  if (spec.hostUsers === false) validateOwnUsers(spec, path, errors);
+  if (spec.hostUsers === false) validateUserNamespace(spec, path, errors);
   if (spec.hostnameOverride !== undefined) validateHostnameOverride(spec, spec.hostnameOverride, path.child('hostnameOverride'), errors);
   validateNames(spec, path, errors);
   validateOperatingSystem(spec, path, errors);
@@ -104,11 +104,11 @@ function validateResourceClaims(claims: readonly PodResourceClaim[], path: Path,
     else if (seen.has(name)) errors.duplicate(at.child('name'), name);
     else errors.invalidAll(at.child('name'), name, dns1123Label(name));
     seen.add(name);
-    const shown = (): unknown => internalForm(claim, 'core.PodResourceClaim');
+    const claimForError = (): unknown => internalForm(claim, 'core.PodResourceClaim');
     if (resourceClaimName !== undefined && resourceClaimTemplateName !== undefined)
-      errors.invalid(at, shown(), 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified');
+      errors.invalid(at, claimForError(), 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified');
     if (resourceClaimName === undefined && resourceClaimTemplateName === undefined)
-      errors.invalid(at, shown(), 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`');
+      errors.invalid(at, claimForError(), 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`');
     if (resourceClaimName !== undefined)
       errors.invalidAll(at.child('resourceClaimName'), resourceClaimName, dns1123Subdomain(resourceClaimName));
     if (resourceClaimTemplateName !== undefined)
@@ -201,7 +201,7 @@ function validateSchedulingGates(spec: PodSpec, path: Path, errors: Errors): voi
 }
 
 /** A pod in a user namespace cannot share the host's namespaces. */
-function validateOwnUsers(spec: PodSpec, path: Path, errors: Errors): void {
+function validateUserNamespace(spec: PodSpec, path: Path, errors: Errors): void {
   const detail = 'when `hostUsers` is false';
   if (spec.hostNetwork) errors.forbidden(path.child('hostNetwork'), detail);
   if (spec.hostPID) errors.forbidden(path.child('HostPID'), detail);

@@ -11,7 +11,7 @@ import { validateAnnotationUpdates } from './pod-update.ts';
 const statusPath = new Path('status');
 const conditionsPath = statusPath.child('conditions');
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
-const mayNotReturn = 'may not be transitioned to non-terminated state';
+const transitionMessage = 'may not be transitioned to non-terminated state';
 
 export function validatePodStatusUpdate(next: Pod, old: Pod, errors: Errors, checks: UpdateChecks): void {
   checks.metadata();
@@ -70,7 +70,7 @@ function validateContainerStates(next: Pod, old: Pod, errors: Errors): void {
   before?.ephemeralContainerStatuses?.forEach((status, i) => {
     if (status.state?.terminated === undefined) return;
     for (const { name, state } of next.status?.ephemeralContainerStatuses ?? []) {
-      if (name === status.name && state?.terminated === undefined) errors.forbidden(path.index(i).child('state'), mayNotReturn);
+      if (name === status.name && state?.terminated === undefined) errors.forbidden(path.index(i).child('state'), transitionMessage);
     }
   });
 }
@@ -96,7 +96,7 @@ function validateTransitions(
     if (now === undefined) return;
     const container = containers.find(({ name }) => name === status.name);
     if (container === undefined || !shouldRestart(container, spec, ended.exitCode))
-      errors.forbidden(path.index(i).child('state'), mayNotReturn);
+      errors.forbidden(path.index(i).child('state'), transitionMessage);
   });
 }
 

@@ -152,18 +152,18 @@ function validateNodeAffinityUpdate(after: NodeAffinity | undefined, before: Nod
   if (old.length === 0) return;
   const at = path.child('requiredDuringSchedulingIgnoredDuringExecution').child('nodeSelectorTerms');
   const terms = after?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  const shown = (term: NodeSelectorTerm | undefined): unknown => internalForm(term, 'core.NodeSelectorTerm');
+  const termForError = (term: NodeSelectorTerm | undefined): unknown => internalForm(term, 'core.NodeSelectorTerm');
   if (terms.length !== old.length) {
     errors.invalid(
       at,
-      after === undefined ? null : terms.map(shown),
+      after === undefined ? null : terms.map(termForError),
       'no additions/deletions to non-empty NodeSelectorTerms list are allowed',
     );
     return;
   }
   old.forEach((term, i) => {
     if (!hasOnlyAdditions(terms[i], term))
-      errors.invalid(at.index(i), shown(terms[i]), 'only additions are allowed (no mutations or deletions)');
+      errors.invalid(at.index(i), termForError(terms[i]), 'only additions are allowed (no mutations or deletions)');
   });
 }
 

@@ -64,7 +64,9 @@ function warningsOf(spec: PodSpec, meta: ObjectMeta, path: Path, metaPath: Path,
   portWarnings(spec, path, warnings);
   portNameWarnings(spec, path, warnings);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0)
-    warnings.push(path.child('terminationGracePeriodSeconds').note('must be >= 0; negative values are invalid and will be treated as 1'));
+    warnings.push(
+      path.child('terminationGracePeriodSeconds').warning('must be >= 0; negative values are invalid and will be treated as 1'),
+    );
   podAffinityWarnings(spec.affinity?.podAffinity, path, 'podAffinity', warnings);
   podAffinityWarnings(spec.affinity?.podAntiAffinity, path, 'podAntiAffinity', warnings);
   spec.dnsConfig?.nameservers?.forEach((server, i) =>
@@ -77,14 +79,14 @@ function warningsOf(spec: PodSpec, meta: ObjectMeta, path: Path, metaPath: Path,
 function nodeLabelWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
   for (const key in spec.nodeSelector) {
     const message = deprecatedNodeLabel(key);
-    if (message !== undefined) warnings.push(path.child('nodeSelector').key(key).note(message));
+    if (message !== undefined) warnings.push(path.child('nodeSelector').key(key).warning(message));
   }
   if (spec.affinity?.nodeAffinity) nodeAffinityWarnings(spec.affinity.nodeAffinity, path.child('affinity').child('nodeAffinity'), warnings);
   spec.topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
     const at = path.child('topologySpreadConstraints').index(i);
     const message = deprecatedNodeLabel(topologyKey);
-    if (message !== undefined) warnings.push(at.child('topologyKey').note(`${topologyKey} is ${message}`));
-    if (labelSelector === undefined) warnings.push(at.child('labelSelector').note(nullSelector));
+    if (message !== undefined) warnings.push(at.child('topologyKey').warning(`${topologyKey} is ${message}`));
+    if (labelSelector === undefined) warnings.push(at.child('labelSelector').warning(nullSelector));
   });
 }
 
@@ -104,10 +106,10 @@ export function nodeTermWarnings(term: NodeSelectorTerm, checkValues: boolean, p
   term.matchExpressions?.forEach(({ key, values }, i) => {
     const at = path.child('matchExpressions').index(i);
     const message = deprecatedNodeLabel(key);
-    if (message !== undefined) warnings.push(at.child('key').note(`${key} is ${message}`));
+    if (message !== undefined) warnings.push(at.child('key').warning(`${key} is ${message}`));
     if (checkValues)
       values?.forEach((value, j) =>
-        warnings.push(...labelValue(value).map((problem) => at.child('values').index(j).note(`${value} is invalid, ${problem}`))),
+        warnings.push(...labelValue(value).map((problem) => at.child('values').index(j).warning(`${value} is invalid, ${problem}`))),
       );
   });
   return warnings;
@@ -121,7 +123,7 @@ const deprecatedAnnotations: readonly (readonly [string, string])[] = [
 
 function annotationWarnings(annotations: Annotations, metaPath: Path, warnings: string[]): void {
   for (const [key, message] of deprecatedAnnotations)
-    if (annotations[key] !== undefined) warnings.push(metaPath.child('annotations').key(key).note(message));
+    if (annotations[key] !== undefined) warnings.push(metaPath.child('annotations').key(key).warning(message));
 }
 
 const deprecatedVolumes = [
@@ -141,7 +143,7 @@ function volumeWarnings(volume: Volume, i: number, path: Path, warnings: string[
   for (const [source, message] of deprecatedVolumes) {
     if (volume[source] === undefined) continue;
     const at = path.child('volumes').index(i);
-    if (source !== 'ephemeral') warnings.push(at.child(source === 'storageos' ? 'storageOS' : source).note(message));
+    if (source !== 'ephemeral') warnings.push(at.child(source === 'storageos' ? 'storageOS' : source).warning(message));
     else if (volume.ephemeral?.volumeClaimTemplate)
       warnings.push(
         ...claimWarnings(volume.ephemeral.volumeClaimTemplate.spec, at.child('ephemeral').child('volumeClaimTemplate').child('spec')),
@@ -172,7 +174,7 @@ function fractionWarning(list: ResourceList | undefined, name: string, path: Pat
   const amount = parseQuantity(text);
   if (!hasFraction(amount, text)) return;
   const problem = `fractional byte value ${goQuote(formatQuantity(amount))} is invalid, must be an integer`;
-  warnings.push(path.child(member).key(name).note(problem));
+  warnings.push(path.child(member).key(name).warning(problem));
 }
 
 function duplicateWarnings({ hostAliases, imagePullSecrets }: PodSpec, path: Path, warnings: string[]): void {
@@ -183,10 +185,10 @@ function duplicateWarnings({ hostAliases, imagePullSecrets }: PodSpec, path: Pat
           .child('hostAliases')
           .index(i)
           .child('ip')
-          .note(`duplicate ip ${goQuote(ip)}`),
+          .warning(`duplicate ip ${goQuote(ip)}`),
       );
   });
-  const secretNote = (i: number, text: string): string => path.child('imagePullSecrets').index(i).child('name').note(text);
+  const secretNote = (i: number, text: string): string => path.child('imagePullSecrets').index(i).child('name').warning(text);
   imagePullSecrets?.forEach(({ name = '' }, i) => {
     if (imagePullSecrets.findIndex((other) => (other.name ?? '') === name) < i)
       warnings.push(secretNote(i, `duplicate name ${goQuote(name)}`));
@@ -198,7 +200,7 @@ function duplicateWarnings({ hostAliases, imagePullSecrets }: PodSpec, path: Pat
 
 function seccompWarning(annotations: Annotations, key: string, metaPath: Path, warnings: string[]): void {
   if (annotations[key] !== undefined)
-    warnings.push(metaPath.child('annotations').key(key).note('non-functional in v1.27+; use the "seccompProfile" field instead'));
+    warnings.push(metaPath.child('annotations').key(key).warning('non-functional in v1.27+; use the "seccompProfile" field instead'));
 }
 
 function containerAnnotationWarnings(
@@ -213,8 +215,8 @@ function containerAnnotationWarnings(
   if (!isTemplate || securityContext?.appArmorProfile !== undefined) return;
   const key = appArmorPrefix + name;
   const annotation = annotations[key];
-  if (annotation !== undefined && !saysTheSame(annotation, spec))
-    warnings.push(metaPath.child('annotations').key(key).note('deprecated since v1.30; use the "appArmorProfile" field instead'));
+  if (annotation !== undefined && !agreesWithField(annotation, spec))
+    warnings.push(metaPath.child('annotations').key(key).warning('deprecated since v1.30; use the "appArmorProfile" field instead'));
 }
 
 function containerWarnings({ resources, env }: AnyContainer, path: Path, warnings: string[]): void {
@@ -228,7 +230,7 @@ function containerWarnings({ resources, env }: AnyContainer, path: Path, warning
   if (env) envWarnings(env, path, warnings);
 }
 
-function saysTheSame(annotation: string, spec: PodSpec): boolean {
+function agreesWithField(annotation: string, spec: PodSpec): boolean {
   const profile = spec.securityContext?.appArmorProfile;
   if (profile === undefined) return false;
   if (annotation === 'unconfined') return profile.type === 'Unconfined';
@@ -246,7 +248,7 @@ function envWarnings(env: readonly EnvVar[], path: Path, warnings: string[]): vo
         path
           .child('env')
           .index(i)
-          .note(`hides previous definition of ${goQuote(name)}, which may be dropped when using apply`),
+          .warning(`hides previous definition of ${goQuote(name)}, which may be dropped when using apply`),
       );
     names.add(name);
   });
@@ -262,12 +264,12 @@ function portWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
   visitContainers(spec, path, (container, containerPath) =>
     container.ports?.forEach((port, i) => {
       const at = containerPath.child('ports').index(i);
-      if (port.hostIP && !port.hostPort) warnings.push(at.note(`hostIP set without hostPort: ${goPort(port)}`));
+      if (port.hostIP && !port.hostPort) warnings.push(at.warning(`hostIP set without hostPort: ${goPort(port)}`));
       const key = `${port.containerPort}/${port.protocol ?? ''}`;
       const others = known.get(key) ?? [];
       for (const other of others) {
         const clash = portClash(port, other.port);
-        if (clash !== undefined) warnings.push(at.note(`${clash} port definition with ${String(other.at)}`));
+        if (clash !== undefined) warnings.push(at.warning(`${clash} port definition with ${String(other.at)}`));
       }
       known.set(key, [...others, { at, port }]);
     }),
@@ -291,7 +293,7 @@ function portNameWarnings(spec: PodSpec, path: Path, warnings: string[]): void {
       if (other === undefined) known.set(name, at);
       else
         warnings.push(
-          at.note(
+          at.warning(
             `duplicate port name ${goQuote(name)} with ${String(other)}, services and probes that select ports by name will use ${String(other)}`,
           ),
         );
@@ -309,10 +311,10 @@ function podAffinityWarnings(
   const at = path.child('affinity').child(member);
   affinity.requiredDuringSchedulingIgnoredDuringExecution?.forEach(({ labelSelector }, i) => {
     if (labelSelector === undefined)
-      warnings.push(at.child('requiredDuringSchedulingIgnoredDuringExecution').index(i).child('labelSelector').note(nullSelector));
+      warnings.push(at.child('requiredDuringSchedulingIgnoredDuringExecution').index(i).child('labelSelector').warning(nullSelector));
   });
   affinity.preferredDuringSchedulingIgnoredDuringExecution?.forEach(({ podAffinityTerm }, i) => {
     const term = at.child('preferredDuringSchedulingIgnoredDuringExecution').index(i).child('podAffinityTerm');
-    if (podAffinityTerm.labelSelector === undefined) warnings.push(term.child('labelSelector').note(nullSelector));
+    if (podAffinityTerm.labelSelector === undefined) warnings.push(term.child('labelSelector').warning(nullSelector));
   });
 }

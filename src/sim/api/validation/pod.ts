@@ -138,11 +138,11 @@ function compareProfiles(
   }
 }
 
-const goodTemplates = new WeakSet<object>();
+const validatedTemplates = new WeakSet<object>();
 
 /** Validates a pod template. Templates are immutable and shared, so valid ones are cached. */
 export function validatePodTemplateSpec(template: PodTemplateSpec, path: Path, errors: Errors): void {
-  if (goodTemplates.has(template)) return;
+  if (validatedTemplates.has(template)) return;
   const count = errors.length;
   const spec = template.spec ?? emptySpec;
   const { labels, annotations } = template.metadata ?? {};
@@ -155,5 +155,5 @@ export function validatePodTemplateSpec(template: PodTemplateSpec, path: Path, e
   validateProfileAgreement(annotations, spec, path.child('spec'), errors);
   if (spec.ephemeralContainers)
     errors.forbidden(path.child('spec').child('ephemeralContainers'), 'ephemeral containers not allowed in pod template');
-  if (errors.length === count) goodTemplates.add(template);
+  if (errors.length === count) validatedTemplates.add(template);
 }

@@ -25,19 +25,19 @@ function validateHttpGet(action: HTTPGetAction, path: Path, errors: Errors): voi
 /** Requires exactly one handler type. The first is validated and any others are rejected. */
 function validateHandler(handler: Handler, graceSeconds: number | undefined, path: Path, errors: Errors): void {
   let found = false;
-  const one = (name: 'exec' | 'httpGet' | 'tcpSocket' | 'grpc' | 'sleep', check: (at: Path) => void): void => {
+  const checkHandler = (name: 'exec' | 'httpGet' | 'tcpSocket' | 'grpc' | 'sleep', check: (at: Path) => void): void => {
     if (handler[name] === undefined) return;
     if (found) errors.forbidden(path.child(name), oneHandler);
     else check(path.child(name));
     found = true;
   };
-  one('exec', (at) => {
+  checkHandler('exec', (at) => {
     if ((handler.exec?.command ?? []).length === 0) errors.required(at.child('command'));
   });
-  one('httpGet', (at) => validateHttpGet(handler.httpGet as HTTPGetAction, at, errors));
-  one('tcpSocket', (at) => validatePortNumberOrName(handler.tcpSocket?.port ?? 0, at.child('port'), errors));
-  one('grpc', (at) => validatePortNumberOrName(handler.grpc?.port ?? 0, at.child('port'), errors));
-  one('sleep', (at) => {
+  checkHandler('httpGet', (at) => validateHttpGet(handler.httpGet as HTTPGetAction, at, errors));
+  checkHandler('tcpSocket', (at) => validatePortNumberOrName(handler.tcpSocket?.port ?? 0, at.child('port'), errors));
+  checkHandler('grpc', (at) => validatePortNumberOrName(handler.grpc?.port ?? 0, at.child('port'), errors));
+  checkHandler('sleep', (at) => {
     const seconds = handler.sleep?.seconds ?? 0;
     if (graceSeconds !== undefined && (seconds < 0 || seconds > graceSeconds)) {
       errors.invalid(at, seconds, `must be non-negative and less than terminationGracePeriodSeconds (${graceSeconds})`);

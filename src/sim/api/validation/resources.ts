@@ -3,7 +3,7 @@ import type { ResourceClaim, ResourceRequirements } from '../generated/types.ts'
 import type { QuantityText } from '../quantity.ts';
 import { compareQuantities, parseQuantity, quantityValue } from '../quantity.ts';
 import type { Errors, Path } from './field.ts';
-import { Printed } from './field.ts';
+import { Preformatted } from './field.ts';
 import { dns1123Label, qualifiedName } from './names.ts';
 
 type ResourceList = Readonly<Record<string, QuantityText>>;
@@ -191,6 +191,6 @@ function validateClaimNames(claims: readonly ResourceClaim[], known: readonly st
     }
     if (known.includes(name)) return;
     const where = known.length === 0 ? ' which is empty' : `: ${[...known].sort().join(', ')}`;
-    errors.notFound(at, new Printed(`${JSON.stringify(name)}: must be one of the names in pod.spec.resourceClaims${where}`));
+    errors.notFound(at, new Preformatted(`${JSON.stringify(name)}: must be one of the names in pod.spec.resourceClaims${where}`));
   });
 }

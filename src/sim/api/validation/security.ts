@@ -64,12 +64,12 @@ export function validateContainerSecurity(context: SecurityContext | undefined, 
   }
   validateSeccomp(context.seccompProfile, path.child('seccompProfile'), errors);
   if (context.allowPrivilegeEscalation === false) {
-    const shown = (): unknown => internalForm(context, 'core.SecurityContext');
+    const contextForError = (): unknown => internalForm(context, 'core.SecurityContext');
     if (context.privileged === true)
-      errors.invalid(path, shown(), 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true');
+      errors.invalid(path, contextForError(), 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true');
     for (const capability of context.capabilities?.add ?? []) {
       if (capability === 'CAP_SYS_ADMIN')
-        errors.invalid(path, shown(), 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN');
+        errors.invalid(path, contextForError(), 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN');
     }
   }
   validateWindowsOptions(context.windowsOptions, path.child('windowsOptions'), errors);

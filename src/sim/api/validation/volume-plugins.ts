@@ -180,11 +180,11 @@ export interface VolumeSource<N extends string> {
 }
 
 /** Describes a source whose only check is for required fields. */
-export function needs<N extends string>(name: N, ...members: readonly string[]): VolumeSource<N> {
+export function sourceRequiring<N extends string>(name: N, ...members: readonly string[]): VolumeSource<N> {
   return { name, check: (holder, path, errors) => requireMembers((holder as Readonly<Record<N, object>>)[name], members, path, errors) };
 }
 
-function checked<N extends keyof PersistentVolumeSpec>(
+function sourceWithCheck<N extends keyof PersistentVolumeSpec>(
   name: N,
   check: (source: NonNullable<PersistentVolumeSpec[N]>, path: Path, errors: Errors) => void,
 ): VolumeSource<N> {
@@ -206,19 +206,19 @@ const disk =
 
 /** Sources common to pods and persistent volumes. */
 export const PLUGINS = {
-  awsElasticBlockStore: checked('awsElasticBlockStore', disk('volumeID')),
-  azureDisk: checked('azureDisk', validateAzureDisk),
-  cephfs: { ...needs('cephfs', 'monitors'), surplus: 'cephFS' },
-  fc: checked('fc', validateFc),
-  flexVolume: checked('flexVolume', validateFlex),
-  flocker: checked('flocker', validateFlocker),
-  gcePersistentDisk: { ...checked('gcePersistentDisk', disk('pdName')), inside: 'persistentDisk' },
-  hostPath: checked('hostPath', validateHostPath),
-  nfs: checked('nfs', validateNfs),
-  photonPersistentDisk: needs('photonPersistentDisk', 'pdID'),
-  portworxVolume: needs('portworxVolume', 'volumeID'),
-  quobyte: checked('quobyte', validateQuobyte),
-  rbd: needs('rbd', 'monitors', 'image'),
-  scaleIO: needs('scaleIO', 'gateway', 'system', 'volumeName'),
-  vsphereVolume: needs('vsphereVolume', 'volumePath'),
+  awsElasticBlockStore: sourceWithCheck('awsElasticBlockStore', disk('volumeID')),
+  azureDisk: sourceWithCheck('azureDisk', validateAzureDisk),
+  cephfs: { ...sourceRequiring('cephfs', 'monitors'), surplus: 'cephFS' },
+  fc: sourceWithCheck('fc', validateFc),
+  flexVolume: sourceWithCheck('flexVolume', validateFlex),
+  flocker: sourceWithCheck('flocker', validateFlocker),
+  gcePersistentDisk: { ...sourceWithCheck('gcePersistentDisk', disk('pdName')), inside: 'persistentDisk' },
+  hostPath: sourceWithCheck('hostPath', validateHostPath),
+  nfs: sourceWithCheck('nfs', validateNfs),
+  photonPersistentDisk: sourceRequiring('photonPersistentDisk', 'pdID'),
+  portworxVolume: sourceRequiring('portworxVolume', 'volumeID'),
+  quobyte: sourceWithCheck('quobyte', validateQuobyte),
+  rbd: sourceRequiring('rbd', 'monitors', 'image'),
+  scaleIO: sourceRequiring('scaleIO', 'gateway', 'system', 'volumeName'),
+  vsphereVolume: sourceRequiring('vsphereVolume', 'volumePath'),
 };

@@ -8,7 +8,15 @@ import type { Errors, Path } from './field.ts';
 import { dns1123Label, dns1123Subdomain, subdomainName } from './names.ts';
 import { localDescendingPath } from './paths.ts';
 import { validateDownwardApi, validateKeyedVolume, validateProjected } from './projected.ts';
-import { PLUGINS, iscsiNameTooLong, needs, requireMembers, validateIscsi, validateSecretRef, validateStorageOs } from './volume-plugins.ts';
+import {
+  PLUGINS,
+  iscsiNameTooLong,
+  sourceRequiring,
+  requireMembers,
+  validateIscsi,
+  validateSecretRef,
+  validateStorageOs,
+} from './volume-plugins.ts';
 import type { VolumeSource } from './volume-plugins.ts';
 
 export interface VolumeRules {
@@ -37,9 +45,9 @@ const sources: readonly Source[] = [
   },
   PLUGINS.nfs,
   { name: 'iscsi', check: (volume, path, errors) => volume.iscsi && validateIscsi(volume.iscsi, false, path, errors) },
-  needs('glusterfs', 'endpoints', 'path'),
+  sourceRequiring('glusterfs', 'endpoints', 'path'),
   PLUGINS.flocker,
-  needs('persistentVolumeClaim', 'claimName'),
+  sourceRequiring('persistentVolumeClaim', 'claimName'),
   PLUGINS.rbd,
   { name: 'cinder', check: checkCinder },
   PLUGINS.cephfs,
@@ -55,7 +63,7 @@ const sources: readonly Source[] = [
     name: 'configMap',
     check: (volume, path, errors) => validateKeyedVolume(volume.configMap ?? {}, volume.configMap?.name ?? '', 'name', path, errors),
   },
-  needs('azureFile', 'secretName', 'shareName'),
+  sourceRequiring('azureFile', 'secretName', 'shareName'),
   PLUGINS.vsphereVolume,
   PLUGINS.photonPersistentDisk,
   PLUGINS.portworxVolume,

@@ -108,11 +108,11 @@ export function validateOperatingSystem(spec: PodSpec, path: Path, errors: Error
 }
 
 function validateLinux(spec: PodSpec, path: Path, errors: Errors): void {
-  const refuse = (at: Path): void =>
+  const forbidWindowsOptions = (at: Path): void =>
     errors.forbidden(at.child('securityContext').child('windowsOptions'), 'windows options cannot be set for a linux pod');
-  if (spec.securityContext?.windowsOptions !== undefined) refuse(path);
+  if (spec.securityContext?.windowsOptions !== undefined) forbidWindowsOptions(path);
   visitContainers(spec, path, (container, at) => {
-    if (container.securityContext?.windowsOptions !== undefined) refuse(at);
+    if (container.securityContext?.windowsOptions !== undefined) forbidWindowsOptions(at);
   });
 }
 

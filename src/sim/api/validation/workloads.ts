@@ -70,7 +70,7 @@ export function selectorText(selector: LabelSelector | undefined): string {
 }
 
 /** Templates of long-running workloads need restartPolicy Always and no activeDeadlineSeconds. */
-export function validateLastingTemplate(template: PodTemplateSpec, owner: string, path: Path, errors: Errors): void {
+export function validateLongRunningTemplate(template: PodTemplateSpec, owner: string, path: Path, errors: Errors): void {
   const spec = path.child('spec');
   const policy = template.spec?.restartPolicy ?? '';
   if (policy !== 'Always') errors.notSupported(spec.child('restartPolicy'), policy, ['Always']);
@@ -88,7 +88,7 @@ export function validateSelectedTemplate(template: PodTemplateSpec, selector: La
   const at = path.child('template');
   validateTemplateLabels(template, selector, at, errors);
   validatePodTemplateSpec(template, at, errors);
-  validateLastingTemplate(template, 'ReplicaSet', at, errors);
+  validateLongRunningTemplate(template, 'ReplicaSet', at, errors);
 }
 
 export interface Counts {

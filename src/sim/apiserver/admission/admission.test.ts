@@ -35,16 +35,16 @@ describe('PodSecurity', () => {
   it('rejects pods that violate the standard, listing every violation', () => {
     const world = worldWith('a', labels('baseline'));
     const bad = pod('p', { hostNetwork: true, containers: [{ name: 'app', image: 'nginx', securityContext: { privileged: true } }] });
-    expect(messageOf(world.ask(createRequest(PODS, bad, 'a')))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, bad, 'a')))).toBe(
       '403 pods "p" is forbidden: violates PodSecurity "baseline:latest": ' +
         'host namespaces (hostNetwork=true), privileged (container "app" must not set securityContext.privileged=true)',
     );
-    expect(world.ask(createRequest(PODS, pod('q'), 'a')).code).toBe(201);
+    expect(world.call(createRequest(PODS, pod('q'), 'a')).code).toBe(201);
   });
 
   it('replaces baseline checks with stricter ones at the restricted level', () => {
     const world = worldWith('a', labels('restricted'));
-    const text = messageOf(world.ask(createRequest(PODS, pod('p'), 'a')));
+    const text = messageOf(world.call(createRequest(PODS, pod('p'), 'a')));
     expect(text).toBe(
       '403 pods "p" is forbidden: violates PodSecurity "restricted:latest": ' +
         'allowPrivilegeEscalation != false (container "app" must set securityContext.allowPrivilegeEscalation=false), ' +
@@ -66,12 +66,12 @@ describe('PodSecurity', () => {
         },
       ],
     });
-    expect(world.ask(createRequest(PODS, good, 'a')).code).toBe(201);
+    expect(world.call(createRequest(PODS, good, 'a')).code).toBe(201);
   });
 
   it('uses the version that the namespace pins', () => {
     const world = worldWith('a', labels('restricted', { 'pod-security.kubernetes.io/enforce-version': 'v1.7' }));
-    expect(messageOf(world.ask(createRequest(PODS, pod('p'), 'a')))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, pod('p'), 'a')))).toBe(
       '403 pods "p" is forbidden: violates PodSecurity "restricted:v1.7": ' +
         'runAsNonRoot != true (pod or container "app" must set securityContext.runAsNonRoot=true)',
     );
@@ -86,7 +86,7 @@ describe('PodSecurity', () => {
       metadata: { name: 'r' },
       spec: { selector: { matchLabels: { app: 'x' } }, template },
     };
-    const answer = world.ask(createRequest(gvr('apps', 'v1', 'replicasets'), set, 'a'));
+    const answer = world.call(createRequest(gvr('apps', 'v1', 'replicasets'), set, 'a'));
     expect(answer.code).toBe(201);
     expect(answer.warnings).toEqual(['would violate PodSecurity "baseline:latest": host namespaces (hostPID=true)']);
   });
@@ -95,12 +95,12 @@ describe('PodSecurity', () => {
     const world = worldWith('a');
     for (const name of ['x', 'y']) world.must(createRequest(PODS, pod(name, { hostIPC: true }), 'a'));
     const stricter = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a', labels: labels('baseline') } };
-    expect(world.ask(updateRequest(NAMESPACES, stricter)).warnings).toEqual([
+    expect(world.call(updateRequest(NAMESPACES, stricter)).warnings).toEqual([
       'existing pods in namespace "a" violate the new PodSecurity enforce level "baseline:latest"',
       'x (and 1 other pod): host namespaces',
     ]);
     const wrong = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'b', labels: labels('safe') } };
-    expect(messageOf(world.ask(createRequest(NAMESPACES, wrong, '')))).toBe(
+    expect(messageOf(world.call(createRequest(NAMESPACES, wrong, '')))).toBe(
       '422 Namespace "b" is invalid: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value: "safe": must be one of privileged, baseline, restricted',
     );
   });
@@ -123,14 +123,14 @@ describe('RuntimeClass', () => {
     expect(made.spec).toMatchObject({ overhead: { memory: '64Mi' }, nodeSelector: { vm: 'yes' } });
     expect(made.spec?.tolerations).toContainEqual({ key: 'vm', operator: 'Exists' });
     const conflicting = pod('q', { runtimeClassName: 'vm', nodeSelector: { vm: 'no' } });
-    expect(messageOf(world.ask(createRequest(PODS, conflicting, 'a')))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, conflicting, 'a')))).toBe(
       '403 pods "q" is forbidden: conflict: runtimeClass.scheduling.nodeSelector[vm] = yes; pod.spec.nodeSelector[vm] = no',
     );
   });
 
   it('rejects unknown classes', () => {
     const world = worldWith('a');
-    expect(messageOf(world.ask(createRequest(PODS, pod('p', { runtimeClassName: 'none' }), 'a')))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, pod('p', { runtimeClassName: 'none' }), 'a')))).toBe(
       '403 pods "p" is forbidden: pod rejected: RuntimeClass "none" not found',
     );
   });
@@ -153,7 +153,7 @@ describe('PersistentVolumeClaimResize', () => {
       updateRequest(claims, { ...made, status: { phase: 'Bound', capacity: { storage: '1Gi' } } } as ApiObject, 'status'),
     );
     const bigger = { ...bound, spec: spec('2Gi') };
-    expect(messageOf(world.ask(updateRequest(claims, bigger)))).toBe(
+    expect(messageOf(world.call(updateRequest(claims, bigger)))).toBe(
       '403 persistentvolumeclaims "c" is forbidden: ' +
         'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',
     );
@@ -165,7 +165,7 @@ describe('PersistentVolumeClaimResize', () => {
       allowVolumeExpansion: true,
     };
     world.must(createRequest(gvr('storage.k8s.io', 'v1', 'storageclasses'), storageClass, ''));
-    expect(world.ask(updateRequest(claims, bigger)).code).toBe(200);
+    expect(world.call(updateRequest(claims, bigger)).code).toBe(200);
   });
 });
 
@@ -174,7 +174,7 @@ describe('impersonation', () => {
     const world = worldWith('a');
     const admin = { user: 'root', groups: ['system:masters'] };
     const as = (user: string) => ({ credentials: { ...admin, impersonate: { user, groups: [] } }, userAgent: 'test', qps: 50, burst: 100 });
-    expect(messageOf(world.ask(createRequest(PODS, pod('p'), 'a'), as('system:serviceaccount:a:robot')))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, pod('p'), 'a'), as('system:serviceaccount:a:robot')))).toBe(
       '403 pods is forbidden: User "system:serviceaccount:a:robot" cannot create resource "pods" in API group "" in the namespace "a"',
     );
     const nobody = {
@@ -183,7 +183,7 @@ describe('impersonation', () => {
       qps: 50,
       burst: 100,
     };
-    expect(messageOf(world.ask(createRequest(PODS, pod('p'), 'a'), nobody))).toBe(
+    expect(messageOf(world.call(createRequest(PODS, pod('p'), 'a'), nobody))).toBe(
       '403 pods is forbidden: User "jane" cannot impersonate-on:user-info:create resource "pods" in API group "" in the namespace "a"',
     );
   });

@@ -1,10 +1,10 @@
 import { compare } from '../../../base/order.ts';
-import { lookUpAll } from './plugin.ts';
+import { listCached } from './plugin.ts';
 import type { Attributes } from './plugin.ts';
 
 /** The name of the newest object that is annotated as the default of its kind. */
 export function newestDefault(attributes: Attributes, resource: string, annotations: readonly string[]): string | undefined {
-  const defaults = lookUpAll(attributes, resource, '').filter(({ metadata }) =>
+  const defaults = listCached(attributes, resource, '').filter(({ metadata }) =>
     annotations.some((annotation) => metadata.annotations?.[annotation] === 'true'),
   );
   const sorted = defaults

@@ -25,13 +25,14 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
   admit(object) {
     const pod = object as Pod;
     const tolerations = pod.spec?.tolerations ?? [];
-    const missing = tolerations.length === 0 ? BOTH : BOTH.filter(({ key }) => !tolerations.some((toleration) => covers(toleration, key)));
+    const missing =
+      tolerations.length === 0 ? BOTH : BOTH.filter(({ key }) => !tolerations.some((toleration) => toleratesNoExecute(toleration, key)));
     if (missing.length === 0) return object;
     return { ...pod, spec: extend(pod.spec as NonNullable<Pod['spec']>, { tolerations: tolerations.concat(missing) }) as Pod['spec'] };
   },
 };
 
-function covers(toleration: Toleration, key: string | undefined): boolean {
+function toleratesNoExecute(toleration: Toleration, key: string | undefined): boolean {
   return (
     ((toleration.key ?? '') === '' || toleration.key === key) && ((toleration.effect ?? '') === '' || toleration.effect === 'NoExecute')
   );

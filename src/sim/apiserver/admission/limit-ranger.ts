@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { withMeta } from '../../api/meta.ts';
 import { compareQuantities, formatQuantity, parseQuantity, quantityValue } from '../../api/quantity.ts';
 import type { Quantity } from '../../api/quantity.ts';
-import { forbid, lookUpAll } from './plugin.ts';
+import { forbid, listCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
 import { amountsOf } from '../../api/quota/resource-list.ts';
@@ -42,7 +42,7 @@ function applies(object: ApiObject, { operation, old, call }: Attributes): boole
 }
 
 function rangesOf(attributes: Attributes): readonly LimitRange[] {
-  return lookUpAll(attributes, 'limitranges', attributes.call.request.namespace) as readonly LimitRange[];
+  return listCached(attributes, 'limitranges', attributes.call.request.namespace) as readonly LimitRange[];
 }
 
 // ---- defaults ----
@@ -65,7 +65,11 @@ function withDefaults(pod: Pod, range: LimitRange): Pod {
       if (setRequests.length > 0) notes.push(`${setRequests.join(', ')} request for ${what} ${container.name}`);
       if (setLimits.length > 0) notes.push(`${setLimits.join(', ')} limit for ${what} ${container.name}`);
       if (setRequests.length + setLimits.length === 0) return container;
-      const resources = { ...container.resources, ...merged('limits', container, limits), ...merged('requests', container, requests) };
+      const resources = {
+        ...container.resources,
+        ...mergeDefaults('limits', container, limits),
+        ...mergeDefaults('requests', container, requests),
+      };
       return { ...container, resources };
     };
   const containers = (pod.spec?.containers as readonly Container[] | null | undefined)?.map(fill('container')) ?? [];
@@ -76,7 +80,7 @@ function withDefaults(pod: Pod, range: LimitRange): Pod {
   return { ...withMeta(pod, { annotations }), spec } as Pod;
 }
 
-function merged(
+function mergeDefaults(
   part: 'limits' | 'requests',
   { resources }: Container,
   defaults: ReadonlyMap<string, string>,

@@ -1,7 +1,7 @@
 import type { Namespace } from '../../api/generated/types.ts';
 import { resourceOf } from '../call.ts';
-import { Refusal, forbidden, notFound } from '../../api/status.ts';
-import { forbid, lookUp } from './plugin.ts';
+import { StatusError, forbidden, notFound } from '../../api/status.ts';
+import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
@@ -16,8 +16,8 @@ export const namespaceLifecycle: AdmissionPlugin = {
     const { call, operation } = attributes;
     const { namespace } = call.request;
     if (namespace === '' || resourceOf(call).name === 'namespaces') return object;
-    const found = lookUp(attributes, 'namespaces', '', namespace) as Namespace | undefined;
-    if (!found) throw new Refusal(notFound(NAMESPACES, namespace));
+    const found = getCached(attributes, 'namespaces', '', namespace) as Namespace | undefined;
+    if (!found) throw new StatusError(notFound(NAMESPACES, namespace));
     if (operation !== 'CREATE' || found.status?.phase !== 'Terminating') return object;
     const cause = { reason: 'NamespaceTerminating', message: `namespace ${namespace} is being terminated`, field: 'metadata.namespace' };
     return forbid(attributes, object, `unable to create new content in namespace ${namespace} because it is being terminated`, [cause]);
@@ -26,6 +26,6 @@ export const namespaceLifecycle: AdmissionPlugin = {
   validate(_, { call, operation }) {
     const { name } = call.request;
     if (operation === 'DELETE' && resourceOf(call).name === 'namespaces' && immortal.has(name))
-      throw new Refusal(forbidden(NAMESPACES, name, 'this namespace may not be deleted'));
+      throw new StatusError(forbidden(NAMESPACES, name, 'this namespace may not be deleted'));
   },
 };

@@ -1,7 +1,7 @@
 import type { PersistentVolumeClaim, StorageClass } from '../../api/generated/types.ts';
 import { compareQuantities } from '../../api/quantity.ts';
 import { storageClassOf, storageOf } from '../../api/volumes.ts';
-import { forbid, lookUp } from './plugin.ts';
+import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 
 /** Models PersistentVolumeClaimResize: only bound claims of a class that allows it can grow. */
@@ -17,7 +17,7 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
     const name = storageClassOf(claim);
     const storageClass =
       name !== '' && name === storageClassOf(old)
-        ? (lookUp(attributes, 'storageclasses.storage.k8s.io', '', name) as StorageClass | undefined)
+        ? (getCached(attributes, 'storageclasses.storage.k8s.io', '', name) as StorageClass | undefined)
         : undefined;
     if (!storageClass?.allowVolumeExpansion)
       forbid(

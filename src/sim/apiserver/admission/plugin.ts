@@ -4,7 +4,7 @@ import type { Call } from '../call.ts';
 import { resourceOf } from '../call.ts';
 import type { Server } from '../server.ts';
 import { cacheNamed } from '../server.ts';
-import { Refusal, forbidden } from '../../api/status.ts';
+import { StatusError, forbidden } from '../../api/status.ts';
 import type { StatusCause } from '../../api/status.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE';
@@ -21,7 +21,7 @@ export interface Attributes {
 }
 
 /**
- * An admission plugin. `admit` may return a modified copy of the object; `validate` only checks it. Both reject by throwing a Refusal.
+ * An admission plugin. `admit` may return a modified copy of the object; `validate` only checks it. Both reject by throwing a StatusError.
  * Plugins read the server's caches, as the real ones read informers.
  */
 export interface AdmissionPlugin {
@@ -42,16 +42,16 @@ export function forbid(attributes: Attributes, object: ApiObject | undefined, wh
   const metadata = object?.metadata;
   const name = call.request.name || metadata?.name || metadata?.generateName || 'Unknown';
   const status = forbidden({ group, resource }, name, why);
-  throw new Refusal(causes ? { ...status, details: { ...status.details, causes } } : status);
+  throw new StatusError(causes ? { ...status, details: { ...status.details, causes } } : status);
 }
 
 /** An object from the server's cache; undefined if there is none or the kind is not served. */
-export function lookUp(attributes: Attributes, resource: string, namespace: string, name: string): ApiObject | undefined {
+export function getCached(attributes: Attributes, resource: string, namespace: string, name: string): ApiObject | undefined {
   return cacheNamed(attributes.server, resource)?.get(namespace, name);
 }
 
 /** All objects of a namespace (all: '') from the server's cache. */
-export function lookUpAll(attributes: Attributes, resource: string, namespace: string): readonly ApiObject[] {
+export function listCached(attributes: Attributes, resource: string, namespace: string): readonly ApiObject[] {
   return (
     cacheNamed(attributes.server, resource)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? []
   );

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '../../api/generated/types.ts';
 import { milliValue, quantityValue, parseQuantity, value } from '../../api/quantity.ts';
 import type { Quantity } from '../../api/quantity.ts';
-import { forbid, lookUp } from './plugin.ts';
+import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin } from './plugin.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
 
@@ -17,7 +17,7 @@ export const podResizeValidator: AdmissionPlugin = {
     const pod = object as Pod;
     const nodeName = pod.spec?.nodeName ?? '';
     if (nodeName === '' || attributes.old?.metadata.generation === pod.metadata.generation) return;
-    const node = lookUp(attributes, 'nodes', '', nodeName) as Node | undefined;
+    const node = getCached(attributes, 'nodes', '', nodeName) as Node | undefined;
     if (!node) return forbid(attributes, pod, `node ${JSON.stringify(nodeName)} not found`);
     const system = node.metadata.labels?.[OS] ?? 'linux';
     if (system !== 'linux')
@@ -27,14 +27,14 @@ export const podResizeValidator: AdmissionPlugin = {
         `pod resize is only supported on linux nodes, node ${JSON.stringify(nodeName)} is ${JSON.stringify(system)}`,
         [{ reason: 'UnsupportedPlatform', message: '' }],
       );
-    const lacking = lackingText(pod, node);
+    const lacking = shortageMessage(pod, node);
     if (lacking !== '')
       forbid(attributes, pod, `node didn't have enough allocatable resources: ${lacking}`, [{ reason: 'NodeCapacity', message: '' }]);
   },
 };
 
 /** Describes the resources that the node lacks: CPU in millicores, memory in bytes. */
-function lackingText({ spec }: Pod, { status }: Node): string {
+function shortageMessage({ spec }: Pod, { status }: Node): string {
   const requests = spec ? podAmounts(spec, 'requests') : new Map<string, Quantity>();
   const { cpu = '0', memory = '0' } = status?.allocatable ?? {};
   const cores = requests.get('cpu');

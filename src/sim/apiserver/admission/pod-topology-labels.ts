@@ -1,10 +1,10 @@
 import type { Binding, Node, Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { withMeta } from '../../api/meta.ts';
-import { lookUp } from './plugin.ts';
+import { getCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
-const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
+const TOPOLOGY_LABELS = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
 
 /** Models PodTopologyLabels: copies the node's zone and region labels to a pod when it is bound. */
 export const podTopologyLabels: AdmissionPlugin = {
@@ -12,16 +12,16 @@ export const podTopologyLabels: AdmissionPlugin = {
   resources: ['pods/binding', 'pods'],
   operations: ['CREATE'],
   admit(object, attributes) {
-    if (object.kind === 'Binding') return labelled(object, (object as Binding).target.name ?? '', attributes);
-    return labelled(object, (object as Pod).spec?.nodeName ?? '', attributes);
+    if (object.kind === 'Binding') return withTopologyLabels(object, (object as Binding).target.name ?? '', attributes);
+    return withTopologyLabels(object, (object as Pod).spec?.nodeName ?? '', attributes);
   },
 };
 
-function labelled(object: ApiObject, nodeName: string, attributes: Attributes): ApiObject {
+function withTopologyLabels(object: ApiObject, nodeName: string, attributes: Attributes): ApiObject {
   if (nodeName === '') return object;
-  const node = lookUp(attributes, 'nodes', '', nodeName) as Node | undefined;
+  const node = getCached(attributes, 'nodes', '', nodeName) as Node | undefined;
   const labels: Record<string, string> = {};
-  for (const name of COPIED) {
+  for (const name of TOPOLOGY_LABELS) {
     const value = node?.metadata.labels?.[name];
     if (value !== undefined) labels[name] = value;
   }

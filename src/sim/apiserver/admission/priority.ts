@@ -1,7 +1,7 @@
 import { extend } from '../../../base/extend.ts';
 import type { Pod, PriorityClass } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { forbid, lookUp, lookUpAll } from './plugin.ts';
+import { forbid, getCached, listCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
 const CLASSES = 'priorityclasses.scheduling.k8s.io';
@@ -19,7 +19,7 @@ export const priority: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE'],
   admit(object, attributes) {
     if (object.kind !== 'Pod') return object;
-    return attributes.operation === 'CREATE' ? admitPod(object as Pod, attributes) : kept(object as Pod, attributes.old as Pod);
+    return attributes.operation === 'CREATE' ? admitPod(object as Pod, attributes) : preservePriority(object as Pod, attributes.old as Pod);
   },
   validate(object, attributes) {
     if (object?.kind === 'PriorityClass') checkDefault(object as PriorityClass, attributes);
@@ -50,7 +50,7 @@ function admitPod(pod: Pod, attributes: Attributes): Pod {
   return { ...pod, spec: next };
 }
 
-function kept(pod: Pod, old: Pod): Pod {
+function preservePriority(pod: Pod, old: Pod): Pod {
   const { priority: value, preemptionPolicy } = old.spec ?? {};
   const missing =
     (pod.spec?.priority === undefined && value !== undefined) ||
@@ -68,7 +68,7 @@ function kept(pod: Pod, old: Pod): Pod {
 
 function priorityOf(pod: Pod, attributes: Attributes): Priority {
   const wanted = pod.spec?.priorityClassName ?? '';
-  const found = wanted === '' ? defaultClass(attributes) : (lookUp(attributes, CLASSES, '', wanted) as PriorityClass | undefined);
+  const found = wanted === '' ? defaultClass(attributes) : (getCached(attributes, CLASSES, '', wanted) as PriorityClass | undefined);
   if (wanted !== '' && !found) forbid(attributes, pod, `no PriorityClass with name ${wanted} was found`);
   return {
     className: found?.metadata.name ?? '',
@@ -79,7 +79,7 @@ function priorityOf(pod: Pod, attributes: Attributes): Priority {
 
 /** If there are several defaults, which should not happen, the lowest value wins. */
 function defaultClass(attributes: Attributes): PriorityClass | undefined {
-  const defaults = (lookUpAll(attributes, CLASSES, '') as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault);
+  const defaults = (listCached(attributes, CLASSES, '') as readonly PriorityClass[]).filter(({ globalDefault }) => globalDefault);
   return defaults.toSorted((a, b) => (a.value ?? 0) - (b.value ?? 0))[0];
 }
 

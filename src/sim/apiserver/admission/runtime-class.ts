@@ -1,7 +1,7 @@
 import type { Pod, RuntimeClass, Toleration } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
 import { compareQuantities, parseQuantity } from '../../api/quantity.ts';
-import { forbid, lookUp } from './plugin.ts';
+import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
 type Amounts = Readonly<Record<string, string | number>>;
@@ -32,7 +32,7 @@ function classOf(pod: Pod, attributes: Attributes): RuntimeClass | undefined {
   const name = pod.spec?.runtimeClassName;
   if (name === undefined) return undefined;
   return (
-    (lookUp(attributes, 'runtimeclasses.node.k8s.io', '', name) as RuntimeClass | undefined) ??
+    (getCached(attributes, 'runtimeclasses.node.k8s.io', '', name) as RuntimeClass | undefined) ??
     forbid(attributes, pod, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`)
   );
 }

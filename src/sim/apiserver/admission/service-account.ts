@@ -1,11 +1,11 @@
 import { extend } from '../../../base/extend.ts';
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import type { Container, Pod, PodSpec, ServiceAccount, Volume, VolumeMount } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { randomSuffix } from '../../api/names.ts';
 import { randomForNew } from '../identity.ts';
 import { RetryLater, forbidden } from '../../api/status.ts';
-import { forbid, lookUp } from './plugin.ts';
+import { forbid, getCached } from './plugin.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
@@ -14,7 +14,7 @@ const VOLUME_PREFIX = 'kube-api-access-';
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 const TOKEN_SECONDS = 3607;
 const DEFAULT_MODE = 0o644;
-const LOOK_AGAIN_US = 150_000;
+const RETRY_DELAY_US = 150_000;
 const DEFAULT_ATTEMPTS = 10;
 
 /** Models ServiceAccount: every pod runs as an account that exists, and gets its token mounted. */
@@ -49,14 +49,14 @@ export const serviceAccount: AdmissionPlugin = {
 /** The default ServiceAccount of a new namespace may not exist yet, so the request is retried for a short time. */
 function accountOf(pod: Pod, name: string, attributes: Attributes): ServiceAccount {
   const { namespace } = attributes.call.request;
-  const account = lookUp(attributes, 'serviceaccounts', namespace, name);
+  const account = getCached(attributes, 'serviceaccounts', namespace, name);
   if (account) return account as ServiceAccount;
   const status = forbidden(
     { group: '', resource: 'pods' },
     nameOf(pod),
     `error looking up service account ${namespace}/${name}: serviceaccount "${name}" not found`,
   );
-  throw new RetryLater(LOOK_AGAIN_US, name === 'default' ? DEFAULT_ATTEMPTS : 1, status);
+  throw new RetryLater(RETRY_DELAY_US, name === 'default' ? DEFAULT_ATTEMPTS : 1, status);
 }
 
 function nameOf({ metadata }: ApiObject): string {
@@ -73,8 +73,8 @@ function withToken(pod: Pod, spec: PodSpec, { ctx, server }: Attributes): PodSpe
     mounted = true;
     return extend(container, { volumeMounts: (container.volumeMounts ?? []).concat(mount) });
   };
-  const initContainers = spec.initContainers && mapped(spec.initContainers, mountInto);
-  const containers = mapped((spec.containers as PodSpec['containers'] | undefined) ?? [], mountInto);
+  const initContainers = spec.initContainers && mapPacked(spec.initContainers, mountInto);
+  const containers = mapPacked((spec.containers as PodSpec['containers'] | undefined) ?? [], mountInto);
   const next: PodSpec = { ...spec, ...(initContainers ? { initContainers } : {}), containers };
   return mounted && !existing
     ? extend(next, {

@@ -33,9 +33,9 @@ describe('webhooks', () => {
     const failed =
       'Internal error occurred: failed calling webhook "guard.example.org": failed to call webhook: Post "https://guard.default.svc:443/check?timeout=10s": ';
     const message = (): unknown =>
-      (world.ask(createRequest(CONFIG_MAPS, configMap('new'), 'default')).body as { readonly message?: string }).message;
+      (world.call(createRequest(CONFIG_MAPS, configMap('new'), 'default')).body as { readonly message?: string }).message;
     expect(message()).toBe(`${failed}service "guard" not found`);
-    expect(world.ask(deleteRequest(CONFIG_MAPS, 'default', 'old')).code).toBe(500);
+    expect(world.call(deleteRequest(CONFIG_MAPS, 'default', 'old')).code).toBe(500);
     world.must(
       createRequest(
         { group: '', version: 'v1', resource: 'services' },
@@ -58,7 +58,7 @@ describe('webhooks', () => {
       createRequest(gvr(kind), configuration(kind, webhook({ failurePolicy: 'Ignore' }), webhook(elsewhere), webhook(others)), ''),
     );
     world.must(createRequest(CONFIG_MAPS, configMap('new'), 'default'));
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('other'), 'default')).code).toBe(500);
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('other'), 'default')).code).toBe(500);
   });
 
   it('may be outside of the cluster', () => {
@@ -67,7 +67,7 @@ describe('webhooks', () => {
     world.must(
       createRequest(gvr(kind), configuration(kind, webhook({ timeoutSeconds: 5, clientConfig: { url: 'https://guard.example.org' } })), ''),
     );
-    expect(world.ask(createRequest(CONFIG_MAPS, configMap('new'), 'default')).body).toMatchObject({
+    expect(world.call(createRequest(CONFIG_MAPS, configMap('new'), 'default')).body).toMatchObject({
       message:
         'Internal error occurred: failed calling webhook "guard.example.org": failed to call webhook: Post "https://guard.example.org/?timeout=5s": dial tcp: lookup guard.example.org: no such host',
     });
@@ -80,7 +80,7 @@ describe('webhooks', () => {
       webhook({ name: 'guard', sideEffects: 'Some', timeoutSeconds: 31, clientConfig: {} }),
       webhook({ admissionReviewVersions: ['v2'], reinvocationPolicy: 'Maybe' }),
     ];
-    expect(world.ask(createRequest(gvr(kind), configuration(kind, ...wrong), '')).body).toMatchObject({
+    expect(world.call(createRequest(gvr(kind), configuration(kind, ...wrong), '')).body).toMatchObject({
       details: {
         causes: [
           {

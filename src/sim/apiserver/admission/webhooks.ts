@@ -13,12 +13,12 @@ import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseIp } from '../../api/validation/ip.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage, resolveImage } from '../../../catalog/images/registry.ts';
-import { Refusal, internalError } from '../../api/status.ts';
+import { StatusError, internalError } from '../../api/status.ts';
 import type { AdmissionPlugin, Attributes } from './plugin.ts';
-import { forbid, lookUp, lookUpAll } from './plugin.ts';
+import { forbid, getCached, listCached } from './plugin.ts';
 import { meetsConditions } from './policies/evaluation.ts';
 import { inputOf } from './policies/input.ts';
-import { mayConcern } from './policies/invocations.ts';
+import { mayApply } from './policies/invocations.ts';
 import { REGISTRATION } from './policies/lookup.ts';
 import { matchedResource, subjectOf } from './policies/matching.ts';
 
@@ -48,42 +48,44 @@ export const validatingAdmissionWebhook: AdmissionPlugin = {
   validate: (object, attributes) => callAll(VALIDATING, object, attributes),
 };
 
-/** Throws Refusal (500) if a matching webhook is unreachable and its failurePolicy is Fail. */
+/** Throws StatusError (500) if a matching webhook is unreachable and its failurePolicy is Fail. */
 function callAll(configurations: string, object: ApiObject | undefined, attributes: Attributes): void {
-  if (!mayConcern(attributes, configurations)) return;
-  for (const { webhooks = [] } of lookUpAll(attributes, configurations, '') as readonly MutatingWebhookConfiguration[]) {
+  if (!mayApply(attributes, configurations)) return;
+  for (const { webhooks = [] } of listCached(attributes, configurations, '') as readonly MutatingWebhookConfiguration[]) {
     for (const webhook of webhooks) {
-      if (!isCalled(webhook, object, attributes) || webhook.failurePolicy === 'Ignore' || isAnswered(webhook, attributes)) continue;
-      throw new Refusal(
-        internalError(`failed calling webhook ${JSON.stringify(webhook.name)}: failed to call webhook: ${unanswered(webhook, attributes)}`),
+      if (!webhookMatches(webhook, object, attributes) || webhook.failurePolicy === 'Ignore' || hasBackend(webhook, attributes)) continue;
+      throw new StatusError(
+        internalError(
+          `failed calling webhook ${JSON.stringify(webhook.name)}: failed to call webhook: ${callFailureMessage(webhook, attributes)}`,
+        ),
       );
     }
   }
 }
 
 /** Whether the webhook is backed by a program that allows every request. No network call is made, because admission is synchronous. */
-function isAnswered({ clientConfig: { service } }: Webhook, attributes: Attributes): boolean {
+function hasBackend({ clientConfig: { service } }: Webhook, attributes: Attributes): boolean {
   if (!service) return false;
   const { name, namespace } = service;
-  const slices = (lookUpAll(attributes, 'endpointslices.discovery.k8s.io', namespace) as readonly EndpointSlice[]).filter(
+  const slices = (listCached(attributes, 'endpointslices.discovery.k8s.io', namespace) as readonly EndpointSlice[]).filter(
     ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
   );
   const ready = slices.flatMap(({ endpoints }) => endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
   return ready.some(({ targetRef }) => {
-    const pod = lookUp(attributes, 'pods', namespace, targetRef?.name ?? '') as Pod | undefined;
-    if (pod?.status?.containerStatuses?.some(({ image, state }) => state?.running && answersWebhooks(pulledImage(image)))) return true;
+    const pod = getCached(attributes, 'pods', namespace, targetRef?.name ?? '') as Pod | undefined;
+    if (pod?.status?.containerStatuses?.some(({ image, state }) => state?.running && servesWebhooks(pulledImage(image)))) return true;
     return pod?.spec?.containers.some(({ image = '' }) => {
       const found = resolveImage(image);
-      return 'image' in found && answersWebhooks(found.image);
+      return 'image' in found && servesWebhooks(found.image);
     });
   });
 }
 
-function answersWebhooks({ bringsPrograms, actor }: CatalogueImage): boolean {
+function servesWebhooks({ bringsPrograms, actor }: CatalogueImage): boolean {
   return bringsPrograms === true || actor?.kind === 'ingress-nginx';
 }
 
-function isCalled(webhook: Webhook, object: ApiObject | undefined, attributes: Attributes): boolean {
+function webhookMatches(webhook: Webhook, object: ApiObject | undefined, attributes: Attributes): boolean {
   const { rules = [], matchConditions = [] } = webhook;
   const subject = subjectOf(object, attributes);
   const resource = rules.length > 0 && matchedResource({ ...webhook, resourceRules: rules }, subject);
@@ -95,7 +97,7 @@ function isCalled(webhook: Webhook, object: ApiObject | undefined, attributes: A
   return webhook.failurePolicy === 'Ignore' ? false : forbid(attributes, object, answer);
 }
 
-function unanswered({ clientConfig: { url, service }, timeoutSeconds = 10 }: Webhook, attributes: Attributes): string {
+function callFailureMessage({ clientConfig: { url, service }, timeoutSeconds = 10 }: Webhook, attributes: Attributes): string {
   const post = (host: string, path: string, why: string): string =>
     `Post "https://${host}/${path.replaceAll(/^\/+|\/+$/g, '')}?timeout=${timeoutSeconds}s": ${why}`;
   if (service) {
@@ -105,19 +107,21 @@ function unanswered({ clientConfig: { url, service }, timeoutSeconds = 10 }: Web
   const [, authority = '', path = ''] = /^https:\/\/([^/]*)(.*)$/.exec(url ?? '') ?? [];
   const [host = '', port = '443'] = authority.split(':');
   const ip = parseIp(host);
-  return post(authority, path, ip && isIpv4(ip) ? refused(host, port) : `dial tcp: lookup ${host}: no such host`);
+  return post(authority, path, ip && isIpv4(ip) ? connectionRefusedMessage(host, port) : `dial tcp: lookup ${host}: no such host`);
 }
 
 /** Models aggregator/pkg/apiserver's resolver of cluster IPs. */
 function unreachable({ name, namespace }: ServiceReference, port: number, attributes: Attributes): string {
-  const service = lookUp(attributes, 'services', namespace, name) as Service | undefined;
+  const service = getCached(attributes, 'services', namespace, name) as Service | undefined;
   if (!service) return `service "${name}" not found`;
   const { type, clusterIP = '', externalName = '', ports = [] } = service.spec ?? {};
   if (type === 'ExternalName') return `dial tcp: lookup ${externalName}: no such host`;
   if (clusterIP === 'None') return 'cannot route to service with ClusterIP "None"';
-  return ports.some((each) => each.port === port) ? refused(clusterIP, port) : `no service port ${port} found for service "${name}"`;
+  return ports.some((each) => each.port === port)
+    ? connectionRefusedMessage(clusterIP, port)
+    : `no service port ${port} found for service "${name}"`;
 }
 
-function refused(host: string, port: number | string): string {
+function connectionRefusedMessage(host: string, port: number | string): string {
   return `dial tcp ${host}:${port}: connect: connection refused`;
 }

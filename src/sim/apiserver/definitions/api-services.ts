@@ -3,7 +3,7 @@
 import type { APIService } from '../../api/generated/types.ts';
 import { apiVersionOf } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { askOneself } from '../own-requests.ts';
+import { sendLoopback } from '../loopback.ts';
 import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import { definitionsOf } from './lookup.ts';
@@ -72,11 +72,11 @@ export function registerVersions(server: Server, group: string, ctx: Context): v
   for (const version of wanted) {
     const service = serviceOf(group, version, CUSTOM_GROUP_PRIORITY, CUSTOM_VERSION_PRIORITY, 'true');
     if (!PRIORITIES[apiVersionOf(group, version)] && !cache.get('', service.metadata.name ?? ''))
-      askOneself(server, cache.resource, { verb: 'create', body: service }, pending, ctx);
+      sendLoopback(server, cache.resource, { verb: 'create', body: service }, pending, ctx);
   }
   const known = cache.list({ namespace: '', name: '', labels: undefined, fields: undefined, view: undefined }) as readonly APIService[];
   for (const { metadata, spec } of known) {
     if (spec?.group !== group || metadata.labels?.[MANAGED] !== 'true' || wanted.has(spec.version ?? '')) continue;
-    askOneself(server, cache.resource, { verb: 'delete', name: metadata.name ?? '' }, pending, ctx);
+    sendLoopback(server, cache.resource, { verb: 'delete', name: metadata.name ?? '' }, pending, ctx);
   }
 }

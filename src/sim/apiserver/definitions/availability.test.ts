@@ -29,24 +29,24 @@ it('an APIService says why its server cannot be reached', () => {
   const world = new TestWorld(allKinds);
   const available = (): string => {
     world.run(1);
-    const { status } = world.ask(getRequest(API_SERVICES, '', NAME)).body as APIService;
+    const { status } = world.call(getRequest(API_SERVICES, '', NAME)).body as APIService;
     const [condition] = status?.conditions ?? [];
     return `${condition?.status} ${condition?.reason}: ${condition?.message}`;
   };
   const spec = { group: 'custom.metrics.k8s.io', version: 'v1beta1', groupPriorityMinimum: 100, versionPriority: 100 };
   const registered = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name: NAME } };
-  world.ask(createRequest(API_SERVICES, { ...registered, spec: { ...spec, service: { namespace: 'default', name: 'adapter' } } }, ''));
+  world.call(createRequest(API_SERVICES, { ...registered, spec: { ...spec, service: { namespace: 'default', name: 'adapter' } } }, ''));
   expect(available()).toBe('False ServiceNotFound: service/adapter in "default" is not present');
-  world.ask(createRequest(SERVICES, service(80), 'default'));
+  world.call(createRequest(SERVICES, service(80), 'default'));
   expect(available()).toBe('False ServicePortError: service/adapter in "default" is not listening on port 443');
-  world.ask(deleteRequest(SERVICES, 'default', 'adapter'));
-  world.ask(createRequest(SERVICES, service(443), 'default'));
+  world.call(deleteRequest(SERVICES, 'default', 'adapter'));
+  world.call(createRequest(SERVICES, service(443), 'default'));
   expect(available()).toBe('False EndpointsNotFound: cannot find endpointslices for service/adapter in "default"');
-  world.ask(createRequest(ENDPOINT_SLICES, slice(false), 'default'));
+  world.call(createRequest(ENDPOINT_SLICES, slice(false), 'default'));
   expect(available()).toBe(
     'False MissingEndpoints: endpointslices for service/adapter in "default" have no addresses with port name "https"',
   );
-  world.ask(createRequest(ENDPOINT_SLICES, slice(true), 'default'));
+  world.call(createRequest(ENDPOINT_SLICES, slice(true), 'default'));
   expect(available()).toMatch(
     /^False FailedDiscoveryCheck: failing or missing response from https:\/\/10\.96\.7\.7:443\/apis\/custom\.metrics\.k8s\.io\/v1beta1: Get /,
   );

@@ -6,38 +6,39 @@ import type { APIService, APIServiceCondition, EndpointSlice, Service } from '..
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { backendOf } from '../aggregation.ts';
-import { askOneself } from '../own-requests.ts';
+import { sendLoopback } from '../loopback.ts';
 import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { WatchCache } from '../watch-cache.ts';
 import { API_SERVICES } from './api-services.ts';
 
 const SLICES = 'endpointslices.discovery.k8s.io';
-const WATCHED = new Set([API_SERVICES, 'services', SLICES]);
-type Finding = Pick<APIServiceCondition, 'status' | 'reason' | 'message'>;
-const listed = (server: Server, name: string, namespace = ''): readonly unknown[] =>
+const WATCHED_RESOURCES = new Set([API_SERVICES, 'services', SLICES]);
+type Availability = Pick<APIServiceCondition, 'status' | 'reason' | 'message'>;
+const listObjects = (server: Server, name: string, namespace = ''): readonly unknown[] =>
   cacheNamed(server, name)?.list({ namespace, name: '', labels: undefined, fields: undefined, view: undefined }) ?? [];
 
 /** Rechecks the APIServices that a change may affect. */
 export function followAvailability(server: Server, { resource }: WatchCache, { events }: EtcdWatchEvent, ctx: Context): void {
-  if (!WATCHED.has(resource.name) || events.length === 0) return;
-  for (const each of listed(server, API_SERVICES) as readonly APIService[]) if (each.spec?.service) review(server, each, ctx);
+  if (!WATCHED_RESOURCES.has(resource.name) || events.length === 0) return;
+  for (const each of listObjects(server, API_SERVICES) as readonly APIService[])
+    if (each.spec?.service) updateAvailability(server, each, ctx);
 }
 
-function review(server: Server, service: APIService, ctx: Context): void {
+function updateAvailability(server: Server, service: APIService, ctx: Context): void {
   const { group = '', version = '' } = service.spec ?? {};
   if (backendOf(group, version, ctx) !== undefined) return;
   const old = findCondition(service.status?.conditions, 'Available');
-  const found = findingOf(server, service);
+  const found = checkAvailability(server, service);
   // Keep the result of a real discovery check.
   if (found.reason === 'FailedDiscoveryCheck' && (old?.reason === 'Passed' || old?.reason === found.reason)) return;
   if (old?.status === found.status && old.reason === found.reason && old.message === found.message) return;
   const lastTransitionTime = old?.status === found.status ? old.lastTransitionTime : formatTime(ctx.unixUs);
   const condition: APIServiceCondition = { type: 'Available', ...(lastTransitionTime !== undefined && { lastTransitionTime }), ...found };
   const others = service.status?.conditions?.filter(({ type }) => type !== 'Available') ?? [];
-  askOneself(
+  sendLoopback(
     server,
-    server.scheme.named(API_SERVICES),
+    server.scheme.byName(API_SERVICES),
     {
       verb: 'update',
       name: service.metadata.name ?? '',
@@ -49,29 +50,29 @@ function review(server: Server, service: APIService, ctx: Context): void {
   );
 }
 
-function findingOf(server: Server, { spec }: APIService): Finding {
+function checkAvailability(server: Server, { spec }: APIService): Availability {
   const { namespace = '', name = '', port = 443 } = spec?.service ?? {};
-  const missing = (reason: string, message: string): Finding => ({ status: 'False', reason, message });
+  const notAvailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
   const what = `service/${name} in "${namespace}"`;
   const target = cacheNamed(server, 'services')?.get(namespace, name) as Service | undefined;
-  if (!target) return missing('ServiceNotFound', `${what} is not present`);
+  if (!target) return notAvailable('ServiceNotFound', `${what} is not present`);
   if ((target.spec?.type ?? 'ClusterIP') === 'ClusterIP') {
     const found = target.spec?.ports?.find((each) => each.port === port);
-    if (!found) return missing('ServicePortError', `${what} is not listening on port ${port}`);
-    const slices = (listed(server, SLICES, namespace) as readonly EndpointSlice[]).filter(
+    if (!found) return notAvailable('ServicePortError', `${what} is not listening on port ${port}`);
+    const slices = (listObjects(server, SLICES, namespace) as readonly EndpointSlice[]).filter(
       ({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name,
     );
-    if (slices.length === 0) return missing('EndpointsNotFound', `cannot find endpointslices for ${what}`);
+    if (slices.length === 0) return notAvailable('EndpointsNotFound', `cannot find endpointslices for ${what}`);
     const portName = found.name ?? '';
     const isReady = slices.some(
       ({ endpoints, ports }) =>
         endpoints?.some(({ conditions }) => conditions?.ready !== false) === true &&
         ports?.some((each) => (each.name ?? '') === portName) === true,
     );
-    if (!isReady) return missing('MissingEndpoints', `endpointslices for ${what} have no addresses with port name "${portName}"`);
+    if (!isReady) return notAvailable('MissingEndpoints', `endpointslices for ${what} have no addresses with port name "${portName}"`);
   }
   const url = `https://${target.spec?.clusterIP ?? name}:${port}/apis/${spec?.group}/${spec?.version}`;
-  return missing(
+  return notAvailable(
     'FailedDiscoveryCheck',
     `failing or missing response from ${url}: Get "${url}": dial tcp ${target.spec?.clusterIP}:${port}: connect: connection refused`,
   );

@@ -26,13 +26,13 @@ export function withCondition(definition: CustomResourceDefinition, condition: C
   return { ...definition, status: { ...definition.status, conditions } };
 }
 
-interface Taken {
+interface UsedNames {
   readonly resources: ReadonlySet<string>;
   readonly kinds: ReadonlySet<string>;
 }
 
 /** The accepted names of the other CRDs in the group. */
-function takenBy(others: readonly CustomResourceDefinition[]): Taken {
+function namesInUse(others: readonly CustomResourceDefinition[]): UsedNames {
   const resources = new Set<string>();
   const kinds = new Set<string>();
   for (const { status } of others) {
@@ -57,16 +57,16 @@ export function withNames(
 ): CustomResourceDefinition {
   const { names } = definition.spec;
   const accepted: Partial<CustomResourceDefinitionNames> = definition.status?.acceptedNames ?? {};
-  const taken = takenBy(others);
+  const taken = namesInUse(others);
   let granted: Partial<CustomResourceDefinitionNames> = accepted;
   let conflict: Condition | undefined;
-  const grant = (field: 'plural' | 'singular' | 'kind' | 'listKind', used: ReadonlySet<string>, reason: string): void => {
+  const acceptName = (field: 'plural' | 'singular' | 'kind' | 'listKind', used: ReadonlySet<string>, reason: string): void => {
     const wanted = names[field] ?? '';
     if (wanted === (accepted[field] ?? '') || !used.has(wanted)) granted = wanted === '' ? granted : { ...granted, [field]: wanted };
     else conflict = { type: 'NamesAccepted', status: 'False', reason, message: `${JSON.stringify(wanted)} is already in use` };
   };
-  grant('plural', taken.resources, 'PluralConflict');
-  grant('singular', taken.resources, 'SingularConflict');
+  acceptName('plural', taken.resources, 'PluralConflict');
+  acceptName('singular', taken.resources, 'SingularConflict');
   const clashes = (names.shortNames ?? [])
     .filter((name) => !accepted.shortNames?.includes(name) && taken.resources.has(name))
     .map((name) => `${JSON.stringify(name)} is already in use`);
@@ -78,8 +78,8 @@ export function withNames(
       message: clashes.length === 1 ? (clashes[0] ?? '') : `[${clashes.join(', ')}]`,
     };
   else if (names.shortNames) granted = { ...granted, shortNames: names.shortNames };
-  grant('kind', taken.kinds, 'KindConflict');
-  grant('listKind', taken.kinds, 'ListKindConflict');
+  acceptName('kind', taken.kinds, 'KindConflict');
+  acceptName('listKind', taken.kinds, 'ListKindConflict');
   if (names.categories) granted = { ...granted, categories: names.categories };
   const named = withCondition(
     definition,
@@ -100,7 +100,7 @@ function notEstablished(definition: CustomResourceDefinition, accepted: boolean,
 }
 
 /** Sets Established, in a separate write, once the names are accepted. */
-export function established(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
+export function markEstablished(definition: CustomResourceDefinition, now: string): CustomResourceDefinition {
   if (isEstablished(definition) || !isConditionTrue(definition.status?.conditions, 'NamesAccepted')) return definition;
   return withCondition(definition, { type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: INITIAL_NAMES }, now);
 }

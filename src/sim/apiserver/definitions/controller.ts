@@ -7,13 +7,13 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { isUnavailable } from '../etcd-client.ts';
-import { askOneself } from '../own-requests.ts';
+import { sendLoopback } from '../loopback.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { Status } from '../../api/status.ts';
 import type { WatchCache } from '../watch-cache.ts';
 import { registerVersions } from './api-services.ts';
-import { CLEANUP, established, sameStatus, withCondition, withNames } from './conditions.ts';
+import { CLEANUP, markEstablished, sameStatus, withCondition, withNames } from './conditions.ts';
 import { DEFINITIONS, definitionsOf } from './lookup.ts';
 import { refreshDefinitions } from './registry.ts';
 
@@ -48,7 +48,7 @@ function reconcile(server: Server, definition: CustomResourceDefinition, ctx: Co
   );
   const now = formatTime(ctx.unixUs);
   const named = withNames(definition, others, now);
-  const next = sameStatus(named, definition) ? established(definition, now) : named;
+  const next = sameStatus(named, definition) ? markEstablished(definition, now) : named;
   if (!sameStatus(next, definition)) write(server, next, 'status', ctx);
 }
 
@@ -92,14 +92,14 @@ function deleteAll(server: Server, definition: CustomResourceDefinition, ctx: Co
   const { group, names } = definition.spec;
   const resource = server.scheme.resources.find(({ custom, kind }) => custom && kind.group === group && kind.plural === names.plural);
   if (resource)
-    askOneself(server, resource, { verb: 'deletecollection' }, { step: 'definition', name: definition.metadata.name ?? '' }, ctx);
+    sendLoopback(server, resource, { verb: 'deletecollection' }, { step: 'definition', name: definition.metadata.name ?? '' }, ctx);
 }
 
 function write(server: Server, definition: CustomResourceDefinition, subresource: 'status' | '', ctx: Context): void {
   const name = definition.metadata.name ?? '';
-  askOneself(
+  sendLoopback(
     server,
-    server.scheme.named(DEFINITIONS),
+    server.scheme.byName(DEFINITIONS),
     { verb: 'update', name, subresource, body: definition },
     { step: 'definition', name },
     ctx,

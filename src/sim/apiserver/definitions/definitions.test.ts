@@ -77,24 +77,24 @@ describe('CustomResourceDefinitions', () => {
       const world = newWorld();
       world.must(createRequest(CRDS, definition([stored]), ''));
       world.run(afterUs / 1_000_000);
-      codes.add(world.ask(createRequest(widgets(), widget('a'), 'default')).code);
+      codes.add(world.call(createRequest(widgets(), widget('a'), 'default')).code);
     }
     expect([...codes].toSorted((a, b) => a - b)).toEqual([201, 404]);
   });
 
   it('appear in discovery while they exist', () => {
     const world = newWorld();
-    expect(world.ask(documentRequest('/apis/example.org')).body).toEqual({ plainText: '404 page not found\n' });
+    expect(world.call(documentRequest('/apis/example.org')).body).toEqual({ plainText: '404 page not found\n' });
     world.must(createRequest(CRDS, definition([stored, other('v2beta1'), other('v0', false)]), ''));
     world.run(1);
-    expect(world.ask(documentRequest('/apis/example.org')).body).toMatchObject({
+    expect(world.call(documentRequest('/apis/example.org')).body).toMatchObject({
       versions: [{ version: 'v1' }, { version: 'v2beta1' }],
       preferredVersion: { version: 'v1' },
     });
-    expect(world.ask(documentRequest('/apis/example.org/v1')).body).toMatchObject({
+    expect(world.call(documentRequest('/apis/example.org/v1')).body).toMatchObject({
       resources: [{ name: 'widgets', kind: 'Widget', namespaced: true }],
     });
-    expect(world.ask(getRequest(widgets('v0'), 'default', 'a')).body).toEqual({ plainText: '404 page not found\n' });
+    expect(world.call(getRequest(widgets('v0'), 'default', 'a')).body).toEqual({ plainText: '404 page not found\n' });
   });
 
   it('register an APIService for each served version', () => {
@@ -123,7 +123,7 @@ describe('CustomResourceDefinitions', () => {
     const described = { openAPIV3Schema: { type: 'object', description: 'A widget.', properties: { size: { type: 'integer' } } } };
     world.must(createRequest(CRDS, definition([{ ...stored, schema: described }]), ''));
     world.run(1);
-    const document = world.ask(documentRequest('/openapi/v3/apis/example.org/v1')).body as unknown as {
+    const document = world.call(documentRequest('/openapi/v3/apis/example.org/v1')).body as unknown as {
       readonly paths: object;
       readonly components: { readonly schemas: Readonly<Record<string, object>> };
     };
@@ -169,7 +169,7 @@ describe('CustomResourceDefinitions', () => {
       ),
     );
     world.run(1);
-    const { definitions } = world.ask(documentRequest('/openapi/v2')).body as unknown as {
+    const { definitions } = world.call(documentRequest('/openapi/v2')).body as unknown as {
       readonly definitions: Readonly<
         Record<string, { readonly properties?: Readonly<Record<string, object>>; readonly required?: object }>
       >;
@@ -241,9 +241,9 @@ describe('CustomResourceDefinitions', () => {
     const held = world.must(createRequest(widgets(), widget('held', 'v1', { finalizers: ['example.org/x'] }), 'default'));
     expect(conditionsOf(world.must(deleteRequest(CRDS, '', 'widgets.example.org')))).toContain('Terminating True InstanceDeletionPending');
     world.run(1);
-    expect(world.ask(getRequest(widgets(), 'default', 'a')).code).toBe(404);
+    expect(world.call(getRequest(widgets(), 'default', 'a')).code).toBe(404);
     expect(conditionsOf(world.must(getRequest(CRDS, '', 'widgets.example.org')))).toContain('Terminating True InstanceDeletionInProgress');
-    expect(messageOf(world.ask(createRequest(widgets(), widget('late'), 'default')))).toBe(
+    expect(messageOf(world.call(createRequest(widgets(), widget('late'), 'default')))).toBe(
       '403 widgets.example.org "late" is forbidden: create not allowed while custom resource definition is terminating',
     );
     const watch = world.watch(widgets(), 'default', { resourceVersion: '0' });
@@ -251,8 +251,8 @@ describe('CustomResourceDefinitions', () => {
     world.must(updateRequest(widgets(), { ...current, metadata: { ...current.metadata, finalizers: [] } }));
     world.run(1);
     expect(held.metadata.name).toBe('held');
-    expect(world.ask(getRequest(CRDS, '', 'widgets.example.org')).code).toBe(404);
-    expect(world.ask(getRequest(widgets(), 'default', 'held')).body).toEqual({ plainText: '404 page not found\n' });
+    expect(world.call(getRequest(CRDS, '', 'widgets.example.org')).code).toBe(404);
+    expect(world.call(getRequest(widgets(), 'default', 'held')).body).toEqual({ plainText: '404 page not found\n' });
     expect(world.hasEnded(watch)).toBe(true);
   });
 

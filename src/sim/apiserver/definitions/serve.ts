@@ -6,19 +6,21 @@ import { compareVersions } from '../../api/version-order.ts';
 import type { Resource } from '../scheme.ts';
 import { cacheOf } from '../server.ts';
 import type { Server } from '../server.ts';
-import { NoSuchPath, Refusal, forbidden, notFound, unsupportedMedia } from '../../api/status.ts';
+import { NoSuchPath, StatusError, forbidden, notFound, unsupportedMedia } from '../../api/status.ts';
 import { isTerminating } from './conditions.ts';
 import { definitionOf } from './lookup.ts';
 
-/** Throws Refusal (403, 404, 415), NoSuchPath, or RetryLater while the cache is not ready. */
+/** Throws StatusError (403, 404, 415), NoSuchPath, or RetryLater while the cache is not ready. */
 export function checkCustom(server: Server, call: Call, resource: Resource): void {
   const { kind } = resource;
   const { request } = call;
   if (request.namespace !== '' && !kind.namespaced) throw new NoSuchPath();
   if (request.subresource !== '' && !(kind.subresources as readonly string[]).includes(request.subresource))
-    throw new Refusal(notFound(request, request.name));
+    throw new StatusError(notFound(request, request.name));
   if (request.verb === 'patch' && request.patchType === 'strategic')
-    throw new Refusal(unsupportedMedia(['application/json-patch+json', 'application/merge-patch+json', 'application/apply-patch+yaml']));
+    throw new StatusError(
+      unsupportedMedia(['application/json-patch+json', 'application/merge-patch+json', 'application/apply-patch+yaml']),
+    );
   const definition = definitionOf(server, kind);
   const version = definition?.spec.versions.find(({ name }) => name === kind.version);
   if (definition && version?.deprecated)
@@ -26,11 +28,11 @@ export function checkCustom(server: Server, call: Call, resource: Resource): voi
   cacheOf(server, resource).checkCaughtUp(0);
 }
 
-/** Rejects creates while the CRD is terminating. Throws Refusal (403). */
+/** Rejects creates while the CRD is terminating. Throws StatusError (403). */
 export function checkCreation(server: Server, { request }: Call, { custom, kind }: Resource, name: string): void {
   const definition = custom ? definitionOf(server, kind) : undefined;
   if (definition && isTerminating(definition))
-    throw new Refusal(forbidden(request, name, 'create not allowed while custom resource definition is terminating'));
+    throw new StatusError(forbidden(request, name, 'create not allowed while custom resource definition is terminating'));
 }
 
 function deprecation({ spec }: CustomResourceDefinition, version: string): string {

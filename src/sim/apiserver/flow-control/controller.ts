@@ -6,11 +6,11 @@ import type { FlowSchema } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { askOneself } from '../own-requests.ts';
+import { sendLoopback } from '../loopback.ts';
 import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { WatchCache } from '../watch-cache.ts';
-import type { Configured } from './flow-control.ts';
+import type { ConfigObject } from './flow-control.ts';
 
 const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io';
 const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io';
@@ -18,10 +18,10 @@ const EVERY = { namespace: '', name: '', labels: undefined, fields: undefined, v
 
 /** Configures flow control from the cached objects. */
 export function configureFlowControl(server: Server, ctx: Context): void {
-  server.flowControl.configure(configured(server, SCHEMAS), configured(server, LEVELS), ctx);
+  server.flowControl.configure(configObjects(server, SCHEMAS), configObjects(server, LEVELS), ctx);
 }
 
-function configured<Spec>(server: Server, resource: string): readonly Configured<Spec>[] {
+function configObjects<Spec>(server: Server, resource: string): readonly ConfigObject<Spec>[] {
   const objects = (cacheNamed(server, resource)?.list(EVERY) ?? []) as readonly (ApiObject & { readonly spec?: Spec })[];
   return objects.flatMap(({ metadata: { name = '', uid }, spec }) => (spec ? [{ name, uid, spec }] : []));
 }
@@ -39,11 +39,12 @@ export function followFlowControl(server: Server, cache: WatchCache, { events }:
   for (const object of schemas.list(EVERY)) {
     const schema = object as FlowSchema;
     const name = schema.spec?.priorityLevelConfiguration.name ?? '';
-    if (changed.has(cache === levels ? name : schema.metadata.name)) tell(server, schema, name, levels.get('', name) !== undefined, ctx);
+    if (changed.has(cache === levels ? name : schema.metadata.name))
+      updateDanglingCondition(server, schema, name, levels.get('', name) !== undefined, ctx);
   }
 }
 
-function tell(server: Server, schema: FlowSchema, level: string, exists: boolean, ctx: Context): void {
+function updateDanglingCondition(server: Server, schema: FlowSchema, level: string, exists: boolean, ctx: Context): void {
   const status = exists ? 'False' : 'True';
   const before = findCondition(schema.status?.conditions, 'Dangling');
   if (before?.status === status) return;
@@ -56,9 +57,9 @@ function tell(server: Server, schema: FlowSchema, level: string, exists: boolean
     message: `${found}${exists ? 'and it exists' : 'but there is no such object'}`,
   };
   const conditions = [...(schema.status?.conditions ?? []).filter(({ type }) => type !== 'Dangling'), condition];
-  askOneself(
+  sendLoopback(
     server,
-    server.scheme.named(SCHEMAS),
+    server.scheme.byName(SCHEMAS),
     {
       verb: 'update',
       name: schema.metadata.name ?? '',

@@ -106,7 +106,7 @@ describe('a request gets the FlowSchema that a real server gives it', () => {
     ],
   ])('%s for %s', (schema, _, request, who) => {
     const { uid } = world.must(getRequest(SCHEMAS, '', schema)).metadata;
-    expect(world.ask(request, who).headers).toMatchObject({ 'x-kubernetes-pf-flowschema-uid': uid });
+    expect(world.call(request, who).headers).toMatchObject({ 'x-kubernetes-pf-flowschema-uid': uid });
   });
 });
 
@@ -130,7 +130,7 @@ describe('seats', () => {
     world.run(2);
     expect(asked.map((tag) => world.answer(tag)?.code)).toEqual(asked.map(() => 404));
     world.run(3600);
-    world.ask(READ);
+    world.call(READ);
     expect(level.limit).toBe(0);
   });
 
@@ -179,7 +179,7 @@ describe('requests without a seat', () => {
     const world = new World();
     const level = world.limit(1, { limitResponse: queue(50) });
     world.flood(120);
-    expect(world.ask(READ, as('bob')).code).toBe(404);
+    expect(world.call(READ, as('bob')).code).toBe(404);
     expect(level.waiting.size).toBeGreaterThan(100);
   });
 
@@ -196,7 +196,7 @@ describe('requests without a seat', () => {
   it('fail after ten retries', () => {
     const world = new World();
     const level = world.limit(0, { limitResponse: queue(2) });
-    expect(world.ask(READ, as('anna'), 300)).toMatchObject({ code: 429, body: { reason: 'TooManyRequests' } });
+    expect(world.call(READ, as('anna'), 300)).toMatchObject({ code: 429, body: { reason: 'TooManyRequests' } });
     expect(level.rejected).toBe(11);
   });
 
@@ -243,9 +243,9 @@ it('a watch that is abandoned before it opens gives its seat back', () => {
 it('a default FlowSchema that was deleted is back within a minute', () => {
   const world = new World();
   world.must(deleteRequest(SCHEMAS, '', 'global-default'));
-  expect(world.ask(getRequest(SCHEMAS, '', 'global-default')).code).toBe(404);
+  expect(world.call(getRequest(SCHEMAS, '', 'global-default')).code).toBe(404);
   world.run(60);
-  expect(world.ask(getRequest(SCHEMAS, '', 'global-default')).code).toBe(200);
+  expect(world.call(getRequest(SCHEMAS, '', 'global-default')).code).toBe(200);
 });
 
 it('a cluster with hardly any seats rolls out, gives every seat back, and replays from a checkpoint with waiting requests', () => {

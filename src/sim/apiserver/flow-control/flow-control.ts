@@ -5,22 +5,22 @@ import type { FlowSchemaSpec, PolicyRulesWithSubjects, PriorityLevelConfiguratio
 import { MANDATORY_FLOW_SCHEMAS, MANDATORY_PRIORITY_LEVELS } from '../../api/kinds/flow-control-defaults.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Call, User } from '../call.ts';
-import { covers, distinguisherOf, rulesAbout } from './matching.ts';
+import { matchesRequest, distinguisherOf, rulesForUser } from './matching.ts';
 import { PriorityLevel } from './priority-level.ts';
-import type { Queued, Rejection } from './priority-level.ts';
+import type { QueuedRequest, Rejection } from './priority-level.ts';
 import type { Classification } from './classification.ts';
 import { handOf } from './queue-set.ts';
 import { afterRejection } from './retry-after.ts';
 import { boundsOf, divideSeats, sharesOf } from './seats.ts';
 
 /** A FlowSchema or a PriorityLevelConfiguration; the mandatory ones are in force even while they are not stored, without a uid. */
-export interface Configured<Spec> {
+export interface ConfigObject<Spec> {
   readonly name: string;
   readonly uid?: string | undefined;
   readonly spec: Spec;
 }
 
-export interface Rejected {
+export interface RejectedRequest {
   readonly reason: Rejection;
   readonly retryAfterSeconds: number;
 }
@@ -28,8 +28,8 @@ export interface Rejected {
 /** Self-addressed message for a request that leaves its queue, either with a seat or rejected. */
 export interface RequestDequeued {
   readonly type: 'request-dequeued';
-  readonly queued: Queued;
-  readonly rejected: Rejected | undefined;
+  readonly queued: QueuedRequest;
+  readonly rejected: RejectedRequest | undefined;
 }
 export const QUEUES_TICK = { type: 'queues-tick' } as const;
 
@@ -51,8 +51,8 @@ export class FlowControl {
 
   /** Applies the stored configuration. A schema whose level is missing is ignored. */
   configure(
-    schemas: readonly Configured<FlowSchemaSpec>[],
-    stored: readonly Configured<PriorityLevelConfigurationSpec>[],
+    schemas: readonly ConfigObject<FlowSchemaSpec>[],
+    stored: readonly ConfigObject<PriorityLevelConfigurationSpec>[],
     ctx: Context,
   ): void {
     this.catchUp(ctx);
@@ -70,19 +70,20 @@ export class FlowControl {
         return level ? [classificationOf(schema, level)] : [];
       });
     this.endPeriod(ctx.nowUs);
-    this.divide(ctx);
+    this.redistributeSeats(ctx);
   }
 
   /** The first schema that matches; catch-all also takes users who are in neither of its groups. */
   classify({ user, request }: Call): Classification {
-    for (const { rule, classification } of candidatesFor(user, this.classifications)) if (covers(rule, request)) return classification;
+    for (const { rule, classification } of candidatesFor(user, this.classifications))
+      if (matchesRequest(rule, request)) return classification;
     const fallback = this.classifications.find(({ flowSchema }) => flowSchema === 'catch-all');
     assert(fallback !== undefined, 'flow control is not configured');
     return fallback;
   }
 
   /** Gives the call a seat, which must be released later, or queues it until a RequestDequeued, or rejects it. */
-  admit(call: Call, classification: Classification, ctx: Context): 'seated' | 'queued' | Rejected {
+  admit(call: Call, classification: Classification, ctx: Context): 'seated' | 'queued' | RejectedRequest {
     this.catchUp(ctx);
     const { flowSchema, spec } = classification;
     const level = this.levelOf(classification);
@@ -93,7 +94,7 @@ export class FlowControl {
     const queuing = level.spec.limited?.limitResponse?.queuing;
     if (!queuing) return reject(level, flowSchema, 'concurrency-limit', ctx);
     const hand = handOf(flowSchema, distinguisherOf(spec, call.user, call.request), queuing);
-    const queued: Queued = { call, classification, sinceUs: ctx.nowUs, cause: ctx.cause };
+    const queued: QueuedRequest = { call, classification, sinceUs: ctx.nowUs, cause: ctx.cause };
     if (!level.waiting.add(queued, hand, queuing.queueLengthLimit ?? 0)) return reject(level, flowSchema, 'queue-full', ctx);
     level.noteWaiting(flowSchema, 1, ctx.nowUs);
     if (!this.isTicking) this.tickAt(this.periodEndsUs, ctx);
@@ -111,18 +112,18 @@ export class FlowControl {
 
   /** Drops waiting calls whose clients have gone. */
   cancel(isGone: (call: Call) => boolean, ctx: Context): void {
-    if (this.isTicking) this.giveUp(({ call }) => isGone(call), ctx);
+    if (this.isTicking) this.dropQueued(({ call }) => isGone(call), ctx);
   }
 
   /** Rejects queued calls whose own timeout is shorter than the default wait limit. */
   timeOut(isLate: (call: Call) => boolean, ctx: Context): void {
-    if (this.isTicking) for (const message of this.giveUp(({ call }) => isLate(call), ctx)) dequeue(message, ctx);
+    if (this.isTicking) for (const message of this.dropQueued(({ call }) => isLate(call), ctx)) dequeue(message, ctx);
   }
 
   /** Runs only while requests are queued, to dispatch them on borrowed seats or time them out. */
   onTick(ctx: Context): void {
     this.isTicking = false;
-    for (const message of this.giveUp(({ sinceUs }) => sinceUs + WAIT_LIMIT_US <= ctx.nowUs, ctx)) dequeue(message, ctx);
+    for (const message of this.dropQueued(({ sinceUs }) => sinceUs + WAIT_LIMIT_US <= ctx.nowUs, ctx)) dequeue(message, ctx);
     const left = [...this.levels.values()].flatMap(({ waiting }) => waiting.items());
     const nextUs = left.reduce((us, { sinceUs }) => Math.min(us, sinceUs + WAIT_LIMIT_US), this.periodEndsUs);
     if (left.length > 0) this.tickAt(nextUs, ctx);
@@ -139,7 +140,7 @@ export class FlowControl {
     return Object.assign(new FlowControl(this.serverSeats), this, { levels });
   }
 
-  private giveUp(isPicked: (queued: Queued) => boolean, ctx: Context): readonly RequestDequeued[] {
+  private dropQueued(isPicked: (queued: QueuedRequest) => boolean, ctx: Context): readonly RequestDequeued[] {
     this.catchUp(ctx);
     return [...this.levels.values()].flatMap((level) =>
       level.waiting.remove(isPicked).map((queued): RequestDequeued => {
@@ -158,14 +159,14 @@ export class FlowControl {
   private catchUp(ctx: Context): void {
     if (ctx.nowUs < this.periodEndsUs) return;
     for (; this.periodEndsUs <= ctx.nowUs; this.periodEndsUs += BORROWING_PERIOD_US) this.endPeriod(this.periodEndsUs);
-    this.divide(ctx);
+    this.redistributeSeats(ctx);
   }
 
   private endPeriod(atUs: number): void {
     for (const { demand } of this.levels.values()) demand.endPeriod(atUs);
   }
 
-  private divide(ctx: Context): void {
+  private redistributeSeats(ctx: Context): void {
     for (const [name, level] of this.levels) if (level.isQuiescing && level.isIdle) this.levels.delete(name);
     const levels = [...this.levels.values()];
     const allShares = levels.reduce((sum, { spec }) => sum + sharesOf(spec), 0);
@@ -188,16 +189,16 @@ const candidates = new WeakMap<User, { readonly among: readonly Classification[]
 function candidatesFor(user: User, among: readonly Classification[]): readonly Candidate[] {
   const known = candidates.get(user);
   if (known?.among === among) return known.found;
-  const found = among.flatMap((classification) => rulesAbout(classification.spec, user).map((rule) => ({ rule, classification })));
+  const found = among.flatMap((classification) => rulesForUser(classification.spec, user).map((rule) => ({ rule, classification })));
   candidates.set(user, { among, found });
   return found;
 }
 
-function byName<Spec>(...lists: readonly (readonly Configured<Spec>[])[]): ReadonlyMap<string, Configured<Spec>> {
+function byName<Spec>(...lists: readonly (readonly ConfigObject<Spec>[])[]): ReadonlyMap<string, ConfigObject<Spec>> {
   return new Map(lists.flat().map((each) => [each.name, each]));
 }
 
-function classificationOf(schema: Configured<FlowSchemaSpec>, level: Configured<unknown>): Classification {
+function classificationOf(schema: ConfigObject<FlowSchemaSpec>, level: ConfigObject<unknown>): Classification {
   const names = { flowSchema: schema.name, priorityLevel: level.name };
   return {
     ...names,
@@ -209,7 +210,7 @@ function classificationOf(schema: Configured<FlowSchemaSpec>, level: Configured<
 
 function dispatch(level: PriorityLevel, ctx: Context): void {
   while (level.waiting.size > 0 && level.hasSeat) {
-    const queued = level.waiting.take() as Queued;
+    const queued = level.waiting.take() as QueuedRequest;
     level.noteWaiting(queued.classification.flowSchema, -1, ctx.nowUs);
     level.noteExecuting(queued.classification.flowSchema, 1, ctx.nowUs);
     dequeue({ type: 'request-dequeued', queued, rejected: undefined }, ctx);
@@ -224,7 +225,7 @@ function dequeue(message: RequestDequeued, ctx: Context): void {
   ctx.cause = cause;
 }
 
-function reject(level: PriorityLevel, flowSchema: string, reason: Rejection, ctx: Context): Rejected {
+function reject(level: PriorityLevel, flowSchema: string, reason: Rejection, ctx: Context): RejectedRequest {
   level.countsOf(flowSchema)[reason]++;
   level.retryAfter = afterRejection(level.retryAfter, Math.floor(ctx.unixUs / 1_000_000));
   return { reason, retryAfterSeconds: level.retryAfter.seconds };

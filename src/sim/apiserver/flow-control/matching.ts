@@ -14,12 +14,12 @@ const NONE: readonly never[] = [];
 const SERVICE_ACCOUNT = 'system:serviceaccount:';
 
 /** The schema's rules whose subjects match the user. */
-export function rulesAbout({ rules = NONE }: FlowSchemaSpec, user: User): readonly PolicyRulesWithSubjects[] {
+export function rulesForUser({ rules = NONE }: FlowSchemaSpec, user: User): readonly PolicyRulesWithSubjects[] {
   return rules.filter(({ subjects }) => subjects.some((subject) => isSubject(subject, user)));
 }
 
 /** Whether a rule matches the request, ignoring its subjects. */
-export function covers({ resourceRules = NONE, nonResourceRules = NONE }: PolicyRulesWithSubjects, request: ApiRequest): boolean {
+export function matchesRequest({ resourceRules = NONE, nonResourceRules = NONE }: PolicyRulesWithSubjects, request: ApiRequest): boolean {
   return request.resource === '' ? coversPath(nonResourceRules, request) : coversResource(resourceRules, request);
 }
 
@@ -38,14 +38,14 @@ function isSubject({ user, group, serviceAccount }: FlowcontrolSubject, { name, 
 }
 
 /** Validation only allows `*` as the sole entry. */
-const names = (list: readonly string[], name: string): boolean => list[0] === '*' || list.includes(name);
+const includesOrWildcard = (list: readonly string[], name: string): boolean => list[0] === '*' || list.includes(name);
 
 function coversResource(rules: readonly ResourcePolicyRule[], request: ApiRequest): boolean {
   const { verb, group, resource, subresource } = request;
   const namespace = namespaceOf(request);
   for (const rule of rules) {
-    const isInScope = namespace === '' ? rule.clusterScope : names(rule.namespaces ?? NONE, namespace);
-    if (!isInScope || !names(rule.verbs, verb) || !names(rule.apiGroups, group)) continue;
+    const isInScope = namespace === '' ? rule.clusterScope : includesOrWildcard(rule.namespaces ?? NONE, namespace);
+    if (!isInScope || !includesOrWildcard(rule.verbs, verb) || !includesOrWildcard(rule.apiGroups, group)) continue;
     if (rule.resources[0] === '*' || rule.resources.includes(subresource === '' ? resource : `${resource}/${subresource}`)) return true;
   }
   return false;
@@ -54,5 +54,5 @@ function coversResource(rules: readonly ResourcePolicyRule[], request: ApiReques
 /** Unlike in RBAC, a URL covers everything below it even without a star. */
 function coversPath(rules: readonly NonResourcePolicyRule[], { verb, name: path }: ApiRequest): boolean {
   const isBelow = (url: string): boolean => url === path || path.startsWith(`${url.replace(/\/?\*?$/, '')}/`);
-  return rules.some(({ verbs, nonResourceURLs }) => names(verbs, verb) && nonResourceURLs.some(isBelow));
+  return rules.some(({ verbs, nonResourceURLs }) => includesOrWildcard(verbs, verb) && nonResourceURLs.some(isBelow));
 }

@@ -23,7 +23,7 @@ const level = (spec: object): object => ({ apiVersion, kind: 'PriorityLevelConfi
 const list = (world: TestWorld, gvr: typeof SCHEMAS): readonly ApiObject[] =>
   world.must<{ readonly items: readonly ApiObject[] }>(listRequest(gvr, '', {})).items;
 const causes = (world: TestWorld, gvr: typeof SCHEMAS, object: object): readonly string[] => {
-  const { body } = world.ask(createRequest(gvr, object, '')) as unknown as {
+  const { body } = world.call(createRequest(gvr, object, '')) as unknown as {
     readonly body: { readonly details?: { readonly causes?: readonly { readonly field: string; readonly message: string }[] } };
   };
   return (body.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`);
@@ -133,7 +133,7 @@ describe('API priority and fairness', () => {
       'spec.limited.limitResponse.queuing.handSize: Invalid value: 8: should not be greater than queues (4)',
       'spec.limited.lendablePercent: Invalid value: 101: must be between 0 and 100, inclusive',
     ]);
-    expect(world.ask(patchRequest(SCHEMAS, '', 'catch-all', 'merge', { spec: { matchingPrecedence: 7 } }))).toMatchObject({
+    expect(world.call(patchRequest(SCHEMAS, '', 'catch-all', 'merge', { spec: { matchingPrecedence: 7 } }))).toMatchObject({
       code: 422,
       body: { message: expect.stringContaining("spec of 'catch-all' must equal the fixed value") as string },
     });

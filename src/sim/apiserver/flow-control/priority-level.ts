@@ -7,7 +7,7 @@ import { ONE_SECOND } from './retry-after.ts';
 import { SeatDemand } from './seats.ts';
 import type { Bounds } from './seats.ts';
 
-export interface Queued {
+export interface QueuedRequest {
   readonly call: Call;
   readonly classification: Classification;
   readonly sinceUs: number;
@@ -31,7 +31,7 @@ export class PriorityLevel {
   executing = 0;
   retryAfter = ONE_SECOND;
   demand: SeatDemand;
-  waiting = new QueueSet<Queued>();
+  waiting = new QueueSet<QueuedRequest>();
   /** By FlowSchema. */
   counts = new Map<string, Counts>();
 

@@ -15,11 +15,11 @@ export function handOf(flowSchema: string, distinguisher: string, { queues = 1, 
   const flow = `${flowSchema}\0${distinguisher}`;
   const key = `${queues} ${handSize} ${flow}`;
   let hand = hands.get(key);
-  if (!hand) hands.set(key, (hand = deal(flow, queues, handSize)));
+  if (!hand) hands.set(key, (hand = dealHand(flow, queues, handSize)));
   return hand;
 }
 
-function deal(flow: string, queues: number, handSize: number): readonly number[] {
+function dealHand(flow: string, queues: number, handSize: number): readonly number[] {
   let hash = new DataView(sha256(flow).buffer).getBigUint64(0, true);
   const hand: number[] = [];
   for (let left = BigInt(queues); hand.length < handSize; hash /= left--) {

@@ -12,21 +12,21 @@ import type { Context } from '../../kernel/actor.ts';
 import { EncodedBody } from '../../rest/body.ts';
 import { warn } from '../call.ts';
 import type { Call } from '../call.ts';
-import { Refusal, badRequest, failure, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, failure, unclassified } from '../../api/status.ts';
 import { MalformedEntries, decodeEntries, encodeEntries, entriesOf, withEntries } from './entries.ts';
-import type { Managed } from './entries.ts';
+import type { ManagedFields } from './entries.ts';
 import { difference, has, pathText } from './field-set.ts';
 import { jsonOf, newObject, writerOf } from './manager.ts';
 import type { ManagedKind } from './manager.ts';
 import { compare, fieldsOf, membersOf, typeOf } from './typed.ts';
-import { ApplyConflict, afterUpdate, applied, printManager } from './updater.ts';
-import type { Applied, Conflict, Writer } from './updater.ts';
-import { misfit } from './validate.ts';
+import { ApplyConflict, afterUpdate, mergeConfiguration, printManager } from './updater.ts';
+import type { ApplyResult, Conflict, Writer } from './updater.ts';
+import { schemaErrorMessage } from './validate.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
- * Applies the configuration to `existing` (undefined on create). The result has its managedFields but is not yet defaulted. Throws Refusal
+ * Applies the configuration to `existing` (undefined on create). The result has its managedFields but is not yet defaulted. Throws StatusError
  * (400, 409, 500).
  */
 export function applyConfiguration(call: Call, kind: ManagedKind, existing: ApiObject | undefined, ctx: Context): ApiObject {
@@ -34,9 +34,9 @@ export function applyConfiguration(call: Call, kind: ManagedKind, existing: ApiO
   const config = configuration(call);
   checkKind(config, kind);
   if (membersOf(config['metadata'])['managedFields'] !== undefined && membersOf(config['metadata'])['managedFields'] !== null)
-    throw new Refusal(badRequest('metadata.managedFields must be nil'));
-  const problem = misfit(config, typeOf(schemaOf(kind.schema)));
-  if (problem !== undefined) throw new Refusal(unclassified(`failed to create typed patch object (${objectText(config)}): ${problem}`));
+    throw new StatusError(badRequest('metadata.managedFields must be nil'));
+  const problem = schemaErrorMessage(config, typeOf(schemaOf(kind.schema)));
+  if (problem !== undefined) throw new StatusError(unclassified(`failed to create typed patch object (${objectText(config)}): ${problem}`));
   const writer = writerOf(call, kind, ctx);
   const live = existing ?? newObject(kind);
   const managed = ownersOf(live, kind, writer);
@@ -44,7 +44,7 @@ export function applyConfiguration(call: Call, kind: ManagedKind, existing: ApiO
     const result = applyOverClientSide(live, config, kind, managed, writer, call.request.options.force ?? false);
     return withLastApplied(objectOf(call, kind, live, config, result), config, writer);
   } catch (error) {
-    if (error instanceof ApplyConflict) throw new Refusal(conflictStatus(error.conflicts));
+    if (error instanceof ApplyConflict) throw new StatusError(conflictStatus(error.conflicts));
     throw error;
   }
 }
@@ -54,11 +54,11 @@ function configuration(call: Call): JsonObject {
   if (!(body instanceof EncodedBody)) return membersOf(body as Json);
   const { content, unreadable } = body;
   if (unreadable !== undefined || !content.document)
-    throw new Refusal(badRequest(`error decoding YAML: error converting YAML to JSON: ${unreadable ?? ''}`));
+    throw new StatusError(badRequest(`error decoding YAML: error converting YAML to JSON: ${unreadable ?? ''}`));
   const value = plainJson(content.document.value);
   if (value !== null && (typeof value !== 'object' || Array.isArray(value))) {
     const found = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
-    throw new Refusal(
+    throw new StatusError(
       badRequest(
         `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${found} into Go value of type map[string]interface {}`,
       ),
@@ -67,34 +67,34 @@ function configuration(call: Call): JsonObject {
   const twice = content.yamlErrors ?? [];
   if (twice.length > 0 && options.fieldValidation !== 'Ignore') {
     const why = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${twice.join('\n  ')}`;
-    if (options.fieldValidation === 'Strict') throw new Refusal(badRequest(`error strict decoding YAML: ${why}`));
+    if (options.fieldValidation === 'Strict') throw new StatusError(badRequest(`error strict decoding YAML: ${why}`));
     warn(call, [why]);
   }
   return membersOf(value);
 }
 
-function textOf(value: Json | undefined): string {
+function stringOrEmpty(value: Json | undefined): string {
   return typeof value === 'string' ? value : '';
 }
 
 function gvkText(config: JsonObject): string {
-  const { group, version } = splitGroupVersion(textOf(config['apiVersion'])) ?? { group: '', version: '' };
-  return `${group}/${version}, Kind=${textOf(config['kind'])}`;
+  const { group, version } = splitGroupVersion(stringOrEmpty(config['apiVersion'])) ?? { group: '', version: '' };
+  return `${group}/${version}, Kind=${stringOrEmpty(config['kind'])}`;
 }
 
 function objectText(config: JsonObject): string {
   const metadata = membersOf(config['metadata']);
-  const version = textOf(config['apiVersion']);
-  return `${textOf(metadata['namespace'])}/${textOf(metadata['name'])}; ${version.includes('/') ? version : `/${version}`}, Kind=${textOf(config['kind'])}`;
+  const version = stringOrEmpty(config['apiVersion']);
+  return `${stringOrEmpty(metadata['namespace'])}/${stringOrEmpty(metadata['name'])}; ${version.includes('/') ? version : `/${version}`}, Kind=${stringOrEmpty(config['kind'])}`;
 }
 
 function checkKind(config: JsonObject, kind: ManagedKind): void {
   if (config['apiVersion'] === apiVersionOf(kind.group, kind.version) && config['kind'] === kind.kind) return;
-  throw new Refusal(badRequest(`invalid object type: ${gvkText(config)}`));
+  throw new StatusError(badRequest(`invalid object type: ${gvkText(config)}`));
 }
 
 /** The current field owners. Before the first apply, existing fields are assigned to a placeholder manager. */
-function ownersOf(live: ApiObject, kind: ManagedKind, writer: Writer): Managed {
+function ownersOf(live: ApiObject, kind: ManagedKind, writer: Writer): ManagedFields {
   try {
     const managed = decodeEntries(entriesOf(live));
     if (managed.fields.size > 0) return managed;
@@ -103,7 +103,7 @@ function ownersOf(live: ApiObject, kind: ManagedKind, writer: Writer): Managed {
       manager: 'before-first-apply',
     });
   } catch (error) {
-    if (error instanceof MalformedEntries) throw new Refusal(unclassified(`failed to decode managed fields: ${error.message}`));
+    if (error instanceof MalformedEntries) throw new StatusError(unclassified(`failed to decode managed fields: ${error.message}`));
     throw error;
   }
 }
@@ -113,12 +113,12 @@ function applyOverClientSide(
   live: ApiObject,
   config: JsonObject,
   kind: ManagedKind,
-  managed: Managed,
+  managed: ManagedFields,
   writer: Writer,
   force: boolean,
-): Applied {
+): ApplyResult {
   const type = typeOf(schemaOf(kind.schema));
-  const run = (forced: boolean): Applied => applied(jsonOf(live), config, type, managed, writer, forced);
+  const run = (forced: boolean): ApplyResult => mergeConfiguration(jsonOf(live), config, type, managed, writer, forced);
   try {
     return run(force);
   } catch (error) {
@@ -167,19 +167,19 @@ function sortedMembers(value: Json): Json {
   );
 }
 
-function objectOf(call: Call, kind: ManagedKind, live: ApiObject, config: JsonObject, { object, managed }: Applied): ApiObject {
+function objectOf(call: Call, kind: ManagedKind, live: ApiObject, config: JsonObject, { object, managed }: ApplyResult): ApiObject {
   const entries = encodeEntries(managed);
   if (object === undefined) return withEntries(live, entries);
   const schema = schemaOf(kind.schema);
   if (!(call.request.body instanceof EncodedBody)) return withEntries(canonicalObject(object as unknown as ApiObject, schema), entries);
   const decoded = decodeValue(object, schema, false);
   if (!decoded.ok)
-    throw new Refusal(unclassified(`failed to convert new typed object (${objectText(config)}) to object: ${decoded.message}`));
+    throw new StatusError(unclassified(`failed to convert new typed object (${objectText(config)}) to object: ${decoded.message}`));
   return withEntries(decoded.value as unknown as ApiObject, entries);
 }
 
 /** Models managedfields.NewConflictError. */
-function conflictStatus(conflicts: readonly Conflict[]): Refusal['status'] {
+function conflictStatus(conflicts: readonly Conflict[]): StatusError['status'] {
   const sorted = [...conflicts].sort(by(({ manager }) => manager));
   const causes = sorted.map(({ manager, path }) => ({
     reason: 'FieldManagerConflict',

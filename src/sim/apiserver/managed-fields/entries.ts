@@ -6,7 +6,7 @@ import type { ApiObject } from '../../api/meta.ts';
 import { fromFields, toFields } from './field-set.ts';
 import type { FieldSet } from './field-set.ts';
 
-export interface Owned {
+export interface OwnedFields {
   readonly set: FieldSet;
   readonly apiVersion: string;
   /** True for Apply, false for Update. */
@@ -14,8 +14,8 @@ export interface Owned {
 }
 
 /** Owned fields and timestamps, by manager identifier. */
-export interface Managed {
-  readonly fields: Map<string, Owned>;
+export interface ManagedFields {
+  readonly fields: Map<string, OwnedFields>;
   readonly times: Map<string, string>;
 }
 
@@ -37,7 +37,7 @@ export interface ManagerIdentity {
   readonly subresource?: string;
 }
 
-export function emptyManaged(): Managed {
+export function emptyManaged(): ManagedFields {
   return { fields: new Map(), times: new Map() };
 }
 
@@ -62,7 +62,7 @@ export function entriesOf(object: ApiObject): readonly ManagedFieldsEntry[] {
 export class MalformedEntries extends Error {}
 
 /** Throws MalformedEntries. */
-export function decodeEntries(entries: readonly ManagedFieldsEntry[]): Managed {
+export function decodeEntries(entries: readonly ManagedFieldsEntry[]): ManagedFields {
   const managed = emptyManaged();
   entries.forEach((entry, i) => {
     const { operation, apiVersion = '', fieldsType = '', manager = '', subresource = '', time } = entry;
@@ -81,7 +81,7 @@ export function decodeEntries(entries: readonly ManagedFieldsEntry[]): Managed {
 }
 
 /** Sorted by operation, time, manager, version and subresource. */
-export function encodeEntries({ fields, times }: Managed): readonly ManagedFieldsEntry[] {
+export function encodeEntries({ fields, times }: ManagedFields): readonly ManagedFieldsEntry[] {
   const entries = [...fields].map(([id, { set, apiVersion, applied }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = identityOf(id);
     const time = times.get(id);

@@ -102,8 +102,8 @@ export function intersection(a: FieldSet, b: FieldSet): FieldSet {
 export function pathsOf(set: FieldSet): readonly Path[] {
   const out: Path[] = [];
   const walk = (at: FieldSet, prefix: Path): void => {
-    for (const member of sorted(at.members)) out.push([...prefix, member]);
-    for (const element of sorted(at.children.keys())) walk(at.children.get(element) ?? EMPTY_SET, [...prefix, element]);
+    for (const member of sortElements(at.members)) out.push([...prefix, member]);
+    for (const element of sortElements(at.children.keys())) walk(at.children.get(element) ?? EMPTY_SET, [...prefix, element]);
   };
   walk(set, []);
   return out;
@@ -137,7 +137,7 @@ function valueText(value: Json): string {
 /** Serializes a set as FieldsV1. */
 export function toFields(set: FieldSet): JsonObject {
   const out: Record<string, Json> = {};
-  for (const element of sorted(new Set([...set.members, ...set.children.keys()]))) {
+  for (const element of sortElements(new Set([...set.members, ...set.children.keys()]))) {
     const child = set.children.get(element);
     const member = set.members.has(element);
     out[element] = child ? { ...(member ? { '.': {} } : {}), ...toFields(child) } : {};
@@ -192,7 +192,7 @@ function compareScalars(a: Json, b: Json): number {
   return compare(a as string, b as string);
 }
 
-function sorted(elements: Iterable<PathElement>): readonly PathElement[] {
+function sortElements(elements: Iterable<PathElement>): readonly PathElement[] {
   return [...elements].sort(compareElements);
 }
 

@@ -13,8 +13,8 @@ import { documentOf } from '../../../go/json.ts';
 import { TestWorld } from '../testing.ts';
 import { difference, fromFields, has, intersection, pathText, pathsOf, setOf, toFields, union } from './field-set.ts';
 import type { FieldSet, Path } from './field-set.ts';
-import { compare, fieldsOf, merge, typeOf, without } from './typed.ts';
-import { misfit } from './validate.ts';
+import { compare, fieldsOf, merge, typeOf, removeFields } from './typed.ts';
+import { schemaErrorMessage } from './validate.ts';
 
 const pathArbitrary: fc.Arbitrary<Path> = fc.array(fc.constantFrom('f:a', 'f:b', 'k:{"name":"x"}', 'v:1', 'i:0'), {
   minLength: 1,
@@ -68,8 +68,8 @@ describe('typed values', () => {
       ),
     );
     const config = { kind: 'Widget', spec: { a: { b: 1 } }, inside: { size: 1, colour: 'red' } };
-    expect(misfit(config, type)).toBeUndefined();
-    expect(misfit({ inside: { size: 'x' } }, type)).toBe('.inside.size: expected numeric (int or float), got string');
+    expect(schemaErrorMessage(config, type)).toBeUndefined();
+    expect(schemaErrorMessage({ inside: { size: 'x' } }, type)).toBe('.inside.size: expected numeric (int or float), got string');
     expect([...texts(fieldsOf(config, type))].sort()).toEqual(['.inside.colour', '.inside.size', '.kind', '.spec', '.spec.a', '.spec.a.b']);
     expect(merge({ spec: { a: { c: 2 } }, inside: { colour: 'blue' } }, config, type)).toEqual({
       kind: 'Widget',
@@ -77,8 +77,8 @@ describe('typed values', () => {
       inside: { size: 1, colour: 'red' },
     });
     const closed = typeOf(schemaOf(customSchema('Widget', { type: 'object', properties: { inside: { type: 'object' } } }, false)));
-    expect(misfit({ spec: {} }, closed)).toBe('.spec: field not declared in schema');
-    expect(misfit({ inside: { any: [1] } }, closed)).toBeUndefined();
+    expect(schemaErrorMessage({ spec: {} }, closed)).toBe('.spec: field not declared in schema');
+    expect(schemaErrorMessage({ inside: { any: [1] } }, closed)).toBeUndefined();
   });
 
   const deployment = (containers: Json): Json => ({ spec: { template: { spec: { containers } } } });
@@ -138,7 +138,7 @@ describe('typed values', () => {
       ['f:spec', 'f:template', 'f:spec', 'f:containers', 'k:{"name":"a"}'],
       ['f:spec', 'f:template', 'f:spec', 'f:containers', 'k:{"name":"b"}', 'f:image'],
     );
-    expect(without(value, fields, DEPLOYMENT)).toEqual(deployment([{ name: 'b' }]));
+    expect(removeFields(value, fields, DEPLOYMENT)).toEqual(deployment([{ name: 'b' }]));
   });
 });
 
@@ -172,7 +172,7 @@ describe('server-side apply', () => {
 
   it('creates, shares, releases and removes fields', () => {
     const world = new TestWorld(allKinds);
-    const made = world.ask(request('patch', CONFIG_MAPS, 'a', config({ x: '1', y: '2' }), 'one'));
+    const made = world.call(request('patch', CONFIG_MAPS, 'a', config({ x: '1', y: '2' }), 'one'));
     expect(made.code).toBe(201);
     const shared = world.must<Managed>(request('patch', CONFIG_MAPS, 'a', config({ x: '1' }), 'two'));
     expect(managersOf(shared)).toEqual(['two Apply', 'one Apply']);
@@ -185,7 +185,7 @@ describe('server-side apply', () => {
   it('conflicts with other managers unless forced', () => {
     const world = new TestWorld(allKinds);
     world.must(request('create', CONFIG_MAPS, 'a', config({ x: '1' }), 'maker'));
-    const refused = world.ask(request('patch', CONFIG_MAPS, 'a', config({ x: '2' }), 'other'));
+    const refused = world.call(request('patch', CONFIG_MAPS, 'a', config({ x: '2' }), 'other'));
     expect(refused.body).toMatchObject({
       code: 409,
       reason: 'Conflict',
@@ -202,7 +202,7 @@ describe('server-side apply', () => {
     world.must({ ...request('create', CONFIG_MAPS, 'a', null, ''), body: config({ x: '1' }), options: {} });
     const plain = world.must<Managed>(getRequest(CONFIG_MAPS, 'default', 'a'));
     expect(plain.metadata.managedFields).toBeUndefined();
-    expect(world.ask(request('patch', CONFIG_MAPS, 'a', config({ x: '2' }), 'one')).body).toMatchObject({
+    expect(world.call(request('patch', CONFIG_MAPS, 'a', config({ x: '2' }), 'one')).body).toMatchObject({
       message: 'Apply failed with 1 conflict: conflict with "before-first-apply" using v1: .data.x',
     });
   });
@@ -220,7 +220,7 @@ describe('server-side apply', () => {
 
   it('reports schema violations', () => {
     const world = new TestWorld(allKinds);
-    const answer = (body: Json): unknown => world.ask(request('patch', CONFIG_MAPS, 'a', body, 'one')).body;
+    const answer = (body: Json): unknown => world.call(request('patch', CONFIG_MAPS, 'a', body, 'one')).body;
     expect(answer({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, date: {} })).toMatchObject({
       code: 500,
       message: 'failed to create typed patch object (/a; /v1, Kind=ConfigMap): .date: field not declared in schema',

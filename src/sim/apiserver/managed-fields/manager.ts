@@ -12,7 +12,7 @@ import type { Context } from '../../kernel/actor.ts';
 import { EncodedBody } from '../../rest/body.ts';
 import type { Call } from '../call.ts';
 import { MalformedEntries, decodeEntries, emptyManaged, encodeEntries, entriesOf, isReset, withEntries } from './entries.ts';
-import type { Managed } from './entries.ts';
+import type { ManagedFields } from './entries.ts';
 import { recursiveDifference, setOf } from './field-set.ts';
 import type { FieldSet, Path } from './field-set.ts';
 import { typeOf } from './typed.ts';
@@ -24,7 +24,7 @@ export type ManagedKind = Pick<Kind, 'group' | 'version' | 'kind' | 'plural' | '
 
 /** Records the creator as the owner of a new object's fields. */
 export function trackCreate(call: Call, kind: ManagedKind, object: ApiObject, ctx: Context): ApiObject {
-  if (!comesFromOutside(call)) return object;
+  if (!isExternalRequest(call)) return object;
   const managed = isReset(object) ? emptyManaged() : readable(object);
   return track(newObject(kind), withEntries(object, []), managed, kind, writerOf(call, kind, ctx));
 }
@@ -39,12 +39,12 @@ export function trackUpdate(call: Call, kind: ManagedKind, existing: ApiObject, 
   return managed.fields.size === 0 ? bare : track(existing, bare, managed, kind, writerOf(call, kind, ctx));
 }
 
-function comesFromOutside({ request }: Call): boolean {
+function isExternalRequest({ request }: Call): boolean {
   return request.body instanceof EncodedBody || request.options.fieldValidation !== undefined;
 }
 
 /** A client may set managedFields itself, except through a subresource. */
-function managedOf(call: Call, existing: ApiObject, next: ApiObject): Managed {
+function managedOf(call: Call, existing: ApiObject, next: ApiObject): ManagedFields {
   if (call.request.subresource !== '') return readable(existing);
   if (isReset(next)) return emptyManaged();
   const sent = readable(next);
@@ -52,7 +52,7 @@ function managedOf(call: Call, existing: ApiObject, next: ApiObject): Managed {
 }
 
 /** Decodes managedFields, treating malformed entries as empty. */
-export function readable(object: ApiObject): Managed {
+export function readable(object: ApiObject): ManagedFields {
   try {
     return decodeEntries(entriesOf(object));
   } catch (error) {
@@ -61,7 +61,7 @@ export function readable(object: ApiObject): Managed {
   }
 }
 
-function track(live: ApiObject, next: ApiObject, managed: Managed, kind: ManagedKind, writer: Writer): ApiObject {
+function track(live: ApiObject, next: ApiObject, managed: ManagedFields, kind: ManagedKind, writer: Writer): ApiObject {
   return withEntries(next, encodeEntries(afterUpdate(jsonOf(live), jsonOf(next), typeOf(schemaOf(kind.schema)), managed, writer)));
 }
 
@@ -110,20 +110,20 @@ const keptByStatus: Readonly<Record<string, readonly Path[] | undefined>> = {
 };
 
 const STATUS = setOf(['f:status']);
-const everything: FieldFilter = (set) => set;
+const keepAllFields: FieldFilter = (set) => set;
 const withoutStatus: FieldFilter = (set) => recursiveDifference(set, STATUS);
 
 function filterOf(kind: ManagedKind, subresource: string): FieldFilter {
   switch (subresource) {
     case '':
     case 'finalize':
-      return kind.status ? withoutStatus : everything;
+      return kind.status ? withoutStatus : keepAllFields;
     case 'status': {
       const kept = setOf(['f:spec'], ...(keptByStatus[kind.plural] ?? []));
       return (set: FieldSet) => recursiveDifference(set, kept);
     }
     default:
-      return everything;
+      return keepAllFields;
   }
 }
 

@@ -156,14 +156,14 @@ export interface Comparison {
 
 export function compare(before: Json, after: Json, type: TypeRef): Comparison {
   const out = { removed: new FieldSet(), modified: new FieldSet(), added: new FieldSet() };
-  compareInside(before, after, type, out);
+  compareChildren(before, after, type, out);
   return out;
 }
 
 type Change = keyof Comparison;
 
 /** Records the differences below a value, and returns how the value itself changed. */
-function compareInside(before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): Change | undefined {
+function compareChildren(before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): Change | undefined {
   if (before === after) return undefined;
   const whole: Change | undefined = before === undefined ? 'added' : after === undefined ? 'removed' : undefined;
   const shape = shapeOf(type, before ?? after);
@@ -188,7 +188,7 @@ function compareMembers(before: Json | undefined, after: Json | undefined, type:
   const right = membersOf(after);
   const compareMember = (name: string): void => {
     const member = memberType(type, name);
-    if (left[name] !== right[name] && member) note(fieldElement(name), left[name], right[name], member, out);
+    if (left[name] !== right[name] && member) recordChange(fieldElement(name), left[name], right[name], member, out);
   };
   for (const name of Object.keys(left)) compareMember(name);
   for (const name of Object.keys(right)) if (left[name] === undefined) compareMember(name);
@@ -202,22 +202,22 @@ function compareItems(before: Json | undefined, after: Json | undefined, type: T
   for (const element of new Set([...left.keys(), ...right.keys()])) {
     const old = left.get(element) ?? NO_ITEMS;
     const now = right.get(element) ?? NO_ITEMS;
-    if (old.length <= 1 && now.length <= 1) note(element, old[0], now[0], item, out);
+    if (old.length <= 1 && now.length <= 1) recordChange(element, old[0], now[0], item, out);
     else if (old.length >= 2 && now.length >= 2) {
       if (!jsonEqual(old, now)) out.modified.members.add(element);
     } else if (old.length >= 2) {
-      if (now.length > 0) note(element, undefined, now[0], item, out);
+      if (now.length > 0) recordChange(element, undefined, now[0], item, out);
       out.removed.members.add(element);
     } else {
-      if (old.length > 0) note(element, old[0], undefined, item, out);
+      if (old.length > 0) recordChange(element, old[0], undefined, item, out);
       out.added.members.add(element);
     }
   }
 }
 
-function note(element: PathElement, before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): void {
+function recordChange(element: PathElement, before: Json | undefined, after: Json | undefined, type: TypeRef, out: Comparison): void {
   const inside: Comparison = { removed: new FieldSet(), modified: new FieldSet(), added: new FieldSet() };
-  const change = compareInside(before, after, type, inside);
+  const change = compareChildren(before, after, type, inside);
   if (change) out[change].members.add(element);
   out.removed.setChild(element, inside.removed);
   out.modified.setChild(element, inside.modified);
@@ -288,7 +288,7 @@ function mergeItems(live: readonly Json[], config: readonly Json[], type: TypeRe
 // ---- removing ----
 
 /** Removes the given fields. A map or list that loses its last member is kept, empty. */
-export function without(value: Json, fields: FieldSet, type: TypeRef): Json {
+export function removeFields(value: Json, fields: FieldSet, type: TypeRef): Json {
   if (fields.empty || value === null) return value;
   switch (shapeOf(type, value)) {
     case 'scalar':
@@ -307,7 +307,7 @@ function withoutItems(items: readonly Json[], fields: FieldSet, type: TypeRef): 
   for (const item of items) {
     const element = itemElement(type, item);
     if (typeof element !== 'string') out.push(item);
-    else if (!fields.members.has(element)) out.push(without(item, fields.children.get(element) ?? EMPTY_SET, itemType(type)));
+    else if (!fields.members.has(element)) out.push(removeFields(item, fields.children.get(element) ?? EMPTY_SET, itemType(type)));
   }
   return out;
 }
@@ -320,7 +320,7 @@ function withoutMembers(members: JsonObject, fields: FieldSet, type: TypeRef): J
     if (value === undefined || fields.members.has(element)) continue;
     const inside = fields.children.get(element);
     const member = memberType(type, name);
-    out[name] = inside && member ? without(value, inside, member) : value;
+    out[name] = inside && member ? removeFields(value, inside, member) : value;
   }
   return out as JsonObject;
 }

@@ -2,11 +2,11 @@
 // wraps around it).
 import type { Json } from '../../api/generated/types.ts';
 import { jsonEqual } from '../../api/json-equal.ts';
-import type { Managed, Owned } from './entries.ts';
+import type { ManagedFields, OwnedFields } from './entries.ts';
 import { identifier, identityOf, secondsOf } from './entries.ts';
 import { EMPTY_SET, difference, has, intersection, pathsOf, setOf, union } from './field-set.ts';
 import type { FieldSet, Path } from './field-set.ts';
-import { compare, fieldsOf, merge, withNamedFields, without } from './typed.ts';
+import { compare, fieldsOf, merge, withNamedFields, removeFields } from './typed.ts';
 import type { Comparison, TypeRef } from './typed.ts';
 
 export interface Conflict {
@@ -39,7 +39,7 @@ export interface Writer {
 }
 
 /** Fields that are never owned. */
-const STRIPPED = setOf(
+const UNOWNED_FIELDS = setOf(
   ['f:apiVersion'],
   ['f:kind'],
   ['f:metadata'],
@@ -53,32 +53,32 @@ const ANCIENT = 'ancient-changes';
 const CURRENT = 'current-operation';
 
 /** The managers after an update. */
-export function afterUpdate(live: Json, next: Json, type: TypeRef, managed: Managed, writer: Writer): Managed {
-  const comparison = filtered(compare(live, next, type), writer.filter);
-  const fields = settle(managed.fields, comparison, CURRENT, true);
-  const taken = difference(union(comparison.modified, comparison.added), STRIPPED);
+export function afterUpdate(live: Json, next: Json, type: TypeRef, managed: ManagedFields, writer: Writer): ManagedFields {
+  const comparison = filterComparison(compare(live, next, type), writer.filter);
+  const fields = transferOwnership(managed.fields, comparison, CURRENT, true);
+  const taken = difference(union(comparison.modified, comparison.added), UNOWNED_FIELDS);
   const times = new Map(managed.times);
   if (!taken.empty) {
     const id = identifier(writer.manager, 'Update', writer.apiVersion, writer.subresource);
     fields.set(id, { set: union(taken, fields.get(id)?.set ?? EMPTY_SET), apiVersion: writer.apiVersion, applied: false });
     times.set(id, writer.now);
   }
-  return capped({ fields, times });
+  return capManagers({ fields, times });
 }
 
-function filtered({ removed, modified, added }: Comparison, filter: FieldFilter): Comparison {
+function filterComparison({ removed, modified, added }: Comparison, filter: FieldFilter): Comparison {
   return { removed: filter(removed), modified: filter(modified), added: filter(added) };
 }
 
 /** Takes changed and removed fields away from the other managers. Throws ApplyConflict unless forced. */
-function settle(
-  managers: ReadonlyMap<string, Owned>,
+function transferOwnership(
+  managers: ReadonlyMap<string, OwnedFields>,
   { removed, modified, added }: Comparison,
   workflow: string,
   force: boolean,
-): Map<string, Owned> {
+): Map<string, OwnedFields> {
   const changed = union(modified, added);
-  const out = new Map<string, Owned>();
+  const out = new Map<string, OwnedFields>();
   const conflicts: Conflict[] = [];
   for (const [id, owned] of managers) {
     if (id === workflow) {
@@ -95,7 +95,7 @@ function settle(
 }
 
 /** Caps the number of Update managers by merging the oldest ones (capManagersManager). */
-function capped(managed: Managed): Managed {
+function capManagers(managed: ManagedFields): ManagedFields {
   const updaters = [...managed.fields].filter(([, { applied }]) => !applied).map(([id]) => id);
   if (updaters.length <= MAX_UPDATE_MANAGERS) return managed;
   updaters.sort((a, b) => secondsOf(managed.times.get(a)) - secondsOf(managed.times.get(b)) || (a < b ? -1 : 1));
@@ -116,7 +116,7 @@ function capped(managed: Managed): Managed {
   return managed;
 }
 
-function fold({ fields, times }: Managed, id: string, first: string, owned: Owned): void {
+function fold({ fields, times }: ManagedFields, id: string, first: string, owned: OwnedFields): void {
   const bucket = identifier(ANCIENT, 'Update', owned.apiVersion, '');
   const older = fields.get(bucket) ?? fields.get(first);
   if (!fields.has(bucket)) fields.delete(first);
@@ -126,21 +126,28 @@ function fold({ fields, times }: Managed, id: string, first: string, owned: Owne
   if (time !== undefined) times.set(bucket, time);
 }
 
-export interface Applied {
+export interface ApplyResult {
   /** Undefined if the configuration changes nothing. */
   readonly object: Json | undefined;
-  readonly managed: Managed;
+  readonly managed: ManagedFields;
 }
 
 /** Merges a configuration into the live object. Throws ApplyConflict. */
-export function applied(live: Json, config: Json, type: TypeRef, managed: Managed, writer: Writer, force: boolean): Applied {
+export function mergeConfiguration(
+  live: Json,
+  config: Json,
+  type: TypeRef,
+  managed: ManagedFields,
+  writer: Writer,
+  force: boolean,
+): ApplyResult {
   const id = identifier(writer.manager, 'Apply', writer.apiVersion, writer.subresource);
   const last = managed.fields.get(id);
   const fields = new Map(managed.fields);
   fields.set(id, { set: writer.filter(fieldsOf(config, type)), apiVersion: writer.apiVersion, applied: true });
   const merged = merge(live, config, type) ?? null;
-  const next = last && !last.set.empty ? pruned(merged, type, fields, last.set) : merged;
-  const settled = settle(fields, filtered(compare(live, next, type), writer.filter), id, force);
+  const next = last && !last.set.empty ? pruneUnowned(merged, type, fields, last.set) : merged;
+  const settled = transferOwnership(fields, filterComparison(compare(live, next, type), writer.filter), id, force);
   strip(settled, id);
   const times = new Map(managed.times);
   if (jsonEqual(live, next)) return { object: undefined, managed: { fields: settled, times } };
@@ -148,29 +155,29 @@ export function applied(live: Json, config: Json, type: TypeRef, managed: Manage
   return { object: next, managed: { fields: settled, times } };
 }
 
-function strip(fields: Map<string, Owned>, id: string): void {
+function strip(fields: Map<string, OwnedFields>, id: string): void {
   const owned = fields.get(id);
   if (!owned) return;
-  const set = difference(owned.set, STRIPPED);
+  const set = difference(owned.set, UNOWNED_FIELDS);
   if (set.empty) fields.delete(id);
   else fields.set(id, { ...owned, set });
 }
 
 /** Removes fields that the manager applied last time and that no longer have an owner. */
-function pruned(merged: Json, type: TypeRef, fields: ReadonlyMap<string, Owned>, last: FieldSet): Json {
+function pruneUnowned(merged: Json, type: TypeRef, fields: ReadonlyMap<string, OwnedFields>, last: FieldSet): Json {
   const lastNamed = withNamedFields(last, type);
   const mergedSet = withNamedFields(fieldsOf(merged, type), type);
-  const cut = without(merged, lastNamed, type);
+  const cut = removeFields(merged, lastNamed, type);
   let owned: FieldSet = EMPTY_SET;
   for (const { set } of fields.values()) owned = union(owned, set);
   const kept = union(withNamedFields(fieldsOf(cut, type), type), withNamedFields(owned, type));
-  const withOwned = without(merged, difference(mergedSet, kept), type);
+  const withOwned = removeFields(merged, difference(mergedSet, kept), type);
   // Fields that the manager never set are kept, even below a field that it dropped.
   const remaining = withNamedFields(fieldsOf(withOwned, type), type);
-  return without(merged, intersection(difference(mergedSet, remaining), lastNamed), type);
+  return removeFields(merged, intersection(difference(mergedSet, remaining), lastNamed), type);
 }
 
-export function owns({ set }: Owned, path: Path): boolean {
+export function owns({ set }: OwnedFields, path: Path): boolean {
   return has(set, path);
 }
 

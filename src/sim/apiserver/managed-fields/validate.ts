@@ -12,7 +12,7 @@ interface Problem {
 }
 
 /** All schema errors as one message; undefined if the value is valid. */
-export function misfit(value: Json, type: TypeRef): string | undefined {
+export function schemaErrorMessage(value: Json, type: TypeRef): string | undefined {
   const problems: Problem[] = [];
   check(value, type, '', problems);
   const texts = problems.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`));
@@ -57,7 +57,7 @@ function check(value: Json, type: TypeRef, path: string, problems: Problem[]): v
 
 function checkMap(value: Json, type: TypeRef, path: string, problems: Problem[]): void {
   if (typeof value !== 'object' || Array.isArray(value)) {
-    problems.push({ path, message: `expected map, got ${holding(value)}` });
+    problems.push({ path, message: `expected map, got ${formatGoPointer(value)}` });
     return;
   }
   const members = membersOf(value);
@@ -74,7 +74,7 @@ function checkMap(value: Json, type: TypeRef, path: string, problems: Problem[])
 
 function checkList(value: Json, type: TypeRef, path: string, problems: Problem[]): void {
   if (!Array.isArray(value)) {
-    problems.push({ path, message: `expected list, got ${holding(value)}` });
+    problems.push({ path, message: `expected list, got ${formatGoPointer(value)}` });
     return;
   }
   const keyed = shapeOf(type, value) === 'list';
@@ -101,11 +101,11 @@ function checkScalar(value: Json, type: SchemaType, path: string, problems: Prob
       if (found !== 'number') problems.push({ path, message: `expected numeric (int or float), got ${goTypeOf(value)}` });
       return;
     case 'bool':
-      if (found !== 'boolean') problems.push({ path, message: `expected boolean, got ${holding(value)}` });
+      if (found !== 'boolean') problems.push({ path, message: `expected boolean, got ${formatGoPointer(value)}` });
       return;
     case 'quantity':
     case 'intOrString':
-      if (found === 'object') problems.push({ path, message: `expected any scalar, got ${holding(value)}` });
+      if (found === 'object') problems.push({ path, message: `expected any scalar, got ${formatGoPointer(value)}` });
       return;
     default:
       if (found !== 'string') problems.push({ path, message: `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}` });
@@ -113,7 +113,7 @@ function checkScalar(value: Json, type: SchemaType, path: string, problems: Prob
 }
 
 /** How Go prints a pointer to the wrapper of a value (%v). */
-function holding(value: Json): string {
+function formatGoPointer(value: Json): string {
   return `&{${goValue(value)}}`;
 }
 

@@ -1,7 +1,7 @@
 // Schemas of custom resources (models apiextensions-apiserver's openapi builder).
 import { isObject } from '../../../base/is-object.ts';
 import type { CustomResourceDefinition, Json, JsonObject } from '../../api/generated/types.ts';
-import { customName, refTo, wrapped } from './schemas.ts';
+import { customName, refTo, refWithDescription } from './schemas.ts';
 
 const API_VERSION: JsonObject = {
   description:
@@ -49,7 +49,7 @@ export function customSchemas(
 /** If unknown fields are preserved, v2 lists no properties, because kubectl would reject any field not listed. Models buildKubeNative. */
 function objectSchema(schema: JsonObject | undefined, preserves: boolean, documentVersion: DocumentVersion): JsonObject {
   if (!schema || (documentVersion === 2 && (preserves || schema[PRESERVES] === true))) return { type: 'object' };
-  const shown = withEmbedded(documentVersion === 2 ? simplified(schema) : schema, documentVersion);
+  const shown = withEmbedded(documentVersion === 2 ? toOpenApiV2(schema) : schema, documentVersion);
   return {
     ...shown,
     properties: {
@@ -60,7 +60,7 @@ function objectSchema(schema: JsonObject | undefined, preserves: boolean, docume
 }
 
 function metaProperties(description: string): JsonObject {
-  return { apiVersion: API_VERSION, kind: KIND, metadata: wrapped(refTo(META, 'ObjectMeta'), description) };
+  return { apiVersion: API_VERSION, kind: KIND, metadata: refWithDescription(refTo(META, 'ObjectMeta'), description) };
 }
 
 /** Maps a function over the direct child schemas. */
@@ -75,14 +75,14 @@ function withChildren(schema: JsonObject, change: (child: JsonObject) => JsonObj
 }
 
 /** Reduces a schema to OpenAPI v2 (models ToStructuralOpenAPIV2), dropping the structure of nullable and free-form values. */
-function simplified(schema: JsonObject): JsonObject {
+function toOpenApiV2(schema: JsonObject): JsonObject {
   const untyped = schema['nullable'] === true;
   const anything = untyped || schema[PRESERVES] === true;
   const type = untyped || (anything && (schema['type'] === 'object' || schema['type'] === 'array')) ? undefined : schema['type'];
   const kept = Object.entries(schema).filter(
     ([name]) => !JUNCTORS.has(name) && name !== 'nullable' && name !== 'type' && !(anything && (name === 'items' || name === 'properties')),
   );
-  const out = withChildren({ ...Object.fromEntries(kept), ...(type === undefined ? {} : { type }) } as JsonObject, simplified);
+  const out = withChildren({ ...Object.fromEntries(kept), ...(type === undefined ? {} : { type }) } as JsonObject, toOpenApiV2);
   return withoutNullable(out, schema);
 }
 
@@ -122,7 +122,7 @@ function listSchema(group: string, version: string, kind: string, listKind: stri
         type: 'array',
         items: { allOf: [refTo({ group, version }, kind)] },
       },
-      metadata: wrapped(
+      metadata: refWithDescription(
         refTo(META, 'ListMeta'),
         'Standard list metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds',
       ),

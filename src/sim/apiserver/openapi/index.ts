@@ -40,19 +40,19 @@ function make(path: string, source: Source): JsonObject | undefined {
   return path.startsWith('/openapi/v3/') ? versionThree(path.slice('/openapi/v3/'.length), source) : undefined;
 }
 
-interface Part {
+interface DocumentPart {
   readonly key: string;
   readonly group: string;
   readonly version: string;
 }
 
-function partsOf({ groups }: Catalog): readonly Part[] {
+function partsOf({ groups }: Catalog): readonly DocumentPart[] {
   return groups.flatMap(({ name, versions }) => versions.map((version) => ({ key: documentKey(name, version), group: name, version })));
 }
 
 /** The v3 index. Clients cache each document until its hash changes. */
 function root({ catalog, definitions }: Source): JsonObject {
-  const entry = ({ key, group, version }: Part): readonly [string, JsonObject] => {
+  const entry = ({ key, group, version }: DocumentPart): readonly [string, JsonObject] => {
     const text = JSON.stringify([
       VERSION.gitVersion,
       catalog.custom.length === 0 ? '' : openApi(`/openapi/v3/${key}`, catalog, definitions),
@@ -84,7 +84,7 @@ function versionThree(key: string, { catalog, definitions }: Source): JsonObject
   };
 }
 
-function pathsIn({ group, version }: Part, catalog: Catalog): JsonObject {
+function pathsIn({ group, version }: DocumentPart, catalog: Catalog): JsonObject {
   const entries = catalog.resources[apiVersionOf(group, version)] ?? [];
   return pathsOf(group, version, entries, isCustomGroup(catalog, group));
 }
@@ -146,10 +146,10 @@ function operationTwo({ requestBody, parameters = [], responses, ...rest }: Json
       { description: description ?? '', ...(content === undefined ? {} : { schema: schemaTwo(mediaIn(answer as JsonObject).schema) }) },
     ];
   });
-  const produced = inOrder(mediaIn((responses as JsonObject)['200'] as JsonObject).types);
+  const produced = sortMediaTypes(mediaIn((responses as JsonObject)['200'] as JsonObject).types);
   const all = [...body, ...parametersTwo(parameters as unknown as readonly JsonObject[])];
   // Discovery operations list the same media types under consumes as under produces.
-  const consumed = sent ? inOrder(sent.types) : rest['x-kubernetes-action'] === undefined ? produced : ['*/*'];
+  const consumed = sent ? sortMediaTypes(sent.types) : rest['x-kubernetes-action'] === undefined ? produced : ['*/*'];
   return {
     ...rest,
     consumes: consumed,
@@ -174,7 +174,7 @@ const MEDIA_ORDER = [
 ];
 
 /** v3 sorts media types by name; v2 uses the order of the server's routes. */
-function inOrder(types: readonly string[]): readonly string[] {
+function sortMediaTypes(types: readonly string[]): readonly string[] {
   return [...types].sort((a, b) => MEDIA_ORDER.indexOf(a) - MEDIA_ORDER.indexOf(b));
 }
 
@@ -198,12 +198,12 @@ function schemaTwo(value: JsonObject, isProperties = false): JsonObject {
     // v2 has no oneOf, so a number-or-string becomes a string.
     else if (name === 'oneOf') out['type'] = 'string';
     else if (name === 'allOf' && Array.isArray(member) && member.length === 1) Object.assign(out, schemaTwo(member[0] as JsonObject));
-    else out[name] = deep(member ?? null);
+    else out[name] = convertNested(member ?? null);
   }
   return out;
 }
 
-function deep(value: Json): Json {
+function convertNested(value: Json): Json {
   if (value === null || typeof value !== 'object') return value;
-  return Array.isArray(value) ? (value as readonly Json[]).map(deep) : schemaTwo(value as JsonObject);
+  return Array.isArray(value) ? (value as readonly Json[]).map(convertNested) : schemaTwo(value as JsonObject);
 }

@@ -16,7 +16,7 @@ interface GroupVersion {
 }
 
 /** Kinds that every group has, but that are defined once. */
-const SHARED = [
+const SHARED_KINDS = [
   'Status',
   'DeleteOptions',
   'WatchEvent',
@@ -36,13 +36,13 @@ export function refTo({ group, version }: GroupVersion, kind: string): JsonObjec
 }
 
 function nameOf(group: string, version: string, kind: string): string {
-  if (group === '' && SHARED.includes(kind)) return `io.k8s.apimachinery.pkg.apis.meta.v1.${kind}`;
+  if (group === '' && SHARED_KINDS.includes(kind)) return `io.k8s.apimachinery.pkg.apis.meta.v1.${kind}`;
   if (names.size === 0) index();
   return names.get(`${apiVersionOf(group, version)} ${kind}`) ?? customName(group, version, kind);
 }
 
 /** A reference with a description of its own. */
-export function wrapped(ref: JsonObject, description: string): JsonObject {
+export function refWithDescription(ref: JsonObject, description: string): JsonObject {
   return { description, allOf: [ref] };
 }
 
@@ -66,7 +66,7 @@ function referencedText(field: Json): number | undefined {
 }
 
 /** A schema with its descriptions; undefined for an unknown name. */
-function described(name: string): JsonObject | undefined {
+function schemaWithDescriptions(name: string): JsonObject | undefined {
   const schema = openApiSchemas()[name];
   if (!schema) return undefined;
   const [own = -1, fields = {}] = types[name] ?? [];
@@ -88,7 +88,7 @@ export function sharedKinds({ group, version }: GroupVersion): Readonly<Record<s
     ['DeleteOptions', 'WatchEvent'].map((kind) => {
       const name = nameOf('', 'v1', kind);
       const own = group === '' ? [] : [{ group, kind, version }];
-      return [name, { ...described(name), 'x-kubernetes-group-version-kind': [{ group: '', kind, version: 'v1' }, ...own] }];
+      return [name, { ...schemaWithDescriptions(name), 'x-kubernetes-group-version-kind': [{ group: '', kind, version: 'v1' }, ...own] }];
     }),
   );
 }
@@ -99,7 +99,7 @@ export function schemasFor(document: Json, own: Readonly<Record<string, JsonObje
   const waiting: Json[] = [document];
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     for (const name of refsIn(next)) {
-      const schema = found.has(name) ? undefined : (own[name] ?? described(name));
+      const schema = found.has(name) ? undefined : (own[name] ?? schemaWithDescriptions(name));
       if (!schema) continue;
       found.set(name, schema);
       waiting.push(schema);

@@ -42,7 +42,7 @@ describe('ServiceCIDRs and IPAddresses', () => {
     world.must(createRequest(SERVICES, service('headless', 'None'), 'default'));
     // Rejected after its address was allocated.
     expect(
-      world.ask(
+      world.call(
         createRequest(SERVICES, { ...service('bad', '10.96.0.10'), spec: { clusterIP: '10.96.0.10', ports: [{ port: 0 }] } }, 'default'),
       ).code,
     ).toBe(422);
@@ -71,7 +71,7 @@ describe('ServiceCIDRs and IPAddresses', () => {
         '',
       ),
     );
-    expect(world.ask(createRequest(SERVICES, service('web', '10.96.0.7'), 'default'))).toMatchObject({ code: 422 });
+    expect(world.call(createRequest(SERVICES, service('web', '10.96.0.7'), 'default'))).toMatchObject({ code: 422 });
     world.must(deleteRequest(ADDRESSES, '', '10.96.0.7'));
     world.must(createRequest(SERVICES, service('web', '10.96.0.7'), 'default'));
   });
@@ -79,7 +79,7 @@ describe('ServiceCIDRs and IPAddresses', () => {
   it('takes addresses from another range once that is ready', () => {
     const world = new TestWorld(allKinds);
     const range = world.must<ServiceCIDR>(createRequest(RANGES, ofNetwork('ServiceCIDR', 'more', { cidrs: ['10.97.0.0/28'] }), ''));
-    expect(world.ask(createRequest(SERVICES, service('early', '10.97.0.3'), 'default'))).toMatchObject({
+    expect(world.call(createRequest(SERVICES, service('early', '10.97.0.3'), 'default'))).toMatchObject({
       code: 422,
       body: { message: expect.stringContaining('the provided network does not match the current range') as string },
     });
@@ -93,7 +93,7 @@ describe('ServiceCIDRs and IPAddresses', () => {
     const world = new TestWorld(allKinds);
     world.must(deleteRequest(SERVICES, 'default', 'kubernetes'));
     world.must(deleteRequest(RANGES, '', 'kubernetes'));
-    expect(world.ask(getRequest(SERVICES, 'default', 'kubernetes')).code).toBe(404);
+    expect(world.call(getRequest(SERVICES, 'default', 'kubernetes')).code).toBe(404);
     world.run(10);
     expect(world.must<Service>(getRequest(SERVICES, 'default', 'kubernetes')).spec?.clusterIP).toBe('10.96.0.1');
     expect(world.must<ServiceCIDR>(getRequest(RANGES, '', 'kubernetes')).status?.conditions).toHaveLength(1);

@@ -7,8 +7,8 @@ import type { ApiObject } from '../../api/meta.ts';
 import { isIpv4, parseCidr } from '../../api/validation/ip.ts';
 import type { EtcdWatchEvent } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { askOneself } from '../own-requests.ts';
-import type { UpkeepPending } from '../pending.ts';
+import { sendLoopback } from '../loopback.ts';
+import type { HousekeepingPending } from '../pending.ts';
 import { cacheNamed } from '../server.ts';
 import type { Server } from '../server.ts';
 import { ipsOf } from './allocator.ts';
@@ -22,7 +22,7 @@ export const DEFAULT_RANGE = 'kubernetes';
 const ADDRESSES = 'ipaddresses.networking.k8s.io';
 const RANGES = 'servicecidrs.networking.k8s.io';
 const LABELS = { 'ipaddress.kubernetes.io/ip-family': 'IPv4', 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' };
-const UPKEEP: UpkeepPending = { step: 'upkeep' };
+const HOUSEKEEPING: HousekeepingPending = { step: 'upkeep' };
 const EVERYTHING = { namespace: '', name: '', labels: undefined, fields: undefined, view: undefined };
 
 /** Creates and deletes IPAddress objects for the IPs allocated and released since the last message. */
@@ -37,7 +37,7 @@ export function recordAddresses(server: Server, ctx: Context): void {
   if (!cacheNamed(server, ADDRESSES)) return;
   for (const { ip, service } of changes.values()) {
     if (service) createAddress(server, ip, service, ctx);
-    else askOneself(server, server.scheme.named(ADDRESSES), { verb: 'delete', name: ip }, UPKEEP, ctx);
+    else sendLoopback(server, server.scheme.byName(ADDRESSES), { verb: 'delete', name: ip }, HOUSEKEEPING, ctx);
   }
 }
 
@@ -49,7 +49,7 @@ function createAddress(server: Server, ip: string, { metadata }: Service, ctx: C
     metadata: { name: ip, labels: LABELS },
     spec: { parentRef: { resource: 'services', namespace, name } },
   };
-  askOneself(server, server.scheme.named(ADDRESSES), { verb: 'create', body }, UPKEEP, ctx);
+  sendLoopback(server, server.scheme.byName(ADDRESSES), { verb: 'create', body }, HOUSEKEEPING, ctx);
 }
 
 /** Creates missing IPAddress objects, for Services imported from another cluster or older than the IPAddress API. */
@@ -116,9 +116,9 @@ function declareReady(server: Server, ctx: Context): void {
     metadata: { name: DEFAULT_RANGE },
     status: { conditions: [condition] },
   };
-  askOneself(
+  sendLoopback(
     server,
-    server.scheme.named(RANGES),
+    server.scheme.byName(RANGES),
     {
       verb: 'patch',
       patchType: 'apply',
@@ -127,7 +127,7 @@ function declareReady(server: Server, ctx: Context): void {
       body,
       options: { fieldManager: 'kubernetes-service-cidr-controller', force: true },
     },
-    UPKEEP,
+    HOUSEKEEPING,
     ctx,
   );
 }

@@ -11,7 +11,7 @@ import type { Resource } from '../scheme.ts';
 import { withFamilies } from './families.ts';
 import type { ServiceRange } from '../../net/service-range.ts';
 import { addressAt, offsetOf } from '../../net/service-range.ts';
-import { Refusal, internalError, invalid } from '../../api/status.ts';
+import { StatusError, internalError, invalid } from '../../api/status.ts';
 
 const FIRST_PORT = 30_000;
 const PORTS = 2768;
@@ -128,7 +128,7 @@ function needsNodePorts(spec: ServiceSpec | undefined): boolean {
   return spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 }
 
-/** Allocates a Service's IP and node ports; returns other objects unchanged. Throws Refusal (422, 500). */
+/** Allocates a Service's IP and node ports; returns other objects unchanged. Throws StatusError (422, 500). */
 export function allocateForCreate(
   server: AllocationState,
   resource: Resource,
@@ -137,15 +137,15 @@ export function allocateForCreate(
   ctx: Context,
 ): ApiObject {
   if (resource.name !== 'services') return object;
-  const service = withFamilies(normalised(object as Service, undefined), undefined);
+  const service = withFamilies(normalizeClusterIps(object as Service, undefined), undefined);
   const random = randomForUid(service, 'addresses', ctx);
-  return allocating(server, undefined, dryRun, (allocator) =>
+  return allocateAtomically(server, undefined, dryRun, (allocator) =>
     allocatePorts(allocator, allocateIp(allocator, service, dryRun, random), undefined, dryRun, random),
   );
 }
 
 /** Allocates atomically: a failure or a dry run leaves nothing allocated. */
-function allocating(
+function allocateAtomically(
   server: AllocationState,
   old: Service | undefined,
   dryRun: boolean,
@@ -160,7 +160,7 @@ function allocating(
   return service;
 }
 
-/** Allocates for an updated Service: keeps its existing IP and ports and allocates new ones. Throws Refusal. */
+/** Allocates for an updated Service: keeps its existing IP and ports and allocates new ones. Throws StatusError. */
 export function allocateForUpdate(
   server: AllocationState,
   resource: Resource,
@@ -171,10 +171,10 @@ export function allocateForUpdate(
 ): ApiObject {
   if (resource.name !== 'services') return next;
   const old = existing as Service;
-  const kept = withFamilies(normalised(keepAllocated(next as Service, old), old), old);
+  const kept = withFamilies(normalizeClusterIps(keepAllocated(next as Service, old), old), old);
   const wasExternal = old.spec?.type === 'ExternalName' && kept.spec?.type !== 'ExternalName';
   const random = randomForUid(old, 'later addresses', ctx);
-  return allocating(server, old, dryRun, (allocator) =>
+  return allocateAtomically(server, old, dryRun, (allocator) =>
     allocatePorts(allocator, wasExternal ? allocateIp(allocator, kept, dryRun, random) : kept, old, dryRun, random),
   );
 }
@@ -202,7 +202,7 @@ function withPorts(service: Service, each: (port: ServicePort, index: number) =>
 }
 
 /** Keeps clusterIP and clusterIPs in step (normalizeClusterIPs): old clients know only the first. */
-function normalised(service: Service, old: Service | undefined): Service {
+function normalizeClusterIps(service: Service, old: Service | undefined): Service {
   const { clusterIP, clusterIPs = [] } = service.spec ?? {};
   if (!clusterIP || clusterIP === old?.spec?.clusterIP) return service;
   return jsonEqual(clusterIPs, old?.spec?.clusterIPs ?? []) ? withSpec(service, { clusterIPs: [clusterIP] }) : service;
@@ -237,13 +237,13 @@ function allocateIp(allocator: ServiceAllocator, service: Service, dryRun: boole
   if (spec.type === 'ExternalName' || wanted === 'None') return service;
   const refuse = (why: string): never => {
     const message = `Invalid value: ${JSON.stringify(spec.clusterIPs ?? [wanted])}: failed to allocate IP${wanted === '' ? '' : ` ${wanted}`}: ${why}`;
-    throw new Refusal(
+    throw new StatusError(
       invalid('', 'Service', service.metadata.name ?? '', [{ type: 'FieldValueInvalid', path: 'spec.clusterIPs', message }]),
     );
   };
   if (wanted === '') {
     const ip = dryRun ? addressAt(allocator.range, 0) : allocator.nextIp(random);
-    if (ip === undefined) throw new Refusal(internalError('failed to allocate a serviceIP: range is full'));
+    if (ip === undefined) throw new StatusError(internalError('failed to allocate a serviceIP: range is full'));
     if (!dryRun) checkParent(service, ip, refuse);
     return withSpec(service, { clusterIP: ip, clusterIPs: [ip] });
   }
@@ -270,21 +270,21 @@ function needsHealthCheck({ spec }: Service): boolean {
 }
 
 /** Allocates node ports one at a time for one Service (models portallocator's operation). */
-type Take = (port: number, refuse: (why: string) => never) => number;
+type PortAllocator = (port: number, refuse: (why: string) => never) => number;
 
 function allocatePorts(allocator: ServiceAllocator, service: Service, old: Service | undefined, dryRun: boolean, random: Prng): Service {
   const spec = service.spec ?? {};
   if (!needsNodePorts(spec)) return old && needsNodePorts(old.spec) ? withoutNodePorts(service, old) : service;
   const mine = new Set(old ? portsOf(old) : []);
   const taken: number[] = [];
-  const take: Take = (port, refuse) => {
+  const take: PortAllocator = (port, refuse) => {
     if (mine.has(port)) return port;
     // A dry run does not look at the range.
     if (port !== 0 && !dryRun && (port < FIRST_PORT || port >= FIRST_PORT + PORTS))
       refuse('provided port is not in the valid range. The range of valid ports is 30000-32767');
     if (port !== 0 && !allocator.takePort(port)) refuse('provided port is already allocated');
     const given = port !== 0 ? port : dryRun ? (taken.length > 0 ? Math.max(...taken) : DRY_RUN_PORT) + 1 : allocator.nextPort(random);
-    if (given === undefined) throw new Refusal(internalError('failed to allocate a nodePort: range is full'));
+    if (given === undefined) throw new StatusError(internalError('failed to allocate a nodePort: range is full'));
     taken.push(given);
     return given;
   };
@@ -292,7 +292,7 @@ function allocatePorts(allocator: ServiceAllocator, service: Service, old: Servi
 }
 
 /** Service ports with the same number share a node port unless they specify their own. The first one specified is used. */
-function withNodePorts(service: Service, take: Take): Service {
+function withNodePorts(service: Service, take: PortAllocator): Service {
   const before = service.spec?.ports ?? [];
   const givesNone = service.spec?.type === 'LoadBalancer' && service.spec.allocateLoadBalancerNodePorts === false;
   const chosen = new Map<number, number>();
@@ -303,7 +303,7 @@ function withNodePorts(service: Service, take: Take): Service {
     const refuse =
       (number: number) =>
       (why: string): never =>
-        refusePort(service, `spec.ports[${i}].nodePort`, number, why);
+        rejectPort(service, `spec.ports[${i}].nodePort`, number, why);
     if (shared !== undefined) {
       if (wanted !== 0 && wanted !== shared) take(wanted, refuse(wanted));
       return wanted === 0 ? { ...port, nodePort: shared } : port;
@@ -315,17 +315,17 @@ function withNodePorts(service: Service, take: Take): Service {
   });
 }
 
-function withHealthCheck(service: Service, old: Service | undefined, take: Take): Service {
+function withHealthCheck(service: Service, old: Service | undefined, take: PortAllocator): Service {
   if (!needsHealthCheck(service) || (old && needsHealthCheck(old))) return service;
   const wanted = service.spec?.healthCheckNodePort ?? 0;
   const refuse = (why: string): never => {
-    throw new Refusal(internalError(`failed to allocate requested HealthCheck NodePort ${wanted}: ${why}`));
+    throw new StatusError(internalError(`failed to allocate requested HealthCheck NodePort ${wanted}: ${why}`));
   };
   return withSpec(service, { healthCheckNodePort: take(wanted, refuse) });
 }
 
-function refusePort(service: Service, path: string, port: number, why: string): never {
-  throw new Refusal(
+function rejectPort(service: Service, path: string, port: number, why: string): never {
+  throw new StatusError(
     invalid('', 'Service', service.metadata.name ?? '', [{ type: 'FieldValueInvalid', path, message: `Invalid value: ${port}: ${why}` }]),
   );
 }

@@ -3,7 +3,7 @@ import type { Service, ServiceSpec } from '../../api/generated/types.ts';
 import { Errors, Path } from '../../api/validation/field.ts';
 import { parseIp, isIpv4 } from '../../api/validation/ip.ts';
 import { validateClusterIps } from '../../api/validation/service.ts';
-import { Refusal, invalid } from '../../api/status.ts';
+import { StatusError, invalid } from '../../api/status.ts';
 
 type Family = 'IPv4' | 'IPv6';
 
@@ -11,30 +11,30 @@ const CONFIGURED: Family = 'IPv4';
 const specPath = new Path('spec');
 const policyPath = specPath.child('ipFamilyPolicy');
 
-/** Sets ipFamilies and ipFamilyPolicy. Throws Refusal (422) if the cluster does not support the requested families. */
+/** Sets ipFamilies and ipFamilyPolicy. Throws StatusError (422) if the cluster does not support the requested families. */
 export function withFamilies(service: Service, old: Service | undefined): Service {
   const spec = service.spec ?? {};
   if (spec.type === 'ExternalName') return service;
   // A headless Service without a selector can have endpoints of any family.
   const isFree = spec.clusterIP === 'None' && Object.keys(spec.selector ?? {}).length === 0;
   const ipFamilyPolicy = spec.ipFamilyPolicy ?? old?.spec?.ipFamilyPolicy ?? (isFree ? 'RequireDualStack' : 'SingleStack');
-  refuse(service, (errors) => validateClusterIps({ ...spec, ipFamilyPolicy }, old?.spec?.clusterIPs ?? [], errors));
+  requireValid(service, (errors) => validateClusterIps({ ...spec, ipFamilyPolicy }, old?.spec?.clusterIPs ?? [], errors));
   let families: Family[] = [];
-  refuse(service, (errors) => {
+  requireValid(service, (errors) => {
     if (ipFamilyPolicy === 'SingleStack') validateSingle(spec, errors);
     families = familiesFor(spec, errors);
   });
   if (families.length === 0) families = [CONFIGURED];
-  if (!isFree) refuse(service, (errors) => validateConfigured(families, ipFamilyPolicy, errors));
+  if (!isFree) requireValid(service, (errors) => validateConfigured(families, ipFamilyPolicy, errors));
   else if (families.length < 2 && ipFamilyPolicy !== 'SingleStack') families = [...families, families[0] === 'IPv4' ? 'IPv6' : 'IPv4'];
   if (spec.ipFamilyPolicy === ipFamilyPolicy && spec.ipFamilies?.length === families.length) return service;
   return { ...service, spec: { ...spec, ipFamilyPolicy, ipFamilies: families } };
 }
 
-function refuse(service: Service, check: (errors: Errors) => void): void {
+function requireValid(service: Service, check: (errors: Errors) => void): void {
   const errors = new Errors();
   check(errors);
-  if (errors.length > 0) throw new Refusal(invalid('', 'Service', service.metadata.name ?? '', errors.list));
+  if (errors.length > 0) throw new StatusError(invalid('', 'Service', service.metadata.name ?? '', errors.list));
 }
 
 function validateSingle({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, errors: Errors): void {

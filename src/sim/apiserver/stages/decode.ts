@@ -1,5 +1,5 @@
 import { canonicalObject } from '../../api/decode.ts';
-import { decodeBody, unrecognized } from '../../api/decode-body.ts';
+import { decodeBody, unrecognizedBody } from '../../api/decode-body.ts';
 import type { ExpectedKind } from '../../api/decode-body.ts';
 import { documentOf } from '../../../go/json.ts';
 import type { Json } from '../../api/generated/types.ts';
@@ -10,14 +10,14 @@ import { EncodedBody } from '../../rest/body.ts';
 import { record, warn } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { StageOutcome } from '../explanations.ts';
-import { Refusal, badRequest } from '../../api/status.ts';
+import { StatusError, badRequest } from '../../api/status.ts';
 
 const DECODED: StageOutcome = { stage: 'decode', outcome: 'passed', code: 'decoded', params: {} };
 
 /**
  * Decodes the body as the expected kind. Encoded bodies come from external clients, and fieldValidation enables the check for unknown
  * fields. Bodies from simulated components need neither step: real components send protobuf, which cannot carry wrong types or unknown
- * fields. Parts that they send back unchanged from `stored` are not decoded again. Throws Refusal (400).
+ * fields. Parts that they send back unchanged from `stored` are not decoded again. Throws StatusError (400).
  */
 export function decode(call: Call, expected: ExpectedKind, stored?: ApiObject): ApiObject {
   call.stage = 'decode';
@@ -29,8 +29,8 @@ export function decode(call: Call, expected: ExpectedKind, stored?: ApiObject): 
   const result =
     unreadable === undefined
       ? decodeBody(content, expected, options.fieldValidation ?? 'Warn')
-      : unrecognized(content, expected, unreadable);
-  if (!result.ok) throw new Refusal(badRequest(result.message));
+      : unrecognizedBody(content, expected, unreadable);
+  if (!result.ok) throw new StatusError(badRequest(result.message));
   warn(call, result.warnings);
   return withMetadata(result.object);
 }
@@ -50,12 +50,13 @@ function withMetadata(object: ApiObject): ApiObject {
   return (object.metadata as unknown) ? object : { ...object, metadata: NO_METADATA };
 }
 
-/** The object of a PUT or PATCH must be the one that the path names. Throws Refusal (400). */
+/** The object of a PUT or PATCH must be the one that the path names. Throws StatusError (400). */
 export function checkName(call: Call, object: ApiObject): void {
   const { name } = call.request;
   const sent = object.metadata.name ?? '';
-  if (sent === '') throw new Refusal(badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`));
-  if (sent !== name) throw new Refusal(badRequest(`the name of the object (${sent}) does not match the name on the URL (${name})`));
+  if (sent === '')
+    throw new StatusError(badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`));
+  if (sent !== name) throw new StatusError(badRequest(`the name of the object (${sent}) does not match the name on the URL (${name})`));
 }
 
 /** Records whether defaulting changed the submitted object. */

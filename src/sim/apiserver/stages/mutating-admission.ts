@@ -12,13 +12,13 @@ export function mutatingAdmission(object: ApiObject, attributes: Attributes): Ap
   call.stage = 'mutatingAdmission';
   const steps: MutationStep[] = [];
   const plugins = mutatingFor(attributes);
-  let changed = ask(plugins, object, attributes, steps);
+  let changed = runPlugins(plugins, object, attributes, steps);
   if (steps.length === 0) {
     record(call, UNCHANGED);
     return changed;
   }
   if (plugins.some(({ asksAgain, name }) => asksAgain && steps.some(({ plugin }) => plugin === name)))
-    changed = ask(plugins, changed, { ...attributes, again: true }, steps);
+    changed = runPlugins(plugins, changed, { ...attributes, again: true }, steps);
   const names = new Set(steps.map(({ plugin }) => plugin));
   record(call, {
     stage: 'mutatingAdmission',
@@ -32,7 +32,7 @@ export function mutatingAdmission(object: ApiObject, attributes: Attributes): Ap
   return changed;
 }
 
-function ask(plugins: readonly AdmissionPlugin[], object: ApiObject, attributes: Attributes, steps: MutationStep[]): ApiObject {
+function runPlugins(plugins: readonly AdmissionPlugin[], object: ApiObject, attributes: Attributes, steps: MutationStep[]): ApiObject {
   let changed = object;
   for (const plugin of plugins) {
     const next = plugin.admit?.(changed, attributes) ?? changed;

@@ -14,11 +14,11 @@ import { openApiSchemas, schemaOf } from '../../api/schema.ts';
 import { EncodedBody } from '../../rest/body.ts';
 import { warn } from '../call.ts';
 import type { Call } from '../call.ts';
-import { Refusal, badRequest, failure, invalid, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, failure, invalid, unclassified } from '../../api/status.ts';
 import { restoreFault } from './restore.ts';
 
-/** Applies the patch to `existing`. The result is decoded but not yet defaulted (models handlers.patchResource). Throws Refusal. */
-export function patched(call: Call, kind: Kind, existing: ApiObject): ApiObject {
+/** Applies the patch to `existing`. The result is decoded but not yet defaulted (models handlers.patchResource). Throws StatusError. */
+export function patchObject(call: Call, kind: Kind, existing: ApiObject): ApiObject {
   call.stage = 'decode';
   const { patch, faults } = patchOf(call);
   const document = existing as unknown as JsonObject;
@@ -26,7 +26,7 @@ export function patched(call: Call, kind: Kind, existing: ApiObject): ApiObject 
   try {
     result = apply(call, kind, document, patch);
   } catch (error) {
-    if (error instanceof PatchError) throw new Refusal(statusOf(error));
+    if (error instanceof PatchError) throw new StatusError(statusOf(error));
     throw error;
   }
   if (!(call.request.body instanceof EncodedBody) && call.request.options.fieldValidation === undefined) {
@@ -63,7 +63,7 @@ function patchOf(call: Call): SentPatch {
   if (!(body instanceof EncodedBody)) return { patch: (body ?? null) as Json, faults: [] };
   const parsed = parseGoJson(body.content.text);
   if (!parsed.ok)
-    throw new Refusal(badRequest(call.request.patchType === 'strategic' ? parsed.message : `error decoding patch: ${parsed.message}`));
+    throw new StatusError(badRequest(call.request.patchType === 'strategic' ? parsed.message : `error decoding patch: ${parsed.message}`));
   const patch = plainJson(parsed.document.value);
   if (options.fieldValidation === 'Ignore') return { patch, faults: [] };
   const duplicates = duplicateFields(parsed.document);
@@ -82,7 +82,7 @@ function unknownOperationFields(patch: Json): readonly string[] {
   );
 }
 
-function statusOf({ status, message }: PatchError): Refusal['status'] {
+function statusOf({ status, message }: PatchError): StatusError['status'] {
   switch (status) {
     case 400:
       return badRequest(message);
@@ -100,21 +100,21 @@ function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: Api
   const validation = call.request.options.fieldValidation ?? 'Warn';
   const apiVersion = apiVersionOf(kind.group, kind.version);
   const strategic = call.request.patchType === 'strategic';
-  const spoiled = (why: string): Refusal => {
+  const invalidPatchError = (why: string): StatusError => {
     const shown = strategic
-      ? JSON.stringify(goValue(leftOf(patch, existing as unknown as Json)))
-      : JSON.stringify(goJson(shownObject(result, existing as unknown as JsonObject)));
-    return new Refusal(invalid('', '', '', [{ type: 'FieldValueInvalid', path: 'patch', message: `Invalid value: ${shown}: ${why}` }]));
+      ? JSON.stringify(goValue(remainingPatch(patch, existing as unknown as Json)))
+      : JSON.stringify(goJson(orderObjectKeys(result, existing as unknown as JsonObject)));
+    return new StatusError(invalid('', '', '', [{ type: 'FieldValueInvalid', path: 'patch', message: `Invalid value: ${shown}: ${why}` }]));
   };
   const schema = schemaOf(kind.schema);
   const isCustom = schema.decoder !== undefined;
-  const wrong = strategic ? restoreFault(result, schema, '') : isCustom ? undefined : wrongKind(kind, result);
+  const wrong = strategic ? restoreFault(result, schema, '') : isCustom ? undefined : kindMismatch(kind, result);
   const decoded = decodeValue(result, schema, validation !== 'Ignore');
-  if (wrong !== undefined || !decoded.ok) throw spoiled(wrong ?? (decoded.ok ? '' : decoded.message));
+  if (wrong !== undefined || !decoded.ok) throw invalidPatchError(wrong ?? (decoded.ok ? '' : decoded.message));
   // Go serializes a merged document with sorted keys before decoding it, so the errors are sorted.
   const strictErrors = [...faults, ...(call.request.patchType === 'merge' ? decoded.strictErrors.toSorted() : decoded.strictErrors)];
   if (strictErrors.length > 0) {
-    if (validation === 'Strict') throw spoiled(strictDecodingError(strictErrors));
+    if (validation === 'Strict') throw invalidPatchError(strictDecodingError(strictErrors));
     warn(call, strictErrors);
   }
   const object = decoded.value as unknown as ApiObject;
@@ -124,7 +124,7 @@ function decodePatched(call: Call, kind: Kind, result: JsonObject, existing: Api
 const ORDER = '$setElementOrder/';
 
 /** The strategic merge patch as it is after being applied: Go's merge removes ordered lists and directives from it. */
-function leftOf(patch: Json, existing: Json | undefined): Json {
+function remainingPatch(patch: Json, existing: Json | undefined): Json {
   if (!isObject(patch) || !isObject(existing)) return patch;
   const taken = new Set(
     Object.keys(patch)
@@ -132,11 +132,11 @@ function leftOf(patch: Json, existing: Json | undefined): Json {
       .flatMap((key) => [key, key.slice(ORDER.length)]),
   );
   const left = Object.entries(patch).filter(([key]) => !taken.has(key) && key !== '$retainKeys');
-  return Object.fromEntries(left.map(([key, value]) => [key, leftOf(value ?? null, existing[key])]));
+  return Object.fromEntries(left.map(([key, value]) => [key, remainingPatch(value ?? null, existing[key])]));
 }
 
 /** The result is first decoded as the kind that it declares, and only then compared with the expected kind. */
-function wrongKind(kind: Kind, result: JsonObject): string | undefined {
+function kindMismatch(kind: Kind, result: JsonObject): string | undefined {
   const { apiVersion, kind: name } = result;
   const expected = apiVersionOf(kind.group, kind.version);
   const sentVersion = typeof apiVersion === 'string' && apiVersion !== '' ? apiVersion : expected;
@@ -172,17 +172,17 @@ function schemaNamed(apiVersion: string, kind: string): string | undefined {
 }
 
 /** Orders keys like Go's patch library: sorted in objects that it modified, and in struct order elsewhere. */
-function shownObject(result: JsonObject, before: JsonObject): JsonObject {
+function orderObjectKeys(result: JsonObject, before: JsonObject): JsonObject {
   return Object.fromEntries(
     Object.keys(result)
       .sort()
-      .map((name) => [name, shown(name, result[name], before[name])]),
+      .map((name) => [name, orderMemberKeys(name, result[name], before[name])]),
   );
 }
 
-function shown(name: string, value: Json | undefined, before: Json | undefined): Json | undefined {
+function orderMemberKeys(name: string, value: Json | undefined, before: Json | undefined): Json | undefined {
   if (value === undefined || value === null || typeof value !== 'object' || Array.isArray(value)) return value;
   const object = value as JsonObject;
-  if (value !== before) return shownObject(object, isObject(before) ? before : {});
+  if (value !== before) return orderObjectKeys(object, isObject(before) ? before : {});
   return name === 'metadata' ? (metaForm(object) as Json) : value;
 }

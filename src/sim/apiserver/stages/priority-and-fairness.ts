@@ -1,7 +1,7 @@
 import type { Context } from '../../kernel/actor.ts';
-import { record, resumed } from '../call.ts';
+import { record, resumeCall } from '../call.ts';
 import type { Call } from '../call.ts';
-import type { Rejected, RequestDequeued } from '../flow-control/flow-control.ts';
+import type { RejectedRequest, RequestDequeued } from '../flow-control/flow-control.ts';
 import type { Rejection } from '../flow-control/priority-level.ts';
 import type { Classification } from '../flow-control/classification.ts';
 import type { StageOutcome } from '../explanations.ts';
@@ -30,18 +30,18 @@ export function priorityAndFairness(server: Server, call: Call, ctx: Context): b
     call.seat = classification;
     record(call, classification.dispatched);
   } else if (verdict === 'queued') {
-    const shown = resumed(call);
+    const shown = resumeCall(call);
     record(shown, outcomeOf(classification, 'waiting', 'queued', { seats: server.flowControl.levelOf(classification).limit }));
     explainWaiting(shown, ctx);
-  } else turnAway(server, call, classification, verdict, ctx);
+  } else rejectRequest(server, call, classification, verdict, ctx);
   return verdict === 'seated';
 }
 
 /** Returns the dequeued call if it got a seat; otherwise rejects it. */
 export function afterQueue(server: Server, { queued, rejected }: RequestDequeued, ctx: Context): Call | undefined {
-  const call = resumed(queued.call);
+  const call = resumeCall(queued.call);
   if (rejected) {
-    turnAway(server, call, queued.classification, rejected, ctx);
+    rejectRequest(server, call, queued.classification, rejected, ctx);
     return undefined;
   }
   call.seat = queued.classification;
@@ -49,7 +49,13 @@ export function afterQueue(server: Server, { queued, rejected }: RequestDequeued
   return call;
 }
 
-function turnAway(server: Server, call: Call, classification: Classification, { reason, retryAfterSeconds }: Rejected, ctx: Context): void {
+function rejectRequest(
+  server: Server,
+  call: Call,
+  classification: Classification,
+  { reason, retryAfterSeconds }: RejectedRequest,
+  ctx: Context,
+): void {
   record(call, outcomeOf(classification, 'refused', CODES[reason], { retryAfterSeconds }));
   finish(server, call, 429, TOO_MANY, 0, ctx, { ...classification.headers, 'retry-after': String(retryAfterSeconds) });
 }

@@ -4,7 +4,7 @@ import type { ApiObject, FieldError } from '../../api/meta.ts';
 import { record, resourceOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { StageOutcome } from '../explanations.ts';
-import { Refusal, invalid } from '../../api/status.ts';
+import { StatusError, invalid } from '../../api/status.ts';
 
 const VALID: StageOutcome = { stage: 'validation', outcome: 'passed', code: 'valid', params: {} };
 
@@ -17,6 +17,6 @@ function groupOf({ group, storedAs }: Kind): string {
 export function validation(call: Call, object: ApiObject, errors: readonly FieldError[]): void {
   call.stage = 'validation';
   const { kind } = resourceOf(call);
-  if (errors.length > 0) throw new Refusal(invalid(groupOf(kind), object.kind, object.metadata.name ?? '', errors));
+  if (errors.length > 0) throw new StatusError(invalid(groupOf(kind), object.kind, object.metadata.name ?? '', errors));
   record(call, VALID);
 }

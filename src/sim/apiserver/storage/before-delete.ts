@@ -8,7 +8,7 @@ import { CLEANUP, withCondition } from '../definitions/conditions.ts';
 import { DEFINITIONS } from '../definitions/lookup.ts';
 import type { DeleteOptions } from '../../rest/query-options.ts';
 import type { Resource } from '../scheme.ts';
-import { Refusal, conflict } from '../../api/status.ts';
+import { StatusError, conflict } from '../../api/status.ts';
 
 export const ORPHAN = 'orphan';
 export const FOREGROUND = 'foregroundDeletion';
@@ -19,21 +19,21 @@ export type DeletePlan =
   | { readonly do: 'wait' }
   | { readonly do: 'mark'; readonly object: ApiObject; readonly goOn: boolean };
 
-/** Throws Refusal (409) if the preconditions do not hold. */
+/** Throws StatusError (409) if the preconditions do not hold. */
 export function checkPreconditions(resource: Resource, { metadata }: ApiObject, { preconditions }: DeleteOptions): void {
   const { uid, resourceVersion } = preconditions ?? {};
   const subject = { group: resource.group, resource: resource.kind.kind };
   if (uid !== undefined && uid !== metadata.uid) {
     const why = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid ?? ''}). The object might have been deleted and then recreated`;
-    throw new Refusal(conflict(subject, metadata.name ?? '', why));
+    throw new StatusError(conflict(subject, metadata.name ?? '', why));
   }
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
     const why = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion ?? ''}). The object might have been modified`;
-    throw new Refusal(conflict(subject, metadata.name ?? '', why));
+    throw new StatusError(conflict(subject, metadata.name ?? '', why));
   }
 }
 
-/** `unixUs` is the time of the request. Throws Refusal (409). */
+/** `unixUs` is the time of the request. Throws StatusError (409). */
 export function planDelete(resource: Resource, object: ApiObject, options: DeleteOptions, unixUs: number): DeletePlan {
   if (resource.name === 'namespaces') {
     const plan = planNamespace(object as Namespace, resource, options, unixUs);
@@ -42,27 +42,27 @@ export function planDelete(resource: Resource, object: ApiObject, options: Delet
   if (resource.name === DEFINITIONS && !object.metadata.deletionTimestamp)
     return planDefinition(object as CustomResourceDefinition, resource, options, unixUs);
   checkPreconditions(resource, object, options);
-  const grace = graceful(resource, object, options, unixUs);
+  const grace = planGracefulDeletion(resource, object, options, unixUs);
   if (grace === 'wait') return { do: 'wait' };
   const finalizers = finalizersFor(resource, object, options);
   const graced = grace === 'now' ? object : withMeta(object, grace);
   const marked = finalizers === object.metadata.finalizers ? graced : withFinalizers(graced, finalizers);
   const pending = (finalizers?.length ?? 0) > 0;
   if (grace !== 'now') return { do: 'mark', object: marked, goOn: !pending && grace.deletionGracePeriodSeconds === 0 };
-  return pending ? { do: 'mark', object: withMeta(marked, ending(object.metadata, unixUs)), goOn: false } : { do: 'now' };
+  return pending ? { do: 'mark', object: withMeta(marked, markAsDeleting(object.metadata, unixUs)), goOn: false } : { do: 'now' };
 }
 
 /** A namespace first becomes Terminating. It is removed when the namespace controller has emptied it and deletes it again. */
 function planNamespace(namespace: Namespace, resource: Resource, options: DeleteOptions, unixUs: number): DeletePlan | undefined {
   const { metadata, spec, status } = namespace;
   const { uid, resourceVersion } = options.preconditions ?? {};
-  const failed = (what: string, wanted: string, found: string | undefined): Refusal => {
+  const preconditionError = (what: string, wanted: string, found: string | undefined): StatusError => {
     const why = `Precondition failed: ${what} in precondition: ${wanted}, ${what} in object meta: ${found ?? ''}`;
-    return new Refusal(conflict({ group: '', resource: 'namespaces' }, metadata.name ?? '', why));
+    return new StatusError(conflict({ group: '', resource: 'namespaces' }, metadata.name ?? '', why));
   };
-  if (uid !== undefined && uid !== metadata.uid) throw failed('UID', uid, metadata.uid);
+  if (uid !== undefined && uid !== metadata.uid) throw preconditionError('UID', uid, metadata.uid);
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion)
-    throw failed('ResourceVersion', resourceVersion, metadata.resourceVersion);
+    throw preconditionError('ResourceVersion', resourceVersion, metadata.resourceVersion);
   if (metadata.deletionTimestamp) return (spec?.finalizers ?? []).length > 0 ? { do: 'wait' } : undefined;
   const marked = withFinalizers(
     withMeta(namespace, { deletionTimestamp: formatTime(unixUs) }),
@@ -89,21 +89,26 @@ function planDefinition(definition: CustomResourceDefinition, resource: Resource
   };
 }
 
-type Ending = Pick<ObjectMeta, 'deletionTimestamp' | 'deletionGracePeriodSeconds' | 'generation'>;
+type DeletionMeta = Pick<ObjectMeta, 'deletionTimestamp' | 'deletionGracePeriodSeconds' | 'generation'>;
 
-function graceful({ kind }: Resource, object: ApiObject, options: DeleteOptions, unixUs: number): Ending | 'now' | 'wait' {
+function planGracefulDeletion(
+  { kind }: Resource,
+  object: ApiObject,
+  options: DeleteOptions,
+  unixUs: number,
+): DeletionMeta | 'now' | 'wait' {
   if (!kind.gracePeriodSeconds) return 'now';
   const { gracePeriodSeconds } = options;
   const requested = gracePeriodSeconds !== undefined && gracePeriodSeconds < 0 ? 1 : gracePeriodSeconds;
-  if (object.metadata.deletionTimestamp) return shortened(object.metadata, requested, unixUs);
+  if (object.metadata.deletionTimestamp) return shortenGracePeriod(object.metadata, requested, unixUs);
   const seconds = kind.gracePeriodSeconds(object, requested);
   if (seconds === undefined) return 'now';
-  const mark: Ending = { deletionTimestamp: formatTime(unixUs + seconds * 1_000_000), deletionGracePeriodSeconds: seconds };
-  return { ...mark, ...counted(object.metadata) };
+  const mark: DeletionMeta = { deletionTimestamp: formatTime(unixUs + seconds * 1_000_000), deletionGracePeriodSeconds: seconds };
+  return { ...mark, ...bumpGeneration(object.metadata) };
 }
 
 /** The grace period of a terminating object can only be shortened. */
-function shortened(metadata: ObjectMeta, requested: number | undefined, unixUs: number): Ending | 'now' | 'wait' {
+function shortenGracePeriod(metadata: ObjectMeta, requested: number | undefined, unixUs: number): DeletionMeta | 'now' | 'wait' {
   const given = metadata.deletionGracePeriodSeconds ?? 0;
   if (given === 0) return 'now';
   if (requested === undefined || requested >= given) return 'wait';
@@ -113,13 +118,13 @@ function shortened(metadata: ObjectMeta, requested: number | undefined, unixUs: 
 }
 
 /** Marks an object that has no grace period but must wait for finalizers (markAsDeleting). */
-function ending(metadata: ObjectMeta, unixUs: number): Ending {
+function markAsDeleting(metadata: ObjectMeta, unixUs: number): DeletionMeta {
   const before = parseTime(metadata.deletionTimestamp ?? '');
   const deletionTimestamp = before === undefined || before > unixUs ? formatTime(unixUs) : metadata.deletionTimestamp;
-  return { deletionTimestamp, deletionGracePeriodSeconds: 0, ...(metadata.deletionTimestamp ? {} : counted(metadata)) };
+  return { deletionTimestamp, deletionGracePeriodSeconds: 0, ...(metadata.deletionTimestamp ? {} : bumpGeneration(metadata)) };
 }
 
-function counted({ generation = 0 }: ObjectMeta): Ending {
+function bumpGeneration({ generation = 0 }: ObjectMeta): DeletionMeta {
   return generation > 0 ? { generation: generation + 1 } : {};
 }
 

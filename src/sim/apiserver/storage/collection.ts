@@ -1,12 +1,12 @@
 import type { JsonObject } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { resourceOf, resumed, subCall } from '../call.ts';
+import { resourceOf, resumeCall, subCall } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import { deleteOptionsOf } from '../options.ts';
 import type { CollectionPending } from '../pending.ts';
-import { expectAnswer, finish, guard, refuse } from '../server.ts';
+import { registerPending, finish, guard, rejectCall } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { Status } from '../../api/status.ts';
 import { remove, warnOfOrphans } from './delete.ts';
@@ -18,21 +18,26 @@ interface ListBody {
   readonly items: readonly ApiObject[];
 }
 
-/** DELETE of a collection: lists it, then deletes one object after another (registry.Store.DeleteCollection). Throws Refusal. */
+/** DELETE of a collection: lists it, then deletes one object after another (registry.Store.DeleteCollection). Throws StatusError. */
 export function removeCollection(server: Server, call: Call, ctx: Context): void {
   call.stage = 'decode';
   const options = deleteOptionsOf(call);
   warnOfOrphans(call, options);
   const pending: CollectionPending = { step: 'collection', call, list: undefined, next: -1, options };
-  const listing = subCall(call, { ...call.request, verb: 'list', body: undefined }, expectAnswer(server, pending, ctx), resourceOf(call));
+  const listing = subCall(
+    call,
+    { ...call.request, verb: 'list', body: undefined },
+    registerPending(server, pending, ctx),
+    resourceOf(call),
+  );
   guard(server, listing, ctx, () => list(server, listing, ctx));
 }
 
 /** The list, or the deletion of one item, is done. */
 export function onCollectionStep(server: Server, pending: CollectionPending, response: ApiResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const failed = response.code >= 400 && !(response.code === 404 && pending.next >= 0);
-  if (failed) return refuse(server, call, response.body as unknown as Status, ANSWER_US, ctx);
+  if (failed) return rejectCall(server, call, response.body as unknown as Status, ANSWER_US, ctx);
   const listed = pending.list ?? response.body;
   const { items } = listed as unknown as ListBody;
   const next = pending.next + 1;
@@ -48,6 +53,6 @@ export function onCollectionStep(server: Server, pending: CollectionPending, res
     body: pending.options,
     options: { dryRun: call.request.options.dryRun },
   };
-  const deletion = subCall(call, request, expectAnswer(server, step, ctx), resourceOf(call));
+  const deletion = subCall(call, request, registerPending(server, step, ctx), resourceOf(call));
   guard(server, deletion, ctx, () => remove(server, deletion, ctx));
 }

@@ -9,7 +9,7 @@ import type { EtcdResponse } from '../../wire/etcd.ts';
 import { stampRevision } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { again, resourceOf, resumed, subjectOf, warn } from '../call.ts';
+import { resetForRetry, resourceOf, resumeCall, subjectOf, warn } from '../call.ts';
 import type { Call } from '../call.ts';
 import { checkCreation } from '../definitions/serve.ts';
 import { checkEscalation } from '../escalation.ts';
@@ -17,7 +17,7 @@ import { identityOf, randomForNew } from '../identity.ts';
 import { trackCreate } from '../managed-fields/manager.ts';
 import { withOwnersOnce } from '../owner-references.ts';
 import type { CreatePending, UpdatePending } from '../pending.ts';
-import { askTxn, cacheOf, explainWaiting, finish, guard, refuse } from '../server.ts';
+import { sendTxn, cacheOf, explainWaiting, finish, guard, rejectCall } from '../server.ts';
 import type { Server } from '../server.ts';
 import { keyIn } from '../scheme.ts';
 import { allocateForCreate, releaseFor } from '../services/allocator.ts';
@@ -27,7 +27,7 @@ import { recordCommitted, recordDryRun, recordWaiting } from '../stages/etcd.ts'
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
 import { validation } from '../stages/validation.ts';
-import { Refusal, alreadyExists, badRequest, generateNameConflict, unclassified } from '../../api/status.ts';
+import { StatusError, alreadyExists, badRequest, generateNameConflict, unclassified } from '../../api/status.ts';
 import { asStored, asVersion } from '../stored-versions.ts';
 import { chargeQuota } from './quota.ts';
 import { leaseFor } from './event-lease.ts';
@@ -40,7 +40,7 @@ export function strategyContext(call: Call, ctx: Context): StrategyContext {
   return { now: formatTime(ctx.unixUs), dryRun: call.request.options.dryRun ?? false, user: call.user };
 }
 
-/** POST to a collection (models handlers.CreateResource and registry.Store.Create). Throws Refusal. */
+/** POST to a collection (models handlers.CreateResource and registry.Store.Create). Throws StatusError. */
 export function create(server: Server, call: Call, ctx: Context, attempt = 0): void {
   const { kind } = resourceOf(call);
   const sent = withOwnersOnce(call, decode(call, kind), false);
@@ -50,7 +50,7 @@ export function create(server: Server, call: Call, ctx: Context, attempt = 0): v
   createObject(server, call, object, attempt, ctx);
 }
 
-/** Runs a create from mutating admission onward. Also used when a PUT or apply creates the object. Throws Refusal. */
+/** Runs a create from mutating admission onward. Also used when a PUT or apply creates the object. Throws StatusError. */
 export function createObject(server: Server, call: Call, object: ApiObject, attempt: number, ctx: Context): void {
   const resource = resourceOf(call);
   const attributes: Attributes = { operation: 'CREATE', call, server, ctx, old: undefined };
@@ -69,7 +69,7 @@ export function createObject(server: Server, call: Call, object: ApiObject, atte
     if (call.request.verb !== 'create') authorizeCreate(server, call);
     validatingAdmission(prepared, attributes);
     if (!dryRun && call.request.verb === 'create' && Number(admitted.metadata.resourceVersion) > 0)
-      throw new Refusal(unclassified('resourceVersion should not be set on objects to be created'));
+      throw new StatusError(unclassified('resourceVersion should not be set on objects to be created'));
     const key = keyIn(resource, prepared.metadata.namespace ?? '', prepared.metadata.name ?? '');
     // Only retry a name conflict if the name was generated.
     const attempts = admitted.metadata.name ? MAX_NAME_ATTEMPTS : attempt;
@@ -92,7 +92,7 @@ export function writeCreate(server: Server, pending: CreatePending | UpdatePendi
   if (lease === undefined) return;
   recordWaiting(call, 'create', key);
   explainWaiting(call, ctx);
-  askTxn(
+  sendTxn(
     server,
     pending,
     {
@@ -107,42 +107,42 @@ export function writeCreate(server: Server, pending: CreatePending | UpdatePendi
 
 function dryRunCreate(server: Server, call: Call, key: string, object: ApiObject, ctx: Context): void {
   const existing = cacheOf(server, resourceOf(call)).getByKey(key);
-  if (existing) throw new Refusal(takenStatus(call, object, existing));
+  if (existing) throw new StatusError(nameConflictStatus(call, object, existing));
   recordDryRun(call);
   finish(server, call, 201, object, WRITE_US, ctx);
 }
 
 export function onCreated(server: Server, pending: CreatePending, response: EtcdResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const { key, object } = pending;
   if (response.succeeded) {
     recordCommitted(call, key, response.revision, ctx.nowUs - call.receivedUs);
-    finish(server, call, 201, written(server, call, key, object, response.revision), ANSWER_US, ctx);
+    finish(server, call, 201, storedResult(server, call, key, object, response.revision), ANSWER_US, ctx);
     return;
   }
   releaseFor(server, object, undefined);
   if (pending.attempt + 1 < MAX_NAME_ATTEMPTS) {
-    const next = again(call);
+    const next = resetForRetry(call);
     guard(server, next, ctx, () => create(server, next, ctx, pending.attempt + 1));
     return;
   }
   const result = response.results[0];
-  refuse(server, call, takenStatus(call, object, result?.op === 'range' ? result.kvs[0]?.value : undefined), ANSWER_US, ctx);
+  rejectCall(server, call, nameConflictStatus(call, object, result?.op === 'range' ? result.kvs[0]?.value : undefined), ANSWER_US, ctx);
 }
 
 /** The watch cache's copy of a written object, shared to avoid a duplicate; undefined if the cache does not hold that revision. */
-export function committed(server: Server, call: Call, key: string, revision: number): ApiObject | undefined {
+export function cachedCommit(server: Server, call: Call, key: string, revision: number): ApiObject | undefined {
   const cached = server.caches.get(resourceOf(call).prefix)?.getByKey(key);
   return cached?.metadata.resourceVersion === String(revision) ? cached : undefined;
 }
 
 /** The object that a create or update stored, converted to the request's version. */
-export function written(server: Server, call: Call, key: string, object: ApiObject, revision: number): ApiObject {
+export function storedResult(server: Server, call: Call, key: string, object: ApiObject, revision: number): ApiObject {
   const resource = resourceOf(call);
-  return asVersion(resource, committed(server, call, key, revision) ?? stampRevision(asStored(resource, object), revision));
+  return asVersion(resource, cachedCommit(server, call, key, revision) ?? stampRevision(asStored(resource, object), revision));
 }
 
-function takenStatus(call: Call, object: ApiObject, existing: ApiObject | undefined): Refusal['status'] {
+function nameConflictStatus(call: Call, object: ApiObject, existing: ApiObject | undefined): StatusError['status'] {
   const name = object.metadata.name ?? '';
   const status = object.metadata.generateName ? generateNameConflict(subjectOf(call), name) : alreadyExists(subjectOf(call), name);
   return existing?.metadata.deletionTimestamp ? { ...status, message: `object is being deleted: ${status.message}` } : status;
@@ -165,14 +165,14 @@ function withoutSystemFields(object: ApiObject): ApiObject {
   return { ...object, metadata: kept };
 }
 
-/** Puts the object into the namespace of the request; throws Refusal (400) if it names another one. */
+/** Puts the object into the namespace of the request; throws StatusError (400) if it names another one. */
 export function inNamespace(call: Call, object: ApiObject): ApiObject {
   const { namespaced } = resourceOf(call).kind;
   const wanted = namespaced ? call.request.namespace : '';
   const named = object.metadata.namespace ?? '';
   if (named === wanted) return object;
   if (named !== '' && wanted !== '')
-    throw new Refusal(badRequest('the namespace of the provided object does not match the namespace sent on the request'));
+    throw new StatusError(badRequest('the namespace of the provided object does not match the namespace sent on the request'));
   if (wanted !== '') return { ...object, metadata: extend(object.metadata, { namespace: wanted }) };
   const { namespace: _, ...metadata } = object.metadata;
   return { ...object, metadata };

@@ -5,7 +5,7 @@ import type { EtcdResponse } from '../../wire/etcd.ts';
 import { stampRevision } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { again, resourceOf, resumed, subjectOf } from '../call.ts';
+import { resetForRetry, resourceOf, resumeCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { JsonObject } from '../../api/generated/types.ts';
 import { deleteOptionsOf } from '../options.ts';
@@ -13,33 +13,33 @@ import type { DeleteOptions } from '../../rest/query-options.ts';
 import type { DeleteMarkPending, DeletePending, DeleteReadPending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
 import type { Resource } from '../scheme.ts';
-import { askRange, askTxn, explainWaiting, finish, guard, refuse } from '../server.ts';
+import { sendRange, sendTxn, explainWaiting, finish, guard, rejectCall } from '../server.ts';
 import type { Server } from '../server.ts';
 import { releaseFor } from '../services/allocator.ts';
 import { recordCommitted, recordDryRun, recordUnchanged, recordWaiting } from '../stages/etcd.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
-import { Refusal, deletedStatus, forbidden, notFound } from '../../api/status.ts';
+import { StatusError, deletedStatus, forbidden, notFound } from '../../api/status.ts';
 import { asVersion } from '../stored-versions.ts';
 import { checkPreconditions, planDelete } from './before-delete.ts';
-import { committed } from './create.ts';
+import { cachedCommit } from './create.ts';
 
 const READ_US = 400;
 const WRITE_US = 500;
 const ANSWER_US = 150;
 
-/** DELETE of one object (models registry.Store.Delete). Throws Refusal. */
+/** DELETE of one object (models registry.Store.Delete). Throws StatusError. */
 export function remove(server: Server, call: Call, ctx: Context): void {
   const resource = resourceOf(call);
   call.stage = 'decode';
   const options = deleteOptionsOf(call);
-  const refusal = resource.kind.refusesDeletion?.(call.request.name);
-  if (refusal !== undefined) throw new Refusal(forbidden(subjectOf(call), call.request.name, refusal));
+  const refusal = resource.kind.deletionForbiddenReason?.(call.request.name);
+  if (refusal !== undefined) throw new StatusError(forbidden(subjectOf(call), call.request.name, refusal));
   warnOfOrphans(call, options);
   const key = keyIn(resource, call.request.namespace, call.request.name);
   recordWaiting(call, 'read', key);
   explainWaiting(call, ctx);
   const pending: DeleteReadPending = { step: 'delete-read', call, key, options };
-  askRange(server, pending, { key }, READ_US, ctx);
+  sendRange(server, pending, { key }, READ_US, ctx);
 }
 
 const ORPHANS =
@@ -54,7 +54,7 @@ export function warnOfOrphans(call: Call, { propagationPolicy, orphanDependents 
 }
 
 export function onDeleteRead(server: Server, pending: DeleteReadPending, response: EtcdResponse, ctx: Context): void {
-  const call = again(pending.call);
+  const call = resetForRetry(pending.call);
   const result = response.results[0];
   const existing = result?.op === 'range' ? result.kvs[0]?.value : undefined;
   guard(server, call, ctx, () => removeExisting(server, call, pending.key, existing, pending.options, ctx));
@@ -68,7 +68,7 @@ function removeExisting(
   options: DeleteOptions,
   ctx: Context,
 ): void {
-  if (!existing) throw new Refusal(notFound(subjectOf(call), call.request.name));
+  if (!existing) throw new StatusError(notFound(subjectOf(call), call.request.name));
   const resource = resourceOf(call);
   const attributes: Attributes = { operation: 'DELETE', call, server, ctx, old: existing };
   validatingAdmission(undefined, attributes);
@@ -80,7 +80,7 @@ function removeExisting(
       return;
     }
     case 'now':
-      return erase(server, { step: 'delete', call, key, options, existing, answer: undefined }, ctx);
+      return deleteFromEtcd(server, { step: 'delete', call, key, options, existing, answer: undefined }, ctx);
     case 'mark': {
       if (options.dryRun?.length) return dryRun(server, call, plan.object, ctx);
       // Skip the write if the object is already marked for deletion in the same way.
@@ -92,7 +92,7 @@ function removeExisting(
       const pending: DeleteMarkPending = { step: 'delete-mark', call, key, options, object: plan.object, goOn: plan.goOn };
       recordWaiting(call, 'update', key);
       explainWaiting(call, ctx);
-      askTxn(
+      sendTxn(
         server,
         pending,
         {
@@ -115,22 +115,26 @@ function dryRun(server: Server, call: Call, object: ApiObject, ctx: Context): vo
 export function onMarked(server: Server, pending: DeleteMarkPending, response: EtcdResponse, ctx: Context): void {
   const { key, options, object } = pending;
   if (!response.succeeded) {
-    const call = again(pending.call);
+    const call = resetForRetry(pending.call);
     const result = response.results[0];
     const current = result?.op === 'range' ? result.kvs[0]?.value : undefined;
     guard(server, call, ctx, () => removeExisting(server, call, key, current, options, ctx));
     return;
   }
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   recordCommitted(call, key, response.revision, ctx.nowUs - call.receivedUs);
-  const marked = committed(server, call, key, response.revision) ?? stampRevision(object, response.revision);
+  const marked = cachedCommit(server, call, key, response.revision) ?? stampRevision(object, response.revision);
   if (!pending.goOn) {
     answerMarked(server, call, options, marked, ctx);
     return;
   }
   // Drop the resourceVersion precondition: it held, and the write above has since changed the version.
   const { resourceVersion: _, ...left } = options.preconditions ?? {};
-  erase(server, { step: 'delete', call, key, options: { ...options, preconditions: left }, existing: marked, answer: undefined }, ctx);
+  deleteFromEtcd(
+    server,
+    { step: 'delete', call, key, options: { ...options, preconditions: left }, existing: marked, answer: undefined },
+    ctx,
+  );
 }
 
 /** Responds with the object, which still exists. */
@@ -138,7 +142,7 @@ function answerMarked(server: Server, call: Call, options: DeleteOptions, object
   finish(server, call, options.orphanDependents === false ? 202 : 200, asVersion(resourceOf(call), object), ANSWER_US, ctx);
 }
 
-function erase(server: Server, pending: DeletePending, ctx: Context): void {
+function deleteFromEtcd(server: Server, pending: DeletePending, ctx: Context): void {
   const { call, key, existing, options } = pending;
   if (options.dryRun?.length || call.request.options.dryRun) {
     recordDryRun(call);
@@ -147,7 +151,7 @@ function erase(server: Server, pending: DeletePending, ctx: Context): void {
   }
   recordWaiting(call, 'delete', key);
   explainWaiting(call, ctx);
-  askTxn(
+  sendTxn(
     server,
     pending,
     {
@@ -161,7 +165,7 @@ function erase(server: Server, pending: DeletePending, ctx: Context): void {
 }
 
 export function onErased(server: Server, pending: DeletePending, response: EtcdResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const { key, existing, options, answer } = pending;
   if (response.succeeded) {
     releaseFor(server, existing, undefined);
@@ -172,16 +176,16 @@ export function onErased(server: Server, pending: DeletePending, response: EtcdR
   const result = response.results[0];
   const current = result?.op === 'range' ? result.kvs[0]?.value : undefined;
   if (!current && answer) finish(server, call, 200, answer, ANSWER_US, ctx);
-  else if (!current) refuse(server, call, notFound(subjectOf(call), call.request.name), ANSWER_US, ctx);
+  else if (!current) rejectCall(server, call, notFound(subjectOf(call), call.request.name), ANSWER_US, ctx);
   else
     guard(server, call, ctx, () => {
       checkPreconditions(resourceOf(call), current, options);
-      erase(server, { ...pending, call: again(call), existing: current }, ctx);
+      deleteFromEtcd(server, { ...pending, call: resetForRetry(call), existing: current }, ctx);
     });
 }
 
 /** Whether an update removed the last finalizer of a terminating object (ShouldDeleteDuringUpdate). */
-export function mayGo(resource: Resource, next: ApiObject, existing: ApiObject): boolean {
+export function shouldDeleteDuringUpdate(resource: Resource, next: ApiObject, existing: ApiObject): boolean {
   if ((next.metadata.finalizers ?? []).length > 0 || !existing.metadata.deletionTimestamp) return false;
   if (resource.name === 'namespaces' && ((next as Namespace).spec?.finalizers ?? []).length > 0) return false;
   return (existing.metadata.deletionGracePeriodSeconds ?? 0) === 0;
@@ -189,7 +193,7 @@ export function mayGo(resource: Resource, next: ApiObject, existing: ApiObject):
 
 /** Deletes an object after an update removed its last finalizer. The response is the updated object. */
 export function deleteEmptied(server: Server, call: Call, key: string, existing: ApiObject, next: ApiObject, ctx: Context): void {
-  erase(server, { step: 'delete', call, key, options: {}, existing, answer: next }, ctx);
+  deleteFromEtcd(server, { step: 'delete', call, key, options: {}, existing, answer: next }, ctx);
 }
 
 function resultOf(resource: Resource, call: Call, object: ApiObject): ApiObject | JsonObject {

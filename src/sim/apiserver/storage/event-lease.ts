@@ -1,9 +1,9 @@
 import type { EtcdLeaseGrant, EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { resourceOf } from '../call.ts';
-import { askEtcd } from '../etcd-client.ts';
+import { sendToEtcd } from '../etcd-client.ts';
 import type { CreatePending, LeasePending, UpdatePending } from '../pending.ts';
-import { expectAnswer } from '../server.ts';
+import { registerPending } from '../server.ts';
 import type { Server } from '../server.ts';
 
 const REUSE_SECONDS = 60;
@@ -25,10 +25,10 @@ export function leaseFor(server: Server, pending: CreatePending | UpdatePending,
   const waiting: LeasePending = { step: 'lease', call: pending.call, write: pending };
   const grant: EtcdLeaseGrant = {
     type: 'etcd-lease-grant',
-    requestId: expectAnswer(server, waiting, ctx),
+    requestId: registerPending(server, waiting, ctx),
     ttlSeconds: ttlSeconds + REUSE_SECONDS,
   };
-  askEtcd(server, grant, ctx);
+  sendToEtcd(server, grant, ctx);
   return undefined;
 }
 

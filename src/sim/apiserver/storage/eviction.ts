@@ -7,18 +7,18 @@ import { matchesLabelSelector } from '../../api/selectors.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { EncodedBody } from '../../rest/body.ts';
-import { resourceOf, resumed, subCall, subjectOf } from '../call.ts';
+import { resourceOf, resumeCall, subCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { Attributes } from '../admission/plugin.ts';
 import type { ApiRequest, ApiResponse } from '../../wire/api.ts';
 import type { DeleteOptions } from '../../rest/query-options.ts';
 import type { EvictionPending } from '../pending.ts';
-import { cacheNamed, cacheOf, expectAnswer, finish, guard, refuse } from '../server.ts';
+import { cacheNamed, cacheOf, registerPending, finish, guard, rejectCall } from '../server.ts';
 import type { Server } from '../server.ts';
 import { decode } from '../stages/decode.ts';
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
-import { Refusal, badRequest, failure, forbidden, success, tooManyRequests, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, failure, forbidden, success, tooManyRequests, unclassified } from '../../api/status.ts';
 import type { Status } from '../../api/status.ts';
 import { checkPreconditions } from './before-delete.ts';
 import { inNamespace } from './create.ts';
@@ -38,7 +38,7 @@ interface Eviction extends ApiObject {
   readonly deleteOptions?: DeleteOptions;
 }
 
-/** Throws Refusal. */
+/** Throws StatusError. */
 export function evict(server: Server, call: Call, ctx: Context): void {
   const eviction = inNamespace(
     call,
@@ -47,10 +47,10 @@ export function evict(server: Server, call: Call, ctx: Context): void {
   const { name, options } = call.request;
   const attributes: Attributes = { operation: 'CREATE', call, server, ctx, old: undefined };
   mutatingAdmission(eviction, attributes);
-  if ((eviction.metadata.name ?? '') !== name) throw new Refusal(badRequest('name in URL does not match name in Eviction object'));
+  if ((eviction.metadata.name ?? '') !== name) throw new StatusError(badRequest('name in URL does not match name in Eviction object'));
   const deleteOptions: DeleteOptions = options.dryRun ? { ...eviction.deleteOptions, dryRun: ['All'] } : (eviction.deleteOptions ?? {});
   validatingAdmission(eviction, attributes);
-  next(server, { step: 'eviction', call, phase: 'read', tries: 0, options: deleteOptions }, ctx);
+  sendPhaseRequest(server, { step: 'eviction', call, phase: 'read', tries: 0, options: deleteOptions }, ctx);
 }
 
 function sentVersion(body: unknown): unknown {
@@ -61,36 +61,36 @@ function sentVersion(body: unknown): unknown {
 }
 
 /** Sends the loopback request for the current phase. */
-function next(server: Server, pending: EvictionPending, ctx: Context, pod?: Pod): void {
+function sendPhaseRequest(server: Server, pending: EvictionPending, ctx: Context, pod?: Pod): void {
   const { call, phase, options } = pending;
   const dryRun = (options.dryRun ?? []).length > 0;
-  const own = (request: Partial<ApiRequest>, resource = resourceOf(call)): Call => {
+  const loopbackCall = (request: Partial<ApiRequest>, resource = resourceOf(call)): Call => {
     const base: ApiRequest = { ...call.request, subresource: '', body: undefined, options: dryRun ? { dryRun } : {}, patchType: undefined };
-    return subCall(call, { ...base, ...request }, expectAnswer(server, pending, ctx), resource);
+    return subCall(call, { ...base, ...request }, registerPending(server, pending, ctx), resource);
   };
   switch (phase) {
     case 'read': {
-      const reading = own({ verb: 'get', options: {} });
+      const reading = loopbackCall({ verb: 'get', options: {} });
       return guard(server, reading, ctx, () => get(server, reading, ctx));
     }
     case 'budget': {
       const cache = cacheNamed(server, 'poddisruptionbudgets.policy');
       const budget = cache && budgetsOf(server, pod as Pod)[0];
       if (!cache || !budget) throw new Error('an eviction asks a budget that is not there');
-      const body = decremented(budget, pod as Pod, formatTime(ctx.unixUs));
+      const body = decrementBudget(budget, pod as Pod, formatTime(ctx.unixUs));
       const { group, resource, kind } = cache.resource;
-      const writing = own(
+      const writing = loopbackCall(
         { verb: 'update', group, version: kind.version, resource, subresource: 'status', name: budget.metadata.name ?? '', body },
         cache.resource,
       );
       return guard(server, writing, ctx, () => update(server, writing, ctx));
     }
     case 'condition': {
-      const writing = own({ verb: 'update', subresource: 'status', body: withTarget(pod as Pod, formatTime(ctx.unixUs)) });
+      const writing = loopbackCall({ verb: 'update', subresource: 'status', body: withTarget(pod as Pod, formatTime(ctx.unixUs)) });
       return guard(server, writing, ctx, () => update(server, writing, ctx));
     }
     case 'delete': {
-      const deletion = own({ verb: 'delete', body: options });
+      const deletion = loopbackCall({ verb: 'delete', body: options });
       return guard(server, deletion, ctx, () => remove(server, deletion, ctx));
     }
   }
@@ -98,18 +98,18 @@ function next(server: Server, pending: EvictionPending, ctx: Context, pod?: Pod)
 
 /** Handles the response to the current phase's loopback request. */
 export function onEvictionStep(server: Server, pending: EvictionPending, response: ApiResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   guard(server, call, ctx, () => {
     if (response.code >= 400) return onFailure(server, { ...pending, call }, response, ctx);
     switch (pending.phase) {
       case 'read':
         return afterRead(server, { ...pending, call }, response.body as unknown as Pod, ctx);
       case 'budget':
-        return mark(server, { ...pending, call }, currentPod(server, call), ctx);
+        return addDisruptionTarget(server, { ...pending, call }, currentPod(server, call), ctx);
       case 'condition':
-        return next(
+        return sendPhaseRequest(
           server,
-          { ...pending, call, phase: 'delete', options: followed(pending.options, response.body as unknown as Pod) },
+          { ...pending, call, phase: 'delete', options: refreshPrecondition(pending.options, response.body as unknown as Pod) },
           ctx,
         );
       case 'delete':
@@ -121,46 +121,48 @@ export function onEvictionStep(server: Server, pending: EvictionPending, respons
 /** Retries the budget check after a write conflict. */
 function onFailure(server: Server, pending: EvictionPending, response: ApiResponse, ctx: Context): void {
   if (pending.phase === 'budget' && response.code === 409 && pending.tries < MAX_TRIES) {
-    return askBudget(server, { ...pending, tries: pending.tries + 1 }, currentPod(server, pending.call), ctx);
+    return consultBudget(server, { ...pending, tries: pending.tries + 1 }, currentPod(server, pending.call), ctx);
   }
-  refuse(server, pending.call, response.body as unknown as Status, ANSWER_US, ctx);
+  rejectCall(server, pending.call, response.body as unknown as Status, ANSWER_US, ctx);
 }
 
 function afterRead(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
   const { phase } = pod.status ?? {};
   const ended = phase === 'Succeeded' || phase === 'Failed' || pod.metadata.deletionTimestamp !== undefined;
   // Pods that are not running bypass the budget. A precondition ensures that a pending pod has not started in the meantime.
-  if (ended) return mark(server, pending, pod, ctx);
-  if (phase === 'Pending') return mark(server, { ...pending, options: fixed(pending.options, pod) }, pod, ctx);
-  askBudget(server, pending, pod, ctx);
+  if (ended) return addDisruptionTarget(server, pending, pod, ctx);
+  if (phase === 'Pending')
+    return addDisruptionTarget(server, { ...pending, options: withVersionPrecondition(pending.options, pod) }, pod, ctx);
+  consultBudget(server, pending, pod, ctx);
 }
 
-function askBudget(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
+function consultBudget(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
   const budgets = budgetsOf(server, pod);
   const [budget] = budgets;
   if (budgets.length > 1)
-    throw new Refusal(unclassified('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'));
-  if (!budget) return mark(server, pending, pod, ctx);
-  if (!isReady(pod) && toleratesUnready(budget)) return mark(server, { ...pending, options: fixed(pending.options, pod) }, pod, ctx);
+    throw new StatusError(unclassified('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'));
+  if (!budget) return addDisruptionTarget(server, pending, pod, ctx);
+  if (!isReady(pod) && toleratesUnready(budget))
+    return addDisruptionTarget(server, { ...pending, options: withVersionPrecondition(pending.options, pod) }, pod, ctx);
   checkBudget(budget);
-  if ((pending.options.dryRun ?? []).length > 0) return mark(server, pending, pod, ctx);
-  next(server, { ...pending, phase: 'budget' }, ctx, pod);
+  if ((pending.options.dryRun ?? []).length > 0) return addDisruptionTarget(server, pending, pod, ctx);
+  sendPhaseRequest(server, { ...pending, phase: 'budget' }, ctx, pod);
 }
 
 /** Adds the DisruptionTarget condition to the pod, except in a dry run. */
-function mark(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
-  if ((pending.options.dryRun ?? []).length > 0) return next(server, { ...pending, phase: 'delete' }, ctx);
+function addDisruptionTarget(server: Server, pending: EvictionPending, pod: Pod, ctx: Context): void {
+  if ((pending.options.dryRun ?? []).length > 0) return sendPhaseRequest(server, { ...pending, phase: 'delete' }, ctx);
   checkPreconditions(resourceOf(pending.call), pod, pending.options);
-  next(server, { ...pending, phase: 'condition' }, ctx, pod);
+  sendPhaseRequest(server, { ...pending, phase: 'condition' }, ctx, pod);
 }
 
-function fixed(options: DeleteOptions, pod: Pod): DeleteOptions {
+function withVersionPrecondition(options: DeleteOptions, pod: Pod): DeleteOptions {
   if (options.preconditions?.resourceVersion !== undefined) return options;
   return { ...options, preconditions: { ...options.preconditions, resourceVersion: pod.metadata.resourceVersion } };
 }
 
 /** Updates the resourceVersion precondition after the condition is written. */
-function followed(options: DeleteOptions, pod: Pod): DeleteOptions {
+function refreshPrecondition(options: DeleteOptions, pod: Pod): DeleteOptions {
   if (options.preconditions?.resourceVersion === undefined) return options;
   return { ...options, preconditions: { ...options.preconditions, resourceVersion: pod.metadata.resourceVersion } };
 }
@@ -168,7 +170,7 @@ function followed(options: DeleteOptions, pod: Pod): DeleteOptions {
 function currentPod(server: Server, call: Call): Pod {
   const pod = cacheOf(server, resourceOf(call)).get(call.request.namespace, call.request.name);
   if (!pod)
-    throw new Refusal(
+    throw new StatusError(
       failure(404, 'NotFound', `pods "${call.request.name}" not found`, { name: call.request.name, kind: subjectOf(call).resource }),
     );
   return pod as Pod;
@@ -193,21 +195,21 @@ function toleratesUnready({ spec, status }: PodDisruptionBudget): boolean {
 function checkBudget({ metadata, status }: PodDisruptionBudget): void {
   const name = metadata.name ?? '';
   const budgets = { group: 'policy', resource: 'poddisruptionbudget' };
-  const violates = (message: string, retryAfterSeconds: number): Refusal => {
+  const violates = (message: string, retryAfterSeconds: number): StatusError => {
     const causes = [{ reason: 'DisruptionBudget', message }];
-    return new Refusal(tooManyRequests(VIOLATES, retryAfterSeconds > 0 ? { causes, retryAfterSeconds } : { causes }));
+    return new StatusError(tooManyRequests(VIOLATES, retryAfterSeconds > 0 ? { causes, retryAfterSeconds } : { causes }));
   };
   if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 0))
     throw violates(`The disruption budget ${name} is still being processed by the server.`, 10);
   const allowed = status?.disruptionsAllowed ?? 0;
-  if (allowed < 0) throw new Refusal(forbidden(budgets, name, 'pdb disruptions allowed is negative'));
+  if (allowed < 0) throw new StatusError(forbidden(budgets, name, 'pdb disruptions allowed is negative'));
   if (Object.keys(status?.disruptedPods ?? {}).length > MAX_DISRUPTED) {
-    throw new Refusal(forbidden(budgets, name, 'DisruptedPods map too big - too many evictions not confirmed by PDB controller'));
+    throw new StatusError(forbidden(budgets, name, 'DisruptedPods map too big - too many evictions not confirmed by PDB controller'));
   }
-  if (allowed === 0) throw violates(whyNone(name, status), 0);
+  if (allowed === 0) throw violates(noDisruptionsMessage(name, status), 0);
 }
 
-function whyNone(name: string, status: PodDisruptionBudget['status']): string {
+function noDisruptionsMessage(name: string, status: PodDisruptionBudget['status']): string {
   const condition = (status?.conditions ?? []).find(({ type }) => type === 'DisruptionAllowed');
   const message = condition?.status === 'False' ? condition.message : '';
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {};
@@ -221,7 +223,7 @@ function whyNone(name: string, status: PodDisruptionBudget['status']): string {
 
 type BudgetStatus = NonNullable<PodDisruptionBudget['status']>;
 
-function decremented(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
+function decrementBudget(budget: PodDisruptionBudget, pod: Pod, now: string): PodDisruptionBudget {
   const status = budget.status as BudgetStatus;
   const left = (status.disruptionsAllowed ?? 0) - 1;
   const next_: BudgetStatus = {
@@ -229,11 +231,15 @@ function decremented(budget: PodDisruptionBudget, pod: Pod, now: string): PodDis
     disruptionsAllowed: left,
     disruptedPods: { ...status.disruptedPods, [pod.metadata.name ?? '']: now },
   };
-  return { ...budget, status: left > 0 ? next_ : { ...next_, conditions: withNoneAllowed(budget, next_, now) } };
+  return { ...budget, status: left > 0 ? next_ : { ...next_, conditions: withNoDisruptionsAllowed(budget, next_, now) } };
 }
 
 /** Models pdbhelper.UpdateDisruptionAllowedCondition for a budget that is used up. */
-function withNoneAllowed({ metadata }: PodDisruptionBudget, { conditions = [] }: BudgetStatus, now: string): BudgetStatus['conditions'] {
+function withNoDisruptionsAllowed(
+  { metadata }: PodDisruptionBudget,
+  { conditions = [] }: BudgetStatus,
+  now: string,
+): BudgetStatus['conditions'] {
   const before = findCondition(conditions, 'DisruptionAllowed');
   const condition = {
     type: 'DisruptionAllowed',

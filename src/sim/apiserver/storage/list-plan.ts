@@ -4,7 +4,7 @@ import { parseGoJson } from '../../../go/json.ts';
 import { encodeUtf8 } from '../../api/utf8.ts';
 import type { RequestOptions } from '../../wire/api.ts';
 import { parseResourceVersion } from '../options.ts';
-import { Refusal, badRequest } from '../../api/status.ts';
+import { StatusError, badRequest } from '../../api/status.ts';
 import type { Scope } from '../watch-cache.ts';
 
 /**
@@ -22,13 +22,13 @@ export interface ListPlan {
   readonly exact: boolean;
 }
 
-/** Throws Refusal (400, 500) for options that do not go together. */
+/** Throws StatusError (400, 500) for options that do not go together. */
 export function planList(options: RequestOptions, scope: Scope): ListPlan {
   const limit = options.limit ?? 0;
   if (options.continue) {
     const token = decodeContinue(options.continue);
     if (options.resourceVersion && options.resourceVersion !== '0')
-      throw new Refusal(badRequest('specifying resource version is not allowed when using continue'));
+      throw new StatusError(badRequest('specifying resource version is not allowed when using continue'));
     return { from: 'range', scope, revision: Math.max(0, token.revision), limit, startKey: token.startKey, exact: true };
   }
   const revision = listRevision(options.resourceVersion);
@@ -44,7 +44,7 @@ function listRevision(text: string | undefined): number {
   try {
     return parseResourceVersion(text);
   } catch (error) {
-    if (error instanceof Refusal) throw new Refusal(badRequest(`invalid resource version: ${error.message}`));
+    if (error instanceof StatusError) throw new StatusError(badRequest(`invalid resource version: ${error.message}`));
     throw error;
   }
 }
@@ -55,21 +55,22 @@ interface Token {
 }
 
 function decodeContinue(text: string): Token {
-  const bad = (why: string): Refusal => new Refusal(badRequest(`invalid continue token: continue key is not valid${why}`));
-  const legal = firstIllegal(text);
-  if (legal < text.length) throw bad(`: illegal base64 data at input byte ${legal}`);
+  const invalidToken = (why: string): StatusError => new StatusError(badRequest(`invalid continue token: continue key is not valid${why}`));
+  const legal = firstInvalidOffset(text);
+  if (legal < text.length) throw invalidToken(`: illegal base64 data at input byte ${legal}`);
   const decoded = latin1Text(fromUrlSafe(text));
   let token: { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown };
   try {
     token = JSON.parse(decoded) as typeof token;
   } catch {
-    throw bad(`: ${jsonProblem(decoded)}`);
+    throw invalidToken(`: ${jsonProblem(decoded)}`);
   }
   if (token.v !== 'meta.k8s.io/v1')
-    throw bad(`: server does not recognize this encoded version ${typeof token.v === 'string' ? token.v : ''}`);
-  if (typeof token.rv !== 'number' || token.rv === 0) throw bad(': incorrect encoded start resourceVersion (version meta.k8s.io/v1)');
-  if (typeof token.start !== 'string' || token.start === '') throw bad(': encoded start key empty (version meta.k8s.io/v1)');
-  if (/(?:^|\/)\.{0,2}(?:\/|$)/.test(token.start)) throw bad(`: ${token.start}`);
+    throw invalidToken(`: server does not recognize this encoded version ${typeof token.v === 'string' ? token.v : ''}`);
+  if (typeof token.rv !== 'number' || token.rv === 0)
+    throw invalidToken(': incorrect encoded start resourceVersion (version meta.k8s.io/v1)');
+  if (typeof token.start !== 'string' || token.start === '') throw invalidToken(': encoded start key empty (version meta.k8s.io/v1)');
+  if (/(?:^|\/)\.{0,2}(?:\/|$)/.test(token.start)) throw invalidToken(`: ${token.start}`);
   return { revision: token.rv, startKey: token.start };
 }
 
@@ -86,7 +87,7 @@ export function encodeContinue(lastKey: string, revision: number): string {
   return toUrlSafe(encodeUtf8(`{"v":"meta.k8s.io/v1","rv":${revision},"start":${JSON.stringify(`${lastKey}\u0000`)}}`));
 }
 
-function firstIllegal(text: string): number {
+function firstInvalidOffset(text: string): number {
   const at = /^[\w-]*/.exec(text)?.[0].length ?? 0;
   // Base64 may end after two, three or four characters of a group, but not after one.
   return at === text.length && at % 4 === 1 ? at - 1 : at;

@@ -5,13 +5,13 @@ import type { ActorId, Context } from '../../kernel/actor.ts';
 import { KUBELET_PORT } from '../../wire/ports.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
-import { record, resourceOf, resumed, subjectOf } from '../call.ts';
+import { record, resourceOf, resumeCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { KubeletInput, KubeletServerRequest, KubeletStream, StreamChunk, StreamSent } from '../../wire/streams.ts';
 import { keyIn } from '../scheme.ts';
 import { cacheOf, explainWaiting, finish, guard } from '../server.ts';
 import type { PodStream, Server } from '../server.ts';
-import { Refusal, badRequest, failure, internalError, notFound, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, failure, internalError, notFound, unclassified } from '../../api/status.ts';
 import type { Status } from '../../api/status.ts';
 
 export interface KubeletTimeout {
@@ -19,7 +19,7 @@ export interface KubeletTimeout {
   readonly id: number;
 }
 
-const ASK_US = 300;
+const FORWARD_US = 300;
 const ANSWER_US = 100;
 /** Timeout for connecting to an unresponsive node. */
 const DIAL_TIMEOUT_US = 30_000_000;
@@ -28,36 +28,36 @@ export function isPodStream(subresource: string): boolean {
   return subresource === 'log' || subresource === 'exec' || subresource === 'attach' || subresource === 'portforward';
 }
 
-/** GET pods/log; GET or POST pods/exec, pods/attach, pods/portforward. Throws Refusal. */
+/** GET pods/log; GET or POST pods/exec, pods/attach, pods/portforward. Throws StatusError. */
 export function podStream(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, subresource, options } = call.request;
   const resource = resourceOf(call);
   const pod = cacheOf(server, resource).getByKey(keyIn(resource, namespace, name)) as Pod | undefined;
-  if (!pod) throw new Refusal(notFound(subjectOf(call), name));
+  if (!pod) throw new StatusError(notFound(subjectOf(call), name));
   const container = subresource === 'portforward' ? '' : containerOf(pod, options.container ?? '');
   const node = pod.spec?.nodeName ?? '';
   if (subresource === 'exec') checkCommand(options.command ?? []);
   if (node === '') {
-    if (subresource !== 'log') throw new Refusal(badRequest(`pod ${name} does not have a host assigned`));
+    if (subresource !== 'log') throw new StatusError(badRequest(`pod ${name} does not have a host assigned`));
     return finish(server, call, 200, { plainText: '' } as JsonObject, ANSWER_US, ctx);
   }
   // The kubelet's address comes from the Node. If that is missing, the error still names the pod resource.
-  if (!nodeObject(server, node)) throw new Refusal(notFound(subjectOf(call), node));
+  if (!nodeObject(server, node)) throw new StatusError(notFound(subjectOf(call), node));
   const path = `/${KUBELET_PATHS[subresource]}/${namespace}/${name}${container === '' ? '' : `/${container}`}`;
-  askKubelet(server, { call, node, path }, (id) => questionOf(call, id, container), ctx);
+  forwardToKubelet(server, { call, node, path }, (id) => kubeletRequestOf(call, id, container), ctx);
 }
 
-/** Forwards a call to a kubelet and relays its response. Throws Refusal. */
-export function askKubelet(
+/** Forwards a call to a kubelet and relays its response. Throws StatusError. */
+export function forwardToKubelet(
   server: Server,
   { call, node, path }: Pick<PodStream, 'call' | 'node' | 'path'>,
   question: (id: number) => KubeletServerRequest,
   ctx: Context,
 ): void {
   const id = server.nextId++;
-  if (!ctx.exists(kubeletId(node))) throw new Refusal(unreachable(server, { call, node, path }, 'connect: connection refused'));
+  if (!ctx.exists(kubeletId(node))) throw new StatusError(unreachable(server, { call, node, path }, 'connect: connection refused'));
   server.streams.set(id, { call, node, path, started: false, text: '' });
-  ctx.send(kubeletId(node), question(id), ASK_US);
+  ctx.send(kubeletId(node), question(id), FORWARD_US);
   record(call, { stage: 'etcd', outcome: 'skipped', code: 'passedOn', params: { to: kubeletId(node) } });
   explainWaiting(call, ctx);
   const timeout: KubeletTimeout = { type: 'kubelet-timeout', id };
@@ -72,7 +72,7 @@ const KUBELET_PATHS: Readonly<Record<string, string | undefined>> = {
 };
 const NO_STREAMS = { stdin: false, tty: false };
 
-function questionOf(
+function kubeletRequestOf(
   { request: { namespace, name: pod, subresource, options } }: Call,
   requestId: number,
   container: string,
@@ -100,10 +100,10 @@ export function onStreamSent(server: Server, { requestId, connection, port, text
 }
 
 function checkCommand(command: readonly string[]): void {
-  if (command.length === 0) throw new Refusal(badRequest('you must specify at least 1 command for the container'));
+  if (command.length === 0) throw new StatusError(badRequest('you must specify at least 1 command for the container'));
 }
 
-/** Resolves the target container. Throws Refusal (400). */
+/** Resolves the target container. Throws StatusError (400). */
 function containerOf({ metadata, spec }: Pod, wanted: string): string {
   const name = metadata.name ?? '';
   const main = (spec?.containers ?? []).map((container) => container.name);
@@ -111,13 +111,13 @@ function containerOf({ metadata, spec }: Pod, wanted: string): string {
   const ephemeral = (spec?.ephemeralContainers ?? []).map((container) => container.name);
   if (wanted !== '') {
     if (![...main, ...init, ...ephemeral].includes(wanted))
-      throw new Refusal(badRequest(`container ${wanted} is not valid for pod ${name}`));
+      throw new StatusError(badRequest(`container ${wanted} is not valid for pod ${name}`));
     return wanted;
   }
   const [only, ...others] = main;
   if (only !== undefined && others.length === 0) return only;
   const choice = main.length === 0 ? '' : `, choose one of: [${main.join(' ')}]`;
-  throw new Refusal(
+  throw new StatusError(
     badRequest(
       `a container name must be specified for pod ${name}${choice}${main.length > 0 && init.length > 0 ? ` or one of the init containers: [${init.join(' ')}]` : ''}`,
     ),
@@ -153,14 +153,14 @@ export function onKubeletStream(server: Server, part: KubeletStream, ctx: Contex
   const stream = server.streams.get(part.requestId);
   if (!stream) return;
   if (part.done) server.streams.delete(part.requestId);
-  const call = resumed(stream.call);
+  const call = resumeCall(stream.call);
   const isProxied = call.request.subresource === 'proxy';
   if (part.status !== 200 && !isProxied)
     return guard(server, call, ctx, () => {
-      throw new Refusal(refusalOf(part));
+      throw new StatusError(kubeletErrorStatus(part));
     });
   const isWhole = isProxied || (call.request.subresource === 'log' && !(call.request.options.log?.follow ?? false));
-  if (isWhole && part.done) return finish(server, call, part.status, wholeOf(stream, part), ANSWER_US, ctx);
+  if (isWhole && part.done) return finish(server, call, part.status, appendChunk(stream, part), ANSWER_US, ctx);
   if (!part.done) server.streams.set(part.requestId, { ...stream, started: true, text: isWhole ? stream.text + part.text : '' });
   if (isWhole) return;
   const { text, to, connection, closes, done, exitCode } = part;
@@ -168,12 +168,12 @@ export function onKubeletStream(server: Server, part: KubeletStream, ctx: Contex
   ctx.send(call.client, chunk, ANSWER_US);
 }
 
-function wholeOf(before: PodStream, { text, mediaType }: KubeletStream): JsonObject {
+function appendChunk(before: PodStream, { text, mediaType }: KubeletStream): JsonObject {
   return { plainText: before.text + text, ...(mediaType !== undefined && { mediaType }) };
 }
 
 /** Converts the kubelet's plain-text error to a Status. */
-function refusalOf({ status, text }: KubeletStream): Status {
+function kubeletErrorStatus({ status, text }: KubeletStream): Status {
   switch (status) {
     case 400:
       return badRequest(text);
@@ -190,9 +190,9 @@ export function onKubeletTimeout(server: Server, { id }: KubeletTimeout, ctx: Co
   const stream = server.streams.get(id);
   if (!stream || stream.started) return;
   server.streams.delete(id);
-  const call = resumed(stream.call);
+  const call = resumeCall(stream.call);
   guard(server, call, ctx, () => {
-    throw new Refusal(unreachable(server, stream, 'i/o timeout'));
+    throw new StatusError(unreachable(server, stream, 'i/o timeout'));
   });
 }
 

@@ -6,39 +6,39 @@ import { cniId } from '../../wire/actors.ts';
 import { usableEndpoints } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import type { NetDial, NetDialResponse } from '../../wire/network.ts';
-import { record, resourceOf, resumed, subjectOf } from '../call.ts';
+import { record, resourceOf, resumeCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { PlainText } from '../../rest/present.ts';
-import { cacheNamed, cacheOf, expectAnswer, explainWaiting, finish, guard } from '../server.ts';
+import { cacheNamed, cacheOf, registerPending, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';
-import { Refusal, failure, notFound } from '../../api/status.ts';
-import { askKubelet } from './pod-streams.ts';
+import { StatusError, failure, notFound } from '../../api/status.ts';
+import { forwardToKubelet } from './pod-streams.ts';
 
 const DIAL_TIMEOUT_US = 30_000_000;
 const PROXY_US = 200;
 const ANYWHERE = { node: '', zone: '' };
 
-const unavailable = (message: string): Refusal => new Refusal(failure(503, 'ServiceUnavailable', message));
+const unavailable = (message: string): StatusError => new StatusError(failure(503, 'ServiceUnavailable', message));
 
-/** Any method on pods/NAME/proxy/PATH, and the same of services and nodes. Throws Refusal. */
+/** Any method on pods/NAME/proxy/PATH, and the same of services and nodes. Throws StatusError. */
 export function proxy(server: Server, call: Call, ctx: Context): void {
   const { namespace, name, options, resource } = call.request;
   // The format is `scheme:name:port`; only the name is required.
   const parts = name.split(':');
   const [object = '', port = ''] = parts.length === 3 ? parts.slice(1) : parts;
   const found = cacheOf(server, resourceOf(call)).get(namespace, object);
-  if (!found) throw new Refusal(notFound(subjectOf(call), object));
+  if (!found) throw new StatusError(notFound(subjectOf(call), object));
   if (resource === 'nodes' && (port === '' || Number(port) === kubeletPortOf(found as Node))) return toKubelet(server, call, object, ctx);
   const target =
     resource === 'nodes'
       ? { address: addressOf(found as Node), port: Number(port), node: object }
       : resource === 'pods'
         ? portOfPod(found as Pod, port)
-        : behindService(server, found as Service, port, ctx);
-  if (!ctx.exists(cniId(target.node))) throw unavailable(`error trying to reach service: ${dialled(target)}: i/o timeout`);
+        : serviceTarget(server, found as Service, port, ctx);
+  if (!ctx.exists(cniId(target.node))) throw unavailable(`error trying to reach service: ${dialErrorPrefix(target)}: i/o timeout`);
   const dial: NetDial = {
     type: 'net-dial',
-    requestId: expectAnswer(server, { step: 'proxied', call, target }, ctx),
+    requestId: registerPending(server, { step: 'proxied', call, target }, ctx),
     dial: { host: target.address, port: target.port, protocol: 'TCP', asked: options.proxied, timeoutUs: DIAL_TIMEOUT_US },
     pod: '',
     namespace: '',
@@ -53,23 +53,23 @@ export function proxy(server: Server, call: Call, ctx: Context): void {
 
 function toKubelet(server: Server, call: Call, node: string, ctx: Context): void {
   const { method = 'GET', path = '/' } = call.request.options.proxied ?? {};
-  askKubelet(server, { call, node, path }, (requestId) => ({ type: 'kubelet-http', requestId, method, path }), ctx);
+  forwardToKubelet(server, { call, node, path }, (requestId) => ({ type: 'kubelet-http', requestId, method, path }), ctx);
 }
 
 const kubeletPortOf = ({ status }: Node): number | undefined => status?.daemonEndpoints?.kubeletEndpoint?.Port;
 const addressOf = ({ status }: Node): string => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
 
-const dialled = ({ address, port }: Target): string => `dial tcp ${address}:${port}`;
+const dialErrorPrefix = ({ address, port }: Target): string => `dial tcp ${address}:${port}`;
 
 /** Defaults to the first declared container port. */
 function portOfPod({ metadata, spec, status }: Pod, port: string): Target {
   const ports = (spec?.containers ?? []).flatMap((container) => container.ports ?? []);
   if (!status?.podIP || !spec?.nodeName)
-    throw new Refusal(failure(500, 'InternalError', `address not allowed: pod ${metadata.name ?? ''} has none`));
+    throw new StatusError(failure(500, 'InternalError', `address not allowed: pod ${metadata.name ?? ''} has none`));
   return { address: status.podIP, port: Number(port) || (ports[0]?.containerPort ?? 80), node: spec.nodeName };
 }
 
-function behindService(server: Server, { metadata: { namespace, name = '' }, spec }: Service, wanted: string, ctx: Context): Target {
+function serviceTarget(server: Server, { metadata: { namespace, name = '' }, spec }: Service, wanted: string, ctx: Context): Target {
   const port = spec?.ports?.find((each) => wanted === '' || each.name === wanted || String(each.port) === wanted);
   if (!port) throw unavailable(`no service port ${wanted} found for service ${JSON.stringify(name)}`);
   const slices = (cacheNamed(server, 'endpointslices.discovery.k8s.io')?.list(ALL) ?? []) as readonly EndpointSlice[];
@@ -90,11 +90,11 @@ export function onProxied(server: Server, { requestId, outcome, text }: NetDialR
   const pending = server.pending.get(requestId)?.pending;
   server.pending.delete(requestId);
   if (pending?.step !== 'proxied') return;
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const why = outcome === 'refused' ? 'connect: connection refused' : 'i/o timeout';
   if (outcome !== 'answered')
     return guard(server, call, ctx, () => {
-      throw unavailable(`error trying to reach service: ${dialled(pending.target)}: ${why}`);
+      throw unavailable(`error trying to reach service: ${dialErrorPrefix(pending.target)}: ${why}`);
     });
   const end = text.indexOf('\r\n\r\n');
   const answer: PlainText = {

@@ -3,13 +3,13 @@
 import type { ResourceQuota } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { forbid, lookUpAll } from '../admission/plugin.ts';
+import { forbid, listCached } from '../admission/plugin.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { counts, inScopes, missingOf, namesFor, usageOf } from '../../api/quota/evaluators.ts';
+import { affectsUsage, inScopes, missingRequirements, namesFor, usageOf } from '../../api/quota/evaluators.ts';
 import {
   add,
   amountsOf,
-  exceeding,
+  exceededNames,
   listOf,
   mask,
   printAmounts,
@@ -17,10 +17,10 @@ import {
   subtract,
   withoutZeros,
 } from '../../api/quota/resource-list.ts';
-import { resourceOf, resumed } from '../call.ts';
+import { resourceOf, resumeCall } from '../call.ts';
 import type { CreatePending, QuotaPending, UpdatePending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
-import { askTxn, cacheNamed, guard, refuse } from '../server.ts';
+import { sendTxn, cacheNamed, guard, rejectCall } from '../server.ts';
 import type { Server } from '../server.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
 import { OPTIMISTIC_LOCK, conflict } from '../../api/status.ts';
@@ -31,7 +31,7 @@ const MAX_TRIES = 3;
 
 export type Write = (server: Server, pending: CreatePending | UpdatePending, ctx: Context) => void;
 
-/** Checks the quotas, then calls `write`, either immediately or after their usage is stored. Throws Refusal (403). */
+/** Checks the quotas, then calls `write`, either immediately or after their usage is stored. Throws StatusError (403). */
 export function chargeQuota(
   server: Server,
   pending: CreatePending | UpdatePending,
@@ -49,8 +49,8 @@ function check(pending: CreatePending | UpdatePending, attributes: Attributes): 
   const { call, object } = pending;
   const resource = resourceOf(call);
   if (attributes.server.config.disabledPlugins.has(NAME)) return [];
-  if (!resource.kind.namespaced || !counts(resource.name, attributes.operation, call.request.subresource)) return [];
-  const quotas = lookUpAll(attributes, 'resourcequotas', call.request.namespace) as readonly ResourceQuota[];
+  if (!resource.kind.namespaced || !affectsUsage(resource.name, attributes.operation, call.request.subresource)) return [];
+  const quotas = listCached(attributes, 'resourcequotas', call.request.namespace) as readonly ResourceQuota[];
   return quotas.length === 0 ? [] : quotas.flatMap((quota) => charge(quota, resource.name, object, attributes) ?? []);
 }
 
@@ -59,7 +59,7 @@ function charge(quota: ResourceQuota, resource: string, object: ApiObject, attri
   const names = namesFor(resource, hard.keys());
   if (names.length === 0 || !inScopes(resource, quota, object)) return undefined;
   const name = quota.metadata.name ?? '';
-  const missing = missingOf(resource, object, names);
+  const missing = missingRequirements(resource, object, names);
   if (missing !== '') forbid(attributes, object, `failed quota: ${name}: ${missing}`);
   const used = amountsOf(quota.status?.used);
   if (names.some((item) => !used.has(item)))
@@ -69,7 +69,7 @@ function charge(quota: ResourceQuota, resource: string, object: ApiObject, attri
   const delta = withoutZeros(old && inScopes(resource, quota, old) ? subtract(usage, usageOf(resource, old)) : usage);
   const requested = mask(delta, hard.keys());
   const total = add(used, requested);
-  const over = exceeding(mask(total, requested.keys()), hard);
+  const over = exceededNames(mask(total, requested.keys()), hard);
   if (over.length > 0) {
     forbid(
       attributes,
@@ -85,7 +85,7 @@ function writeUsage(server: Server, pending: QuotaPending, ctx: Context): void {
   const [quota] = pending.left;
   if (!cache || !quota) return;
   const key = keyIn(cache.resource, quota.metadata.namespace ?? '', quota.metadata.name ?? '');
-  askTxn(
+  sendTxn(
     server,
     pending,
     {
@@ -99,7 +99,7 @@ function writeUsage(server: Server, pending: QuotaPending, ctx: Context): void {
 
 /** Handles the result of a quota usage write. After a conflict, the check is repeated. */
 export function onQuotaWritten(server: Server, pending: QuotaPending, response: EtcdResponse, write: Write, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const written = { ...pending.write, call };
   if (response.succeeded) {
     const left = pending.left.slice(1);
@@ -108,7 +108,7 @@ export function onQuotaWritten(server: Server, pending: QuotaPending, response: 
   }
   if (pending.tries >= MAX_TRIES) {
     const name = pending.left[0]?.metadata.name ?? '';
-    return refuse(server, call, conflict({ group: '', resource: 'resourcequotas' }, name, OPTIMISTIC_LOCK), QUOTA_US, ctx);
+    return rejectCall(server, call, conflict({ group: '', resource: 'resourcequotas' }, name, OPTIMISTIC_LOCK), QUOTA_US, ctx);
   }
   guard(server, call, ctx, () => {
     const old = written.step === 'update' ? written.existing : undefined;

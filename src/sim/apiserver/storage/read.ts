@@ -5,28 +5,28 @@ import { prefixEnd } from '../../../base/key-space.ts';
 import type { EtcdResponse, KeyValue } from '../../wire/etcd.ts';
 import { ERR_COMPACTED } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
-import { resourceOf, resumed, subjectOf } from '../call.ts';
+import { resourceOf, resumeCall, subjectOf } from '../call.ts';
 import type { Call } from '../call.ts';
 import { checkListOptions, parseResourceVersion, scopeOf } from '../options.ts';
 import { definitionOf } from '../definitions/lookup.ts';
 import type { GetPending, ListPending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
 import type { Resource } from '../scheme.ts';
-import { askRange, cacheOf, explainWaiting, finish, guard } from '../server.ts';
+import { sendRange, cacheOf, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';
 import { recordCache, recordRead, recordWaiting } from '../stages/etcd.ts';
-import { Refusal, RetryLater, expired, notFound, tooLargeResourceVersion } from '../../api/status.ts';
+import { StatusError, RetryLater, expired, notFound, tooLargeResourceVersion } from '../../api/status.ts';
 import { asVersion } from '../stored-versions.ts';
 import { encodeContinue, planList } from './list-plan.ts';
 import type { ListPlan } from './list-plan.ts';
-import { answerOf } from './subresources.ts';
+import { updateResponse } from './subresources.ts';
 
 const GET_US = 350;
 const LIST_US = 600;
 const LIST_OBJECT_US = 4;
 const ANSWER_US = 150;
 
-/** GET of one object: from etcd, or from the cache if any version will do. Throws Refusal. */
+/** GET of one object: from etcd, or from the cache if any version will do. Throws StatusError. */
 export function get(server: Server, call: Call, ctx: Context): void {
   const resource = resourceOf(call);
   const { namespace, name, options } = call.request;
@@ -35,7 +35,7 @@ export function get(server: Server, call: Call, ctx: Context): void {
     recordWaiting(call, 'read', key);
     explainWaiting(call, ctx);
     const pending: GetPending = { step: 'get', call, key };
-    askRange(server, pending, { key }, GET_US, ctx);
+    sendRange(server, pending, { key }, GET_US, ctx);
     return;
   }
   const cache = cacheOf(server, resource);
@@ -45,7 +45,7 @@ export function get(server: Server, call: Call, ctx: Context): void {
 }
 
 export function onGot(server: Server, pending: GetPending, response: EtcdResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const result = response.results[0];
   const object = result?.op === 'range' ? result.kvs[0]?.value : undefined;
   recordRead(call, pending.key, response.revision, ctx.nowUs - call.receivedUs);
@@ -53,8 +53,8 @@ export function onGot(server: Server, pending: GetPending, response: EtcdRespons
 }
 
 function answerGet(server: Server, call: Call, object: ApiObject | undefined, processingUs: number, ctx: Context): void {
-  if (!object) throw new Refusal(notFound(subjectOf(call), call.request.name));
-  finish(server, call, 200, answerOf(call, asVersion(resourceOf(call), object)).body, processingUs, ctx);
+  if (!object) throw new StatusError(notFound(subjectOf(call), call.request.name));
+  finish(server, call, 200, updateResponse(call, asVersion(resourceOf(call), object)).body, processingUs, ctx);
 }
 
 const FRESH_WAIT_US = 3_000_000;
@@ -64,7 +64,7 @@ function checkFresh(wanted: number, current: number): void {
   if (wanted > current) throw new RetryLater(FRESH_WAIT_US, 2, tooLargeResourceVersion(wanted, current));
 }
 
-/** GET of a collection. Throws Refusal. */
+/** GET of a collection. Throws StatusError. */
 export function list(server: Server, call: Call, ctx: Context): void {
   checkListOptions(call.request.options, false);
   const plan = planList(call.request.options, scopeOf(call));
@@ -81,11 +81,11 @@ export function list(server: Server, call: Call, ctx: Context): void {
   explainWaiting(call, ctx);
   const pending: ListPending = { step: 'list', call, plan };
   const range = plan.from === 'consistent' ? { key: prefix, limit: 1 } : { key: prefix + plan.startKey, revision: plan.revision };
-  askRange(server, pending, { ...range, rangeEnd: prefixEnd(prefix) }, LIST_US, ctx);
+  sendRange(server, pending, { ...range, rangeEnd: prefixEnd(prefix) }, LIST_US, ctx);
 }
 
 export function onListed(server: Server, pending: ListPending, response: EtcdResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const { plan } = pending;
   const prefix = prefixOf(resourceOf(call), plan);
   recordRead(call, prefix, response.revision, ctx.nowUs - call.receivedUs);
@@ -96,7 +96,7 @@ export function onListed(server: Server, pending: ListPending, response: EtcdRes
       cache.revision = Math.max(cache.revision, response.revision);
       return answerFromCache(server, call, plan, response.revision, ctx);
     }
-    if (response.error !== undefined) throw new Refusal(rangeError(plan, response));
+    if (response.error !== undefined) throw new StatusError(rangeError(plan, response));
     const result = response.results[0];
     answerFromRange(server, call, plan, result?.op === 'range' ? result.kvs : [], plan.revision || response.revision, ctx);
   });
@@ -105,7 +105,7 @@ export function onListed(server: Server, pending: ListPending, response: EtcdRes
 const CONTINUE_EXPIRED =
   'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter.';
 
-function rangeError(plan: ListPlan, { error, revision }: EtcdResponse): Refusal['status'] {
+function rangeError(plan: ListPlan, { error, revision }: EtcdResponse): StatusError['status'] {
   if (error !== ERR_COMPACTED) return tooLargeResourceVersion(plan.revision, revision);
   return expired(plan.startKey === '' ? 'The resourceVersion for the provided list is too old.' : CONTINUE_EXPIRED);
 }

@@ -2,15 +2,15 @@
 import type { Scale } from '../../api/generated/types.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { Refusal, internalError, notFound } from '../../api/status.ts';
+import { StatusError, internalError, notFound } from '../../api/status.ts';
 
 type ScaleRules = NonNullable<Kind['scale']>;
 
-/** The Scale of an object. Throws Refusal: 404 for kinds without one, 500 for a custom resource that lacks the field. */
+/** The Scale of an object. Throws StatusError: 404 for kinds without one, 500 for a custom resource that lacks the field. */
 export function scaleOf(kind: Kind, object: ApiObject): Scale {
   const scale = scaleRulesOf(kind, object);
   if (scale.replicas(object) === undefined)
-    throw new Refusal(internalError(`the spec replicas field ${JSON.stringify(scalePath(scale))} does not exist`));
+    throw new StatusError(internalError(`the spec replicas field ${JSON.stringify(scalePath(scale))} does not exist`));
   return currentScale(scale, object);
 }
 
@@ -19,9 +19,9 @@ export function scalePath({ path }: ScaleRules): string {
   return `.${path.join('.')}`;
 }
 
-/** Throws Refusal (404) for kinds without a scale. */
+/** Throws StatusError (404) for kinds without a scale. */
 export function scaleRulesOf(kind: Kind, { metadata }: ApiObject): ScaleRules {
-  if (!kind.scale) throw new Refusal(notFound({ group: kind.group, resource: kind.plural }, metadata.name ?? ''));
+  if (!kind.scale) throw new StatusError(notFound({ group: kind.group, resource: kind.plural }, metadata.name ?? ''));
   return kind.scale;
 }
 

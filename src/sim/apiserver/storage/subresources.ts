@@ -15,9 +15,9 @@ import { parentEntries, scaleEntries } from '../managed-fields/scale.ts';
 import type { Server } from '../server.ts';
 import { checkName, decode } from '../stages/decode.ts';
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
-import { patched } from '../stages/patch.ts';
+import { patchObject } from '../stages/patch.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
-import { Refusal, badRequest, conflict, invalid, success, unclassified } from '../../api/status.ts';
+import { StatusError, badRequest, conflict, invalid, success, unclassified } from '../../api/status.ts';
 import { inNamespace } from './create.ts';
 import { checkSameObject } from './preconditions.ts';
 import { currentScale, scalePath, scaleOf, scaleRulesOf } from './scale.ts';
@@ -32,12 +32,12 @@ export const scaleKind = {
   schema: 'io.k8s.api.autoscaling.v1.Scale',
 };
 
-/** Applies a Binding to the pod (models BindingREST.setPodNodeAndMetadata). Throws Refusal. */
-export function bound(server: Server, call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
+/** Applies a Binding to the pod (models BindingREST.setPodNodeAndMetadata). Throws StatusError. */
+export function applyBinding(server: Server, call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
   const { name } = call.request;
   const attributes = { operation: 'CREATE' as const, call, server, ctx, old: undefined };
   const binding = mutatingAdmission(inNamespace(call, decode(call, bindingKind)), attributes) as Binding;
-  if ((binding.metadata.name ?? '') !== name) throw new Refusal(badRequest('name in URL does not match name in Binding object'));
+  if ((binding.metadata.name ?? '') !== name) throw new StatusError(badRequest('name in URL does not match name in Binding object'));
   checkBinding(binding);
   validatingAdmission(binding, attributes);
   checkSameObject(call, key, binding, existing, true);
@@ -52,17 +52,17 @@ function checkBinding({ target }: Binding): void {
   if ((target.name ?? '') === '') errors.required('target.name');
   if (errors.length === 0) return;
   const texts = errors.list.map(({ path, message }) => `${path}: ${message}`);
-  throw new Refusal(unclassified(texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`));
+  throw new StatusError(unclassified(texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`));
 }
 
 function checkBindable({ metadata, spec }: Pod): void {
   const name = metadata.name ?? '';
-  const refuse = (why: string): never => {
-    throw new Refusal(conflict({ group: '', resource: 'pods/binding' }, name, why));
+  const failWithConflict = (why: string): never => {
+    throw new StatusError(conflict({ group: '', resource: 'pods/binding' }, name, why));
   };
-  if (metadata.deletionTimestamp) refuse(`pod ${name} is being deleted, cannot be assigned to a host`);
-  if (spec?.nodeName) refuse(`pod ${name} is already assigned to node ${JSON.stringify(spec.nodeName)}`);
-  if ((spec?.schedulingGates ?? []).length > 0) refuse(`pod ${name} has non-empty .spec.schedulingGates`);
+  if (metadata.deletionTimestamp) failWithConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
+  if (spec?.nodeName) failWithConflict(`pod ${name} is already assigned to node ${JSON.stringify(spec.nodeName)}`);
+  if ((spec?.schedulingGates ?? []).length > 0) failWithConflict(`pod ${name} has non-empty .spec.schedulingGates`);
 }
 
 function withNode(pod: Pod, { target, metadata }: Binding, now: string): Pod {
@@ -84,8 +84,8 @@ function withNode(pod: Pod, { target, metadata }: Binding, now: string): Pod {
   }) as Pod;
 }
 
-/** The object with the replicas of the Scale that was sent, patched or applied. Throws Refusal. */
-export function scaled(call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
+/** The object with the replicas of the Scale that was sent, patched or applied. Throws StatusError. */
+export function applyScale(call: Call, key: string, existing: ApiObject, ctx: Context): ApiObject {
   const { kind, custom } = resourceOf(call);
   const scale = scaleRulesOf(kind, existing);
   const current = withEntries(currentScale(scale, existing), scaleEntries(existing, scale.path)) as Scale;
@@ -103,23 +103,23 @@ export function scaled(call: Call, key: string, existing: ApiObject, ctx: Contex
 /** A custom resource's replica count is checked by its own validation. */
 function checkReplicas({ request }: Call, scale: NonNullable<Kind['scale']>, existing: ApiObject, { spec }: Scale, custom: boolean): void {
   if (request.verb === 'patch' && spec?.replicas === undefined && scale.replicas(existing) === undefined) {
-    throw new Refusal(badRequest(`the spec replicas field ${JSON.stringify(scalePath(scale))} cannot be empty`));
+    throw new StatusError(badRequest(`the spec replicas field ${JSON.stringify(scalePath(scale))} cannot be empty`));
   }
   const replicas = spec?.replicas ?? 0;
   if (replicas >= 0 || custom) return;
   const message = `Invalid value: ${replicas}: must be greater than or equal to 0`;
-  throw new Refusal(invalid('autoscaling', 'Scale', request.name, [{ type: 'FieldValueInvalid', path: 'spec.replicas', message }]));
+  throw new StatusError(invalid('autoscaling', 'Scale', request.name, [{ type: 'FieldValueInvalid', path: 'spec.replicas', message }]));
 }
 
 function sentScale(call: Call, current: Scale, ctx: Context): Scale {
   const { verb, patchType } = call.request;
   if (patchType === 'apply') return applyConfiguration(call, scaleKind, current, ctx) as Scale;
-  const sent = verb === 'patch' ? patched(call, { ...resourceOf(call).kind, ...scaleKind }, current) : decode(call, scaleKind);
+  const sent = verb === 'patch' ? patchObject(call, { ...resourceOf(call).kind, ...scaleKind }, current) : decode(call, scaleKind);
   return trackUpdate(call, scaleKind, current, sent, ctx) as Scale;
 }
 
 /** The response to an update. */
-export function answerOf(call: Call, object: ApiObject): { readonly code: number; readonly body: ApiObject | JsonObject } {
+export function updateResponse(call: Call, object: ApiObject): { readonly code: number; readonly body: ApiObject | JsonObject } {
   switch (call.request.subresource) {
     case 'binding':
       return { code: 201, body: success(201) as unknown as JsonObject };

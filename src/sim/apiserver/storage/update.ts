@@ -6,7 +6,7 @@ import { withMeta } from '../../api/meta.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { Attributes } from '../admission/plugin.ts';
-import { again, resourceOf, resumed, subjectOf, warn } from '../call.ts';
+import { resetForRetry, resourceOf, resumeCall, subjectOf, warn } from '../call.ts';
 import type { Call } from '../call.ts';
 import { checkEscalation } from '../escalation.ts';
 import { applyConfiguration } from '../managed-fields/apply.ts';
@@ -14,23 +14,23 @@ import { trackCreate, trackUpdate, withOldTimes } from '../managed-fields/manage
 import { withOwnersOnce } from '../owner-references.ts';
 import type { CreatePending, RefreshPending, UpdatePending } from '../pending.ts';
 import { keyIn } from '../scheme.ts';
-import { askRange, askTxn, cacheOf, explainWaiting, finish, guard } from '../server.ts';
+import { sendRange, sendTxn, cacheOf, explainWaiting, finish, guard } from '../server.ts';
 import type { Server } from '../server.ts';
 import { allocateForUpdate, releaseFor } from '../services/allocator.ts';
 import { checkName, decode, recordDecoded } from '../stages/decode.ts';
 import { recordCommitted, recordDryRun, recordUnchanged, recordWaiting } from '../stages/etcd.ts';
 import { mutatingAdmission } from '../stages/mutating-admission.ts';
-import { patched } from '../stages/patch.ts';
+import { patchObject } from '../stages/patch.ts';
 import { validatingAdmission } from '../stages/validating-admission.ts';
 import { validation } from '../stages/validation.ts';
-import { OPTIMISTIC_LOCK, Refusal, conflict, invalid, notFound, unclassified } from '../../api/status.ts';
+import { OPTIMISTIC_LOCK, StatusError, conflict, invalid, notFound, unclassified } from '../../api/status.ts';
 import { asStored, asVersion } from '../stored-versions.ts';
-import { WRITE_US, createObject, inNamespace, strategyContext, written } from './create.ts';
-import { answerOf, bindingKind, bound, scaleKind, scaled } from './subresources.ts';
+import { WRITE_US, createObject, inNamespace, strategyContext, storedResult } from './create.ts';
+import { updateResponse, bindingKind, applyBinding, scaleKind, applyScale } from './subresources.ts';
 import { leaseFor } from './event-lease.ts';
 import { checkSameObject } from './preconditions.ts';
 import { chargeQuota } from './quota.ts';
-import { deleteEmptied, mayGo } from './delete.ts';
+import { deleteEmptied, shouldDeleteDuringUpdate } from './delete.ts';
 
 const ANSWER_US = 150;
 const MAX_UINT64 = 2n ** 64n - 1n;
@@ -57,13 +57,13 @@ function attempt(server: Server, call: Call, key: string, stored: ApiObject | un
   try {
     transform(server, call, key, existing, fresh, ctx);
   } catch (error) {
-    if (!(error instanceof Refusal) || !worthAnotherLook(error)) throw error;
-    refresh(server, again(call), key, ctx);
+    if (!(error instanceof StatusError) || !mayBeStaleCache(error)) throw error;
+    refresh(server, resetForRetry(call), key, ctx);
   }
 }
 
 /** Whether a stale cache could explain the error. Errors in the request itself do not depend on the stored object. */
-function worthAnotherLook({ status }: Refusal): boolean {
+function mayBeStaleCache({ status }: StatusError): boolean {
   return status.code !== 400 && status.code !== 500;
 }
 
@@ -71,13 +71,13 @@ function refresh(server: Server, call: Call, key: string, ctx: Context): void {
   recordWaiting(call, 'read', key);
   explainWaiting(call, ctx);
   const pending: RefreshPending = { step: 'refresh', call, key };
-  askRange(server, pending, { key }, WRITE_US, ctx);
+  sendRange(server, pending, { key }, WRITE_US, ctx);
 }
 
 export function onRefreshed(server: Server, pending: RefreshPending, response: EtcdResponse, ctx: Context): void {
   const result = response.results[0];
   const current = result?.op === 'range' ? result.kvs[0]?.value : undefined;
-  const call = again(pending.call);
+  const call = resetForRetry(pending.call);
   guard(server, call, ctx, () => attempt(server, call, pending.key, current, true, ctx));
 }
 
@@ -86,15 +86,15 @@ function transform(server: Server, call: Call, key: string, existing: ApiObject 
   const { request } = call;
   if (!existing) return createInstead(server, call, ctx);
   if (request.subresource === 'binding')
-    return writeUpdate(server, { step: 'update', call, key, existing, object: bound(server, call, key, existing, ctx) }, ctx);
-  if (request.subresource === 'scale') return write(server, call, key, existing, scaled(call, key, existing, ctx), fresh, ctx);
+    return writeUpdate(server, { step: 'update', call, key, existing, object: applyBinding(server, call, key, existing, ctx) }, ctx);
+  if (request.subresource === 'scale') return write(server, call, key, existing, applyScale(call, key, existing, ctx), fresh, ctx);
   const applies = request.patchType === 'apply';
   const sent =
     request.verb === 'update'
       ? withOwnersOnce(call, sentObject(call, existing), false)
       : applies
         ? applyConfiguration(call, resource.kind, existing, ctx)
-        : patched(call, resource.kind, existing);
+        : patchObject(call, resource.kind, existing);
   if (request.verb === 'update') checkSameObject(call, key, sent, existing);
   const defaulted = inNamespace(call, resource.kind.applyDefaults(sent, existing));
   recordDecoded(call, sent, defaulted);
@@ -116,8 +116,8 @@ function write(server: Server, call: Call, key: string, existing: ApiObject, obj
     warn(call, call.request.subresource === '' ? (resource.kind.warnings?.(next, existing) ?? []) : []);
     checkEscalation(server, call, next, existing);
     validatingAdmission(next, attributes);
-    if (mayGo(resource, next, existing)) return deleteEmptied(server, call, key, existing, next, ctx);
-    if (jsonEqual(next, existing)) return unchanged(server, call, key, existing, fresh, ctx);
+    if (shouldDeleteDuringUpdate(resource, next, existing)) return deleteEmptied(server, call, key, existing, next, ctx);
+    if (jsonEqual(next, existing)) return finishNoOpUpdate(server, call, key, existing, fresh, ctx);
     const pending: UpdatePending = { step: 'update', call, key, existing, object: next };
     chargeQuota(server, pending, attributes, ctx, writeUpdate);
   } catch (error) {
@@ -147,7 +147,7 @@ export function writeUpdate(server: Server, pending: CreatePending | UpdatePendi
   recordWaiting(call, 'update', key);
   explainWaiting(call, ctx);
   const revision = Number(existing?.metadata.resourceVersion ?? 0);
-  askTxn(
+  sendTxn(
     server,
     pending,
     {
@@ -163,28 +163,28 @@ export function writeUpdate(server: Server, pending: CreatePending | UpdatePendi
 export function onUpdated(server: Server, pending: UpdatePending, response: EtcdResponse, ctx: Context): void {
   const { key, object, existing } = pending;
   if (response.succeeded) {
-    const call = resumed(pending.call);
+    const call = resumeCall(pending.call);
     if (call.request.subresource === '') releaseFor(server, existing, object);
     recordCommitted(call, key, response.revision, ctx.nowUs - call.receivedUs);
-    answer(server, call, written(server, call, key, object, response.revision), ANSWER_US, ctx);
+    answer(server, call, storedResult(server, call, key, object, response.revision), ANSWER_US, ctx);
     return;
   }
   // Another write came first: retry with the current object.
   releaseFor(server, object, existing);
   const result = response.results[0];
   const current = result?.op === 'range' ? result.kvs[0]?.value : undefined;
-  const call = again(pending.call);
+  const call = resetForRetry(pending.call);
   guard(server, call, ctx, () => attempt(server, call, key, current, true, ctx));
 }
 
-function unchanged(server: Server, call: Call, key: string, existing: ApiObject, fresh: boolean, ctx: Context): void {
-  if (!fresh) return refresh(server, again(call), key, ctx);
+function finishNoOpUpdate(server: Server, call: Call, key: string, existing: ApiObject, fresh: boolean, ctx: Context): void {
+  if (!fresh) return refresh(server, resetForRetry(call), key, ctx);
   recordUnchanged(call);
   answer(server, call, existing, ANSWER_US, ctx);
 }
 
 function answer(server: Server, call: Call, object: ApiObject, processingUs: number, ctx: Context): void {
-  const { code, body } = answerOf(call, object);
+  const { code, body } = updateResponse(call, object);
   finish(server, call, code, body, processingUs, ctx);
 }
 
@@ -199,12 +199,12 @@ function createInstead(server: Server, call: Call, ctx: Context): void {
     request.verb === 'update' ? ['', 'status'].includes(request.subresource) && kind.createOnUpdate : applies && request.subresource === '';
   if (!creates) {
     if (request.verb === 'update') checkSent(call);
-    throw new Refusal(notFound(subjectOf(call), request.name));
+    throw new StatusError(notFound(subjectOf(call), request.name));
   }
   const sent = applies ? applyConfiguration(call, kind, undefined, ctx) : sentObject(call);
   const { uid } = sent.metadata;
   if (applies && uid)
-    throw new Refusal(
+    throw new StatusError(
       conflict(subjectOf(call), request.name, `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`),
     );
   const defaulted = inNamespace(call, kind.applyDefaults(sent));
@@ -240,13 +240,13 @@ function checkResourceVersion(call: Call, object: ApiObject, existing: ApiObject
       path: 'metadata.resourceVersion',
       message: 'Invalid value: 0: must be specified for an update',
     };
-    throw new Refusal(invalid(group, resource, call.request.name, [error]));
+    throw new StatusError(invalid(group, resource, call.request.name, [error]));
   }
   if (!/^\d+$/.test(resourceVersion))
-    throw new Refusal(unclassified(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: invalid syntax`));
+    throw new StatusError(unclassified(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: invalid syntax`));
   if (BigInt(resourceVersion) > MAX_UINT64)
-    throw new Refusal(unclassified(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: value out of range`));
-  throw new Refusal(conflict(subjectOf(call), call.request.name, OPTIMISTIC_LOCK));
+    throw new StatusError(unclassified(`strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: value out of range`));
+  throw new StatusError(conflict(subjectOf(call), call.request.name, OPTIMISTIC_LOCK));
 }
 
 /** Models rest.BeforeUpdate: runs the strategy, restores the server-managed fields and validates. */
@@ -262,7 +262,7 @@ function strategyOf(call: Call, kind: Kind): Pick<Kind, 'prepareForUpdate' | 'va
   if (subresource === '' || subresource === 'scale') return kind;
   const rules =
     subresource === 'status' ? kind.status : Object.entries(kind.writeSubresources ?? {}).find(([name]) => name === subresource)?.[1];
-  if (!rules) throw new Refusal(notFound(subjectOf(call), call.request.name));
+  if (!rules) throw new StatusError(notFound(subjectOf(call), call.request.name));
   return rules;
 }
 

@@ -4,17 +4,17 @@ import { prefixEnd } from '../../../base/key-space.ts';
 import type { EtcdResponse } from '../../wire/etcd.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { ActorId } from '../../kernel/actor.ts';
-import { resourceOf, resumed } from '../call.ts';
+import { resourceOf, resumeCall } from '../call.ts';
 import type { Call } from '../call.ts';
 import type { WatchEnd } from '../../wire/api.ts';
 import type { RequestExplanation } from '../explanations.ts';
 import { checkListOptions, parseResourceVersion, scopeOf } from '../options.ts';
 import type { WatchPending } from '../pending.ts';
 import type { Resource } from '../scheme.ts';
-import { askRange, cacheOf, delivery, explainWaiting, guard, sendEvent } from '../server.ts';
+import { sendRange, cacheOf, delivery, explainWaiting, guard, sendEvent } from '../server.ts';
 import type { Server } from '../server.ts';
 import { recordCache, recordRead, recordWaiting } from '../stages/etcd.ts';
-import { Refusal, expired, methodNotAllowed } from '../../api/status.ts';
+import { StatusError, expired, methodNotAllowed } from '../../api/status.ts';
 import { watcherKey } from '../watch-cache.ts';
 import type { Scope, Watcher } from '../watch-cache.ts';
 
@@ -30,11 +30,11 @@ export interface WatchTimeout {
   readonly requestId: number;
 }
 
-/** Opens a watch (models cacher.Watch). Throws Refusal. */
+/** Opens a watch (models cacher.Watch). Throws StatusError. */
 export function watch(server: Server, call: Call, ctx: Context): void {
   const resource = resourceOf(call);
   const { options } = call.request;
-  if (!resource.kind.verbs.includes('watch')) throw new Refusal(methodNotAllowed());
+  if (!resource.kind.verbs.includes('watch')) throw new StatusError(methodNotAllowed());
   checkListOptions(options, true);
   const scope = scopeOf(call);
   const revision = parseResourceVersion(options.resourceVersion);
@@ -50,11 +50,11 @@ function openConsistent(server: Server, call: Call, scope: Scope, ctx: Context):
   recordWaiting(call, 'read', prefix);
   explainWaiting(call, ctx);
   const pending: WatchPending = { step: 'watch', call, scope };
-  askRange(server, pending, { key: prefix, rangeEnd: prefixEnd(prefix), limit: 1 }, WATCH_US, ctx);
+  sendRange(server, pending, { key: prefix, rangeEnd: prefixEnd(prefix), limit: 1 }, WATCH_US, ctx);
 }
 
 export function onWatchRevision(server: Server, pending: WatchPending, response: EtcdResponse, ctx: Context): void {
-  const call = resumed(pending.call);
+  const call = resumeCall(pending.call);
   const { prefix } = resourceOf(call);
   recordRead(call, prefix, response.revision, ctx.nowUs - call.receivedUs);
   guard(server, call, ctx, () => {
@@ -84,7 +84,7 @@ function open(server: Server, call: Call, scope: Scope, from: number, ctx: Conte
   const watcher: Watcher = {
     client: call.client,
     requestId,
-    filed: cache.filingOf(scope),
+    filed: cache.indexKeyOf(scope),
     bookmarks: options.allowWatchBookmarks ?? false,
     deadlineUs: deadline(call, ctx),
     fromRevision: since,
@@ -149,12 +149,12 @@ export function closeWatch(server: Server, client: ActorId, requestId: number, t
 /** Cancels the watch of a disconnected client, including one that is still waiting to open. */
 export function abandonWatch(server: Server, client: ActorId, requestId: number, ctx: Context): void {
   if (server.watches.has(watcherKey(client, requestId))) return closeWatch(server, client, requestId, false, ctx);
-  const isMeant = (call: Pick<Call, 'client' | 'request'>): boolean =>
+  const isSameRequest = (call: Pick<Call, 'client' | 'request'>): boolean =>
     call.client === client && call.request.requestId === requestId && call.request.verb === 'watch';
-  server.early = server.early.filter((call) => !isMeant(call));
-  server.flowControl.cancel(isMeant, ctx);
+  server.early = server.early.filter((call) => !isSameRequest(call));
+  server.flowControl.cancel(isSameRequest, ctx);
   for (const [id, { pending }] of server.pending) {
-    if (!('call' in pending) || !isMeant(pending.call)) continue;
+    if (!('call' in pending) || !isSameRequest(pending.call)) continue;
     server.pending.delete(id);
     server.flowControl.release(pending.call, ctx);
   }

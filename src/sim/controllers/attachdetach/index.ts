@@ -43,7 +43,7 @@ export const attachDetachController: Controller<State, Progress> = {
 };
 
 /** Returns the time until the reconciler's next pass. */
-function untilLoop({ nowUs }: Scope): number {
+function untilNextPassUs({ nowUs }: Scope): number {
   return LOOP_US - (nowUs % LOOP_US);
 }
 
@@ -54,18 +54,18 @@ function onPod({ type, object, old }: Change, scope: Scope, enqueue: Enqueue): v
   const before = old as Pod | undefined;
   // Only binding, phase changes and deletion matter.
   if (type === 'updated' && before?.spec?.nodeName === nodeName && before.status?.phase === pod.status?.phase) return;
-  volumesOfPod(pod, scope, (volume) => enqueue(pairOf(nodeName, volume), untilLoop(scope)));
+  volumesOfPod(pod, scope, (volume) => enqueue(pairOf(nodeName, volume), untilNextPassUs(scope)));
 }
 
 function onClaim(claim: PersistentVolumeClaim, scope: Scope, enqueue: Enqueue): void {
   const { volumeName = '' } = claim.spec ?? {};
-  if (volumeName !== '') nodesOfClaim(claim, scope, (node) => enqueue(pairOf(node, volumeName), untilLoop(scope)));
+  if (volumeName !== '') nodesOfClaim(claim, scope, (node) => enqueue(pairOf(node, volumeName), untilNextPassUs(scope)));
 }
 
 function onVolume({ metadata, spec }: PersistentVolume, scope: Scope, enqueue: Enqueue): void {
   const { namespace, name = '' } = spec?.claimRef ?? {};
   if (spec?.csi && name !== '')
-    nodesOfClaim(keyFor(namespace, name), scope, (node) => enqueue(pairOf(node, metadata.name ?? ''), untilLoop(scope)));
+    nodesOfClaim(keyFor(namespace, name), scope, (node) => enqueue(pairOf(node, metadata.name ?? ''), untilNextPassUs(scope)));
 }
 
 function onAttachment({ type, object }: Change, scope: Scope, enqueue: Enqueue): void {
@@ -75,7 +75,7 @@ function onAttachment({ type, object }: Change, scope: Scope, enqueue: Enqueue):
   if (type !== 'deleted') return;
   // Another node may be waiting for the volume.
   const { namespace, name = '' } = (scope.informer('persistentvolumes').get(volume) as PersistentVolume | undefined)?.spec?.claimRef ?? {};
-  if (name !== '') nodesOfClaim(keyFor(namespace, name), scope, (node) => enqueue(pairOf(node, volume), untilLoop(scope)));
+  if (name !== '') nodesOfClaim(keyFor(namespace, name), scope, (node) => enqueue(pairOf(node, volume), untilNextPassUs(scope)));
 }
 
 function onNode({ object, old, type }: Change, state: State, enqueue: Enqueue): void {

@@ -133,12 +133,12 @@ function attach(
   const current = known && known.detachSinceUs !== 0 ? { ...known, detachSinceUs: 0 } : known;
   if (!current) return END;
   if (current !== known) put(state, pair, current);
-  if (object.status?.attached === true) return current.phase === 'attached' ? END : attached(pair, volume, pods, current, state);
+  if (object.status?.attached === true) return current.phase === 'attached' ? END : markAttached(pair, volume, pods, current, state);
   const problem = object.status?.attachError?.message ?? '';
   if (problem === '' || problem === current.reported) return END;
   put(state, pair, { ...current, reported: problem });
   return {
-    events: aboutPods(
+    events: podEvents(
       pods,
       'Warning',
       'FailedAttachVolume',
@@ -147,7 +147,7 @@ function attach(
   };
 }
 
-function aboutPods(pods: readonly Pod[], type: 'Normal' | 'Warning', reason: string, message: string): readonly EventDraft[] {
+function podEvents(pods: readonly Pod[], type: 'Normal' | 'Warning', reason: string, message: string): readonly EventDraft[] {
   return pods.map((about) => ({ about, type, reason, message }));
 }
 
@@ -209,10 +209,10 @@ function usersText(pod: Pod, users: readonly Pod[]): string {
   return `Volume is already used by pod(s) ${local.join(', ')}${foreign > 0 ? ` and ${foreign} pod(s) in different namespaces` : ''}`;
 }
 
-function attached(pair: string, volume: PersistentVolume, pods: readonly Pod[], current: Attachment, state: State): Round<Progress> {
+function markAttached(pair: string, volume: PersistentVolume, pods: readonly Pod[], current: Attachment, state: State): Round<Progress> {
   put(state, pair, { ...current, phase: 'attached', reported: '' });
   state.nodes.delete(MULTI_ATTACH, pair);
-  const events = aboutPods(pods, 'Normal', 'SuccessfulAttachVolume', `AttachVolume.Attach succeeded for volume "${volume.metadata.name}" `);
+  const events = podEvents(pods, 'Normal', 'SuccessfulAttachVolume', `AttachVolume.Attach succeeded for volume "${volume.metadata.name}" `);
   return {
     writes: [reportAttached(splitPair(pair)[0], state)],
     events,

@@ -11,7 +11,7 @@ import { isTerminal } from '../pods.ts';
 
 const MANAGED = 'volumes.kubernetes.io/controller-managed-attach-detach';
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
-const SHARED = new Set(['ReadWriteMany', 'ReadOnlyMany']);
+const MULTI_NODE_MODES = new Set(['ReadWriteMany', 'ReadOnlyMany']);
 
 /** Returns the key of a node and volume pair: `node-1/pvc-…`. */
 export function pairOf(node: string, volume: string): string {
@@ -39,7 +39,7 @@ export function isAttachable({ spec }: PersistentVolume, drivers: Informer): boo
 }
 
 export function isShared({ spec }: PersistentVolume): boolean {
-  return spec?.accessModes?.some((mode) => SHARED.has(mode)) ?? false;
+  return spec?.accessModes?.some((mode) => MULTI_NODE_MODES.has(mode)) ?? false;
 }
 
 export function isManaged(node: Node | undefined): boolean {

@@ -10,7 +10,7 @@ const manager = managerActor({
   kind: CLOUD_CONTROLLER_MANAGER,
   controllers: [serviceController],
   credentials: { user: 'system:cloud-controller-manager', groups: ['system:masters', 'system:authenticated'] },
-  takes: (flag) => /^(concurrent-service-syncs|controllers|kube-api-.*|leader-elect.*|use-service-account-credentials)$/.test(flag),
+  acceptsFlag: (flag) => /^(concurrent-service-syncs|controllers|kube-api-.*|leader-elect.*|use-service-account-credentials)$/.test(flag),
 });
 
 export const cloudControllerManager: Actor<ControllerManagerState> = {

@@ -9,7 +9,7 @@ import { SyncError, beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Action, Journal, Outcome, Steps } from '../steps.ts';
 import { END, write } from '../writes.ts';
 import { LOAD_BALANCER } from '../../wire/actors.ts';
-import type { Balanced, LoadBalancerCall } from '../../wire/cloud.ts';
+import type { LoadBalancerStatusResult, LoadBalancerCall } from '../../wire/cloud.ts';
 
 const NAME = 'service-controller';
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
@@ -20,7 +20,7 @@ const HOSTS = 'hosts:';
 /** The strings that Go's strconv.ParseBool parses as false. */
 const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
 
-interface Input {
+interface SyncInput {
   readonly service: Service;
   readonly nodes: readonly string[];
   readonly onlyHosts: boolean;
@@ -30,7 +30,7 @@ interface State {
   readonly hosts: Map<string, readonly string[]>;
 }
 
-export const serviceController: Controller<State, Journal<Input>> = {
+export const serviceController: Controller<State, Journal<SyncInput>> = {
   name: NAME,
   watches: ['services', 'nodes'],
   workers: 1,
@@ -70,11 +70,11 @@ function needsCleanup({ metadata, spec }: Service): boolean {
 
 function needsUpdate(old: Service | undefined, service: Service): boolean {
   if (!old) return wantsBalancer(service);
-  return (wantsBalancer(old) || wantsBalancer(service)) && heeded(old) !== heeded(service);
+  return (wantsBalancer(old) || wantsBalancer(service)) && balancerFingerprint(old) !== balancerFingerprint(service);
 }
 
 /** Serializes the Service fields that affect its load balancer, for change detection. */
-function heeded(service: Service): string {
+function balancerFingerprint(service: Service): string {
   const { metadata, spec = {} } = service;
   return JSON.stringify([
     wantsBalancer(service),
@@ -111,11 +111,11 @@ function nodesFor(scope: Scope): readonly string[] {
 
 // ---- sync ----
 
-function run(journal: Journal<Input>, state: State): Round<Journal<Input>> {
+function run(journal: Journal<SyncInput>, state: State): Round<Journal<SyncInput>> {
   return runSteps(journal, (input, steps) => (input.onlyHosts ? updateHosts(input, steps, state) : sync(input, steps, state)), explain);
 }
 
-function explain({ service, nodes }: Input, actions: readonly Action[]): PlanExplanation {
+function explain({ service, nodes }: SyncInput, actions: readonly Action[]): PlanExplanation {
   const address = service.status?.loadBalancer?.ingress?.[0]?.ip ?? '';
   return {
     about: 'plan',
@@ -127,7 +127,7 @@ function explain({ service, nodes }: Input, actions: readonly Action[]): PlanExp
   };
 }
 
-function sync(input: Input, steps: Steps, state: State): Outcome {
+function sync(input: SyncInput, steps: Steps, state: State): Outcome {
   const { service } = input;
   try {
     if (wantsBalancer(service) && !needsCleanup(service)) ensure(input, steps, state);
@@ -145,7 +145,7 @@ function sync(input: Input, steps: Steps, state: State): Outcome {
   return {};
 }
 
-function ensure({ service, nodes }: Input, steps: Steps, { hosts }: State): void {
+function ensure({ service, nodes }: SyncInput, steps: Steps, { hosts }: State): void {
   normal(steps, service, 'EnsuringLoadBalancer', 'Ensuring load balancer');
   if (!service.metadata.finalizers?.includes(FINALIZER))
     patch(service, { metadata: { finalizers: [FINALIZER] } }, 'failed to add load balancer cleanup finalizer', steps);
@@ -163,7 +163,7 @@ function ensure({ service, nodes }: Input, steps: Steps, { hosts }: State): void
     }),
   );
   expectSuccess(made, 'failed to ensure load balancer');
-  const { address } = made.body as unknown as Balanced;
+  const { address } = made.body as unknown as LoadBalancerStatusResult;
   steps.action('balancerEnsured', { address, nodes: nodes.length });
   normal(steps, service, 'EnsuredLoadBalancer', 'Ensured load balancer');
   const [known] = service.status?.loadBalancer?.ingress ?? [];
@@ -191,7 +191,7 @@ function remove(service: Service, steps: Steps, { hosts }: State): void {
   if (service.status?.loadBalancer?.ingress) patchStatus(service, null, steps);
 }
 
-function updateHosts({ service, nodes }: Input, steps: Steps, { hosts }: State): Outcome {
+function updateHosts({ service, nodes }: SyncInput, steps: Steps, { hosts }: State): Outcome {
   hosts.set(keyOf(service), nodes);
   const updated = steps.attempt(cloud({ type: 'update-load-balancer', name: balancerName(service), nodes }));
   if (isNotFound(updated)) return {};

@@ -13,7 +13,7 @@ import { errorText, isAlreadyExists, isNamespaceTerminating, isNotFound, isSucce
 import type { PlanExplanation } from '../controller.ts';
 import { conditionOf, isFinished } from '../job/status.ts';
 import { controllerRef } from '../owners.ts';
-import { SyncError, refusal } from '../steps.ts';
+import { SyncError, toSyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import { recentTime, untilNextUs } from './schedule.ts';
 import type { Timetable } from './schedule.ts';
@@ -69,7 +69,7 @@ class Sync {
     return requeueAfterUs === undefined ? {} : { requeueAfterUs };
   }
 
-  private tell(type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
     this.steps.event({ about: this.cronJob, type, reason, message });
   }
 
@@ -109,11 +109,11 @@ class Sync {
       spec: deleteRequest(JOBS, namespace, name, { propagationPolicy: 'Background' }),
     });
     if (!isSuccess(result)) {
-      this.tell('Warning', 'FailedDelete', `Deleted job: ${errorText(result)}`);
+      this.recordEvent('Warning', 'FailedDelete', `Deleted job: ${errorText(result)}`);
       return false;
     }
     this.dropActive(uid);
-    this.tell('Normal', 'SuccessfulDelete', `Deleted job ${name}`);
+    this.recordEvent('Normal', 'SuccessfulDelete', `Deleted job ${name}`);
     return true;
   }
 
@@ -130,7 +130,7 @@ class Sync {
     const { schedule } = cronJob.spec;
     if (schedule.includes('TZ')) {
       const advice = 'see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details';
-      this.tell(
+      this.recordEvent(
         'Warning',
         'UnsupportedSchedule',
         `CRON_TZ or TZ used in schedule ${JSON.stringify(schedule)} is not officially supported, ${advice}`,
@@ -138,13 +138,13 @@ class Sync {
     }
     const recent = recentTime(cronJob, table, nowUs, true);
     if (typeof recent === 'string') {
-      this.tell('Warning', 'InvalidSchedule', `invalid schedule: ${schedule} : ${recent}`);
+      this.recordEvent('Warning', 'InvalidSchedule', `invalid schedule: ${schedule} : ${recent}`);
       return undefined;
     }
     const { dueUs } = recent;
     if (dueUs !== undefined) {
       if (recent.missed === 'many')
-        this.tell(
+        this.recordEvent(
           'Warning',
           'TooManyMissedTimes',
           'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
@@ -160,12 +160,12 @@ class Sync {
     const known = this.active.some((reference) => reference.uid === uid);
     if (!isFinished(job)) {
       if (!known && !this.isActiveByNow(uid))
-        this.tell('Warning', 'UnexpectedJob', `Saw a job that the controller did not create or forgot: ${name}`);
+        this.recordEvent('Warning', 'UnexpectedJob', `Saw a job that the controller did not create or forgot: ${name}`);
       return;
     }
     if (known) {
       this.dropActive(uid);
-      this.tell('Normal', 'SawCompletedJob', `Saw completed job: ${name}, condition: ${finishOf(job)}`);
+      this.recordEvent('Normal', 'SawCompletedJob', `Saw completed job: ${name}, condition: ${finishOf(job)}`);
     }
     const { completionTime } = job.status ?? {};
     const { lastSuccessfulTime } = this.cronJob.status ?? {};
@@ -189,8 +189,8 @@ class Sync {
       if (known.has(uid)) continue;
       const result = this.steps.attempt({ purpose: 'getJob', spec: getRequest(JOBS, namespace, name) });
       if (isSuccess(result)) continue;
-      if (!isNotFound(result)) throw refusal(result);
-      this.tell('Normal', 'MissingJob', `Active job went missing: ${name}`);
+      if (!isNotFound(result)) throw toSyncError(result);
+      this.recordEvent('Normal', 'MissingJob', `Active job went missing: ${name}`);
       this.dropActive(uid);
     }
   }
@@ -201,12 +201,16 @@ class Sync {
       status,
     } = this.cronJob;
     if (startingDeadlineSeconds !== undefined && dueUs + startingDeadlineSeconds * SECOND_US < nowUs) {
-      this.tell('Warning', 'MissSchedule', `Missed scheduled time to start a job: ${rfc1123(dueUs)}`);
+      this.recordEvent('Warning', 'MissSchedule', `Missed scheduled time to start a job: ${rfc1123(dueUs)}`);
       return false;
     }
     if (this.active.some(({ name }) => name === this.jobName(dueUs)) || status?.lastScheduleTime === formatTime(dueUs)) return false;
     if (concurrencyPolicy === 'Forbid' && this.active.length > 0) {
-      this.tell('Normal', 'JobAlreadyActive', 'Not starting job because prior execution is running and concurrency policy is Forbid');
+      this.recordEvent(
+        'Normal',
+        'JobAlreadyActive',
+        'Not starting job because prior execution is running and concurrency policy is Forbid',
+      );
       return false;
     }
     if (concurrencyPolicy === 'Replace') this.replaceActive();
@@ -217,8 +221,8 @@ class Sync {
     for (const { namespace = '', name = '' } of this.active) {
       const result = this.steps.attempt({ purpose: 'getJob', spec: getRequest(JOBS, namespace, name) });
       if (!isSuccess(result)) {
-        this.tell('Warning', 'FailedGet', `Get job: ${errorText(result)}`);
-        throw refusal(result);
+        this.recordEvent('Warning', 'FailedGet', `Get job: ${errorText(result)}`);
+        throw toSyncError(result);
       }
       if (!this.deleteJob(result.body)) throw new SyncError(`could not replace job ${namespace}/${name}`);
     }
@@ -239,9 +243,9 @@ class Sync {
     if (isAlreadyExists(result)) {
       job = this.steps.write({ purpose: 'getJob', spec: getRequest(JOBS, namespace, name) }).body;
       if (controllerOf(job)?.uid !== this.cronJob.metadata.uid || this.active.some(({ uid }) => uid === job.metadata.uid)) return false;
-    } else if (isSuccess(result)) this.tell('Normal', 'SuccessfulCreate', `Created job ${name}`);
+    } else if (isSuccess(result)) this.recordEvent('Normal', 'SuccessfulCreate', `Created job ${name}`);
     else {
-      if (!isNamespaceTerminating(result)) this.tell('Warning', 'FailedCreate', `Error creating job: ${errorText(result)}`);
+      if (!isNamespaceTerminating(result)) this.recordEvent('Warning', 'FailedCreate', `Error creating job: ${errorText(result)}`);
       throw new SyncError(errorText(result));
     }
     this.setStatus({ active: [...this.active, referenceTo(job)], lastScheduleTime: formatTime(dueUs) });
@@ -277,11 +281,11 @@ function byStart(a: Job, b: Job): number {
   return left === right ? compare(a.metadata.name ?? '', b.metadata.name ?? '') : left - right;
 }
 
-const two = (value: number): string => String(value).padStart(2, '0');
+const padTwoDigits = (value: number): string => String(value).padStart(2, '0');
 
 function offsetText(offsetS: number, separator: string): string {
   const minutes = Math.abs(offsetS) / 60;
-  return `${offsetS < 0 ? '-' : '+'}${two(Math.floor(minutes / 60))}${separator}${two(minutes % 60)}`;
+  return `${offsetS < 0 ? '-' : '+'}${padTwoDigits(Math.floor(minutes / 60))}${separator}${padTwoDigits(minutes % 60)}`;
 }
 
 /** In local time, as Go's time.RFC3339. */
@@ -298,7 +302,7 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 function rfc1123(unixUs: number): string {
   const days = Math.floor(unixUs / SECOND_US / 86_400);
   const [year, month, day] = civilFromDays(days);
-  return `${WEEKDAYS[days % 7]}, ${two(day)} ${MONTHS[month - 1]} ${year} ${formatTime(unixUs).slice(11, 19)} ${offsetText(0, '')}`;
+  return `${WEEKDAYS[days % 7]}, ${padTwoDigits(day)} ${MONTHS[month - 1]} ${year} ${formatTime(unixUs).slice(11, 19)} ${offsetText(0, '')}`;
 }
 
 /** Describes the observed and desired state for the UI. */

@@ -4,7 +4,7 @@ interface Entry {
   readonly sinceUs: number;
 }
 
-const FIRST_US = 1_000_000;
+const INITIAL_DELAY_US = 1_000_000;
 const MAX_US = 15 * 60_000_000;
 
 export class FailedPods {
@@ -17,9 +17,9 @@ export class FailedPods {
   }
 
   /** Records a replacement and doubles the delay. The delay resets after twice the maximum has passed. */
-  next(key: string, nowUs: number): void {
+  recordFailure(key: string, nowUs: number): void {
     const entry = this.entries.get(key);
-    const delayUs = entry && nowUs - entry.sinceUs <= 2 * MAX_US ? Math.min(entry.delayUs * 2, MAX_US) : FIRST_US;
+    const delayUs = entry && nowUs - entry.sinceUs <= 2 * MAX_US ? Math.min(entry.delayUs * 2, MAX_US) : INITIAL_DELAY_US;
     this.entries.set(key, { delayUs, sinceUs: nowUs });
   }
 

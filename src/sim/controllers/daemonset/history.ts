@@ -9,7 +9,7 @@ import { isAlreadyExists, isSuccess } from '../api-errors.ts';
 import { claim } from '../claim.ts';
 import { deleteRevision, renumberRevision, revisionData } from '../history.ts';
 import { controllerRef } from '../owners.ts';
-import { SyncError, refusal } from '../steps.ts';
+import { SyncError, toSyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { HASH_LABEL } from './template.ts';
 
@@ -30,12 +30,12 @@ export function constructHistory(
     ownerResource: DAEMON_SETS,
     resource: CONTROLLER_REVISIONS,
     matches: (revision) => matchesSelector(selector, revision.metadata.labels),
-  }).map((revision) => labelled(steps, revision));
+  }).map((revision) => ensureHashLabel(steps, revision));
   const data = canonicalJson(revisionData(set.spec?.template ?? {}));
   const current = owned.filter((revision) => canonicalJson(revision.data) === data);
   const old = owned.filter((revision) => !current.includes(revision));
   const number = Math.max(0, ...old.map((revision) => revision.revision)) + 1;
-  const revision = current.length === 0 ? snapshot(steps, set, number) : deduplicated(steps, current, pods);
+  const revision = current.length === 0 ? snapshot(steps, set, number) : deduplicateRevisions(steps, current, pods);
   if (revision.revision < number) renumberRevision(steps, revision, number);
   return { hash: hashOf(revision), old };
 }
@@ -44,7 +44,7 @@ export function hashOf(revision: ControllerRevision): string {
   return revision.metadata.labels?.[HASH_LABEL] ?? '';
 }
 
-function labelled(steps: Steps, revision: ControllerRevision): ControllerRevision {
+function ensureHashLabel(steps: Steps, revision: ControllerRevision): ControllerRevision {
   if (revision.metadata.labels?.[HASH_LABEL] !== undefined) return revision;
   const labels = { ...revision.metadata.labels, [HASH_LABEL]: revision.metadata.name ?? '' };
   const next: ApiObject = { ...revision, metadata: { ...revision.metadata, labels } };
@@ -72,12 +72,12 @@ function snapshot(steps: Steps, set: DaemonSet, number: number): ControllerRevis
   steps.action('createRevision', { revision: number });
   const result = steps.attempt({ purpose: 'createRevision', spec: createRequest(CONTROLLER_REVISIONS, wanted, namespace) });
   if (isSuccess(result)) return result.body as ControllerRevision;
-  if (!isAlreadyExists(result)) throw refusal(result);
+  if (!isAlreadyExists(result)) throw toSyncError(result);
   const existing = steps.write({ purpose: 'getRevision', spec: getRequest(CONTROLLER_REVISIONS, namespace, name) })
     .body as ControllerRevision;
   if (canonicalJson(existing.data) === canonicalJson(wanted.data)) return existing;
   countCollision(steps, set);
-  throw refusal(result);
+  throw toSyncError(result);
 }
 
 /** Increments collisionCount after a hash collision, so that the next sync computes a different hash. */
@@ -94,7 +94,7 @@ function countCollision(steps: Steps, set: DaemonSet): void {
 }
 
 /** Keeps the highest of several revisions that match the current template, and relabels the others' pods with its hash. */
-function deduplicated(steps: Steps, current: readonly ControllerRevision[], pods: () => readonly Pod[]): ControllerRevision {
+function deduplicateRevisions(steps: Steps, current: readonly ControllerRevision[], pods: () => readonly Pod[]): ControllerRevision {
   const kept = current.reduce((best, revision) => (revision.revision >= best.revision ? revision : best));
   if (current.length === 1) return kept;
   for (const { metadata } of pods()) {

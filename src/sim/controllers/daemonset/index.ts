@@ -99,7 +99,7 @@ function run(journal: Journal<SyncInput>, state: State, scope: Scope): Round<Jou
 
 function failedPodWaitUs(key: string, state: State, scope: Scope): number {
   const waitUs = state.failedPods.remainingUs(key, scope.nowUs);
-  if (waitUs === 0) state.failedPods.next(key, scope.nowUs);
+  if (waitUs === 0) state.failedPods.recordFailure(key, scope.nowUs);
   return waitUs;
 }
 

@@ -72,7 +72,7 @@ class Sync {
   }
 
   run(): Outcome {
-    const history = constructHistory(this.steps, this.set, this.input.revisions, () => this.claimed());
+    const history = constructHistory(this.steps, this.set, this.input.revisions, () => this.claimPods());
     if (!this.steps.remember(() => this.host.satisfied())) {
       this.steps.action('waitForCache', {});
       this.writeStatus(history.hash, false);
@@ -88,7 +88,7 @@ class Sync {
     return this.requeueAfterUs === undefined ? {} : { requeueAfterUs: this.requeueAfterUs };
   }
 
-  private lookAgain(delayUs: number): void {
+  private requeueAfter(delayUs: number): void {
     this.requeueAfterUs = Math.min(this.requeueAfterUs ?? Infinity, delayUs);
   }
 
@@ -112,7 +112,7 @@ class Sync {
   }
 
   /** Returns the owned pods from the current cache, adopting matching orphans. */
-  private claimed(): readonly Pod[] {
+  private claimPods(): readonly Pod[] {
     const selector = selectorOf(this.set.spec?.selector);
     return claim(
       this.steps,
@@ -129,7 +129,7 @@ class Sync {
 
   private byNode(withDeleted = false): Map<string, readonly Pod[]> {
     const byNode = new Map<string, Pod[]>();
-    for (const pod of this.claimed()) {
+    for (const pod of this.claimPods()) {
       if (!withDeleted && isTerminal(pod) && pod.metadata.deletionTimestamp !== undefined) continue;
       const node = targetNode(pod);
       if (node === undefined) continue;
@@ -156,15 +156,15 @@ class Sync {
     if (run && !pods) needing.push(name);
     else if (!stay && pods) excess.push(...pods.filter((pod) => pod.metadata.deletionTimestamp === undefined));
     else if (stay && pods) {
-      const running = this.sortOut(name, pods, excess).toSorted(byAge);
+      const running = this.planNodePods(name, pods, excess).toSorted(byAge);
       if (!allowsSurge(this.set)) excess.push(...running.slice(1));
       else if (running.length === 0 && run) needing.push(name);
-      else if (running.length > 1) this.sortOutSurge(running, hash, excess);
+      else if (running.length > 1) this.planNodePodsWithSurge(running, hash, excess);
     }
   }
 
   /** Returns the running pods and adds finished ones to `excess`. Failed pods are subject to backoff. */
-  private sortOut(node: string, pods: readonly Pod[], excess: Pod[]): readonly Pod[] {
+  private planNodePods(node: string, pods: readonly Pod[], excess: Pod[]): readonly Pod[] {
     const running: Pod[] = [];
     for (const pod of pods) {
       if (pod.metadata.deletionTimestamp !== undefined) continue;
@@ -172,7 +172,7 @@ class Sync {
       if (pod.status?.phase === 'Failed') {
         const waitUs = this.steps.remember(() => this.host.failedPodWaitUs(node));
         if (waitUs > 0) {
-          this.lookAgain(waitUs);
+          this.requeueAfter(waitUs);
           continue;
         }
         this.steps.event({
@@ -198,7 +198,7 @@ class Sync {
   /**
    * During a surge, keeps the oldest new pod and the oldest old pod. The old one is deleted once it is unready or the new one is available.
    */
-  private sortOutSurge(running: readonly Pod[], hash: string, excess: Pod[]): void {
+  private planNodePodsWithSurge(running: readonly Pod[], hash: string, excess: Pod[]): void {
     const fresh = running.find((pod) => hashLabel(pod) === hash);
     const old = running.find((pod) => hashLabel(pod) !== hash);
     excess.push(...running.filter((pod) => pod !== fresh && pod !== old));
@@ -221,7 +221,7 @@ class Sync {
   private create(nodes: readonly string[], hash: string): readonly string[] {
     const errors: string[] = [];
     for (let at = 0, size = 1; at < nodes.length && errors.length === 0; at += size, size *= 2) {
-      const batch = atOnce(nodes.slice(at, at + size));
+      const batch = inGoroutineOrder(nodes.slice(at, at + size));
       for (const node of batch) this.steps.action('createPod', { node });
       const { namespace = '' } = this.set.metadata;
       const results = this.steps.attemptAll(
@@ -251,7 +251,7 @@ class Sync {
 
   private delete(doomed: readonly Pod[], why: string): readonly string[] {
     const errors: string[] = [];
-    const pods = atOnce(doomed);
+    const pods = inGoroutineOrder(doomed);
     for (const pod of pods) this.steps.action('deletePod', { pod: pod.metadata.name ?? '', why });
     const results = this.steps.attemptAll(
       pods.map((pod) => ({ purpose: 'deletePod', spec: deleteRequest(PODS, pod.metadata.namespace ?? '', pod.metadata.name ?? '') })),
@@ -287,7 +287,7 @@ class Sync {
     const counts = this.count(hash);
     if (!sameStatus(this.set, counts)) this.putStatus(counts, observed, failure);
     const minReadySeconds = this.set.spec?.minReadySeconds ?? 0;
-    if (minReadySeconds > 0 && counts.numberReady !== counts.numberAvailable) this.lookAgain(minReadySeconds * SECOND_US);
+    if (minReadySeconds > 0 && counts.numberReady !== counts.numberAvailable) this.requeueAfter(minReadySeconds * SECOND_US);
   }
 
   private putStatus(counts: Counts, observed: boolean, failure: SyncError | undefined): void {
@@ -338,7 +338,7 @@ class Sync {
 type Counts = Required<Omit<DaemonSetStatus, 'collisionCount' | 'conditions' | 'observedGeneration'>>;
 
 /** Moves the last item first. Concurrent writes each run in a goroutine, and Go's scheduler runs the most recently started one first. */
-function atOnce<T>(started: readonly T[]): readonly T[] {
+function inGoroutineOrder<T>(started: readonly T[]): readonly T[] {
   return [...started.slice(-1), ...started.slice(0, -1)];
 }
 

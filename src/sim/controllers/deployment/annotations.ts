@@ -8,7 +8,7 @@ type Annotations = Readonly<Record<string, string>>;
 const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
 export const ROLLBACK_TO = 'deprecated.deployment.rollback.to';
 /** Annotations that are not copied between a Deployment and its ReplicaSets. */
-const OWN = new Set([
+const UNCOPIED_ANNOTATIONS = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
   REVISION_HISTORY,
@@ -39,7 +39,7 @@ export function hasAnnotations(object: ReplicaSet, wanted: Annotations): boolean
 export function newReplicaSetAnnotations(deployment: Deployment, before: Annotations, revision: number): Annotations {
   const own = deployment.metadata.annotations;
   let next = before;
-  for (const name in own) if (!OWN.has(name) && before[name] !== own[name]) next = { ...next, [name]: own[name] ?? '' };
+  for (const name in own) if (!UNCOPIED_ANNOTATIONS.has(name) && before[name] !== own[name]) next = { ...next, [name]: own[name] ?? '' };
   const oldText = before[REVISION];
   const old = oldText === undefined || oldText === '' ? 0 : parseInteger(oldText);
   if (old === undefined || old >= revision) return next;
@@ -60,7 +60,7 @@ function extendHistory(history: string, revision: string): string | undefined {
 
 /** Returns the Deployment's annotations after a rollback: keeps those in OWN and takes all others from the ReplicaSet. */
 export function annotationsFrom(deployment: Deployment, replicaSet: ReplicaSet): Annotations {
-  const kept = Object.entries(deployment.metadata.annotations ?? {}).filter(([name]) => OWN.has(name));
-  const taken = Object.entries(replicaSet.metadata.annotations ?? {}).filter(([name]) => !OWN.has(name));
+  const kept = Object.entries(deployment.metadata.annotations ?? {}).filter(([name]) => UNCOPIED_ANNOTATIONS.has(name));
+  const taken = Object.entries(replicaSet.metadata.annotations ?? {}).filter(([name]) => !UNCOPIED_ANNOTATIONS.has(name));
   return Object.fromEntries([...kept, ...taken]);
 }

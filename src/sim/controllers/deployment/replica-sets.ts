@@ -85,11 +85,11 @@ function withoutEmpty(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value)
       .map(([key, member]) => [key, withoutEmpty(member)] as const)
-      .filter(([key, member]) => !isNothing(key, member)),
+      .filter(([key, member]) => !isZeroValue(key, member)),
   );
 }
 
-function isNothing(key: string, value: unknown): boolean {
+function isZeroValue(key: string, value: unknown): boolean {
   if (value === null || value === undefined || (Array.isArray(value) && value.length === 0)) return true;
   return typeof value === 'object' && NO_POINTERS.has(key) && Object.keys(value).length === 0;
 }

@@ -8,7 +8,7 @@ import { createRequest, updateRequest } from '../../client/requests.ts';
 import { errorText, isAlreadyExists, isNamespaceTerminating, isSuccess } from '../api-errors.ts';
 import type { WriteResult } from '../controller.ts';
 import { controllerRef } from '../owners.ts';
-import { SyncError, refusal } from '../steps.ts';
+import { SyncError, toSyncError } from '../steps.ts';
 import { newReplicaSetAnnotations, sizeAnnotations, withAnnotations } from './annotations.ts';
 import { PROGRESSING, REASON, conditionsOf, hasProgressDeadline, newCondition, setCondition, withConditions } from './conditions.ts';
 import { REVISION, TEMPLATE_HASH, maxRevision, sameTemplate, splitByTemplate, sumSpec } from './replica-sets.ts';
@@ -18,7 +18,7 @@ import type { Sync } from './sync-state.ts';
 
 const MAX_NAME = 253;
 
-export interface Generations {
+export interface RevisionSets {
   readonly current: ReplicaSet | undefined;
   readonly old: readonly ReplicaSet[];
 }
@@ -27,7 +27,7 @@ export interface Generations {
  * The new and the old ReplicaSets, with the revisions of the new one and of the Deployment brought up to date.
  * @param create make the new one if there is none
  */
-export function syncRevision(sync: Sync, owned: readonly ReplicaSet[], create: boolean): Generations {
+export function syncRevision(sync: Sync, owned: readonly ReplicaSet[], create: boolean): RevisionSets {
   const { current, old } = splitOnce(sync, owned);
   const revision = maxRevision(old) + 1;
   if (current) return { current: adoptRevision(sync, current, revision), old };
@@ -35,7 +35,7 @@ export function syncRevision(sync: Sync, owned: readonly ReplicaSet[], create: b
 }
 
 /** Memoizes splitByTemplate, which a sync needs several times. Only a rollback changes the result within a sync. */
-function splitOnce(sync: Sync, owned: readonly ReplicaSet[]): Generations {
+function splitOnce(sync: Sync, owned: readonly ReplicaSet[]): RevisionSets {
   const template = sync.deployment.spec?.template;
   if (sync.split?.owned !== owned || sync.split.template !== template)
     sync.split = { owned, template, ...splitByTemplate(sync.deployment, owned) };
@@ -150,16 +150,16 @@ function existingReplicaSet(sync: Sync, wanted: ReplicaSet, result: WriteResult)
   steps.action('countCollision', { name: wanted.metadata.name ?? '', collisionCount });
   sync.deployment = { ...sync.deployment, status: { ...sync.deployment.status, collisionCount } };
   steps.attempt(statusWrite(sync.deployment));
-  throw refusal(result);
+  throw toSyncError(result);
 }
 
 function failCreation(sync: Sync, name: string, result: WriteResult): never {
-  if (isNamespaceTerminating(result)) throw refusal(result);
+  if (isNamespaceTerminating(result)) throw toSyncError(result);
   const message = `Failed to create new replica set "${name}": ${errorText(result)}`;
   if (hasProgressDeadline(sync.deployment)) {
     setProgress(sync, 'False', REASON.replicaSetCreateError, message);
     sync.steps.attempt(statusWrite(sync.deployment));
   }
   sync.steps.event({ about: sync.deployment, type: 'Warning', reason: REASON.replicaSetCreateError, message });
-  throw refusal(result);
+  throw toSyncError(result);
 }

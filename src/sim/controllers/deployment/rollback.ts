@@ -19,12 +19,12 @@ export function rollBack(sync: Sync, owned: readonly ReplicaSet[], wanted: numbe
   const { current, old } = syncRevision(sync, owned, true);
   const all = current ? [...old, current] : old;
   const revision = wanted === 0 ? lastRevision(all) : wanted;
-  if (revision === 0) return giveUp(sync, 'DeploymentRollbackRevisionNotFound', 'Unable to find last revision.');
+  if (revision === 0) return abandonRollback(sync, 'DeploymentRollbackRevisionNotFound', 'Unable to find last revision.');
   const target = all.find((replicaSet) => revisionOf(replicaSet) === revision);
-  if (!target) return giveUp(sync, 'DeploymentRollbackRevisionNotFound', 'Unable to find the revision to rollback to.');
+  if (!target) return abandonRollback(sync, 'DeploymentRollbackRevisionNotFound', 'Unable to find the revision to rollback to.');
   const { name } = sync.deployment.metadata;
   if (sameTemplate(sync.deployment.spec?.template, target.spec?.template)) {
-    return giveUp(
+    return abandonRollback(
       sync,
       'DeploymentRollbackTemplateUnchanged',
       `The rollback revision contains the same template as current deployment "${name}"`,
@@ -32,7 +32,7 @@ export function rollBack(sync: Sync, owned: readonly ReplicaSet[], wanted: numbe
   }
   sync.deployment = withAnnotations(withTemplateOf(sync.deployment, target), annotationsFrom(sync.deployment, target));
   update(sync);
-  tell(sync, 'Normal', 'DeploymentRollback', `Rolled back deployment "${name}" to revision ${revision}`);
+  recordEvent(sync, 'Normal', 'DeploymentRollback', `Rolled back deployment "${name}" to revision ${revision}`);
   return {};
 }
 
@@ -43,13 +43,13 @@ function withTemplateOf(deployment: Deployment, { spec }: ReplicaSet): Deploymen
   return { ...deployment, spec: { ...deployment.spec, template: { ...spec.template, metadata: { ...spec.template.metadata, labels } } } };
 }
 
-function giveUp(sync: Sync, reason: string, message: string): Outcome {
-  tell(sync, 'Warning', reason, message);
+function abandonRollback(sync: Sync, reason: string, message: string): Outcome {
+  recordEvent(sync, 'Warning', reason, message);
   update(sync);
   return {};
 }
 
-function tell(sync: Sync, type: EventDraft['type'], reason: string, message: string): void {
+function recordEvent(sync: Sync, type: EventDraft['type'], reason: string, message: string): void {
   sync.steps.event({ about: sync.deployment, type, reason, message });
 }
 

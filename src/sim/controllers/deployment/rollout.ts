@@ -4,7 +4,7 @@ import { SyncError } from '../steps.ts';
 import type { Outcome } from '../steps.ts';
 import { active, byCreation, sumSpec, sumStatus } from './replica-sets.ts';
 import { syncRevision } from './revision.ts';
-import type { Generations } from './revision.ts';
+import type { RevisionSets } from './revision.ts';
 import { cleanUp, scaleReplicaSet } from './scale.ts';
 import { planScaling } from './scaling-plan.ts';
 import type { Replicas, Shrink } from './scaling-plan.ts';
@@ -53,7 +53,7 @@ function shrink(sync: Sync, old: readonly ReplicaSet[], shrinks: readonly Shrink
 }
 
 /** Ends a sync that has nothing more to scale. A complete rollout also trims its history. */
-function settle(sync: Sync, generations: Generations): Outcome {
+function settle(sync: Sync, generations: RevisionSets): Outcome {
   if (isComplete(sync.deployment, sync.deployment.status)) cleanUp(sync, generations.old);
   return syncRolloutStatus(sync, generations);
 }

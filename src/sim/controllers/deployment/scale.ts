@@ -3,10 +3,10 @@ import type { ReplicaSet } from '../../api/generated/types.ts';
 import { REPLICA_SETS } from '../../api/resources.ts';
 import { deleteRequest, updateRequest } from '../../client/requests.ts';
 import { isNotFound, isSuccess } from '../api-errors.ts';
-import { refusal } from '../steps.ts';
+import { toSyncError } from '../steps.ts';
 import { hasAnnotations, sizeAnnotations, withAnnotations } from './annotations.ts';
 import { active, byCreation, byRevision, bySizeNewer, bySizeOlder, sumSpec } from './replica-sets.ts';
-import type { Generations } from './revision.ts';
+import type { RevisionSets } from './revision.ts';
 import { desiredReplicas, isRollingUpdate, isSaturated, maxSurge, proportion, specReplicas } from './sizes.ts';
 import type { Sync } from './sync-state.ts';
 
@@ -42,7 +42,7 @@ function withReplicas(replicaSet: ReplicaSet, replicas: number): ReplicaSet {
 }
 
 /** Scales the ReplicaSets of a scaled or paused Deployment. During a rollout they are scaled proportionally. */
-export function scale(sync: Sync, { current, old }: Generations): void {
+export function scale(sync: Sync, { current, old }: RevisionSets): void {
   const { deployment } = sync;
   const desired = desiredReplicas(deployment);
   const all = current ? [...old, current] : [...old];
@@ -89,6 +89,6 @@ export function cleanUp(sync: Sync, old: readonly ReplicaSet[]): void {
     if (replicas !== 0 || specReplicas(replicaSet) !== 0 || generation > observedGeneration) continue;
     sync.steps.action('deleteReplicaSet', { name, revisionHistoryLimit: limit });
     const result = sync.steps.attempt({ purpose: 'deleteReplicaSet', spec: deleteRequest(REPLICA_SETS, namespace, name) });
-    if (!isSuccess(result) && !isNotFound(result)) throw refusal(result);
+    if (!isSuccess(result) && !isNotFound(result)) throw toSyncError(result);
   }
 }

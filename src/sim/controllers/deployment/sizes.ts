@@ -18,7 +18,7 @@ export function isRollingUpdate(deployment: Deployment): boolean {
 }
 
 /** An integer, or a percentage of the total rounded up or down (intstr.GetScaledValueFromIntOrPercent). */
-function scaled(value: number | string | undefined, total: number, round: (value: number) => number): number {
+function resolveIntOrPercent(value: number | string | undefined, total: number, round: (value: number) => number): number {
   if (typeof value === 'number') return value;
   const percent = value?.endsWith('%') ? Number(value.slice(0, -1)) : 0;
   return Number.isInteger(percent) ? round((percent * total) / 100) : 0;
@@ -28,8 +28,8 @@ function scaled(value: number | string | undefined, total: number, round: (value
 function fencePosts(deployment: Deployment): { readonly surge: number; readonly unavailable: number } {
   const { maxSurge, maxUnavailable } = deployment.spec?.strategy?.rollingUpdate ?? {};
   const desired = desiredReplicas(deployment);
-  const surge = scaled(maxSurge, desired, Math.ceil);
-  const unavailable = scaled(maxUnavailable, desired, Math.floor);
+  const surge = resolveIntOrPercent(maxSurge, desired, Math.ceil);
+  const unavailable = resolveIntOrPercent(maxUnavailable, desired, Math.floor);
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }
 
@@ -49,7 +49,7 @@ export function newReplicaSetSize(deployment: Deployment, allReplicas: number, n
   const desired = desiredReplicas(deployment);
   if (!isRollingUpdate(deployment)) return desired;
   const { maxSurge: surge } = deployment.spec?.strategy?.rollingUpdate ?? {};
-  const room = desired + scaled(surge, desired, Math.ceil) - allReplicas;
+  const room = desired + resolveIntOrPercent(surge, desired, Math.ceil) - allReplicas;
   return room <= 0 ? newReplicas : newReplicas + Math.min(room, desired - newReplicas);
 }
 

@@ -17,17 +17,17 @@ import {
 } from './conditions.ts';
 import type { Conditions } from './conditions.ts';
 import { sumSpec, sumStatus, sumTerminating } from './replica-sets.ts';
-import type { Generations } from './revision.ts';
+import type { RevisionSets } from './revision.ts';
 import { desiredReplicas, maxUnavailable } from './sizes.ts';
 import { statusWrite } from './sync-state.ts';
 import type { Sync } from './sync-state.ts';
 
-function allOf({ current, old }: Generations): readonly ReplicaSet[] {
+function allOf({ current, old }: RevisionSets): readonly ReplicaSet[] {
   return current ? [...old, current] : old;
 }
 
 /** Sums the ReplicaSets' statuses. `unavailable` is computed from their specs, so it may be ahead of `replicas`. */
-function computeStatus(deployment: Deployment, generations: Generations, unixUs: number): DeploymentStatus {
+function computeStatus(deployment: Deployment, generations: RevisionSets, unixUs: number): DeploymentStatus {
   const all = allOf(generations);
   const available = sumStatus(all, 'availableReplicas');
   const unavailable = Math.max(0, sumSpec(all) - available);
@@ -49,13 +49,13 @@ function computeStatus(deployment: Deployment, generations: Generations, unixUs:
 }
 
 /** Writes the status if it changed, without evaluating rollout progress. Used when scaling, paused or being deleted. */
-export function syncStatus(sync: Sync, generations: Generations): Outcome {
+export function syncStatus(sync: Sync, generations: RevisionSets): Outcome {
   const status = computeStatus(sync.deployment, generations, sync.input.unixUs);
   return sameStatus(sync.deployment.status, status) ? {} : put(sync, status);
 }
 
 /** Writes the status during a rollout, updating the Progressing condition and checking the progress deadline. */
-export function syncRolloutStatus(sync: Sync, generations: Generations): Outcome {
+export function syncRolloutStatus(sync: Sync, generations: RevisionSets): Outcome {
   const {
     deployment,
     input: { unixUs },
@@ -150,7 +150,7 @@ function untilDeadlineUs(deployment: Deployment, status: DeploymentStatus, unixU
 }
 
 /** Returns the ReplicaFailure condition of the new ReplicaSet, or else of an old one. */
-function replicaFailure({ current, old }: Generations): DeploymentCondition | undefined {
+function replicaFailure({ current, old }: RevisionSets): DeploymentCondition | undefined {
   for (const replicaSet of current ? [current, ...old] : old) {
     const condition = findCondition(replicaSet.status?.conditions, REPLICA_FAILURE);
     if (condition) return { ...condition, lastUpdateTime: condition.lastTransitionTime };

@@ -20,7 +20,7 @@ import type { Sync, SyncInput } from './sync-state.ts';
 /** The body of a sync. See steps.ts for how it suspends and resumes. */
 export function syncDeployment(input: SyncInput, steps: Steps, cached: Sync['cached']): Outcome {
   const sync: Sync = { input, steps, deployment: input.deployment, cached };
-  if (selectsEverything(input.deployment)) return refuseSelector(sync);
+  if (selectsEverything(input.deployment)) return rejectEmptySelector(sync);
   const selector = selectorOf(input.deployment.spec?.selector);
   const owned = claim(steps, input.candidates, {
     owner: input.deployment,
@@ -50,7 +50,7 @@ function selectsEverything(deployment: Deployment): boolean {
   return Object.keys(matchLabels).length === 0 && matchExpressions.length === 0;
 }
 
-function refuseSelector(sync: Sync): Outcome {
+function rejectEmptySelector(sync: Sync): Outcome {
   const { deployment, steps } = sync;
   steps.event({
     about: deployment,

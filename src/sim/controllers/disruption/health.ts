@@ -61,7 +61,7 @@ export function groupOf({ apiVersion }: Pick<OwnerReference, 'apiVersion'>): str
 /** The scale subresources of uncached owners by UID, or an error message for each that could not be read. */
 export type Scales = ReadonlyMap<string, Scale | string>;
 
-export interface Expected {
+export interface ExpectedCounts {
   readonly pods: number;
   readonly healthy: number;
   /** True if some pods have no controller although the budget needs their controllers' scale. */
@@ -93,13 +93,13 @@ function ownersOf(
 }
 
 /** Returns the owners whose scale is not cached and must be read from the API server. */
-export function ownersToAsk(budget: PodDisruptionBudget, pods: readonly Pod[], scope: Scope): readonly OwnerReference[] {
+export function uncachedOwners(budget: PodDisruptionBudget, pods: readonly Pod[], scope: Scope): readonly OwnerReference[] {
   return [...ownersOf(budget, pods).values()]
     .filter(({ owner, pod }) => !cachedScale(owner, pod.metadata.namespace, scope))
     .map(({ owner }) => owner);
 }
 
-export function expectedOf(budget: PodDisruptionBudget, pods: readonly Pod[], scope: Scope, asked: Scales): Expected {
+export function expectedCounts(budget: PodDisruptionBudget, pods: readonly Pod[], scope: Scope, asked: Scales): ExpectedCounts {
   const { maxUnavailable, minAvailable } = budget.spec ?? {};
   if (!needsScale(budget))
     return {
@@ -124,13 +124,13 @@ export function expectedOf(budget: PodDisruptionBudget, pods: readonly Pod[], sc
 }
 
 /** Pods with an approved eviction: those still pending, those that timed out, and when to recheck. */
-export interface Disrupted {
+export interface DisruptedPods {
   readonly awaited: Readonly<Record<string, string>>;
   readonly overdue: readonly Pod[];
   readonly recheckUs: number | undefined;
 }
 
-export function disruptedOf(budget: PodDisruptionBudget, pods: readonly Pod[], unixUs: number): Disrupted {
+export function disruptedPodsOf(budget: PodDisruptionBudget, pods: readonly Pod[], unixUs: number): DisruptedPods {
   const promised = budget.status?.disruptedPods ?? {};
   const awaited: Record<string, string> = {};
   const overdue: Pod[] = [];
@@ -149,7 +149,7 @@ export function disruptedOf(budget: PodDisruptionBudget, pods: readonly Pod[], u
   return { awaited, overdue, recheckUs };
 }
 
-export function healthyCount(pods: readonly Pod[], { awaited }: Disrupted): number {
+export function healthyCount(pods: readonly Pod[], { awaited }: DisruptedPods): number {
   return pods.filter(
     (pod) => pod.metadata.deletionTimestamp === undefined && awaited[pod.metadata.name ?? ''] === undefined && isReady(pod),
   ).length;
@@ -158,9 +158,9 @@ export function healthyCount(pods: readonly Pod[], { awaited }: Disrupted): numb
 /** Returns the new status, or the same object if nothing changed. */
 export function nextStatus(
   budget: PodDisruptionBudget,
-  expected: Expected,
+  expected: ExpectedCounts,
   currentHealthy: number,
-  { awaited }: Disrupted,
+  { awaited }: DisruptedPods,
   unixUs: number,
 ): PodDisruptionBudgetStatus {
   const { status = {}, metadata } = budget;

@@ -13,7 +13,7 @@ import { DEFINITIONS, customResourceOf, resourceOf } from '../discovery.ts';
 import type { Resource } from '../discovery.ts';
 import { isTerminal, podCondition } from '../pods.ts';
 import { END, onlyResult, write } from '../writes.ts';
-import { disruptedOf, expectedOf, failedStatus, goSelector, groupOf, healthyCount, nextStatus, ownersToAsk } from './health.ts';
+import { disruptedPodsOf, expectedCounts, failedStatus, goSelector, groupOf, healthyCount, nextStatus, uncachedOwners } from './health.ts';
 import type { Scale, Scales } from './health.ts';
 
 const BUDGET = 'budget/';
@@ -24,7 +24,7 @@ const STALE_US = 120_000_000;
 /** Simulated time to match one pod against a budget and find its controller. */
 const US_PER_POD = 10;
 /** Built-in kinds that have a scale subresource. */
-const SCALED = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet']);
+const SCALABLE_KINDS = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet']);
 
 export type Progress =
   | { readonly step: 'status'; readonly recheckUs: number | undefined }
@@ -104,7 +104,7 @@ function podsOf(budget: PodDisruptionBudget, scope: Scope): readonly Pod[] {
 
 /** Reads the scale of owners that are not cached. Any kind with a scale subresource can be an owner. */
 function begin(budget: PodDisruptionBudget, scope: Scope): Round<Progress> {
-  const owners = ownersToAsk(budget, podsOf(budget, scope), scope);
+  const owners = uncachedOwners(budget, podsOf(budget, scope), scope);
   const writes = owners.flatMap((owner): readonly Write[] => {
     const resource = ownerResource(owner, scope);
     return resource
@@ -143,14 +143,14 @@ function hasScale(owner: OwnerReference, scope: Scope): boolean {
   const resource = ownerResource(owner, scope);
   if (!resource) return false;
   const { group, version, resource: plural } = resource.gvr;
-  if (byResource(group, version, plural)) return SCALED.has(owner.kind);
+  if (byResource(group, version, plural)) return SCALABLE_KINDS.has(owner.kind);
   const definition = scope.informer(DEFINITIONS).get(`${plural}.${group}`) as CustomResourceDefinition | undefined;
   return definition?.spec.versions.some(({ name, subresources }) => name === version && subresources?.scale !== undefined) ?? false;
 }
 
 function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<Progress> {
   const pods = podsOf(budget, scope);
-  const expected = expectedOf(budget, pods, scope, scales);
+  const expected = expectedCounts(budget, pods, scope, scales);
   const events: EventDraft[] = [];
   if (pods.length === 0) events.push({ about: budget, type: 'Normal', reason: 'NoPods', message: 'No matching pods found' });
   if (expected.problem !== undefined) {
@@ -168,7 +168,7 @@ function sync(budget: PodDisruptionBudget, scope: Scope, scales: Scales): Round<
       'which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
     events.push({ about: budget, type: 'Warning', reason: 'UnmanagedPods', message });
   }
-  const disrupted = disruptedOf(budget, pods, scope.unixUs);
+  const disrupted = disruptedPodsOf(budget, pods, scope.unixUs);
   const { namespace } = budget.metadata;
   for (const about of disrupted.overdue)
     events.push({

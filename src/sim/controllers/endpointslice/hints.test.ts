@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Endpoint, EndpointSlice, Node, Service } from '../../api/generated/types.ts';
 import { Informer } from '../../client/informer.ts';
 import { NO_HINTS, isOverloaded, sharesOf, withHints } from './hints.ts';
-import type { Hinted, ServiceHints } from './hints.ts';
+import type { HintResult, ServiceHints } from './hints.ts';
 
 interface NodeSpec {
   readonly zone?: string;
@@ -50,7 +50,7 @@ const zonesOf = (slices: readonly EndpointSlice[]): readonly string[] =>
   slices.map(({ endpoints = [] }) => endpoints.map(({ hints }) => hints?.forZones?.map(({ name }) => name).join('+') ?? '-').join(' '));
 
 describe('hints of spec.trafficDistribution', () => {
-  const given = (trafficDistribution: 'PreferClose' | 'PreferSameNode' | 'PreferSameZone', endpoints: readonly Endpoint[]): Hinted =>
+  const given = (trafficDistribution: 'PreferClose' | 'PreferSameNode' | 'PreferSameZone', endpoints: readonly Endpoint[]): HintResult =>
     withHints(
       service(undefined, { trafficDistribution }),
       'IPv4',
@@ -89,7 +89,7 @@ describe('hints of topology-mode Auto', () => {
     { zone: 'zb', cpu: '4' },
     { zone: 'zc', cpu: '4' },
   ];
-  const auto = (endpoints: readonly Endpoint[], specs: readonly NodeSpec[], before: ServiceHints = NO_HINTS): Hinted =>
+  const auto = (endpoints: readonly Endpoint[], specs: readonly NodeSpec[], before: ServiceHints = NO_HINTS): HintResult =>
     withHints(service('Auto'), 'IPv4', { create: [slice('s', endpoints)], update: [], unchanged: [] }, before, nodes(specs));
 
   it.each<readonly [string, readonly NodeSpec[], readonly string[], string]>([

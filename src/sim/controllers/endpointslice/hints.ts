@@ -31,12 +31,12 @@ export interface HintEvent {
 }
 
 /** The slices of one address type to create, update or leave unchanged. */
-export interface Draft {
+export interface SliceChanges {
   readonly create: Slices;
   readonly update: Slices;
   readonly unchanged: Slices;
 }
-export interface Hinted {
+export interface HintResult {
   readonly create: Slices;
   readonly update: Slices;
   readonly events: readonly HintEvent[];
@@ -44,13 +44,13 @@ export interface Hinted {
 }
 
 /** Sets or removes hints on the slices being written, and also updates otherwise unchanged slices whose hints are wrong. */
-export function withHints(service: Service, family: string, draft: Draft, before: ServiceHints, nodes: Informer): Hinted {
+export function withHints(service: Service, family: string, draft: SliceChanges, before: ServiceHints, nodes: Informer): HintResult {
   if (isAuto(service)) return byTopology(family, draft, before, sharesOf(nodes));
   const events: readonly HintEvent[] = before.populated
     ? [{ type: 'Warning', reason: DISABLED, message: `Topology Aware Hints has been disabled, addressType: ${family}` }]
     : [];
   const { trafficDistribution } = service.spec ?? {};
-  return { ...rehinted(draft, (endpoint) => distributed(endpoint, trafficDistribution)), events, hints: forgotten(before, family) };
+  return { ...applyHints(draft, (endpoint) => distributionHints(endpoint, trafficDistribution)), events, hints: forgotten(before, family) };
 }
 
 function isAuto({ metadata: { annotations } }: Service): boolean {
@@ -75,12 +75,12 @@ function forgotten({ families }: ServiceHints, family: string): ServiceHints {
 
 type HintOf = (endpoint: Endpoint) => EndpointHints | undefined;
 
-function rehinted({ create, update, unchanged }: Draft, hintOf: HintOf): Pick<Hinted, 'create' | 'update'> {
-  const set = (slice: EndpointSlice): EndpointSlice => hinted(slice, hintOf);
+function applyHints({ create, update, unchanged }: SliceChanges, hintOf: HintOf): Pick<HintResult, 'create' | 'update'> {
+  const set = (slice: EndpointSlice): EndpointSlice => withSliceHints(slice, hintOf);
   return { create: create.map(set), update: [...update.map(set), ...unchanged.map(set).filter((slice, at) => slice !== unchanged[at])] };
 }
 
-function hinted(slice: EndpointSlice, hintOf: HintOf): EndpointSlice {
+function withSliceHints(slice: EndpointSlice, hintOf: HintOf): EndpointSlice {
   const endpoints = endpointsOf(slice);
   if (endpoints.every((endpoint) => sameHints(endpoint.hints, hintOf(endpoint)))) return slice;
   return { ...slice, endpoints: endpoints.map((endpoint) => withHint(endpoint, hintOf(endpoint))) };
@@ -101,7 +101,7 @@ function sameHints(a: EndpointHints | undefined, b: EndpointHints | undefined): 
 const DISTRIBUTIONS = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
 /** An endpoint that is not ready is left as it is. */
-function distributed(endpoint: Endpoint, distribution: string | undefined): EndpointHints | undefined {
+function distributionHints(endpoint: Endpoint, distribution: string | undefined): EndpointHints | undefined {
   if (distribution === undefined || !DISTRIBUTIONS.has(distribution)) return undefined;
   const { zone, nodeName, hints } = endpoint;
   if (!isReady(endpoint)) return hints;
@@ -164,21 +164,21 @@ function allocate(endpoints: number, shares: Zones | undefined): Allocations | s
   return new Map(least.map(({ zone, exact, minimum }) => [zone, { minimum, maximum: minimum + spare, desired: Math.max(exact, minimum) }]));
 }
 
-function byTopology(family: string, draft: Draft, before: ServiceHints, shares: Zones | undefined): Hinted {
+function byTopology(family: string, draft: SliceChanges, before: ServiceHints, shares: Zones | undefined): HintResult {
   const ready = [...draft.create, ...draft.update, ...draft.unchanged].reduce(
     (sum, slice) => sum + endpointsOf(slice).filter(isReady).length,
     0,
   );
   const allocations = allocate(ready, shares);
-  if (typeof allocations === 'string') return without(family, draft, before, allocations);
+  if (typeof allocations === 'string') return disableHints(family, draft, before, allocations);
   const { again, given } = keepHints(draft.unchanged, allocations);
   const fresh = [...draft.create, ...draft.update];
   const written = [...fresh, ...again];
   if (written.some((slice) => endpointsOf(slice).some((endpoint) => isReady(endpoint) && endpoint.zone === undefined))) {
-    return without(family, draft, before, 'One or more endpoints do not have a zone specified');
+    return disableHints(family, draft, before, 'One or more endpoints do not have a zone specified');
   }
   const next = distribute(written, fresh.length, given, allocations);
-  if (given.size === 0) return without(family, draft, before, 'No hints allocated for zones');
+  if (given.size === 0) return disableHints(family, draft, before, 'No hints allocated for zones');
   const events: readonly HintEvent[] = before.populated
     ? []
     : [{ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message: `Topology Aware Hints has been enabled, addressType: ${family}` }];
@@ -190,9 +190,9 @@ function byTopology(family: string, draft: Draft, before: ServiceHints, shares: 
   };
 }
 
-function without(family: string, draft: Draft, before: ServiceHints, why: string): Hinted {
+function disableHints(family: string, draft: SliceChanges, before: ServiceHints, why: string): HintResult {
   const event: HintEvent = { type: 'Warning', reason: DISABLED, message: `${why}, addressType: ${family}` };
-  return { ...rehinted(draft, () => undefined), events: [event], hints: forgotten(before, family) };
+  return { ...applyHints(draft, () => undefined), events: [event], hints: forgotten(before, family) };
 }
 
 /** Returns the slices whose hints must be rewritten (`again`), and the per-zone endpoint counts of the others (`given`). */
@@ -225,20 +225,20 @@ function hintsByZone(slice: EndpointSlice, given: Zones, allocations: Allocation
 function distribute(written: Slices, fresh: number, given: Map<string, number>, allocations: Allocations): EndpointSlice[] {
   const count = (zone: string, by: number): Map<string, number> => given.set(zone, (given.get(zone) ?? 0) + by);
   for (const slice of written) for (const endpoint of endpointsOf(slice)) if (isReady(endpoint)) count(endpoint.zone ?? '', 1);
-  const { giving, receiving } = surplus(given, allocations);
+  const { giving, receiving } = zoneImbalance(given, allocations);
   return written
     .map((slice, at) =>
-      hinted(slice, (endpoint) => {
+      withSliceHints(slice, (endpoint) => {
         // An unready endpoint keeps its hints, except in newly created slices.
         if (!isReady(endpoint)) return at < fresh ? undefined : endpoint.hints;
         const { zone = '' } = endpoint;
         return { forZones: [{ name: zone }] };
       }),
     )
-    .map((slice) => moved(slice, giving, receiving, count));
+    .map((slice) => redistribute(slice, giving, receiving, count));
 }
 
-function moved(
+function redistribute(
   slice: EndpointSlice,
   giving: Map<string, number>,
   receiving: Map<string, number>,
@@ -264,7 +264,7 @@ function moved(
 }
 
 /** Returns how many whole endpoints each zone must give or receive, matching the largest differences first. */
-function surplus(
+function zoneImbalance(
   given: Zones,
   allocations: Allocations,
 ): { readonly giving: Map<string, number>; readonly receiving: Map<string, number> } {
@@ -272,8 +272,8 @@ function surplus(
   const giving = new Map<string, number>();
   const receiving = new Map<string, number>();
   for (;;) {
-    const from = most(differences, 1);
-    const to = most(differences, -1);
+    const from = largestDifference(differences, 1);
+    const to = largestDifference(differences, -1);
     if (!from || !to || (from.amount < 1 && to.amount < 1) || from.amount < 0.5 || to.amount < 0.5) return { giving, receiving };
     giving.set(from.zone, (giving.get(from.zone) ?? 0) + 1);
     receiving.set(to.zone, (receiving.get(to.zone) ?? 0) + 1);
@@ -282,7 +282,7 @@ function surplus(
   }
 }
 
-function most(differences: Zones, direction: 1 | -1): { readonly zone: string; readonly amount: number } | undefined {
+function largestDifference(differences: Zones, direction: 1 | -1): { readonly zone: string; readonly amount: number } | undefined {
   let found: { readonly zone: string; readonly amount: number } | undefined;
   for (const [zone, difference] of differences)
     if (difference * direction > (found?.amount ?? 0)) found = { zone, amount: difference * direction };

@@ -13,8 +13,8 @@ import type { ServiceHints } from './hints.ts';
 import { selects, servicesOfPodChange } from './membership.ts';
 import { MANAGED_BY, MANAGER, reconcileSlices } from './slices.ts';
 import type { Changes } from './slices.ts';
-import { DELETED, forgetSlice, isForeign, isStale } from './tracker.ts';
-import type { Tracked } from './tracker.ts';
+import { DELETED, forgetSlice, isChangedExternally, isStale } from './tracker.ts';
+import type { SliceGenerations } from './tracker.ts';
 import { effortUs, triggerTime, withTriggerTime } from './trigger-time.ts';
 import type { TriggerState } from './trigger-time.ts';
 
@@ -27,7 +27,7 @@ const RETRY_MAX_US = 1_000_000_000;
 const RETRIES = 15;
 
 export interface State {
-  readonly tracked: Map<string, Tracked>;
+  readonly tracked: Map<string, SliceGenerations>;
   readonly triggers: Map<string, TriggerState>;
   readonly failures: Map<string, number>;
   /** Services with slice writes in flight. Watch events that arrive before the responses are not treated as external changes. */
@@ -84,7 +84,7 @@ function serviceOf({ metadata: { namespace, labels } }: EndpointSlice): string {
   return keyFor(namespace, labels?.[SERVICE_NAME] ?? '');
 }
 
-function isMine({ metadata }: EndpointSlice): boolean {
+function isManagedSlice({ metadata }: EndpointSlice): boolean {
   return metadata.labels?.[MANAGED_BY] === MANAGER;
 }
 
@@ -97,12 +97,13 @@ function onSlice(
 ): void {
   const key = serviceOf(slice);
   if (type === 'deleted') {
-    if (isMine(slice) && forgetSlice(state.tracked, key, slice)) enqueue(key);
+    if (isManagedSlice(slice) && forgetSlice(state.tracked, key, slice)) enqueue(key);
     return;
   }
-  const changedHands = old !== undefined && type === 'updated' && (isMine(old) !== isMine(slice) || serviceOf(old) !== key);
+  const changedHands = old !== undefined && type === 'updated' && (isManagedSlice(old) !== isManagedSlice(slice) || serviceOf(old) !== key);
   if (changedHands && serviceOf(old) !== key) enqueue(serviceOf(old));
-  if (changedHands || (isMine(slice) && !state.writing.has(key) && isForeign(state.tracked.get(key), slice))) enqueue(key);
+  if (changedHands || (isManagedSlice(slice) && !state.writing.has(key) && isChangedExternally(state.tracked.get(key), slice)))
+    enqueue(key);
 }
 
 /** When a node's zone or readiness changes, enqueues the Services whose hints have become overloaded. */
@@ -126,7 +127,7 @@ function sync(key: string, state: State, scope: Scope): Round<Progress> {
   if (service.spec?.type === 'ExternalName' || service.spec?.selector === undefined) return END;
   const { namespace = '' } = service.metadata;
   const slices = [...scope.informer('endpointslices').byIndex('service', key)] as EndpointSlice[];
-  const existing = slices.filter((slice) => isMine(slice) && slice.metadata.deletionTimestamp === undefined);
+  const existing = slices.filter((slice) => isManagedSlice(slice) && slice.metadata.deletionTimestamp === undefined);
   if (isStale(state.tracked.get(key), existing)) return retry(key, state);
   const pods: Pod[] = [];
   for (const pod of scope.informer('pods').byIndex('namespace', namespace))
@@ -146,13 +147,13 @@ function sync(key: string, state: State, scope: Scope): Round<Progress> {
   else state.hints.set(key, changes.hints);
   const writes = writesOf(service, changes, trigger.time);
   const progress: Progress = { service, problems: changes.problems, events: changes.events.map((event) => ({ about: service, ...event })) };
-  if (writes.length === 0) return conclude(key, progress, undefined, state);
+  if (writes.length === 0) return finishSync(key, progress, undefined, state);
   state.writing.add(key);
   return { writes, progress, explanation: explain(key, pods.length, existing, changes) };
 }
 
 function writesOf(service: Service, { create, update, remove }: Changes, time: string | undefined): readonly Write[] {
-  const stamped = (slice: EndpointSlice): EndpointSlice => ({
+  const stampTriggerTime = (slice: EndpointSlice): EndpointSlice => ({
     ...slice,
     metadata: { ...slice.metadata, annotations: withTriggerTime(slice.metadata.annotations, time) },
   });
@@ -160,8 +161,8 @@ function writesOf(service: Service, { create, update, remove }: Changes, time: s
   // Create no slices for a Service being deleted: the garbage collector is removing them.
   const created = service.metadata.deletionTimestamp === undefined ? create : [];
   return [
-    ...created.map((slice) => write('createSlice', createRequest(ENDPOINT_SLICES, stamped(slice), namespace))),
-    ...update.map((slice) => write('updateSlice', updateRequest(ENDPOINT_SLICES, stamped(slice)))),
+    ...created.map((slice) => write('createSlice', createRequest(ENDPOINT_SLICES, stampTriggerTime(slice), namespace))),
+    ...update.map((slice) => write('updateSlice', updateRequest(ENDPOINT_SLICES, stampTriggerTime(slice)))),
     ...remove.map((slice) => write('deleteSlice', deleteRequest(ENDPOINT_SLICES, namespace, slice.metadata.name ?? ''))),
   ];
 }
@@ -195,7 +196,7 @@ function onWritten(key: string, progress: Progress, results: readonly WriteResul
   tracked.delete('');
   state.tracked.set(key, tracked);
   state.writing.delete(key);
-  return conclude(key, progress, failed, state);
+  return finishSync(key, progress, failed, state);
 }
 
 /** A DELETE is answered with the object or, once it is gone, with a Status that names its uid. */
@@ -209,7 +210,7 @@ function problemOf(purpose: string, name: string, { metadata }: Service, result:
   return `failed to ${verb} EndpointSlice for Service ${metadata.namespace}/${metadata.name}: ${errorText(result)}`;
 }
 
-function conclude(key: string, { service, problems, events }: Progress, failed: string | undefined, state: State): Round<Progress> {
+function finishSync(key: string, { service, problems, events }: Progress, failed: string | undefined, state: State): Round<Progress> {
   const errors = failed === undefined ? problems : [...problems, failed];
   if (errors.length === 0) {
     state.failures.delete(key);

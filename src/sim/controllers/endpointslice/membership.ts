@@ -6,8 +6,8 @@ import type { Labels } from '../../api/selectors.ts';
 import type { Change, Informer } from '../../client/informer.ts';
 import { isReady } from '../pods.ts';
 
-type Wanted = readonly (readonly [key: string, value: string])[];
-const selectors = new WeakMap<Service, Wanted>();
+type SelectorPairs = readonly (readonly [key: string, value: string])[];
+const selectors = new WeakMap<Service, SelectorPairs>();
 
 /** Whether the Service has a selector that matches the labels. Kept to a plain comparison because it runs for every pod in a namespace. */
 export function selects(service: Service, labels: Labels | undefined): boolean {

@@ -58,7 +58,7 @@ export interface PortSet {
 }
 
 const NONE: PortSet = { ports: [], key: '[]' };
-const ofService = new WeakMap<Service, PortSet>();
+const portSetCache = new WeakMap<Service, PortSet>();
 
 export function portSet(ports: readonly DiscoveryEndpointPort[]): PortSet {
   const ordered = orderSlicePorts(ports);
@@ -72,7 +72,7 @@ export function portSet(ports: readonly DiscoveryEndpointPort[]): PortSet {
 export function servicePorts(service: Service, pod: Pod): PortSet {
   const { ports = [] } = service.spec ?? {};
   if (ports.length === 0) return NONE;
-  const known = ofService.get(service);
+  const known = portSetCache.get(service);
   if (known) return known;
   const found: DiscoveryEndpointPort[] = [];
   for (const entry of ports) {
@@ -86,6 +86,6 @@ export function servicePorts(service: Service, pod: Pod): PortSet {
       });
   }
   const set = portSet(found);
-  if (ports.every(({ targetPort }) => typeof targetPort === 'number')) ofService.set(service, set);
+  if (ports.every(({ targetPort }) => typeof targetPort === 'number')) portSetCache.set(service, set);
   return set;
 }

@@ -16,7 +16,7 @@ export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 export const MANAGER = 'endpointslice-controller.k8s.io';
 const HEADLESS = 'service.kubernetes.io/headless';
 const ZONE = 'topology.kubernetes.io/zone';
-const RESERVED = new Set([SERVICE_NAME, MANAGED_BY, HEADLESS]);
+const RESERVED_LABELS = new Set([SERVICE_NAME, MANAGED_BY, HEADLESS]);
 
 type AddressType = 'IPv4' | 'IPv6';
 
@@ -30,7 +30,7 @@ export interface Changes {
   readonly hints: ServiceHints;
 }
 
-export interface Input {
+export interface ReconcileInput {
   readonly service: Service;
   readonly pods: readonly Pod[];
   readonly existing: readonly EndpointSlice[];
@@ -40,7 +40,7 @@ export interface Input {
   readonly hints: ServiceHints;
 }
 
-export function reconcileSlices(input: Input): Changes {
+export function reconcileSlices(input: ReconcileInput): Changes {
   const { service, existing } = input;
   const families = addressTypes(service);
   let { hints } = input;
@@ -73,12 +73,12 @@ function addressTypes({ spec = {} }: Service): readonly AddressType[] {
 }
 
 /** The desired endpoints for one set of ports. */
-interface Wanted {
+interface DesiredEndpoints {
   readonly ports: PortSet;
   readonly endpoints: Map<string, Endpoint>;
 }
 
-function reconcileFamily(input: Input, family: AddressType, existing: readonly EndpointSlice[]): Changes {
+function reconcileFamily(input: ReconcileInput, family: AddressType, existing: readonly EndpointSlice[]): Changes {
   const { service } = input;
   const owned = existing.filter((slice) =>
     slice.metadata.ownerReferences?.some(
@@ -87,7 +87,7 @@ function reconcileFamily(input: Input, family: AddressType, existing: readonly E
   );
   const remove = existing.filter((slice) => !owned.includes(slice));
   const problems: string[] = [];
-  const wanted = wantedEndpoints(input, family, problems);
+  const wanted = desiredEndpoints(input, family, problems);
   const byPorts = new Map<string, EndpointSlice[]>();
   for (const slice of owned) {
     const { key } = portSet(slice.ports ?? []);
@@ -111,7 +111,7 @@ function reconcileFamily(input: Input, family: AddressType, existing: readonly E
 }
 
 /** A Service without endpoints keeps one placeholder slice, empty and without ports. */
-function keepPlaceholder({ service }: Input, family: AddressType, create: EndpointSlice[], remove: EndpointSlice[]): void {
+function keepPlaceholder({ service }: ReconcileInput, family: AddressType, create: EndpointSlice[], remove: EndpointSlice[]): void {
   const placeholder = newSlice(service, family, []);
   const [only] = remove;
   const same =
@@ -127,8 +127,12 @@ function keepPlaceholder({ service }: Input, family: AddressType, create: Endpoi
 
 // ---- desired endpoints ----
 
-function wantedEndpoints({ service, pods, nodes }: Input, family: AddressType, problems: string[]): Map<string, Wanted> {
-  const wanted = new Map<string, Wanted>();
+function desiredEndpoints(
+  { service, pods, nodes }: ReconcileInput,
+  family: AddressType,
+  problems: string[],
+): Map<string, DesiredEndpoints> {
+  const wanted = new Map<string, DesiredEndpoints>();
   const publish = service.spec?.publishNotReadyAddresses === true;
   for (const pod of pods) {
     if (isTerminal(pod) || (pod.status?.podIPs ?? []).length === 0) continue;
@@ -149,14 +153,14 @@ function wantedEndpoints({ service, pods, nodes }: Input, family: AddressType, p
   return wanted;
 }
 
-interface Known {
+interface CachedEndpoint {
   readonly zone: string;
   readonly publish: boolean;
   readonly family: AddressType;
   readonly service: string;
   readonly endpoint: Endpoint;
 }
-const knownEndpoints = new WeakMap<Pod, Known>();
+const knownEndpoints = new WeakMap<Pod, CachedEndpoint>();
 
 /** Memoized by pod object, because few pods of a large Service change between syncs. */
 function endpointOf(pod: Pod, zone: string, service: Service, publish: boolean, family: AddressType): Endpoint {
@@ -215,17 +219,17 @@ interface Drafts {
 }
 
 function reconcilePorts(
-  { service, limit }: Input,
+  { service, limit }: ReconcileInput,
   family: AddressType,
   existing: readonly EndpointSlice[],
-  { ports, endpoints }: Wanted,
+  { ports, endpoints }: DesiredEndpoints,
 ): Drafts {
   const left = new Map(endpoints);
   const changed: EndpointSlice[] = [];
   let unchanged: EndpointSlice[] = [];
   const remove: EndpointSlice[] = [];
   for (const slice of existing) {
-    const next = keepWanted(slice, service, left);
+    const next = pruneSlice(slice, service, left);
     if (next === slice) unchanged.push(slice);
     else if ((next.endpoints ?? []).length === 0 && (slice.endpoints ?? []).length > 0) remove.push(slice);
     else changed.push(next);
@@ -246,7 +250,7 @@ function reconcilePorts(
 }
 
 /** Removes unwanted endpoints from a slice and updates changed ones. Returns the same slice if nothing changes. */
-function keepWanted(slice: EndpointSlice, service: Service, left: Map<string, Endpoint>): EndpointSlice {
+function pruneSlice(slice: EndpointSlice, service: Service, left: Map<string, Endpoint>): EndpointSlice {
   const endpoints: Endpoint[] = [];
   let changed = false;
   for (const endpoint of slice.endpoints ?? []) {
@@ -262,7 +266,7 @@ function keepWanted(slice: EndpointSlice, service: Service, left: Map<string, En
     endpoints.push(same ? endpoint : wanted);
   }
   const labels = sliceLabels(service);
-  const relabelled = !sameLabels(unreserved(slice.metadata.labels), unreserved(labels));
+  const relabelled = !sameLabels(withoutReservedLabels(slice.metadata.labels), withoutReservedLabels(labels));
   if (!changed && !relabelled) return slice;
   return { ...slice, endpoints: changed ? endpoints : slice.endpoints, metadata: { ...slice.metadata, labels } };
 }
@@ -309,15 +313,15 @@ function sliceLabels({ metadata, spec = {} }: Service): Labels {
   const { clusterIP = '' } = spec;
   const headless = clusterIP === '' || clusterIP === 'None';
   return {
-    ...unreserved(metadata.labels),
+    ...withoutReservedLabels(metadata.labels),
     ...(headless ? { [HEADLESS]: '' } : {}),
     [SERVICE_NAME]: metadata.name ?? '',
     [MANAGED_BY]: MANAGER,
   };
 }
 
-function unreserved(labels: Labels = {}): Labels {
-  return Object.fromEntries(Object.entries(labels).filter(([key]) => !RESERVED.has(key)));
+function withoutReservedLabels(labels: Labels = {}): Labels {
+  return Object.fromEntries(Object.entries(labels).filter(([key]) => !RESERVED_LABELS.has(key)));
 }
 
 /** Replaces each pair of a delete and a create with an update of the old slice. */

@@ -2,12 +2,12 @@
 import type { EndpointSlice } from '../../api/generated/types.ts';
 
 /** Slice uid → generation written, or DELETED. Immutable per service. */
-export type Tracked = ReadonlyMap<string, number>;
+export type SliceGenerations = ReadonlyMap<string, number>;
 
 export const DELETED = -1;
 
 /** Whether the cache is stale: a slice is older than the one written, should be deleted, or has not appeared yet. */
-export function isStale(tracked: Tracked | undefined, slices: readonly EndpointSlice[]): boolean {
+export function isStale(tracked: SliceGenerations | undefined, slices: readonly EndpointSlice[]): boolean {
   if (!tracked) return false;
   const seen = new Set<string>();
   for (const {
@@ -22,13 +22,16 @@ export function isStale(tracked: Tracked | undefined, slices: readonly EndpointS
 }
 
 /** Whether a slice was created or changed by another client. */
-export function isForeign(tracked: Tracked | undefined, { metadata: { uid = '', generation = 0 } }: EndpointSlice): boolean {
+export function isChangedExternally(
+  tracked: SliceGenerations | undefined,
+  { metadata: { uid = '', generation = 0 } }: EndpointSlice,
+): boolean {
   const written = tracked?.get(uid);
   return written === undefined || generation > written;
 }
 
 /** Stops tracking a deleted slice. Returns true if another client deleted it. */
-export function forgetSlice(tracked: Map<string, Tracked>, service: string, { metadata: { uid = '' } }: EndpointSlice): boolean {
+export function forgetSlice(tracked: Map<string, SliceGenerations>, service: string, { metadata: { uid = '' } }: EndpointSlice): boolean {
   const ofService = tracked.get(service);
   const written = ofService?.get(uid);
   if (!ofService || written === undefined) return false;

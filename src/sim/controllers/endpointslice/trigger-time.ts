@@ -30,7 +30,7 @@ export function triggerTime(
 ): { readonly state: TriggerState; readonly time: string | undefined } {
   const times = new Map<string, string>();
   let earliest: string | undefined;
-  const consider = (time: string): void => {
+  const keepEarliest = (time: string): void => {
     if (earliest === undefined || laterThan(earliest, time)) earliest = time;
   };
   for (const pod of pods) {
@@ -39,10 +39,10 @@ export function triggerTime(
     if (time === undefined) continue;
     times.set(name, time);
     const known = before?.pods.get(name);
-    if (known !== time && (known === undefined || laterThan(time, known))) consider(time);
+    if (known !== time && (known === undefined || laterThan(time, known))) keepEarliest(time);
   }
   const created = service.metadata.creationTimestamp ?? '';
-  if (created !== '' && (before === undefined || laterThan(created, before.service))) consider(created);
+  if (created !== '' && (before === undefined || laterThan(created, before.service))) keepEarliest(created);
   return { state: { service: created, pods: times }, time: before ? earliest : created || undefined };
 }
 

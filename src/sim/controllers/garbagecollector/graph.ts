@@ -44,7 +44,7 @@ export interface Graph {
 }
 
 export type Queue = 'delete' | 'orphan';
-export type Add = (queue: Queue, uid: string) => void;
+export type EnqueueNode = (queue: Queue, uid: string) => void;
 
 const DELETION_FINALIZERS = [ORPHAN_FINALIZER, FOREGROUND_FINALIZER];
 const NO_OWNERS: readonly OwnerReference[] = [];
@@ -165,7 +165,7 @@ const isHeldBy = (object: ApiObject | undefined, finalizer: string): boolean =>
   object?.metadata.deletionTimestamp !== undefined && hasFinalizer(object, finalizer);
 
 /** Applies one informer change: derives the object's new node, then queues whatever the difference affects. O(owner references). */
-export function applyChange(graph: Graph, { type, object, old }: Change, add: Add): void {
+export function applyChange(graph: Graph, { type, object, old }: Change, add: EnqueueNode): void {
   const { uid = '', ownerReferences: owners = NO_OWNERS, deletionTimestamp } = object.metadata;
   const before = graph.nodes.get(uid);
   const base = before?.virtual === false ? before : firstSight(graph, object, before, add);
@@ -193,7 +193,7 @@ const unlinkedNode = (identity: Identity, virtual: boolean, deletingDependents =
 });
 
 /** The node of an object that an informer shows for the first time. Dependents that guessed its identity wrongly are queued. */
-function firstSight(graph: Graph, object: ApiObject, guess: GraphNode | undefined, add: Add): GraphNode {
+function firstSight(graph: Graph, object: ApiObject, guess: GraphNode | undefined, add: EnqueueNode): GraphNode {
   const node = unlinkedNode(identityOf(object), false, !guess && isHeldBy(object, FOREGROUND_FINALIZER));
   if (!guess || sameIdentity(guess.identity, node.identity)) return node;
   for (const { dependent, agrees } of referencesTo(graph, node.identity)) {
@@ -210,7 +210,7 @@ function sameOwners(a: readonly OwnerReference[], b: readonly OwnerReference[]):
 }
 
 /** Moves a node's edges from its previous owners to its current ones. An owner that is not known yet gets a virtual node and a check. */
-function relink(graph: Graph, node: GraphNode, previous: readonly OwnerReference[], add: Add): void {
+function relink(graph: Graph, node: GraphNode, previous: readonly OwnerReference[], add: EnqueueNode): void {
   const { uid: self, namespace } = node.identity;
   for (const { uid, blockOwnerDeletion } of previous) {
     const current = node.owners.find((reference) => reference.uid === uid);
@@ -232,7 +232,7 @@ function relink(graph: Graph, node: GraphNode, previous: readonly OwnerReference
   add('delete', self);
 }
 
-function removeNode(graph: Graph, node: GraphNode, add: Add): void {
+function removeNode(graph: Graph, node: GraphNode, add: EnqueueNode): void {
   const { uid } = node.identity;
   graph.nodes.delete(uid);
   graph.invalidOwners.delete(uid);
@@ -249,7 +249,7 @@ function removeNode(graph: Graph, node: GraphNode, add: Add): void {
  * Removes a node after the API server reports that `id` does not exist. If dependents refer to the same UID by another identity, the node
  * takes that identity instead and true is returned: the caller must requeue it with rate limiting.
  */
-export function removeAbsent(graph: Graph, id: Identity, add: Add): boolean {
+export function removeAbsent(graph: Graph, id: Identity, add: EnqueueNode): boolean {
   const node = graph.nodes.get(id.uid);
   if (!node) return false;
   const references = referencesTo(graph, id);

@@ -151,7 +151,7 @@ function onLatest(graph: Graph, key: string, node: GraphNode, results: readonly 
     if (resource.namespaced && node.identity.namespace === '') return END;
     specs.push(getRequest(resource.gvr, resource.namespaced ? node.identity.namespace : '', owner.name));
   }
-  if (asked.length === 0) return classified(graph, key, node, latest, [], owners, []);
+  if (asked.length === 0) return actOnOwners(graph, key, node, latest, [], owners, []);
   return { writes: specs.map((spec) => write('owner', spec)), progress: { step: 'owners', node, latest, asked } };
 }
 
@@ -182,10 +182,10 @@ function onOwners(
     } else if (result.body.metadata.deletionTimestamp !== undefined && hasFinalizer(result.body, FOREGROUND_FINALIZER)) waiting.push(owner);
     else solid.push(owner);
   }
-  return classified(graph, key, node, latest, solid, dangling, waiting);
+  return actOnOwners(graph, key, node, latest, solid, dangling, waiting);
 }
 
-function classified(
+function actOnOwners(
   graph: Graph,
   key: string,
   node: GraphNode,

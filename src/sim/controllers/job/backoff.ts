@@ -3,7 +3,7 @@ import { parseTime } from '../../../base/time.ts';
 import type { ContainerStatus, Pod } from '../../api/generated/types.ts';
 import { podCondition } from '../pods.ts';
 
-const FIRST_US = 10_000_000;
+const INITIAL_DELAY_US = 10_000_000;
 const LONGEST_US = 600_000_000;
 
 /** `lastFailureUs`: µs since 1970; 0 while there was none. */
@@ -27,7 +27,7 @@ export function nextRecord(before: BackoffRecord, succeeded: readonly Pod[], fai
 /** Returns the remaining backoff at `unixUs`, in µs. */
 export function remainingUs({ failures, lastFailureUs }: BackoffRecord, unixUs: number): number {
   if (failures === 0) return 0;
-  return Math.max(0, Math.min(FIRST_US * 2 ** Math.min(failures - 1, 30), LONGEST_US) - (unixUs - lastFailureUs));
+  return Math.max(0, Math.min(INITIAL_DELAY_US * 2 ** Math.min(failures - 1, 30), LONGEST_US) - (unixUs - lastFailureUs));
 }
 
 /** Returns the best estimate of when the pod finished, in Unix microseconds. */
@@ -46,11 +46,11 @@ export function finishedUs(pod: Pod): number {
 /** Returns the latest finish time among containers and sidecars, or undefined while one is running. */
 function lastFinishUs({ spec, status }: Pod): number | undefined {
   const sidecars = new Set((spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name));
-  const concerned = (statuses: readonly ContainerStatus[] = []): readonly (number | undefined)[] =>
+  const finishTimes = (statuses: readonly ContainerStatus[] = []): readonly (number | undefined)[] =>
     statuses.map(({ state }) => parseTime(state?.terminated?.finishedAt ?? ''));
-  const containers = concerned(status?.containerStatuses);
+  const containers = finishTimes(status?.containerStatuses);
   if (containers.includes(undefined)) return undefined;
-  const ends = [...containers, ...concerned(status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)))];
+  const ends = [...containers, ...finishTimes(status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)))];
   if (ends.length === 0 || ends.includes(undefined)) return undefined;
   return Math.max(...ends.filter((end) => end !== undefined));
 }

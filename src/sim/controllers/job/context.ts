@@ -6,7 +6,7 @@ import type { BackoffRecord } from './backoff.ts';
 import type { Intervals } from './indexes.ts';
 import type { JobPods } from './pod-control.ts';
 import { failuresOf, ignoredFailuresOf } from './pods.ts';
-import type { Draft, Finish } from './status.ts';
+import type { StatusDraft, FinishCondition } from './status.ts';
 import type { SyncHost } from './sync-host.ts';
 
 export interface SyncInput {
@@ -26,7 +26,7 @@ export interface SyncInput {
 export interface JobContext {
   readonly input: SyncInput;
   readonly job: Job;
-  readonly draft: Draft;
+  readonly draft: StatusDraft;
   readonly steps: Steps;
   readonly host: SyncHost;
   readonly podControl: JobPods;
@@ -46,7 +46,7 @@ export interface JobContext {
   readonly keptByIndex: ReadonlyMap<number, Pod>;
   ready: number;
   terminating: number;
-  finish: Finish | undefined;
+  finish: FinishCondition | undefined;
   requeueAfterUs: number | undefined;
 }
 
@@ -63,6 +63,6 @@ export function isSuspended(job: Job): boolean {
   return job.spec?.suspend === true;
 }
 
-export function lookAgain(context: JobContext, delayUs: number): void {
+export function requeueAfter(context: JobContext, delayUs: number): void {
   context.requeueAfterUs = Math.min(context.requeueAfterUs ?? Infinity, delayUs);
 }

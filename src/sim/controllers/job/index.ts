@@ -155,7 +155,7 @@ function onPod(change: Change, state: State, scope: Scope, enqueue: Enqueue): vo
   const pod = object as Pod;
   if (type === 'updated' && old?.metadata.resourceVersion === pod.metadata.resourceVersion) return;
   const job = ownerOf(pod, scope);
-  if (type === 'deleted' || pod.metadata.deletionTimestamp !== undefined) return onLeaving(pod, job, type === 'deleted', state, enqueue);
+  if (type === 'deleted' || pod.metadata.deletionTimestamp !== undefined) return onPodDeleted(pod, job, type === 'deleted', state, enqueue);
   const reowned = type === 'updated' && old !== undefined && controllerOf(old)?.uid !== controllerOf(pod)?.uid;
   const before = reowned && old ? ownerOf(old, scope) : undefined;
   for (const concerned of new Set([before, job])) {
@@ -169,7 +169,7 @@ function onPod(change: Change, state: State, scope: Scope, enqueue: Enqueue): vo
 }
 
 /** Handles a pod that was deleted or marked for deletion. */
-function onLeaving(pod: Pod, job: Job | undefined, final: boolean, state: State, enqueue: Enqueue): void {
+function onPodDeleted(pod: Pod, job: Job | undefined, final: boolean, state: State, enqueue: Enqueue): void {
   if (!job || isFinished(job)) return;
   state.expectations.deletionObserved(keyOf(job), keyOf(pod));
   if (final || !isTracked(pod)) releaseSeen(keyOf(job), uidOf(pod), state);

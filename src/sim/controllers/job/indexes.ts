@@ -77,7 +77,7 @@ export function withIndexes(intervals: Intervals, indexes: Iterable<number>): In
 }
 
 /** The first `count` indexes below `completions` that are not taken. */
-export function firstFree(taken: Intervals, count: number, completions: number): readonly number[] {
+export function firstFreeIndexes(taken: Intervals, count: number, completions: number): readonly number[] {
   const free: number[] = [];
   let candidate = 0;
   for (const { first, last } of [...taken, { first: completions, last: completions }]) {

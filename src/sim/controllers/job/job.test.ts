@@ -3,7 +3,7 @@ import type { Job, JobSpec, Pod } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { INFORMERS } from '../informers.ts';
 import { TestKit } from '../testing/testkit.ts';
-import { firstFree, formatIndexes, mergeIntervals, parseIndexes } from './indexes.ts';
+import { firstFreeIndexes, formatIndexes, mergeIntervals, parseIndexes } from './indexes.ts';
 import { jobController } from './index.ts';
 
 const indexers = { pods: INFORMERS.get('pods')?.indexers ?? {}, jobs: INFORMERS.get('jobs')?.indexers ?? {} };
@@ -63,7 +63,7 @@ describe('indexes', () => {
   });
 
   it('are assigned lowest free index first', () => {
-    expect(firstFree(parseIndexes('0,2-3', 9), 3, 6)).toEqual([1, 4, 5]);
+    expect(firstFreeIndexes(parseIndexes('0,2-3', 9), 3, 6)).toEqual([1, 4, 5]);
   });
 });
 

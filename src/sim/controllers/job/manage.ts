@@ -2,14 +2,14 @@
 import type { Pod } from '../../api/generated/types.ts';
 import type { SyncError } from '../steps.ts';
 import { finishedUs, remainingUs } from './backoff.ts';
-import { firstFree, indexOf, mergeIntervals, withIndexes } from './indexes.ts';
+import { firstFreeIndexes, indexOf, mergeIntervals, withIndexes } from './indexes.ts';
 import { isTerminating } from '../pods.ts';
 import { podFor, podsForRemoval, readyOf } from './pods.ts';
 import { replacesFailedOnly } from './policy.ts';
-import { allFailuresOf, isSuspended, lookAgain } from './context.ts';
+import { allFailuresOf, isSuspended, requeueAfter } from './context.ts';
 import type { JobContext } from './context.ts';
 
-const MOST_PER_SYNC = 500;
+const MAX_PODS_PER_SYNC = 500;
 /** Syncs triggered by pod changes are batched over this period. */
 export const BATCH_PERIOD_US = 1_000_000;
 
@@ -18,14 +18,14 @@ export function manageJob(context: JobContext): SyncError | undefined {
   const { job, active, draft } = context;
   draft.active = active.length;
   if (isSuspended(job)) return remove(context, podsForRemoval(job, active, active.length));
-  const wanted = wantedActive(context);
-  const surplus = podsForRemoval(job, active, Math.max(0, active.length - wanted)).slice(0, MOST_PER_SYNC);
+  const wanted = desiredActive(context);
+  const surplus = podsForRemoval(job, active, Math.max(0, active.length - wanted)).slice(0, MAX_PODS_PER_SYNC);
   if (surplus.length > 0) return remove(context, surplus);
   const missing = wanted - (replacesFailedOnly(job) ? context.terminating : 0) - active.length;
   return missing > 0 ? add(context, missing) : undefined;
 }
 
-function wantedActive({ job, active, succeeded }: JobContext): number {
+function desiredActive({ job, active, succeeded }: JobContext): number {
   const { completions, parallelism = 1 } = job.spec ?? {};
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism;
   return Math.max(0, Math.min(completions - succeeded, parallelism));
@@ -52,7 +52,7 @@ function add(context: JobContext, missing: number): SyncError | undefined {
   } = context;
   const waitUs = failedIndexes ? 0 : remainingUs(backoff, unixUs);
   if (waitUs > 0) return wait(context, waitUs);
-  const count = Math.min(missing, MOST_PER_SYNC);
+  const count = Math.min(missing, MAX_PODS_PER_SYNC);
   if (!indexed)
     return create(
       context,
@@ -74,7 +74,7 @@ function add(context: JobContext, missing: number): SyncError | undefined {
 
 /** During backoff the controller reports zero active pods, regardless of the actual count. */
 function wait(context: JobContext, delayUs: number): undefined {
-  lookAgain(context, Math.max(delayUs, BATCH_PERIOD_US));
+  requeueAfter(context, Math.max(delayUs, BATCH_PERIOD_US));
   context.draft.active = 0;
   return undefined;
 }
@@ -92,5 +92,5 @@ function indexWaitUs(failed: Pod | undefined, unixUs: number): number {
 
 function pendingIndexes({ job, active, pods, succeededIndexes, failedIndexes }: JobContext, count: number): readonly number[] {
   const busy = [...active, ...(replacesFailedOnly(job) ? pods.filter(isTerminating) : [])].map(indexOf).filter((index) => index >= 0);
-  return firstFree(mergeIntervals(withIndexes(succeededIndexes, busy), failedIndexes ?? []), count, job.spec?.completions ?? 0);
+  return firstFreeIndexes(mergeIntervals(withIndexes(succeededIndexes, busy), failedIndexes ?? []), count, job.spec?.completions ?? 0);
 }

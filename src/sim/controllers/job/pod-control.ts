@@ -52,11 +52,11 @@ export class JobPods {
   private onCreated(result: WriteResult): boolean {
     if (isSuccess(result)) {
       this.host.wrote('pods', result.body);
-      this.tell('Normal', 'SuccessfulCreate', `Created pod: ${result.body.metadata.name}`);
+      this.recordEvent('Normal', 'SuccessfulCreate', `Created pod: ${result.body.metadata.name}`);
       return true;
     }
     if (isNamespaceTerminating(result)) return true;
-    this.tell('Warning', 'FailedCreate', `Error creating: ${errorText(result)}`);
+    this.recordEvent('Warning', 'FailedCreate', `Error creating: ${errorText(result)}`);
     return false;
   }
 
@@ -92,8 +92,8 @@ export class JobPods {
       pods.map(({ metadata: { namespace = '', name = '' } }) => ({ purpose: 'deletePod', spec: deleteRequest(PODS, namespace, name) })),
     );
     results.forEach((result, index) => {
-      if (isSuccess(result)) this.tell('Normal', 'SuccessfulDelete', `Deleted pod: ${pods[index]?.metadata.name}`);
-      else if (!isNotFound(result)) this.tell('Warning', 'FailedDelete', `Error deleting: ${errorText(result)}`);
+      if (isSuccess(result)) this.recordEvent('Normal', 'SuccessfulDelete', `Deleted pod: ${pods[index]?.metadata.name}`);
+      else if (!isNotFound(result)) this.recordEvent('Warning', 'FailedDelete', `Error deleting: ${errorText(result)}`);
     });
     return results;
   }
@@ -106,7 +106,7 @@ export class JobPods {
     };
   }
 
-  private tell(type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
     this.steps.event({ about: this.job, type, reason, message });
   }
 }

@@ -4,7 +4,7 @@ import { controllerRef } from '../owners.ts';
 import { isReady } from '../pods.ts';
 import { byRemoval } from '../replicaset/ranking.ts';
 import { COMPLETION_INDEX, indexOf, isIndexed } from './indexes.ts';
-import { judgeFailure } from './policy.ts';
+import { matchFailurePolicy } from './policy.ts';
 
 /** Keeps a finished pod until it has been counted in the Job status. */
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
@@ -37,10 +37,10 @@ export function podFor(job: Job, index: number | undefined, replaced: Pod | unde
     },
     spec: { ...spec, containers: spec?.containers ?? [] },
   };
-  return index === undefined ? pod : indexed(pod, job, index, replaced);
+  return index === undefined ? pod : withCompletionIndex(pod, job, index, replaced);
 }
 
-function indexed(pod: Pod, job: Job, index: number, replaced: Pod | undefined): Pod {
+function withCompletionIndex(pod: Pod, job: Job, index: number, replaced: Pod | undefined): Pod {
   const { name = '' } = job.metadata;
   const suffix = `-${index}-`;
   const { metadata, spec } = pod;
@@ -72,7 +72,7 @@ function withIndexVariable(container: Container): Container {
 }
 
 function failureCounts(job: Job, replaced: Pod | undefined): Readonly<Record<string, string>> {
-  const counts = replaced ? judgeFailure(job, replaced).counts : false;
+  const counts = replaced ? matchFailurePolicy(job, replaced).counts : false;
   const failures = replaced ? failuresOf(replaced) + Number(counts) : 0;
   const ignored = replaced ? ignoredFailuresOf(replaced) + Number(!counts) : 0;
   return { [FAILURE_COUNT]: `${failures}`, ...(ignored > 0 && { [IGNORED_FAILURE_COUNT]: `${ignored}` }) };

@@ -3,7 +3,7 @@ import type { ContainerStatus, Job, Pod, PodFailurePolicyOnExitCodesRequirement,
 import { countIndexes, overlap, parseIndexes } from './indexes.ts';
 import type { Intervals } from './indexes.ts';
 
-export interface Verdict {
+export interface FailurePolicyResult {
   readonly action?: PodFailurePolicyRule['action'];
   /** Counts against backoffLimit. */
   readonly counts: boolean;
@@ -11,10 +11,10 @@ export interface Verdict {
   readonly failJob?: string;
 }
 
-const COUNTS: Verdict = { counts: true };
+const COUNTS: FailurePolicyResult = { counts: true };
 
 /** The first rule that matches decides; without one the failure counts. */
-export function judgeFailure(job: Job, pod: Pod): Verdict {
+export function matchFailurePolicy(job: Job, pod: Pod): FailurePolicyResult {
   const rules = job.spec?.podFailurePolicy?.rules ?? [];
   for (const [at, rule] of rules.entries()) {
     const found = match(rule, pod);
@@ -35,7 +35,7 @@ function match({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod)
     status,
   } = pod;
   if (onExitCodes) {
-    const container = terminatedBy(status?.containerStatuses, onExitCodes) ?? terminatedBy(status?.initContainerStatuses, onExitCodes);
+    const container = matchExitCodes(status?.containerStatuses, onExitCodes) ?? matchExitCodes(status?.initContainerStatuses, onExitCodes);
     return (
       container && `Container ${container.name} for pod ${namespace}/${name} failed with exit code ${container.state?.terminated?.exitCode}`
     );
@@ -46,7 +46,7 @@ function match({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod)
   return condition && `Pod ${namespace}/${name} has condition ${condition.type}`;
 }
 
-function terminatedBy(
+function matchExitCodes(
   statuses: readonly ContainerStatus[] | undefined,
   { containerName, operator, values }: PodFailurePolicyOnExitCodesRequirement,
 ): ContainerStatus | undefined {

@@ -2,10 +2,10 @@
 import { formatTime } from '../../../base/time.ts';
 import type { Job, JobCondition, JobStatus } from '../../api/generated/types.ts';
 
-export type Finish = Readonly<Record<'type' | 'reason' | 'message', string>>;
+export type FinishCondition = Readonly<Record<'type' | 'reason' | 'message', string>>;
 
 /** The mutable status during a sync. `uncounted…` holds the UIDs of finished pods that are recorded but not yet counted. */
-export interface Draft {
+export interface StatusDraft {
   active: number;
   ready: number | undefined;
   terminating: number | undefined;
@@ -20,7 +20,7 @@ export interface Draft {
   completionTime: string | undefined;
 }
 
-export function draftOf({ status = {} }: Job): Draft {
+export function draftOf({ status = {} }: Job): StatusDraft {
   return {
     active: status.active ?? 0,
     ready: status.ready,
@@ -37,7 +37,7 @@ export function draftOf({ status = {} }: Job): Draft {
   };
 }
 
-export function statusOf(draft: Draft): JobStatus {
+export function statusOf(draft: StatusDraft): JobStatus {
   const {
     active,
     ready,
@@ -71,7 +71,7 @@ export function statusOf(draft: Draft): JobStatus {
 }
 
 /** Moves uncounted pods whose finalizer is gone (not in `tracked`) into the counters. Returns true if there were any. */
-export function countReleased(draft: Draft, tracked: ReadonlySet<string>): boolean {
+export function countReleased(draft: StatusDraft, tracked: ReadonlySet<string>): boolean {
   const succeeded = draft.uncountedSucceeded.filter((uid) => tracked.has(uid));
   const failed = draft.uncountedFailed.filter((uid) => tracked.has(uid));
   const released = draft.uncountedSucceeded.length - succeeded.length + draft.uncountedFailed.length - failed.length;
@@ -91,7 +91,7 @@ export function isFinished(job: Job): boolean {
   return conditionOf(job.status?.conditions, 'Complete') !== undefined || conditionOf(job.status?.conditions, 'Failed') !== undefined;
 }
 
-export function withCondition(conditions: readonly JobCondition[], finish: Finish, unixUs: number): readonly JobCondition[] {
+export function withCondition(conditions: readonly JobCondition[], finish: FinishCondition, unixUs: number): readonly JobCondition[] {
   const now = formatTime(unixUs);
   return [
     ...conditions,
@@ -103,7 +103,7 @@ export function withCondition(conditions: readonly JobCondition[], finish: Finis
 export function changedCondition(
   conditions: readonly JobCondition[],
   status: 'True' | 'False',
-  finish: Finish,
+  finish: FinishCondition,
   unixUs: number,
 ): readonly JobCondition[] | undefined {
   const at = conditions.findIndex(({ type }) => type === finish.type);

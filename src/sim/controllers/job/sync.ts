@@ -10,7 +10,7 @@ import type { PlanExplanation } from '../controller.ts';
 import { isActive, isTerminating } from '../pods.ts';
 import type { Action, Outcome, Steps, SyncError } from '../steps.ts';
 import { finishedUs, nextRecord } from './backoff.ts';
-import { isSuspended, lookAgain, allFailuresOf, uidOf } from './context.ts';
+import { isSuspended, requeueAfter, allFailuresOf, uidOf } from './context.ts';
 import type { JobContext, SyncInput } from './context.ts';
 import type { SyncHost } from './sync-host.ts';
 import { countIndexes, hasIndex, indexOf, isIndexed, parseIndexes, validIndexOf, withIndexes } from './indexes.ts';
@@ -18,16 +18,16 @@ import type { Intervals } from './indexes.ts';
 import { manageJob } from './manage.ts';
 import { JobPods } from './pod-control.ts';
 import { TRACKING_FINALIZER, failuresOf, isTracked, readyOf } from './pods.ts';
-import { isFailed, judgeFailure, matchedSuccessRule } from './policy.ts';
+import { isFailed, matchFailurePolicy, matchedSuccessRule } from './policy.ts';
 import { changedCondition, conditionOf, draftOf } from './status.ts';
-import type { Draft, Finish } from './status.ts';
+import type { StatusDraft, FinishCondition } from './status.ts';
 import { track } from './tracking.ts';
 
 export function syncJob(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
-  const context = examine(input, steps, host);
+  const context = buildContext(input, steps, host);
   const { job, draft } = context;
   const startUs = begin(job, draft, input.unixUs);
-  context.finish = earlierFinish(context) ?? failureOf(context, startUs) ?? indexFailureOf(context) ?? successByPolicy(context);
+  context.finish = existingFinishCondition(context) ?? failureOf(context, startUs) ?? indexFailureOf(context) ?? successByPolicy(context);
   let failure: SyncError | undefined;
   const before = { active: draft.active, ready: draft.ready, terminating: draft.terminating };
   let flush = false;
@@ -48,9 +48,9 @@ export function syncJob(input: SyncInput, steps: Steps, host: SyncHost): Outcome
   return context.requeueAfterUs === undefined ? {} : { requeueAfterUs: context.requeueAfterUs };
 }
 
-function examine(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
+function buildContext(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
   const { job } = input;
-  const pods = ownPods(input, steps, host);
+  const pods = claimPods(input, steps, host);
   const active = pods.filter(isActive);
   const draft = draftOf(job);
   const indexed = isIndexed(job);
@@ -59,13 +59,13 @@ function examine(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
   const failed = fresh.filter((pod) => isFailed(pod, job) && !draft.uncountedFailed.includes(uidOf(pod)));
   const earlierIndexes = indexed ? parseIndexes(draft.completedIndexes, job.spec?.completions ?? 0) : [];
   const succeededIndexes = indexed
-    ? withIndexes(earlierIndexes, tracked(pods, job, (pod) => pod.status?.phase === 'Succeeded').map(indexOf))
+    ? withIndexes(earlierIndexes, trackedPods(pods, job, (pod) => pod.status?.phase === 'Succeeded').map(indexOf))
     : [];
   const perIndex = indexed && job.spec?.backoffLimitPerIndex !== undefined;
   const failedIndexes = perIndex
     ? withIndexes(
         parseIndexes(draft.failedIndexes ?? '', job.spec?.completions ?? 0),
-        tracked(pods, job, (pod) => failsIndex(job, pod)).map(indexOf),
+        trackedPods(pods, job, (pod) => failsIndex(job, pod)).map(indexOf),
       )
     : undefined;
   return {
@@ -80,7 +80,7 @@ function examine(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
     indexed,
     backoff: nextRecord(input.backoff, succeeded, failed),
     succeeded: indexed ? countIndexes(succeededIndexes) : draft.succeeded + succeeded.length + draft.uncountedSucceeded.length,
-    failed: draft.failed + failed.filter((pod) => judgeFailure(job, pod).counts).length + draft.uncountedFailed.length,
+    failed: draft.failed + failed.filter((pod) => matchFailurePolicy(job, pod).counts).length + draft.uncountedFailed.length,
     earlierIndexes,
     succeededIndexes,
     failedIndexes,
@@ -93,7 +93,7 @@ function examine(input: SyncInput, steps: Steps, host: SyncHost): JobContext {
 }
 
 /** Returns the Job's pods. A newly adopted pod is treated as having the tracking finalizer, although the cache does not show it yet. */
-function ownPods({ job, pods }: SyncInput, steps: Steps, host: SyncHost): readonly Pod[] {
+function claimPods({ job, pods }: SyncInput, steps: Steps, host: SyncHost): readonly Pod[] {
   const selector = selectorOf(job.spec?.selector);
   const claimed = claim(steps, pods, {
     owner: job,
@@ -110,14 +110,14 @@ function ownPods({ job, pods }: SyncInput, steps: Steps, host: SyncHost): readon
   );
 }
 
-function tracked(pods: readonly Pod[], job: Job, accepts: (pod: Pod) => boolean): readonly Pod[] {
+function trackedPods(pods: readonly Pod[], job: Job, accepts: (pod: Pod) => boolean): readonly Pod[] {
   return pods.filter((pod) => isTracked(pod) && validIndexOf(pod, job) >= 0 && accepts(pod));
 }
 
 /** The index of this pod will not be tried again. */
 function failsIndex(job: Job, pod: Pod): boolean {
   if (!isFailed(pod, job)) return false;
-  const { action, counts } = judgeFailure(job, pod);
+  const { action, counts } = matchFailurePolicy(job, pod);
   return action === 'FailIndex' || (counts && failuresOf(pod) >= (job.spec?.backoffLimitPerIndex ?? 0));
 }
 
@@ -144,7 +144,7 @@ function keptPods(
 }
 
 /** Sets startTime if it is unset and the Job is not suspended. Returns it in Unix microseconds, or 0 if there is none. */
-function begin(job: Job, draft: Draft, unixUs: number): number {
+function begin(job: Job, draft: StatusDraft, unixUs: number): number {
   if (draft.startTime !== undefined) return parseTime(draft.startTime) ?? 0;
   if (isSuspended(job)) return 0;
   draft.startTime = formatTime(unixUs);
@@ -152,20 +152,20 @@ function begin(job: Job, draft: Draft, unixUs: number): number {
 }
 
 /** Returns the outcome recorded by an earlier sync, or the one that the pod failure policy now requires. */
-function earlierFinish({ job, draft, pods }: JobContext): Finish | undefined {
+function existingFinishCondition({ job, draft, pods }: JobContext): FinishCondition | undefined {
   const met = conditionOf(draft.conditions, 'SuccessCriteriaMet');
   if (met) return { type: met.type, reason: met.reason ?? '', message: met.message ?? '' };
   const target = conditionOf(draft.conditions, 'FailureTarget');
   if (target) return { type: 'Failed', reason: target.reason ?? '', message: target.message ?? '' };
   if (!job.spec?.podFailurePolicy) return undefined;
   for (const pod of pods) {
-    const message = isFailed(pod, job) ? judgeFailure(job, pod).failJob : undefined;
+    const message = isFailed(pod, job) ? matchFailurePolicy(job, pod).failJob : undefined;
     if (message !== undefined) return { type: 'FailureTarget', reason: 'PodFailurePolicy', message };
   }
   return undefined;
 }
 
-function failureOf(context: JobContext, startUs: number): Finish | undefined {
+function failureOf(context: JobContext, startUs: number): FinishCondition | undefined {
   const {
     job,
     failed,
@@ -178,7 +178,7 @@ function failureOf(context: JobContext, startUs: number): Finish | undefined {
   if (activeDeadlineSeconds === undefined || isSuspended(job) || startUs === 0) return undefined;
   const leftUs = startUs + activeDeadlineSeconds * 1_000_000 - unixUs;
   if (leftUs <= 0) return { type: 'FailureTarget', reason: 'DeadlineExceeded', message: 'Job was active longer than specified deadline' };
-  lookAgain(context, leftUs);
+  requeueAfter(context, leftUs);
   return undefined;
 }
 
@@ -192,7 +192,7 @@ function restartsExceed(job: Job, pods: readonly Pod[], backoffLimit: number): b
   return backoffLimit === 0 ? restarts > 0 : restarts >= backoffLimit;
 }
 
-function indexFailureOf({ job, failedIndexes, succeededIndexes }: JobContext): Finish | undefined {
+function indexFailureOf({ job, failedIndexes, succeededIndexes }: JobContext): FinishCondition | undefined {
   if (!failedIndexes) return undefined;
   const { maxFailedIndexes, completions = 0 } = job.spec ?? {};
   const failed = countIndexes(failedIndexes);
@@ -207,7 +207,7 @@ function indexFailureOf({ job, failedIndexes, succeededIndexes }: JobContext): F
     : undefined;
 }
 
-function successByPolicy({ job, succeededIndexes }: JobContext): Finish | undefined {
+function successByPolicy({ job, succeededIndexes }: JobContext): FinishCondition | undefined {
   const message = matchedSuccessRule(job, succeededIndexes);
   return message === undefined ? undefined : { type: 'SuccessCriteriaMet', reason: 'SuccessPolicy', message };
 }

@@ -9,20 +9,20 @@ import type { WriteResult } from '../controller.ts';
 import { SyncError } from '../steps.ts';
 import { countIndexes, formatIndexes, hasIndex, indexOf, validIndexOf, withIndexes } from './indexes.ts';
 import { UNTRACK_PATCH, isTracked } from './pods.ts';
-import { isFailed, judgeFailure } from './policy.ts';
+import { isFailed, matchFailurePolicy } from './policy.ts';
 import { changedCondition, conditionOf, countReleased, statusOf, withCondition } from './status.ts';
 import { uidOf } from './context.ts';
 import type { JobContext } from './context.ts';
 
 /** Limits the pods per sync, so that the status stays small and other Jobs get their turn. */
-const MOST_UNCOUNTED = 500;
+const MAX_UNCOUNTED = 500;
 
 /** Throws SyncError if a write fails. `changed` forces a status update. */
 export function track(context: JobContext, changed: boolean): void {
-  new Tracking(context, changed).run();
+  new PodTracker(context, changed).run();
 }
 
-class Tracking {
+class PodTracker {
   private readonly context: JobContext;
   private changed: boolean;
   /** Uids of pods that still have the finalizer. */
@@ -49,7 +49,7 @@ class Tracking {
     const { draft, indexed, pods } = context;
     if (countReleased(draft, this.tracked)) this.changed = true;
     const ordered = indexed ? pods.toSorted((a, b) => indexOf(a) - indexOf(b)) : pods;
-    for (const pod of ordered) if (!this.full && this.tracked.has(uidOf(pod))) this.consider(pod);
+    for (const pod of ordered) if (!this.full && this.tracked.has(uidOf(pod))) this.trackPod(pod);
     if (indexed) this.noteIndexes();
     this.noteFinish();
     if (this.changed) {
@@ -63,10 +63,10 @@ class Tracking {
       if (this.changed) this.flush('removing uncounted pods from status');
       throw failure;
     }
-    this.end();
+    this.finalizeStatus();
   }
 
-  private consider(pod: Pod): void {
+  private trackPod(pod: Pod): void {
     const { job, draft, indexed, earlierIndexes, finish } = this.context;
     const uid = uidOf(pod);
     const failed = isFailed(pod, job);
@@ -81,11 +81,11 @@ class Tracking {
       this.changed = true;
     } else if (failed || (finish && finish.type !== 'SuccessCriteriaMet')) {
       // Pods that are unfinished when the Job fails count as failed.
-      if (draft.uncountedFailed.includes(uid) || (indexed && index < 0) || !judgeFailure(job, pod).counts) return;
+      if (draft.uncountedFailed.includes(uid) || (indexed && index < 0) || !matchFailurePolicy(job, pod).counts) return;
       draft.uncountedFailed = [...draft.uncountedFailed, uid];
       this.changed = true;
     }
-    this.full = this.newIndexes.length + draft.uncountedSucceeded.length + draft.uncountedFailed.length >= MOST_UNCOUNTED;
+    this.full = this.newIndexes.length + draft.uncountedSucceeded.length + draft.uncountedFailed.length >= MAX_UNCOUNTED;
   }
 
   private mayRelease(pod: Pod, failed: boolean): boolean {
@@ -115,16 +115,16 @@ class Tracking {
       input: { unixUs },
     } = context;
     if (finish?.type === 'FailureTarget') {
-      this.announce();
+      this.addInterimCondition();
       context.finish = { ...finish, type: 'Failed' };
     } else if (finish?.type === 'SuccessCriteriaMet') {
-      if (!conditionOf(draft.conditions, 'SuccessCriteriaMet')) this.announce();
+      if (!conditionOf(draft.conditions, 'SuccessCriteriaMet')) this.addInterimCondition();
       context.finish = { ...finish, type: 'Complete' };
       this.completionTime = formatTime(unixUs);
     }
   }
 
-  private announce(): void {
+  private addInterimCondition(): void {
     const {
       draft,
       finish,
@@ -169,17 +169,17 @@ class Tracking {
     return failure && new SyncError(`tracking status: ${errorText(failure)}`);
   }
 
-  private end(): void {
+  private finalizeStatus(): void {
     const { context } = this;
-    const finished = !this.full && this.declare();
+    const finished = !this.full && this.addFinalCondition();
     if (!finished && !this.changed) return;
     this.flush('removing uncounted pods from status');
     if (!finished) return;
-    this.tellEnd();
+    this.recordFinishEvent();
     context.steps.once(() => context.host.finished());
   }
 
-  private declare(): boolean {
+  private addFinalCondition(): boolean {
     const {
       finish,
       draft,
@@ -192,7 +192,7 @@ class Tracking {
     return true;
   }
 
-  private tellEnd(): void {
+  private recordFinishEvent(): void {
     const { finish, job, draft, steps } = this.context;
     if (!finish) return;
     const { completions } = job.spec ?? {};

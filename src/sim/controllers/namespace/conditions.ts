@@ -2,7 +2,7 @@
 import type { Namespace, NamespaceCondition } from '../../api/generated/types.ts';
 
 /** The result of one deletion pass over the namespace's content. */
-export interface Content {
+export interface RemainingContent {
   /** The number of remaining objects by resource, such as `deployments.apps`. */
   readonly remaining: Readonly<Record<string, number>>;
   /** The number of remaining objects by finalizer. */
@@ -10,14 +10,14 @@ export interface Content {
   readonly errors: readonly string[];
 }
 
-interface Words {
+interface ConditionText {
   readonly type: string;
   readonly reason: string;
   readonly message: string;
 }
 
 /** The success form of each condition, in the order in which they are added. */
-const FINE: readonly Words[] = [
+const OK_CONDITIONS: readonly ConditionText[] = [
   { type: 'NamespaceDeletionDiscoveryFailure', reason: 'ResourcesDiscovered', message: 'All resources successfully discovered' },
   {
     type: 'NamespaceDeletionGroupVersionParsingFailure',
@@ -33,36 +33,36 @@ const FINE: readonly Words[] = [
   { type: 'NamespaceFinalizersRemaining', reason: 'ContentHasNoFinalizers', message: 'All content-preserving finalizers finished' },
 ];
 
-function listed(counts: Readonly<Record<string, number>>, word: (name: string, count: number) => string): string {
+function formatCounts(counts: Readonly<Record<string, number>>, word: (name: string, count: number) => string): string {
   return Object.entries(counts)
     .map(([name, count]) => word(name, count))
     .toSorted()
     .join(', ');
 }
 
-function problems({ remaining, finalizers, errors }: Content): readonly Words[] {
-  const found: Words[] = [];
+function problems({ remaining, finalizers, errors }: RemainingContent): readonly ConditionText[] {
+  const found: ConditionText[] = [];
   if (errors.length > 0) {
     const message = `Failed to delete all resource types, ${errors.length} remaining: ${errors.toSorted().join(', ')}`;
     found.push({ type: 'NamespaceDeletionContentFailure', reason: 'ContentDeletionFailed', message });
   }
   if (Object.keys(remaining).length > 0) {
-    const message = `Some resources are remaining: ${listed(remaining, (name, count) => `${name} has ${count} resource instances`)}`;
+    const message = `Some resources are remaining: ${formatCounts(remaining, (name, count) => `${name} has ${count} resource instances`)}`;
     found.push({ type: 'NamespaceContentRemaining', reason: 'SomeResourcesRemain', message });
   }
   if (Object.keys(finalizers).length > 0) {
-    const message = `Some content in the namespace has finalizers remaining: ${listed(finalizers, (name, count) => `${name} in ${count} resource instances`)}`;
+    const message = `Some content in the namespace has finalizers remaining: ${formatCounts(finalizers, (name, count) => `${name} in ${count} resource instances`)}`;
     found.push({ type: 'NamespaceFinalizersRemaining', reason: 'SomeFinalizersRemain', message });
   }
   return found;
 }
 
 /** The conditions after a pass; the same array if nothing changed. */
-export function nextConditions(namespace: Namespace, content: Content, now: string): readonly NamespaceCondition[] {
+export function nextConditions(namespace: Namespace, content: RemainingContent, now: string): readonly NamespaceCondition[] {
   const before = namespace.status?.conditions ?? [];
   const found = problems(content);
   let next = before;
-  for (const fine of FINE) {
+  for (const fine of OK_CONDITIONS) {
     const problem = found.find((words) => words.type === fine.type);
     const { type, reason, message } = problem ?? fine;
     const status = problem ? 'True' : 'False';

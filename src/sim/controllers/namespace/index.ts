@@ -29,7 +29,7 @@ function contentOf(scope: Scope): readonly Resource[] {
   return custom.length === 0 ? BUILT_IN : [...BUILT_IN, ...custom.filter(({ namespaced }) => namespaced)];
 }
 
-interface Pass {
+interface DeletionPass {
   readonly namespace: Namespace;
   /** The resources known at the start of the pass. */
   readonly content: readonly Resource[];
@@ -45,7 +45,9 @@ interface Pass {
 }
 
 type ContentStep = 'estimate' | 'delete' | 'each' | 'list' | 'conditions';
-export type Progress = { readonly step: 'get' | 'phase' | 'finalize' | 'reread' } | { readonly step: ContentStep; readonly pass: Pass };
+export type Progress =
+  | { readonly step: 'get' | 'phase' | 'finalize' | 'reread' }
+  | { readonly step: ContentStep; readonly pass: DeletionPass };
 
 export const namespaceController: Controller<undefined, Progress> = {
   name: 'namespace-controller',
@@ -104,7 +106,7 @@ function onPhase(key: string, results: readonly WriteResult[], scope: Scope): Ro
 
 function begin(namespace: Namespace, scope: Scope): Round<Progress> {
   if ((namespace.spec?.finalizers ?? []).length === 0) return END;
-  const pass: Pass = {
+  const pass: DeletionPass = {
     namespace,
     content: contentOf(scope),
     index: 0,
@@ -120,7 +122,7 @@ function begin(namespace: Namespace, scope: Scope): Round<Progress> {
   };
 }
 
-function onContent(step: ContentStep, pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
+function onContent(step: ContentStep, pass: DeletionPass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   switch (step) {
     case 'estimate':
       return onEstimate(pass, results, scope);
@@ -141,7 +143,7 @@ function itemsOf(result: WriteResult): readonly ApiObject[] {
 }
 
 /** The estimate is the longest grace period of the running pods, unless the namespace has been terminating for longer than that. */
-function onEstimate(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
+function onEstimate(pass: DeletionPass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const result = onlyResult(results);
   if (!isSuccess(result)) return afterResource({ ...pass, errors: [...pass.errors, errorText(result)] }, scope);
   let graceS = 0;
@@ -154,7 +156,7 @@ function onEstimate(pass: Pass, results: readonly WriteResult[], scope: Scope): 
   return deleteContent({ ...pass, resourceEstimateS: over ? 0 : graceS });
 }
 
-function deleteContent(pass: Pass): Round<Progress> {
+function deleteContent(pass: DeletionPass): Round<Progress> {
   const resource = pass.content[pass.index];
   if (!resource) return END;
   const namespace = pass.namespace.metadata.name ?? '';
@@ -163,7 +165,7 @@ function deleteContent(pass: Pass): Round<Progress> {
   return { writes: [write('deleteContent', spec)], progress: { step: 'delete', pass } };
 }
 
-function list(pass: Pass, step: 'each' | 'list'): Round<Progress> {
+function list(pass: DeletionPass, step: 'each' | 'list'): Round<Progress> {
   const resource = pass.content[pass.index];
   if (!resource) return END;
   return {
@@ -172,7 +174,7 @@ function list(pass: Pass, step: 'each' | 'list'): Round<Progress> {
   };
 }
 
-function onDeleted(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
+function onDeleted(pass: DeletionPass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const failed = results.find((result) => !isSuccess(result) && result.code !== 404 && result.code !== 405);
   if (failed) return afterResource({ ...pass, errors: [...pass.errors, errorText(failed)] }, scope);
   // Resources that do not support deletecollection are deleted one by one.
@@ -180,7 +182,7 @@ function onDeleted(pass: Pass, results: readonly WriteResult[], scope: Scope): R
   return list(pass, collection && !isSuccess(onlyResult(results)) ? 'each' : 'list');
 }
 
-function onEach(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
+function onEach(pass: DeletionPass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const result = onlyResult(results);
   if (result.code === 404 || result.code === 405) return afterResource(pass, scope);
   if (!isSuccess(result)) return afterResource({ ...pass, errors: [...pass.errors, errorText(result)] }, scope);
@@ -192,7 +194,7 @@ function onEach(pass: Pass, results: readonly WriteResult[], scope: Scope): Roun
   return writes.length === 0 ? list(pass, 'list') : { writes, progress: { step: 'delete', pass } };
 }
 
-function onListed(pass: Pass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
+function onListed(pass: DeletionPass, results: readonly WriteResult[], scope: Scope): Round<Progress> {
   const result = onlyResult(results);
   const items = itemsOf(result);
   // A resource without LIST (404, 405) has nothing that could remain.
@@ -222,7 +224,7 @@ function onListed(pass: Pass, results: readonly WriteResult[], scope: Scope): Ro
   );
 }
 
-function afterResource(pass: Pass, scope: Scope): Round<Progress> {
+function afterResource(pass: DeletionPass, scope: Scope): Round<Progress> {
   const podsRemain = pass.index === 0 && Object.keys(pass.remaining).length > 0;
   if (!podsRemain && pass.index + 1 < pass.content.length) return deleteContent({ ...pass, index: pass.index + 1, resourceEstimateS: 0 });
   // The conditions do not report remaining pods: remaining content is counted only in a pass over all resources.
@@ -237,7 +239,7 @@ function afterResource(pass: Pass, scope: Scope): Round<Progress> {
   };
 }
 
-function afterConditions(pass: Pass): Round<Progress> {
+function afterConditions(pass: DeletionPass): Round<Progress> {
   if (pass.errors.length > 0) return { error: pass.errors.join(', ') };
   if (pass.estimateS > 0) return { requeueAfterUs: (Math.floor(pass.estimateS / 2) + 1) * 1_000_000 };
   return finalize(pass.namespace);

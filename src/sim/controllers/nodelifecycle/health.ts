@@ -14,7 +14,7 @@ export interface NodeHealth {
 }
 
 /** The result of checking one node. */
-export interface Look {
+export interface HealthCheckResult {
   readonly health: NodeHealth;
   readonly observed: NodeCondition;
   /** The effective Ready condition; undefined for a new node that has not posted one yet. */
@@ -29,7 +29,7 @@ export function readyCondition(node: Node): NodeCondition | undefined {
   return findCondition(node.status?.conditions, 'Ready');
 }
 
-export function lookAt(node: Node, saved: NodeHealth | undefined, lease: Lease | undefined, scope: Scope): Look {
+export function checkNodeHealth(node: Node, saved: NodeHealth | undefined, lease: Lease | undefined, scope: Scope): HealthCheckResult {
   const current = readyCondition(node);
   const created = node.metadata.creationTimestamp;
   const observed = current ?? { type: 'Ready', status: 'Unknown', lastHeartbeatTime: created, lastTransitionTime: created };

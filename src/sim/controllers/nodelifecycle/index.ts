@@ -10,8 +10,8 @@ import { errorText, isNotFound, isSuccess } from '../api-errors.ts';
 import type { Controller, EventDraft, Round, Scope, Write, WriteResult } from '../controller.ts';
 import { podCondition } from '../pods.ts';
 import { END, onlyResult, write } from '../writes.ts';
-import { lookAt, readyCondition } from './health.ts';
-import type { Look, NodeHealth } from './health.ts';
+import { checkNodeHealth, readyCondition } from './health.ts';
+import type { HealthCheckResult, NodeHealth } from './health.ts';
 import {
   beginTaints,
   continueTaints,
@@ -54,7 +54,7 @@ export interface State {
 
 /** A node whose status is being written, with the result of its health check. */
 interface Pending {
-  readonly look: Look;
+  readonly look: HealthCheckResult;
   readonly node: Node;
 }
 export type Progress =
@@ -137,12 +137,12 @@ function monitor(state: State, scope: Scope): Round<Progress> {
   nodes.objects.forEach((object, name) => {
     const node = object as Node;
     register(node, name, state, scope, events, enqueue);
-    const look = lookAt(node, state.health.get(name), leases.get(keyFor(NODE_LEASES, name)) as Lease | undefined, scope);
+    const look = checkNodeHealth(node, state.health.get(name), leases.get(keyFor(NODE_LEASES, name)) as Lease | undefined, scope);
     if (state.health.get(name) !== look.health) state.health.set(name, look.health);
     (look.write ? pending : done).push({ look, node });
   });
   if (state.known.size !== nodes.objects.size) forget(state, scope, events);
-  if (pending.length === 0) return conclude(done, state, scope, enqueue, events);
+  if (pending.length === 0) return finishHealthPass(done, state, scope, enqueue, events);
   const writes = pending.map(({ look, node }) => writeStatus(look, node));
   return { writes, events, enqueue, progress: { kind: 'health', phase: 'write', attempt: 1, pending, done } };
 }
@@ -179,7 +179,7 @@ function forget(state: State, scope: Scope, events: EventDraft[]): void {
   }
 }
 
-function writeStatus(look: Look, node: Node): Write {
+function writeStatus(look: HealthCheckResult, node: Node): Write {
   return write('updateStatus', updateRequest(NODES, look.write ?? node, 'status'));
 }
 
@@ -198,7 +198,7 @@ function onHealth(
     if (progress.phase === 'read') {
       if (!isSuccess(result)) continue;
       const node = result.body as Node;
-      const look = lookAt(
+      const look = checkNodeHealth(
         node,
         state.health.get(name),
         scope.informer('leases').get(keyFor(NODE_LEASES, name)) as Lease | undefined,
@@ -211,7 +211,7 @@ function onHealth(
       done.push({ look: entry.look, node: entry.look.write });
     } else again.push(entry);
   }
-  if (again.length === 0 || progress.attempt >= HEALTH_ATTEMPTS) return conclude(done, state, scope, [], []);
+  if (again.length === 0 || progress.attempt >= HEALTH_ATTEMPTS) return finishHealthPass(done, state, scope, [], []);
   if (progress.phase === 'read') {
     const writes = again.map(({ look, node }) => writeStatus(look, node));
     return { writes, progress: { ...progress, phase: 'write', attempt: progress.attempt + 1, pending: again, done } };
@@ -221,7 +221,7 @@ function onHealth(
 }
 
 /** Acts on the health of all nodes: updates taints, events and pods, and finally the zones' disruption states. */
-function conclude(done: readonly Pending[], state: State, scope: Scope, enqueue: string[], events: EventDraft[]): Round<Progress> {
+function finishHealthPass(done: readonly Pending[], state: State, scope: Scope, enqueue: string[], events: EventDraft[]): Round<Progress> {
   const counts = new Map<string, Counts>();
   let tainting = false;
   for (const {

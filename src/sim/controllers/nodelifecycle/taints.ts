@@ -26,7 +26,7 @@ const CONDITION_TAINTS: Readonly<Record<string, Readonly<Record<string, string>>
   NetworkUnavailable: { True: 'node.kubernetes.io/network-unavailable' },
   PIDPressure: { True: 'node.kubernetes.io/pid-pressure' },
 };
-const MANAGED = new Set([UNSCHEDULABLE, ...Object.values(CONDITION_TAINTS).flatMap((keys) => Object.values(keys))]);
+const MANAGED_TAINT_KEYS = new Set([UNSCHEDULABLE, ...Object.values(CONDITION_TAINTS).flatMap((keys) => Object.values(keys))]);
 
 export function sameTaint(a: Taint, b: Taint): boolean {
   return a.key === b.key && a.effect === b.effect;
@@ -50,7 +50,7 @@ export function noScheduleStep(node: Node): TaintStep | undefined {
     if (key !== undefined) wanted.push({ key, effect: 'NoSchedule' });
   }
   if (node.spec?.unschedulable === true) wanted.push({ key: UNSCHEDULABLE, effect: 'NoSchedule' });
-  const present = (node.spec?.taints ?? []).filter(({ key, effect }) => effect === 'NoSchedule' && MANAGED.has(key));
+  const present = (node.spec?.taints ?? []).filter(({ key, effect }) => effect === 'NoSchedule' && MANAGED_TAINT_KEYS.has(key));
   const add = wanted.filter((taint) => !present.some((other) => sameTaint(other, taint)));
   const remove = present.filter((taint) => !wanted.some((other) => sameTaint(other, taint)));
   return add.length > 0 || remove.length > 0 ? { add, remove } : undefined;
@@ -76,13 +76,13 @@ export interface TaintProgress {
 /** The first round of the changes, or undefined if there is nothing to do. `node` is as the cache has it. */
 export function beginTaints(node: Node, steps: readonly TaintStep[]): Round<TaintProgress> | undefined {
   const present = steps.map(({ add, remove }) => ({ add, remove: remove.filter((taint) => hasTaint(node, taint)) }));
-  return next(
+  return startNextStep(
     node.metadata.name ?? '',
     present.filter(({ add, remove }) => add.length > 0 || remove.length > 0),
   );
 }
 
-function next(nodeName: string, steps: readonly TaintStep[]): Round<TaintProgress> | undefined {
+function startNextStep(nodeName: string, steps: readonly TaintStep[]): Round<TaintProgress> | undefined {
   const [step] = steps;
   return step && read({ kind: 'taints', nodeName, steps, doing: step.add.length > 0 ? 'add' : 'remove', phase: 'read', attempt: 1 });
 }
@@ -108,7 +108,7 @@ function patch(progress: TaintProgress, node: Node, scope: Scope): Round<TaintPr
   const before = node.spec?.taints ?? [];
   const [step] = progress.steps;
   const taints =
-    progress.doing === 'add' ? withTaints(before, step?.add ?? [], formatTime(scope.unixUs)) : without(before, step?.remove ?? []);
+    progress.doing === 'add' ? withTaints(before, step?.add ?? [], formatTime(scope.unixUs)) : removeTaints(before, step?.remove ?? []);
   if (taints === before) return afterStep(progress);
   const body = { metadata: { resourceVersion: node.metadata.resourceVersion }, spec: { taints: taints.length > 0 ? taints : null } };
   return {
@@ -138,7 +138,7 @@ function withTaints(before: readonly Taint[], added: readonly Taint[], timeAdded
   return [...before.filter((taint) => !added.some((other) => sameTaint(other, taint))), ...added.map((taint) => ({ ...taint, timeAdded }))];
 }
 
-function without(before: readonly Taint[], removed: readonly Taint[]): readonly Taint[] {
+function removeTaints(before: readonly Taint[], removed: readonly Taint[]): readonly Taint[] {
   const left = before.filter((taint) => !removed.some((other) => sameTaint(other, taint)));
   return left.length === before.length ? before : left;
 }
@@ -146,5 +146,5 @@ function without(before: readonly Taint[], removed: readonly Taint[]): readonly 
 function afterStep(progress: TaintProgress): Round<TaintProgress> {
   const [step, ...rest] = progress.steps;
   if (progress.doing === 'add' && step && step.remove.length > 0) return read({ ...progress, doing: 'remove', phase: 'read', attempt: 1 });
-  return next(progress.nodeName, rest) ?? END;
+  return startNextStep(progress.nodeName, rest) ?? END;
 }

@@ -22,7 +22,7 @@ export interface State {
 }
 
 /** The context of one sync. */
-export interface Work {
+export interface BinderContext {
   readonly state: State;
   readonly scope: Scope;
   readonly steps: Steps;
@@ -41,19 +41,24 @@ export function store<T extends ApiObject>(map: CowMap<T>, object: T): boolean {
   return true;
 }
 
-function saveVolume({ steps, state }: Work, volume: PersistentVolume, purpose: string, subresource = ''): PersistentVolume {
+function saveVolume({ steps, state }: BinderContext, volume: PersistentVolume, purpose: string, subresource = ''): PersistentVolume {
   const saved = steps.write(write(purpose, updateRequest(PERSISTENT_VOLUMES, volume, subresource))).body as PersistentVolume;
   store(state.volumes, saved);
   return saved;
 }
 
-export function saveClaim({ steps, state }: Work, claim: PersistentVolumeClaim, purpose: string, subresource = ''): PersistentVolumeClaim {
+export function saveClaim(
+  { steps, state }: BinderContext,
+  claim: PersistentVolumeClaim,
+  purpose: string,
+  subresource = '',
+): PersistentVolumeClaim {
   const saved = steps.write(write(purpose, updateRequest(PERSISTENT_VOLUME_CLAIMS, claim, subresource))).body as PersistentVolumeClaim;
   store(state.claims, saved);
   return saved;
 }
 
-export function setVolumePhase(work: Work, volume: PersistentVolume, phase: VolumePhase, message = ''): PersistentVolume {
+export function setVolumePhase(work: BinderContext, volume: PersistentVolume, phase: VolumePhase, message = ''): PersistentVolume {
   if (volume.status?.phase === phase) return volume;
   work.steps.action('setVolumePhase', { volume: volume.metadata.name ?? '', phase });
   const { message: _old, ...status } = volume.status ?? {};
@@ -61,14 +66,14 @@ export function setVolumePhase(work: Work, volume: PersistentVolume, phase: Volu
 }
 
 /** Sets the volume's phase to Failed and records an event, unless it has already failed. */
-export function failVolume(work: Work, volume: PersistentVolume, reason: string, message: string): void {
+export function failVolume(work: BinderContext, volume: PersistentVolume, reason: string, message: string): void {
   if (volume.status?.phase === 'Failed') return;
   const failed = setVolumePhase(work, volume, 'Failed', message);
   work.steps.event({ about: failed, type: 'Warning', reason, message });
 }
 
 export function setClaimPhase(
-  work: Work,
+  work: BinderContext,
   claim: PersistentVolumeClaim,
   phase: ClaimPhase,
   volume?: PersistentVolume,
@@ -104,19 +109,19 @@ function claimStatus(
   };
 }
 
-export function loseClaim(work: Work, claim: PersistentVolumeClaim, reason: string, message: string): void {
+export function loseClaim(work: BinderContext, claim: PersistentVolumeClaim, reason: string, message: string): void {
   const before = claim.status?.phase;
   const lost = setClaimPhase(work, claim, 'Lost');
   if (before !== 'Lost') work.steps.event({ about: lost, type: 'Warning', reason, message });
 }
 
 /** Binds in four writes: the volume's claimRef, the volume's phase, the claim's volumeName, the claim's phase. */
-export function bind(work: Work, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
+export function bind(work: BinderContext, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
   const bound = setVolumePhase(work, bindVolume(work, volume, claim), 'Bound');
   setClaimPhase(work, bindClaim(work, claim, bound), 'Bound', bound);
 }
 
-function bindVolume(work: Work, volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
+function bindVolume(work: BinderContext, volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
   const { name, namespace, uid, resourceVersion } = claim.metadata;
   const reference = volume.spec?.claimRef;
   const refers = reference?.name === name && reference?.namespace === namespace && reference?.uid === uid;
@@ -128,7 +133,7 @@ function bindVolume(work: Work, volume: PersistentVolume, claim: PersistentVolum
   return saveVolume(work, marks ? withAnnotations(next, { [BOUND_BY_CONTROLLER]: 'yes' }) : next, 'bindVolume');
 }
 
-function bindClaim(work: Work, claim: PersistentVolumeClaim, volume: PersistentVolume): PersistentVolumeClaim {
+function bindClaim(work: BinderContext, claim: PersistentVolumeClaim, volume: PersistentVolume): PersistentVolumeClaim {
   const { name } = volume.metadata;
   const named = claim.spec?.volumeName === name;
   if (named && hasAnnotation(claim, BIND_COMPLETED)) return claim;
@@ -140,7 +145,7 @@ function bindClaim(work: Work, claim: PersistentVolumeClaim, volume: PersistentV
 }
 
 /** Unbinds a volume from its claim. A volume that a user pre-bound stays reserved for that claim name. */
-export function unbind(work: Work, volume: PersistentVolume): void {
+export function unbind(work: BinderContext, volume: PersistentVolume): void {
   work.steps.action('unbindVolume', { volume: volume.metadata.name ?? '' });
   const { claimRef, ...spec } = volume.spec ?? {};
   const { annotations = {} } = volume.metadata;

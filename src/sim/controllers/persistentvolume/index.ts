@@ -7,8 +7,8 @@ import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Action, Journal } from '../steps.ts';
 import { END } from '../writes.ts';
 import { store } from './binder.ts';
-import type { State, Work } from './binder.ts';
-import { goOnRecycling, recycledBy } from './recycle.ts';
+import type { State, BinderContext } from './binder.ts';
+import { continueRecycling, recycledVolumeName } from './recycle.ts';
 import { syncClaim } from './sync-claim.ts';
 import { syncVolume } from './sync-volume.ts';
 
@@ -17,10 +17,10 @@ const VOLUME = 'volume/';
 const CLAIM = 'claim/';
 const RECYCLER = 'recycler/';
 
-type Subject =
+type SyncTarget =
   | { readonly kind: 'claim'; readonly claim: PersistentVolumeClaim }
   | { readonly kind: 'volume' | 'recycler'; readonly volume: PersistentVolume };
-export type Progress = Journal<Subject>;
+export type Progress = Journal<SyncTarget>;
 
 export const persistentVolumeController: Controller<State, Progress> = {
   name: NAME,
@@ -37,7 +37,7 @@ export const persistentVolumeController: Controller<State, Progress> = {
     if (informer === 'persistentvolumes') enqueue(VOLUME + keyOf(object));
     else if (informer === 'persistentvolumeclaims') enqueue(CLAIM + keyOf(object));
     else if (informer === 'pods' && recycling.size > 0) {
-      const volume = recycledBy(object) ?? '';
+      const volume = recycledVolumeName(object) ?? '';
       if (recycling.get(volume)?.podUid === object.metadata.uid) enqueue(RECYCLER + volume);
     }
   },
@@ -90,9 +90,9 @@ function run(journal: Progress, state: State, scope: Scope): Round<Progress> {
   const { error: _forgiven, ...round } = runSteps(
     journal,
     (subject, steps) => {
-      const work: Work = { state, scope, steps, enqueue };
+      const work: BinderContext = { state, scope, steps, enqueue };
       if (subject.kind === 'claim') syncClaim(work, subject.claim);
-      else if (subject.kind === 'recycler') goOnRecycling(work, subject.volume);
+      else if (subject.kind === 'recycler') continueRecycling(work, subject.volume);
       else syncVolume(work, subject.volume);
       return {};
     },
@@ -101,7 +101,7 @@ function run(journal: Progress, state: State, scope: Scope): Round<Progress> {
   return enqueue.length > 0 ? { ...round, enqueue } : round;
 }
 
-function explain(subject: Subject, actions: readonly Action[]): PlanExplanation {
+function explain(subject: SyncTarget, actions: readonly Action[]): PlanExplanation {
   const object = subject.kind === 'claim' ? subject.claim : subject.volume;
   const phase = object.status?.phase ?? '';
   return { about: 'plan', controller: NAME, key: keyOf(object), observed: { phase }, desired: { phase: 'Bound' }, actions };

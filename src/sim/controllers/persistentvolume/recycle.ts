@@ -10,7 +10,7 @@ import { errorText, isAlreadyExists, isSuccess } from '../api-errors.ts';
 import { isTerminal } from '../pods.ts';
 import { write } from '../writes.ts';
 import { failVolume, unbind } from './binder.ts';
-import type { Work } from './binder.ts';
+import type { BinderContext } from './binder.ts';
 
 const NAMESPACE = 'default';
 const PREFIX = 'recycler-for-';
@@ -18,7 +18,7 @@ const GIB = 2 ** 30;
 const SECONDS_PER_GIB = 30;
 
 /** Returns the name of the volume that a recycler pod scrubs, or undefined for any other pod. */
-export function recycledBy({ metadata: { namespace, name = '' } }: ApiObject): string | undefined {
+export function recycledVolumeName({ metadata: { namespace, name = '' } }: ApiObject): string | undefined {
   return namespace === NAMESPACE && name.startsWith(PREFIX) ? name.slice(PREFIX.length) : undefined;
 }
 
@@ -53,7 +53,7 @@ function recyclerPod({ metadata, spec }: PersistentVolume, { source, minimumSeco
 }
 
 /** Starts the recycler pod unless it is already running. `volume` must be freshly read from the API server. */
-export function beginRecycling(work: Work, volume: PersistentVolume): void {
+export function beginRecycling(work: BinderContext, volume: PersistentVolume): void {
   const { steps, state } = work;
   const { name = '' } = volume.metadata;
   const users = steps.remember(() => usersOf(work, volume));
@@ -69,12 +69,12 @@ export function beginRecycling(work: Work, volume: PersistentVolume): void {
   steps.action('recycleVolume', { volume: name });
   const created = steps.attempt(write('createRecycler', createRequest(PODS, recyclerPod(volume, found), NAMESPACE)));
   if (isSuccess(created)) steps.once(() => state.recycling.set(name, { volume, podUid: created.body.metadata.uid ?? '' }));
-  else if (isAlreadyExists(created)) fail(work, volume, clearTheWay(work, name));
+  else if (isAlreadyExists(created)) fail(work, volume, deleteStaleRecycler(work, name));
   else fail(work, volume, `unexpected error creating recycler pod:  ${errorText(created)}`);
 }
 
 /** Returns the pods that still reference a released volume's claim, unless the claim has been recreated. */
-function usersOf({ state, scope }: Work, { spec }: PersistentVolume): readonly string[] {
+function usersOf({ state, scope }: BinderContext, { spec }: PersistentVolume): readonly string[] {
   const key = keyFor(spec?.claimRef?.namespace, spec?.claimRef?.name ?? '');
   if (state.claims.has(key)) return [];
   const pods = [...scope.informer('pods').byIndex('claim', key)] as Pod[];
@@ -85,14 +85,14 @@ function usersOf({ state, scope }: Work, { spec }: PersistentVolume): readonly s
 }
 
 /** Deletes a pod that has the recycler's name, left from before a controller restart or created by a user. */
-function clearTheWay({ steps }: Work, volume: string): string {
+function deleteStaleRecycler({ steps }: BinderContext, volume: string): string {
   const deleted = steps.attempt(write('deleteRecycler', deleteRequest(PODS, NAMESPACE, PREFIX + volume)));
   if (isSuccess(deleted)) return 'old recycler pod found, will retry later';
   return `failed to delete old recycler pod ${NAMESPACE}/${PREFIX}${volume}: ${errorText(deleted)}`;
 }
 
 /** Handles a change of the recycler pod. Once it has finished, the volume becomes available or fails. */
-export function goOnRecycling(work: Work, volume: PersistentVolume): void {
+export function continueRecycling(work: BinderContext, volume: PersistentVolume): void {
   const { steps, state, scope } = work;
   const { name = '' } = volume.metadata;
   const pod = steps.remember(() => scope.informer('pods').get(keyFor(NAMESPACE, PREFIX + name)) as Pod | undefined);
@@ -110,6 +110,6 @@ export function goOnRecycling(work: Work, volume: PersistentVolume): void {
 }
 
 /** Marks the volume as failed. Its next sync retries. */
-function fail(work: Work, volume: PersistentVolume, problem: string): void {
+function fail(work: BinderContext, volume: PersistentVolume, problem: string): void {
   failVolume(work, volume, 'VolumeFailedRecycle', `Recycle failed: ${problem}`);
 }

@@ -4,7 +4,7 @@ import { keyOf } from '../../api/meta.ts';
 import { BIND_COMPLETED, isBoundTo, storageClassOf } from '../../api/volumes.ts';
 import { SyncError } from '../steps.ts';
 import { bind, loseClaim, saveClaim, setClaimPhase } from './binder.ts';
-import type { Work } from './binder.ts';
+import type { BinderContext } from './binder.ts';
 import {
   BETA_STORAGE_PROVISIONER,
   BOUND_BY_CONTROLLER,
@@ -35,7 +35,7 @@ type Decision =
 const normal = (reason: string, message: string): Notice => ({ type: 'Normal', reason, message });
 const warning = (reason: string, message: string): Notice => ({ type: 'Warning', reason, message });
 
-export function syncClaim(work: Work, claim: PersistentVolumeClaim): void {
+export function syncClaim(work: BinderContext, claim: PersistentVolumeClaim): void {
   const { steps } = work;
   const name = claim.metadata.name ?? '';
   const hasVolume = hasAnnotation(claim, BIND_COMPLETED) || (claim.spec?.volumeName ?? '') !== '';
@@ -59,7 +59,7 @@ export function syncClaim(work: Work, claim: PersistentVolumeClaim): void {
 }
 
 /** For a claim that names its volume, because the user chose one or because it is bound. */
-function checkVolume({ state }: Work, claim: PersistentVolumeClaim): Decision {
+function checkVolume({ state }: BinderContext, claim: PersistentVolumeClaim): Decision {
   const name = claim.spec?.volumeName ?? '';
   const volume = state.volumes.get(name);
   const holder = volume?.spec?.claimRef;
@@ -82,7 +82,7 @@ function checkVolume({ state }: Work, claim: PersistentVolumeClaim): Decision {
 }
 
 /** For a claim that any fitting volume would satisfy. */
-function chooseVolume({ state, scope }: Work, claim: PersistentVolumeClaim): Decision {
+function chooseVolume({ state, scope }: BinderContext, claim: PersistentVolumeClaim): Decision {
   const classes = scope.informer('storageclasses');
   const isDelayed = delaysBinding(claim, classes);
   const volume = findVolume(claim, state.volumes.values(), isDelayed);
@@ -114,7 +114,7 @@ function consumerNotice(consumers: readonly Pod[]): Notice {
 }
 
 /** Hands the claim to an external provisioner by setting the storage-provisioner annotation. */
-function requestProvisioning(work: Work, claim: PersistentVolumeClaim, provisioner: string): void {
+function requestProvisioning(work: BinderContext, claim: PersistentVolumeClaim, provisioner: string): void {
   let about = claim;
   if (claim.metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner) {
     work.steps.action('requestProvisioning', { claim: claim.metadata.name ?? '', provisioner });

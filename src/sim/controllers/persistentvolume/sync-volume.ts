@@ -5,14 +5,14 @@ import { PERSISTENT_VOLUME_CLAIMS, PERSISTENT_VOLUMES } from '../../api/resource
 import { modesDiffer } from '../../api/volumes.ts';
 import { deleteRequest, getRequest } from '../../client/requests.ts';
 import { isNotFound, isSuccess } from '../api-errors.ts';
-import { refusal } from '../steps.ts';
+import { toSyncError } from '../steps.ts';
 import { write } from '../writes.ts';
 import { failVolume, setVolumePhase, unbind } from './binder.ts';
-import type { Work } from './binder.ts';
+import type { BinderContext } from './binder.ts';
 import { hasAnnotation, PROVISIONED_BY } from './claims.ts';
 import { beginRecycling } from './recycle.ts';
 
-export function syncVolume(work: Work, volume: PersistentVolume): void {
+export function syncVolume(work: BinderContext, volume: PersistentVolume): void {
   const reference = volume.spec?.claimRef;
   if (!reference || (reference.uid ?? '') === '') {
     setVolumePhase(work, volume, 'Available');
@@ -28,7 +28,7 @@ export function syncVolume(work: Work, volume: PersistentVolume): void {
 }
 
 /** Returns the volume's claim. The cache may be stale, so a missing claim is checked with the API server before the volume is released. */
-function claimOf({ steps, state, scope }: Work, volume: PersistentVolume): PersistentVolumeClaim | undefined {
+function claimOf({ steps, state, scope }: BinderContext, volume: PersistentVolume): PersistentVolumeClaim | undefined {
   const { namespace = '', name = '', uid } = volume.spec?.claimRef ?? {};
   const key = keyFor(namespace, name);
   const settled = volume.status?.phase === 'Released' || volume.status?.phase === 'Failed';
@@ -39,12 +39,12 @@ function claimOf({ steps, state, scope }: Work, volume: PersistentVolume): Persi
   );
   if (known?.metadata.uid === uid || (!known && settled)) return known;
   const result = steps.attempt(write('getClaim', getRequest(PERSISTENT_VOLUME_CLAIMS, namespace, name)));
-  if (!isSuccess(result) && !isNotFound(result)) throw refusal(result);
+  if (!isSuccess(result) && !isNotFound(result)) throw toSyncError(result);
   return isSuccess(result) && result.body.metadata.uid === uid ? (result.body as PersistentVolumeClaim) : undefined;
 }
 
 /** The claim is not bound to the volume yet. The claim's own sync completes the binding. */
-function waitForClaim({ steps, enqueue }: Work, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
+function waitForClaim({ steps, enqueue }: BinderContext, volume: PersistentVolume, claim: PersistentVolumeClaim): void {
   if (!modesDiffer(volume, claim)) {
     enqueue.push(`claim/${keyOf(claim)}`);
     return;
@@ -63,7 +63,7 @@ function waitForClaim({ steps, enqueue }: Work, volume: PersistentVolume, claim:
   });
 }
 
-function release(work: Work, volume: PersistentVolume): void {
+function release(work: BinderContext, volume: PersistentVolume): void {
   const settled = volume.status?.phase === 'Released' || volume.status?.phase === 'Failed';
   const released = settled ? volume : setVolumePhase(work, volume, 'Released');
   switch (volume.spec?.persistentVolumeReclaimPolicy) {
@@ -87,20 +87,20 @@ function deletionProblem({ metadata, spec }: PersistentVolume): string | undefin
 }
 
 /** Rereads a volume from the API server. Returns undefined if it is gone or its claimRef has changed. */
-function latestOf({ steps }: Work, { metadata, spec }: PersistentVolume): PersistentVolume | undefined {
+function latestOf({ steps }: BinderContext, { metadata, spec }: PersistentVolume): PersistentVolume | undefined {
   const latest = steps.attempt(write('getVolume', getRequest(PERSISTENT_VOLUMES, '', metadata.name ?? '')));
   if (!isSuccess(latest)) return undefined;
   const current = latest.body as PersistentVolume;
   return current.spec?.claimRef?.uid === spec?.claimRef?.uid ? current : undefined;
 }
 
-function recycleVolume(work: Work, volume: PersistentVolume): void {
+function recycleVolume(work: BinderContext, volume: PersistentVolume): void {
   if (work.steps.remember(() => work.state.recycling.has(volume.metadata.name ?? ''))) return;
   const current = latestOf(work, volume);
   if (current) beginRecycling(work, current);
 }
 
-function deleteVolume(work: Work, volume: PersistentVolume): void {
+function deleteVolume(work: BinderContext, volume: PersistentVolume): void {
   const { steps } = work;
   const { name = '', annotations } = volume.metadata;
   const current = latestOf(work, volume);

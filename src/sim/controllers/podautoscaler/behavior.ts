@@ -12,13 +12,13 @@ interface ScaleEvent {
 }
 
 /** The recommendation and scaling history of one autoscaler. Immutable. */
-export interface Memory {
+export interface ScaleHistory {
   readonly recommendations: readonly Recommendation[];
   readonly ups: readonly ScaleEvent[];
   readonly downs: readonly ScaleEvent[];
 }
 
-export const NO_MEMORY: Memory = { recommendations: [], ups: [], downs: [] };
+export const EMPTY_HISTORY: ScaleHistory = { recommendations: [], ups: [], downs: [] };
 
 export interface Condition {
   readonly type: string;
@@ -27,13 +27,13 @@ export interface Condition {
   readonly message: string;
 }
 
-export interface Normalised {
+export interface NormalizedReplicas {
   readonly replicas: number;
   readonly conditions: readonly Condition[];
-  readonly memory: Memory;
+  readonly memory: ScaleHistory;
 }
 
-export interface Wish {
+export interface ScaleRequest {
   readonly current: number;
   readonly desired: number;
   readonly min: number;
@@ -58,7 +58,7 @@ const TOO_MANY = { reason: 'TooManyReplicas', message: 'the desired replica coun
 const TOO_FEW = { reason: 'TooFewReplicas', message: 'the desired replica count is less than the minimum replica count' };
 
 /** Seeds an empty history with the current replica count as the first recommendation. */
-export function begun(memory: Memory, replicas: number, nowUs: number): Memory {
+export function seedHistory(memory: ScaleHistory, replicas: number, nowUs: number): ScaleHistory {
   return memory.recommendations.length > 0 ? memory : { ...memory, recommendations: [{ replicas, atUs: nowUs }] };
 }
 
@@ -66,7 +66,7 @@ export function begun(memory: Memory, replicas: number, nowUs: number): Memory {
  * Passes the desired replica count through two ranges: the one that recent recommendations span, then the one that the limits allow.
  * Without `behavior`, only scaling down is stabilized, and a step may double the size (or reach 4).
  */
-export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request: Wish, memory: Memory): Normalised {
+export function normalise({ behavior }: HorizontalPodAutoscaler['spec'], request: ScaleRequest, memory: ScaleHistory): NormalizedReplicas {
   const { current, desired, min, max, nowUs, windowUs } = request;
   const up = rulesOf(behavior?.scaleUp, 0);
   const down = behavior ? rulesOf(behavior.scaleDown, windowUs / SECOND_US) : { ...up, windowUs };
@@ -111,21 +111,21 @@ function rulesOf(rules: HPAScalingRules | undefined, windowSeconds: number): Rul
 }
 
 /** Returns the replica limit that the scaling policies allow. `direction` is 1 for up and -1 for down. */
-function rateLimit({ selectPolicy, policies }: Rules, direction: 1 | -1, current: number, { ups, downs }: Memory, nowUs: number): number {
+function rateLimit({ selectPolicy, policies }: Rules, direction: 1 | -1, current: number, { ups, downs }: ScaleHistory, nowUs: number): number {
   if (selectPolicy === 'Disabled') return current;
   const limits = policies.map(({ type, value, periodSeconds }) => {
     const changed = (events: readonly ScaleEvent[]): number =>
       events.filter(({ atUs }) => atUs > nowUs - periodSeconds * SECOND_US).reduce((sum, { change }) => sum + change, 0);
     const start = current - changed(ups) + changed(downs);
     if (type === 'Pods') return start + direction * value;
-    const scaled = start * (1 + (direction * value) / 100);
+    const recordScaleEvent = start * (1 + (direction * value) / 100);
     return direction > 0 ? Math.ceil(scaled) : Math.trunc(scaled);
   });
   return (selectPolicy === 'Min') === direction > 0 ? Math.min(...limits) : Math.max(...limits);
 }
 
 /** Records a scaling event. */
-export function scaled(spec: HorizontalPodAutoscaler['spec'], memory: Memory, from: number, to: number, nowUs: number): Memory {
+export function recordScaleEvent(spec: HorizontalPodAutoscaler['spec'], memory: ScaleHistory, from: number, to: number, nowUs: number): ScaleHistory {
   if (!spec.behavior) return memory;
   const isUp = to > from;
   const { policies } = rulesOf(isUp ? spec.behavior.scaleUp : spec.behavior.scaleDown, 0);

@@ -18,13 +18,13 @@ export interface Target {
   readonly settings: Settings;
 }
 
-interface Answer {
+interface MetricResult {
   readonly replicas: number;
   readonly name: string;
   readonly status: MetricStatus;
 }
 
-export interface Computed {
+export interface ComputedReplicas {
   /** Undefined if no metric is usable, or if some failed and the rest would scale down. */
   readonly replicas: number | undefined;
   readonly metric: string;
@@ -37,13 +37,13 @@ export interface Computed {
 /** The placeholder status of a metric that could not be read. */
 const UNKNOWN: MetricStatus = { type: '' };
 
-export function computeReplicas(target: Target, steps: Steps): Computed {
+export function computeReplicas(target: Target, steps: Steps): ComputedReplicas {
   const { metrics = [] } = target.hpa.spec;
   const statuses: MetricStatus[] = [];
   const failures: { readonly condition: Condition; readonly message: string }[] = [];
-  let best: Answer | undefined;
+  let best: MetricResult | undefined;
   for (const spec of metrics) {
-    const found = answerOf(target, spec, steps);
+    const found = evaluateMetric(target, spec, steps);
     if ('message' in found) failures.push(found);
     else if (!best || best.replicas === 0 || found.replicas > best.replicas) best = found;
     statuses.push('message' in found ? UNKNOWN : found.status);
@@ -64,10 +64,10 @@ export function computeReplicas(target: Target, steps: Steps): Computed {
 
 type Failure = { readonly condition: Condition; readonly message: string };
 
-function answerOf(target: Target, spec: MetricSpec, steps: Steps): Answer | Failure {
+function evaluateMetric(target: Target, spec: MetricSpec, steps: Steps): MetricResult | Failure {
   const source = sourceOf(target, spec);
   try {
-    return source.ask(steps);
+    return source.evaluate(steps);
   } catch (thrown) {
     if (!(thrown instanceof SyncError)) throw thrown;
     steps.event({ about: target.hpa, type: 'Warning', reason: source.reason, message: thrown.message });
@@ -85,7 +85,7 @@ interface Source {
   /** The reason for the condition and event on failure. `failed` is the text for the error message. */
   readonly reason: string;
   readonly failed: string;
-  ask(steps: Steps): Answer;
+  evaluate(steps: Steps): MetricResult;
 }
 
 function sourceOf(target: Target, spec: MetricSpec): Source {
@@ -95,24 +95,24 @@ function sourceOf(target: Target, spec: MetricSpec): Source {
     return {
       reason: 'FailedGetResourceMetric',
       failed: `failed to get ${resource.name} resource metric value`,
-      ask: (steps) => ofResource(target, steps, resource, ''),
+      evaluate: (steps) => evaluateResourceMetric(target, steps, resource, ''),
     };
   if (containerResource) {
     const { container } = containerResource;
     return {
       reason: 'FailedGetContainerResourceMetric',
       failed: `failed to get ${container} container metric value`,
-      ask: (steps) => ofResource(target, steps, containerResource, container),
+      evaluate: (steps) => evaluateResourceMetric(target, steps, containerResource, container),
     };
   }
-  const refuse = (message: string) => (): never => {
+  const failWith = (message: string) => (): never => {
     throw new SyncError(message);
   };
   if (pods)
     return {
       reason: 'FailedGetPodsMetric',
       failed: 'failed to get pods metric value',
-      ask: refuse(`unable to get metric ${pods.metric.name}: ${NO_CUSTOM_METRICS}`),
+      evaluate: failWith(`unable to get metric ${pods.metric.name}: ${NO_CUSTOM_METRICS}`),
     };
   if (object) {
     const {
@@ -123,7 +123,9 @@ function sourceOf(target: Target, spec: MetricSpec): Source {
     return {
       reason: 'FailedGetObjectMetric',
       failed: `failed to get object metric value${averageValue === undefined ? '' : `: failed to get ${name} object metric`}`,
-      ask: refuse(`unable to get metric ${name}: ${NO_CUSTOM_METRICS} on ${describedObject.kind} ${namespace}/${describedObject.name}`),
+      evaluate: failWith(
+        `unable to get metric ${name}: ${NO_CUSTOM_METRICS} on ${describedObject.kind} ${namespace}/${describedObject.name}`,
+      ),
     };
   }
   if (external) {
@@ -134,10 +136,10 @@ function sourceOf(target: Target, spec: MetricSpec): Source {
     return {
       reason: 'FailedGetExternalMetric',
       failed: `failed to get ${name} external metric value: failed to get ${averageValue === undefined ? `external metric ${name}` : `${name} external metric`}`,
-      ask: refuse(`unable to get external metric ${namespace}/${name}/${selectorText(selector)}: ${noExternalMetrics(name)}`),
+      evaluate: failWith(`unable to get external metric ${namespace}/${name}/${selectorText(selector)}: ${noExternalMetrics(name)}`),
     };
   }
-  return { reason: 'InvalidMetricSourceType', failed: '', ask: refuse(`unknown metric source type "${type}"`) };
+  return { reason: 'InvalidMetricSourceType', failed: '', evaluate: failWith(`unknown metric source type "${type}"`) };
 }
 
 /** A LabelSelector as its Go type prints itself. */
@@ -150,12 +152,12 @@ function selectorText(selector: { readonly matchLabels?: Readonly<Record<string,
   return `&LabelSelector{MatchLabels:map[string]string{${labels}},MatchExpressions:[]LabelSelectorRequirement{},}`;
 }
 
-function ofResource(
+function evaluateResourceMetric(
   { hpa, selector, pods, replicas, settings }: Target,
   steps: Steps,
   { name, target }: { readonly name: string; readonly target: MetricTarget },
   container: string,
-): Answer {
+): MetricResult {
   const { namespace = '' } = hpa.metadata;
   const kind = target.averageValue === undefined ? 'utilization' : 'usage';
   try {

@@ -1,19 +1,19 @@
 import type { HorizontalPodAutoscaler, Pod } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import { parseSelector } from '../../api/selector-parser.ts';
-import { NOTHING, matchesSelector } from '../../api/selectors.ts';
+import { MATCH_NOTHING, matchesSelector } from '../../api/selectors.ts';
 import type { Selector } from '../../api/selectors.ts';
 import type { Controller, Round, Scope } from '../controller.ts';
 import { DEFINITIONS, customResourceOf } from '../discovery.ts';
 import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
-import { NO_MEMORY, begun } from './behavior.ts';
-import type { Memory } from './behavior.ts';
+import { EMPTY_HISTORY, seedHistory } from './behavior.ts';
+import type { ScaleHistory } from './behavior.ts';
 import { explainAutoscaler, syncAutoscaler } from './sync.ts';
 import type { SyncHost, SyncInput } from './sync.ts';
 
 interface State {
-  readonly memories: Map<string, Memory>;
+  readonly memories: Map<string, ScaleHistory>;
   /** The selector of each autoscaler's target, by autoscaler key. */
   readonly selectors: Map<string, string>;
 }
@@ -50,17 +50,17 @@ export const horizontalPodAutoscalerController: Controller<State, Journal<SyncIn
 function run(journal: Journal<SyncInput>, state: State, scope: Scope): Round<Journal<SyncInput>> {
   const { key, hpa } = journal.input;
   const { namespace = '' } = hpa.metadata;
-  const memory = (): Memory => state.memories.get(key) ?? NO_MEMORY;
+  const memory = (): ScaleHistory => state.memories.get(key) ?? EMPTY_HISTORY;
   const host: SyncHost = {
     unixUs: () => scope.unixUs,
     nowUs: () => scope.nowUs,
     customResource: (group, kind) => customResourceOf(scope.informer(DEFINITIONS), group, kind),
     pods: (selector) => podsOf(scope, namespace, selector),
-    rivals: (pods) => rivalsFor(state, namespace, pods),
+    conflictingAutoscalers: (pods) => conflictingAutoscalers(state, namespace, pods),
     noteSelector: (text) => state.selectors.set(key, text),
-    begin: (replicas) => state.memories.set(key, begun(memory(), replicas, scope.nowUs)),
+    begin: (replicas) => state.memories.set(key, seedHistory(memory(), replicas, scope.nowUs)),
     memory,
-    keep: (next) => state.memories.set(key, next),
+    saveHistory: (next) => state.memories.set(key, next),
     syncPeriodUs: scope.option(PERIOD),
     windowUs: scope.option('horizontal-pod-autoscaler-downscale-stabilization'),
     tolerance: scope.option('horizontal-pod-autoscaler-tolerance'),
@@ -76,10 +76,10 @@ function podsOf(scope: Scope, namespace: string, selector: Selector): readonly P
   );
 }
 
-function rivalsFor(state: State, namespace: string, pods: readonly Pod[]): readonly string[] {
+function conflictingAutoscalers(state: State, namespace: string, pods: readonly Pod[]): readonly string[] {
   return [...state.selectors]
     .filter(([key, text]) => {
-      const selector = key.startsWith(`${namespace}/`) ? parseSelector(text) : NOTHING;
+      const selector = key.startsWith(`${namespace}/`) ? parseSelector(text) : MATCH_NOTHING;
       return pods.some((pod) => matchesSelector(selector, pod.metadata.labels));
     })
     .map(([key]) => key)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HPAScalingRules, Pod } from '../../api/generated/types.ts';
-import { NO_MEMORY, begun, normalise, scaled } from './behavior.ts';
-import type { Memory, Wish } from './behavior.ts';
+import { EMPTY_HISTORY, seedHistory, normalise, recordScaleEvent } from './behavior.ts';
+import type { ScaleHistory, ScaleRequest } from './behavior.ts';
 import { replicasForAverage, replicasForUtilization } from './replicas.ts';
 import type { PodMetric, PodMetrics } from './metrics.ts';
 
@@ -74,7 +74,7 @@ describe('replicas for a utilization', () => {
 });
 
 describe('normalisation', () => {
-  const wish = (current: number, desired: number, nowUs = 0): Wish => ({
+  const wish = (current: number, desired: number, nowUs = 0): ScaleRequest => ({
     current,
     desired,
     min: 1,
@@ -90,16 +90,16 @@ describe('normalisation', () => {
   const reasons = (conditions: readonly { readonly reason: string }[]): readonly string[] => conditions.map(({ reason }) => reason);
 
   it('scales up to at most twice the replicas, or four', () => {
-    expect(normalise(spec(), wish(1, 9), NO_MEMORY)).toMatchObject({
+    expect(normalise(spec(), wish(1, 9), EMPTY_HISTORY)).toMatchObject({
       replicas: 4,
       conditions: [{ reason: 'ReadyForNewScale' }, { reason: 'ScaleUpLimit', status: 'True' }],
     });
-    expect(normalise(spec(), wish(6, 30), NO_MEMORY).replicas).toBe(12);
-    expect(reasons(normalise(spec(), wish(15, 30), NO_MEMORY).conditions)).toEqual(['ReadyForNewScale', 'TooManyReplicas']);
+    expect(normalise(spec(), wish(6, 30), EMPTY_HISTORY).replicas).toBe(12);
+    expect(reasons(normalise(spec(), wish(15, 30), EMPTY_HISTORY).conditions)).toEqual(['ReadyForNewScale', 'TooManyReplicas']);
   });
 
   it('holds the highest recommendation of the window', () => {
-    const memory = begun(NO_MEMORY, 8, 0);
+    const memory = seedHistory(EMPTY_HISTORY, 8, 0);
     expect(normalise(spec(), wish(8, 2, 60 * SECOND_US), memory)).toMatchObject({
       replicas: 8,
       conditions: [{ reason: 'ScaleDownStabilized' }, { reason: 'DesiredWithinRange' }],
@@ -112,9 +112,9 @@ describe('normalisation', () => {
       { policies: [{ type: 'Pods', value: 1, periodSeconds: 5 }], selectPolicy: 'Max', stabilizationWindowSeconds: 0 },
       { selectPolicy: 'Disabled' },
     );
-    let memory: Memory = begun(NO_MEMORY, 2, 0);
+    let memory: ScaleHistory = seedHistory(EMPTY_HISTORY, 2, 0);
     expect(normalise(slow, wish(2, 6, SECOND_US), memory).replicas).toBe(3);
-    memory = scaled(slow, memory, 2, 3, SECOND_US);
+    memory = recordScaleEvent(slow, memory, 2, 3, SECOND_US);
     expect(normalise(slow, wish(3, 6, 3 * SECOND_US), memory).replicas).toBe(3);
     expect(normalise(slow, wish(3, 6, 7 * SECOND_US), memory).replicas).toBe(4);
     expect(reasons(normalise(slow, wish(3, 1, 400 * SECOND_US), memory).conditions)).toEqual(['ReadyForNewScale', 'ScaleDownLimit']);
@@ -126,7 +126,7 @@ describe('normalisation', () => {
       selectPolicy: 'Max',
       stabilizationWindowSeconds: 0,
     });
-    const memory = scaled(halves, NO_MEMORY, 8, 5, 0);
+    const memory = recordScaleEvent(halves, EMPTY_HISTORY, 8, 5, 0);
     expect(normalise(halves, wish(5, 1, SECOND_US), memory).replicas).toBe(4);
   });
 });

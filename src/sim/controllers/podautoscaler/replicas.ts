@@ -28,7 +28,7 @@ export interface Proposal {
   readonly utilization: number | undefined;
 }
 
-interface Question {
+interface CalculatorInput {
   readonly pods: readonly Pod[];
   readonly metrics: PodMetrics;
   readonly resource: string;
@@ -42,16 +42,16 @@ interface Groups {
   readonly missing: readonly string[];
   readonly ignored: readonly string[];
 }
-interface Use {
+interface UsageRatio {
   readonly ratio: number;
   readonly averageMilli: number;
   readonly utilization: number | undefined;
 }
 
 /** For a target in percent of the requests. Throws SyncError. */
-export function replicasForUtilization(question: Question, target: number, container: string): Proposal {
+export function replicasForUtilization(question: CalculatorInput, target: number, container: string): Proposal {
   const requests = new Map<string, number>();
-  const usageOf = (metrics: PodMetrics): Use => {
+  const usageOf = (metrics: PodMetrics): UsageRatio => {
     let used = 0;
     let requested = 0;
     let count = 0;
@@ -73,8 +73,8 @@ export function replicasForUtilization(question: Question, target: number, conta
 }
 
 /** For an average value target per pod, in milli-units. Throws SyncError. */
-export function replicasForAverage(question: Question, targetMilli: number): Proposal {
-  const usageOf = (metrics: PodMetrics): Use => {
+export function replicasForAverage(question: CalculatorInput, targetMilli: number): Proposal {
+  const usageOf = (metrics: PodMetrics): UsageRatio => {
     const averageMilli = Math.trunc([...metrics.values()].reduce((sum, { milli }) => sum + milli, 0) / metrics.size);
     return { ratio: averageMilli / targetMilli, averageMilli, utilization: undefined };
   };
@@ -88,8 +88,8 @@ export function replicasForAverage(question: Question, targetMilli: number): Pro
 
 /** `assumed` gives the usage to assume for a pod without metrics when scaling down. */
 function propose(
-  question: Question,
-  usageOf: (metrics: PodMetrics) => Use,
+  question: CalculatorInput,
+  usageOf: (metrics: PodMetrics) => UsageRatio,
   assumed: (pod: string) => number,
   prepare: () => void,
 ): Proposal {
@@ -109,9 +109,9 @@ function propose(
   const growsWithUnready = unready.length > 0 && ratio > 1;
   if (!growsWithUnready && missing.length === 0) return answer(isWithin(ratio, tolerances) ? current : Math.ceil(ratio * ready));
   // Pods without metrics dampen the change in either direction.
-  const using = (milli: number): PodMetric => ({ milli, unixUs: 0, windowUs: 0 });
-  if (ratio !== 1) for (const name of missing) metrics.set(name, using(ratio < 1 ? assumed(name) : 0));
-  if (growsWithUnready) for (const name of unready) metrics.set(name, using(0));
+  const assumedMetric = (milli: number): PodMetric => ({ milli, unixUs: 0, windowUs: 0 });
+  if (ratio !== 1) for (const name of missing) metrics.set(name, assumedMetric(ratio < 1 ? assumed(name) : 0));
+  if (growsWithUnready) for (const name of unready) metrics.set(name, assumedMetric(0));
   const { ratio: dampened } = usageOf(metrics);
   if (isWithin(dampened, tolerances) || (ratio < 1 && dampened > 1) || (ratio > 1 && dampened < 1)) return answer(current);
   const replicas = Math.ceil(dampened * metrics.size);
@@ -122,7 +122,7 @@ function isWithin(ratio: number, { down, up }: Tolerances): boolean {
   return 1 - down <= ratio && ratio <= 1 + up;
 }
 
-function groupPods({ pods, metrics, resource, settings }: Question): Groups {
+function groupPods({ pods, metrics, resource, settings }: CalculatorInput): Groups {
   const unready: string[] = [];
   const missing: string[] = [];
   const ignored: string[] = [];

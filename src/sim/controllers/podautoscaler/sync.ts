@@ -19,10 +19,10 @@ import type { PlanExplanation } from '../controller.ts';
 import { resourceOfKind } from '../discovery.ts';
 import type { Resource } from '../discovery.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
-import { normalise, scaled } from './behavior.ts';
-import type { Condition, Memory } from './behavior.ts';
+import { normalise, recordScaleEvent } from './behavior.ts';
+import type { Condition, ScaleHistory } from './behavior.ts';
 import { computeReplicas } from './compute.ts';
-import type { Computed } from './compute.ts';
+import type { ComputedReplicas } from './compute.ts';
 import type { Settings, Tolerances } from './replicas.ts';
 
 const CONFLICT_TRIES = 5;
@@ -40,11 +40,11 @@ export interface SyncHost {
   customResource(group: string, kind: string): Resource | undefined;
   pods(selector: Selector): readonly Pod[];
   /** Returns the keys of all autoscalers whose targets select any of these pods. */
-  rivals(pods: readonly Pod[]): readonly string[];
+  conflictingAutoscalers(pods: readonly Pod[]): readonly string[];
   noteSelector(text: string): void;
   begin(replicas: number): void;
-  memory(): Memory;
-  keep(memory: Memory): void;
+  memory(): ScaleHistory;
+  saveHistory(memory: ScaleHistory): void;
   readonly syncPeriodUs: number;
   readonly windowUs: number;
   readonly tolerance: number;
@@ -62,11 +62,11 @@ interface Scale extends ApiObject {
 }
 
 export function syncAutoscaler(input: SyncInput, steps: Steps, host: SyncHost): Outcome {
-  new Look(input, steps, host).run();
+  new AutoscalerSync(input, steps, host).run();
   return { requeueAfterUs: host.syncPeriodUs };
 }
 
-class Look {
+class AutoscalerSync {
   private readonly hpa: HorizontalPodAutoscaler;
   private readonly steps: Steps;
   private readonly host: SyncHost;
@@ -107,10 +107,10 @@ class Look {
     } else if (replicas > maxReplicas)
       this.rescale(gvr, target.scale, maxReplicas, 'Current number of replicas above Spec.MaxReplicas', []);
     else if (replicas < this.min) this.rescale(gvr, target.scale, this.min, 'Current number of replicas below Spec.MinReplicas', []);
-    else this.follow(gvr, target.scale, replicas);
+    else this.scaleByMetrics(gvr, target.scale, replicas);
   }
 
-  private tell(type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
     this.steps.event({ about: this.hpa, type, reason, message });
   }
 
@@ -133,7 +133,7 @@ class Look {
   }
 
   private noTarget(error: string): undefined {
-    this.tell('Warning', 'FailedGetScale', error);
+    this.recordEvent('Warning', 'FailedGetScale', error);
     this.set({
       type: 'AbleToScale',
       status: 'False',
@@ -146,12 +146,12 @@ class Look {
 
   // ---- metrics ----
 
-  private follow(gvr: GroupVersionResource, scale: Scale, replicas: number): void {
+  private scaleByMetrics(gvr: GroupVersionResource, scale: Scale, replicas: number): void {
     const computed = this.compute(scale, replicas);
     this.set(computed.condition);
     if (computed.replicas === undefined) {
       this.writeStatus(replicas, this.hpa.status?.desiredReplicas ?? 0, computed.statuses, false);
-      this.tell('Warning', 'FailedComputeMetricsReplicas', computed.error ?? '');
+      this.recordEvent('Warning', 'FailedComputeMetricsReplicas', computed.error ?? '');
       return;
     }
     const desired = Math.max(0, computed.replicas);
@@ -165,7 +165,7 @@ class Look {
         windowUs: this.host.windowUs,
       };
       const normalised = normalise(this.hpa.spec, wish, this.host.memory());
-      this.host.keep(normalised.memory);
+      this.host.saveHistory(normalised.memory);
       return normalised;
     });
     for (const condition of conditions) this.set(condition);
@@ -174,10 +174,10 @@ class Look {
     else this.rescale(gvr, scale, wanted, reason, computed.statuses);
   }
 
-  private compute(scale: Scale, replicas: number): Computed {
+  private compute(scale: Scale, replicas: number): ComputedReplicas {
     const selector = scale.status?.selector ?? '';
-    const refused = (reason: string, message: string, error: string): Computed => {
-      this.tell('Warning', reason === 'InvalidSelector' && selector === '' ? 'SelectorRequired' : reason, error);
+    const failedResult = (reason: string, message: string, error: string): ComputedReplicas => {
+      this.recordEvent('Warning', reason === 'InvalidSelector' && selector === '' ? 'SelectorRequired' : reason, error);
       return {
         replicas: undefined,
         metric: '',
@@ -186,13 +186,13 @@ class Look {
         error,
       };
     };
-    if (selector === '') return refused('InvalidSelector', "the HPA target's scale is missing a selector", 'selector is required');
+    if (selector === '') return failedResult('InvalidSelector', "the HPA target's scale is missing a selector", 'selector is required');
     this.steps.once(() => this.host.noteSelector(selector));
     const pods = this.steps.remember(() => this.host.pods(parseSelector(selector)));
-    const rivals = this.steps.remember(() => this.host.rivals(pods));
+    const rivals = this.steps.remember(() => this.host.conflictingAutoscalers(pods));
     if (rivals.length > 1) {
       const text = `pods by selector ${selector} are controlled by multiple HPAs: [${rivals.join(' ')}]`;
-      return refused('AmbiguousSelector', text, text);
+      return failedResult('AmbiguousSelector', text, text);
     }
     const { cpuInitializationUs, initialReadinessUs } = this.host;
     const settings: Settings = { tolerances: this.tolerances(), unixUs: this.unixUs, cpuInitializationUs, initialReadinessUs };
@@ -201,9 +201,9 @@ class Look {
 
   private tolerances(): Tolerances {
     const { scaleDown, scaleUp } = this.hpa.spec.behavior ?? {};
-    const of = (rules: typeof scaleUp): number =>
+    const toleranceOf = (rules: typeof scaleUp): number =>
       rules?.tolerance === undefined ? this.host.tolerance : milliValue(rules.tolerance) / 1000;
-    return { down: of(scaleDown), up: of(scaleUp) };
+    return { down: toleranceOf(scaleDown), up: toleranceOf(scaleUp) };
   }
 
   // ---- writes ----
@@ -223,7 +223,7 @@ class Look {
       if (isSuccess(latest)) scale = latest.body as Scale;
       if (result.code === 409 && tries < CONFLICT_TRIES) continue;
       const error = errorText(result);
-      this.tell('Warning', 'FailedRescale', `New size: ${replicas}; reason: ${reason}; error: ${error}`);
+      this.recordEvent('Warning', 'FailedRescale', `New size: ${replicas}; reason: ${reason}; error: ${error}`);
       this.set({
         type: 'AbleToScale',
         status: 'False',
@@ -238,8 +238,8 @@ class Look {
       reason: 'SucceededRescale',
       message: `the HPA controller was able to update the target scale to ${replicas}`,
     });
-    this.tell('Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
-    this.steps.once(() => this.host.keep(scaled(this.hpa.spec, this.host.memory(), from, replicas, this.host.nowUs())));
+    this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
+    this.steps.once(() => this.host.saveHistory(recordScaleEvent(this.hpa.spec, this.host.memory(), from, replicas, this.host.nowUs())));
     return this.writeStatus(from, replicas, statuses, true);
   }
 
@@ -276,7 +276,7 @@ class Look {
       purpose: 'updateStatus',
       spec: updateRequest(HORIZONTAL_POD_AUTOSCALERS, { ...this.hpa, status } as HorizontalPodAutoscaler, 'status'),
     });
-    if (!isSuccess(result)) this.tell('Warning', 'FailedUpdateStatus', errorText(result));
+    if (!isSuccess(result)) this.recordEvent('Warning', 'FailedUpdateStatus', errorText(result));
   }
 }
 

@@ -43,18 +43,18 @@ class PodHandler {
     const pod = change.object as Pod;
     switch (change.type) {
       case 'added':
-        this.state.tallies.follow(undefined, pod);
-        return pod.metadata.deletionTimestamp === undefined ? this.added(pod) : this.leaving(pod);
+        this.state.tallies.onPodChange(undefined, pod);
+        return pod.metadata.deletionTimestamp === undefined ? this.onAdd(pod) : this.onDelete(pod);
       case 'updated':
-        this.state.tallies.follow(change.old as Pod, pod);
-        return this.updated(change.old as Pod, pod);
+        this.state.tallies.onPodChange(change.old as Pod, pod);
+        return this.onUpdate(change.old as Pod, pod);
       case 'deleted':
-        this.state.tallies.follow(change.old as Pod, undefined);
-        return this.leaving(pod);
+        this.state.tallies.onPodChange(change.old as Pod, undefined);
+        return this.onDelete(pod);
     }
   }
 
-  private added(pod: Pod): void {
+  private onAdd(pod: Pod): void {
     const set = this.ownerOf(pod);
     if (set) {
       this.state.expectations.creationObserved(keyOf(set));
@@ -62,12 +62,12 @@ class PodHandler {
     } else if (!controllerOf(pod)) enqueueSelecting(this.sets, pod, this.enqueue, { selector: this.kind.selector });
   }
 
-  private updated(old: Pod, pod: Pod): void {
+  private onUpdate(old: Pod, pod: Pod): void {
     if (old.metadata.resourceVersion === pod.metadata.resourceVersion) return;
     const relabeled = !sameLabels(old.metadata.labels, pod.metadata.labels);
     if (pod.metadata.deletionTimestamp !== undefined) {
-      this.leaving(pod);
-      if (relabeled) this.leaving(old);
+      this.onDelete(pod);
+      if (relabeled) this.onDelete(old);
       return;
     }
     const set = this.ownerOf(pod);
@@ -82,7 +82,7 @@ class PodHandler {
   }
 
   /** Handles a pod that was deleted or marked for deletion, which no longer counts as a replica. */
-  private leaving(pod: Pod): void {
+  private onDelete(pod: Pod): void {
     const set = this.ownerOf(pod);
     if (!set) return;
     this.state.expectations.deletionObserved(keyOf(set), keyOf(pod));

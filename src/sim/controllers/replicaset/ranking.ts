@@ -8,7 +8,7 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
 /** The pod properties used for ranking. Times are Unix microseconds, 0 when unknown. */
-interface Facts {
+interface RankingKeys {
   readonly assigned: boolean;
   readonly phase: number;
   readonly ready: boolean;
@@ -23,7 +23,7 @@ interface Facts {
 /** One pod in the ranking; `colocated`: active pods of the same Deployment on its node, itself included. */
 interface Candidate {
   readonly pod: Pod;
-  readonly facts: Facts;
+  readonly facts: RankingKeys;
   readonly colocated: number;
 }
 
@@ -39,9 +39,9 @@ export interface Choice {
   readonly rule: string;
 }
 
-const known = new WeakMap<Pod, Facts>();
+const known = new WeakMap<Pod, RankingKeys>();
 
-function factsOf(pod: Pod): Facts {
+function factsOf(pod: Pod): RankingKeys {
   let facts = known.get(pod);
   if (!facts) {
     facts = {

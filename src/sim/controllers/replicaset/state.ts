@@ -1,16 +1,16 @@
 import { ConsistencyStore } from '../consistency.ts';
 import { Expectations } from '../expectations.ts';
-import { Tallies } from './tally.ts';
+import { ReplicaCountCache } from './replica-counts.ts';
 
 /** What the controller remembers between syncs. */
 export interface PodSetState {
   readonly expectations: Expectations;
   readonly consistency: ConsistencyStore;
-  readonly tallies: Tallies;
+  readonly tallies: ReplicaCountCache;
 }
 
 export function initState(): PodSetState {
-  return { expectations: new Expectations(), consistency: new ConsistencyStore(), tallies: new Tallies() };
+  return { expectations: new Expectations(), consistency: new ConsistencyStore(), tallies: new ReplicaCountCache() };
 }
 
 export function cloneState(state: PodSetState): PodSetState {

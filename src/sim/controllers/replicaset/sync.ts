@@ -7,7 +7,7 @@ import { matchesSelector } from '../../api/selectors.ts';
 import { createRequest, deleteRequest, getRequest, patchRequest, updateRequest } from '../../client/requests.ts';
 import { errorText, isInvalid, isNamespaceTerminating, isNotFound, isSuccess } from '../api-errors.ts';
 import type { EventDraft, Round, Scope, Write, WriteResult } from '../controller.ts';
-import { adoptPatch, adoptionRefusal, ownedIndexValue, releasePatch } from '../owners.ts';
+import { adoptPatch, adoptionError, ownedIndexValue, releasePatch } from '../owners.ts';
 import { isActive, isAvailable, isReady } from '../pods.ts';
 import { END } from '../writes.ts';
 import { explain } from './explain.ts';
@@ -22,10 +22,10 @@ import type { Counts } from './status.ts';
 /** The maximum number of pods created or deleted in one sync. */
 const BURST = 500;
 /** Slow start: 1 pod, then 2, 4, 8 … as long as all succeed, so that a full quota is not hammered. */
-const FIRST_BATCH = 1;
+const INITIAL_BATCH_SIZE = 1;
 
 /** The state shared by all phases of one sync. */
-interface Base {
+interface SyncContext {
   readonly set: PodSet;
   /** Counted when the sync began. */
   readonly counts: Counts;
@@ -39,16 +39,16 @@ interface Base {
 export type PodSetProgress =
   | {
       readonly phase: 'recheck' | 'claim';
-      readonly base: Base;
+      readonly base: SyncContext;
       readonly adopt: readonly Pod[];
       readonly release: readonly Pod[];
       readonly refusal?: string;
     }
-  | { readonly phase: 'create'; readonly base: Base; readonly total: number; readonly batch: number; readonly left: number }
-  | { readonly phase: 'delete'; readonly base: Base; readonly pods: readonly Pod[] }
+  | { readonly phase: 'create'; readonly base: SyncContext; readonly total: number; readonly batch: number; readonly left: number }
+  | { readonly phase: 'delete'; readonly base: SyncContext; readonly pods: readonly Pod[] }
   | {
       readonly phase: 'status' | 'refetch';
-      readonly base: Base;
+      readonly base: SyncContext;
       readonly status: ReturnType<typeof newStatus>;
       readonly failure: string | undefined;
       readonly retried: boolean;
@@ -102,10 +102,10 @@ export class PodSetSync {
     }
   }
 
-  private count(set: PodSet): Base {
+  private count(set: PodSet): SyncContext {
     const { kind, state, scope } = this;
-    const tally = state.tallies.of(set, kind, scope.informer('pods'));
-    const unripe = state.tallies.unripe(set.metadata.uid ?? '', tally.minReadySeconds, scope.unixUs);
+    const tally = state.tallies.countsFor(set, kind, scope.informer('pods'));
+    const unripe = state.tallies.notYetAvailable(set.metadata.uid ?? '', tally.minReadySeconds, scope.unixUs);
     const { active, fullyLabeled, ready, terminating } = tally;
     return {
       set,
@@ -118,14 +118,14 @@ export class PodSetSync {
 
   // ---- claim: adopt orphans that the selector matches, release owned pods that it doesn't ----
 
-  private claim(base: Base): PodSetRound {
+  private claim(base: SyncContext): PodSetRound {
     const pods = this.scope.informer('pods');
     const selector = this.kind.selector(base.set);
     const adopt: Pod[] = [];
     for (const orphan of pods.byIndex('controller', base.set.metadata.namespace ?? '')) {
       if (isActive(orphan as Pod) && matchesSelector(selector, orphan.metadata.labels)) adopt.push(orphan as Pod);
     }
-    const release = this.strays(base.set);
+    const release = this.podsToRelease(base.set);
     if (adopt.length > 0) {
       // A fresh read: an owner that is being deleted must not adopt.
       const { namespace = '', name = '' } = base.set.metadata;
@@ -137,14 +137,14 @@ export class PodSetSync {
     return release.length > 0 ? this.patchClaims({ phase: 'claim', base, adopt, release }) : this.manage(base);
   }
 
-  private strays(set: PodSet): readonly Pod[] {
+  private podsToRelease(set: PodSet): readonly Pod[] {
     const { kind, state, scope } = this;
-    if (state.tallies.of(set, kind, scope.informer('pods')).strays === 0) return [];
+    if (state.tallies.countsFor(set, kind, scope.informer('pods')).strays === 0) return [];
     const selector = kind.selector(set);
-    return this.ownedActive(set).filter((pod) => !matchesSelector(selector, pod.metadata.labels));
+    return this.ownedActivePods(set).filter((pod) => !matchesSelector(selector, pod.metadata.labels));
   }
 
-  private ownedActive(set: PodSet): Pod[] {
+  private ownedActivePods(set: PodSet): Pod[] {
     const owned: Pod[] = [];
     for (const pod of this.scope.informer('pods').byIndex('controller', ownedIndexValue(set)))
       if (isActive(pod as Pod)) owned.push(pod as Pod);
@@ -153,7 +153,7 @@ export class PodSetSync {
 
   private onRecheck(progress: PodSetProgress & { readonly phase: 'recheck' | 'claim' }, answer: WriteResult): PodSetRound {
     const refusal = isSuccess(answer)
-      ? adoptionRefusal(progress.base.set, answer.body)
+      ? adoptionError(progress.base.set, answer.body)
       : `can't recheck DeletionTimestamp: ${errorText(answer)}`;
     const { base, adopt, release } = progress;
     if (refusal === undefined) return this.patchClaims({ phase: 'claim', base, adopt, release });
@@ -193,7 +193,7 @@ export class PodSetSync {
     return this.manage({ ...progress.base, counts: this.withAdopted(progress.base, adopted), adopted });
   }
 
-  private withAdopted(base: Base, adopted: readonly Pod[]): Counts {
+  private withAdopted(base: SyncContext, adopted: readonly Pod[]): Counts {
     const minReadySeconds = base.set.spec?.minReadySeconds ?? 0;
     const labels = base.set.spec?.template?.metadata?.labels ?? {};
     let { replicas, fullyLabeled, ready, available } = base.counts;
@@ -208,7 +208,7 @@ export class PodSetSync {
 
   // ---- manage: create or delete pods ----
 
-  private manage(base: Base): PodSetRound {
+  private manage(base: SyncContext): PodSetRound {
     if (!base.mayManage || base.set.metadata.deletionTimestamp !== undefined) return this.writeStatus(base, undefined);
     const missing = (base.set.spec?.replicas ?? 1) - base.counts.replicas;
     if (missing > 0) return this.create(base, Math.min(missing, BURST));
@@ -216,13 +216,13 @@ export class PodSetSync {
     return this.writeStatus(base, undefined);
   }
 
-  private create(base: Base, total: number): PodSetRound {
+  private create(base: SyncContext, total: number): PodSetRound {
     this.state.expectations.expectCreations(this.key, total, this.scope.nowUs);
     const explanation = this.explain(base, [{ code: 'createPods', params: { count: total } }]);
-    return { ...this.createBatch(base, total, FIRST_BATCH, total), explanation };
+    return { ...this.createBatch(base, total, INITIAL_BATCH_SIZE, total), explanation };
   }
 
-  private createBatch(base: Base, total: number, batch: number, left: number): PodSetRound {
+  private createBatch(base: SyncContext, total: number, batch: number, left: number): PodSetRound {
     const write: Write = { purpose: 'createPod', spec: createRequest(PODS, podBody(base.set), base.set.metadata.namespace ?? '') };
     return { writes: Array.from({ length: batch }, () => write), progress: { phase: 'create', base, total, batch, left } };
   }
@@ -249,12 +249,12 @@ export class PodSetSync {
     return { ...this.writeStatus(base, failure), events };
   }
 
-  private delete(base: Base, count: number): PodSetRound {
+  private delete(base: SyncContext, count: number): PodSetRound {
     const selector = this.kind.selector(base.set);
-    const active = this.ownedActive(base.set).filter((pod) => matchesSelector(selector, pod.metadata.labels));
+    const active = this.ownedActivePods(base.set).filter((pod) => matchesSelector(selector, pod.metadata.labels));
     const known = new Set(active.map((pod) => pod.metadata.uid));
     for (const pod of base.adopted) if (!known.has(pod.metadata.uid)) active.push(pod);
-    const choices = podsToDelete(active, this.related(base.set), Math.min(count, active.length), this.scope.unixUs);
+    const choices = podsToDelete(active, this.relatedPods(base.set), Math.min(count, active.length), this.scope.unixUs);
     const pods = choices.map((choice) => choice.pod);
     this.state.expectations.expectDeletions(this.key, pods.map(keyOf), this.scope.nowUs);
     const actions = choices.map(({ pod, rule }) => ({ code: 'deletePod', params: { pod: pod.metadata.name ?? '', rule } }));
@@ -269,7 +269,7 @@ export class PodSetSync {
   }
 
   /** Pods of all sets with the same owner (a Deployment's old and new ReplicaSets). */
-  private related(set: PodSet): readonly Pod[] {
+  private relatedPods(set: PodSet): readonly Pod[] {
     const owner = controllerOf(set);
     if (!owner || this.kind.kind !== 'ReplicaSet') return [];
     const pods = this.scope.informer('pods');
@@ -303,9 +303,9 @@ export class PodSetSync {
 
   // ---- status ----
 
-  private writeStatus(base: Base, failure: string | undefined): PodSetRound {
+  private writeStatus(base: SyncContext, failure: string | undefined): PodSetRound {
     const status = newStatus(base.set, this.kind, base.counts, failure, this.scope.unixUs);
-    if (statusIsCurrent(base.set, status)) return this.end(base, base.set, failure);
+    if (statusIsCurrent(base.set, status)) return this.finishSync(base, base.set, failure);
     const write: Write = { purpose: 'updateStatus', spec: updateRequest(this.kind.gvr, withStatus(base.set, status), 'status') };
     return { writes: [write], progress: { phase: 'status', base, status, failure, retried: false } };
   }
@@ -316,7 +316,7 @@ export class PodSetSync {
       const updated = answer.body as PodSet;
       if (this.kind.readsOwnWrites)
         this.state.consistency.wroteAt(this.key, base.set.metadata.uid ?? '', this.kind.plural, updated.metadata.resourceVersion);
-      return this.end(base, updated, failure);
+      return this.finishSync(base, updated, failure);
     }
     if (progress.retried) return { error: errorText(answer) };
     const { namespace = '', name = '' } = base.set.metadata;
@@ -336,7 +336,7 @@ export class PodSetSync {
     return { writes: [write], progress: { ...progress, phase: 'status', retried: true } };
   }
 
-  private end(base: Base, updated: PodSet, failure: string | undefined): PodSetRound {
+  private finishSync(base: SyncContext, updated: PodSet, failure: string | undefined): PodSetRound {
     if (failure !== undefined) return { error: failure };
     const minReadySeconds = updated.spec?.minReadySeconds ?? 0;
     const { readyReplicas = 0, availableReplicas = 0 } = updated.status ?? {};
@@ -348,7 +348,7 @@ export class PodSetSync {
     };
   }
 
-  private idle(base: Base): PodSetRound {
+  private idle(base: SyncContext): PodSetRound {
     if (base.mayManage) return END;
     const { creations, deletions } = this.state.expectations.outstanding(this.key);
     return { explanation: this.explain(base, [{ code: 'waitForCache', params: { creations, deletions } }]) };
@@ -364,7 +364,7 @@ export class PodSetSync {
     if (newest > 0) this.state.consistency.wroteAt(this.key, set.metadata.uid ?? '', 'pods', String(newest));
   }
 
-  private explain(base: Base, actions: readonly Action[]): PodSetRound['explanation'] {
+  private explain(base: SyncContext, actions: readonly Action[]): PodSetRound['explanation'] {
     return explain(this.kind, this.key, base.set, base.counts, actions);
   }
 }

@@ -8,7 +8,7 @@ import { isNotFound } from '../api-errors.ts';
 import type { Scope } from '../controller.ts';
 import { removedFinalizer } from '../finalizers.ts';
 import { isTerminal } from '../pods.ts';
-import { refusal } from '../steps.ts';
+import { toSyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
 import { write } from '../writes.ts';
 
@@ -20,9 +20,9 @@ export function isDone(pod: Pod): boolean {
 export function syncClaim(claim: ResourceResourceClaim, steps: Steps, scope: Scope): void {
   const consumers = claim.status?.reservedFor ?? [];
   const valid = consumers.filter((consumer) => isValid(claim, consumer, steps, scope));
-  if (valid.length < consumers.length) free(released(claim, valid, steps), steps);
+  if (valid.length < consumers.length) free(releaseStaleConsumers(claim, valid, steps), steps);
   else if (valid.length === 0 && claim.metadata.deletionTimestamp !== undefined)
-    free(claim.status?.allocation === undefined ? claim : released(claim, valid, steps), steps);
+    free(claim.status?.allocation === undefined ? claim : releaseStaleConsumers(claim, valid, steps), steps);
   if (valid.length === 0) deleteUnneeded(claim, steps, scope);
 }
 
@@ -36,12 +36,16 @@ function isValid(claim: ResourceResourceClaim, { name, uid }: ResourceClaimConsu
   if (known !== 'unknown') return known;
   const result = steps.attempt(write('getPod', getRequest(PODS, namespace, name)));
   if (isNotFound(result)) return false;
-  if (result.code !== 200) throw refusal(result);
+  if (result.code !== 200) throw toSyncError(result);
   return result.body.metadata.uid === uid;
 }
 
 /** Removes stale consumers from reservedFor, and clears the allocation when none remain. */
-function released(claim: ResourceResourceClaim, valid: readonly ResourceClaimConsumerReference[], steps: Steps): ResourceResourceClaim {
+function releaseStaleConsumers(
+  claim: ResourceResourceClaim,
+  valid: readonly ResourceClaimConsumerReference[],
+  steps: Steps,
+): ResourceResourceClaim {
   const { allocation, reservedFor: _consumers, ...rest } = claim.status ?? {};
   const status = valid.length === 0 ? rest : { ...rest, allocation, reservedFor: valid };
   const next: ResourceResourceClaim = { ...claim, status };
@@ -64,5 +68,5 @@ function deleteUnneeded({ metadata }: ResourceResourceClaim, steps: Steps, scope
   });
   if (isNeeded) return;
   const result = steps.attempt(write('deleteClaim', deleteRequest(RESOURCE_CLAIMS, namespace, name)));
-  if (result.code !== 200 && !isNotFound(result)) throw refusal(result);
+  if (result.code !== 200 && !isNotFound(result)) throw toSyncError(result);
 }

@@ -7,15 +7,15 @@ import { beginSteps, continueSteps, runSteps } from '../steps.ts';
 import type { Journal } from '../steps.ts';
 import { END } from '../writes.ts';
 import { isDone, syncClaim } from './claims.ts';
-import { missingClaims, syncPod, unreserved } from './pods.ts';
+import { missingClaims, syncPod, unreservedClaims } from './pods.ts';
 
 /** Queue keys are prefixed by kind: `pod:default/a`, `claim:default/a-gpu-x7k2p`. */
 const POD = 'pod:';
 const CLAIM = 'claim:';
 
-type Subject = { readonly kind: 'pod'; readonly pod: Pod } | { readonly kind: 'claim'; readonly claim: ResourceResourceClaim };
+type SyncTarget = { readonly kind: 'pod'; readonly pod: Pod } | { readonly kind: 'claim'; readonly claim: ResourceResourceClaim };
 
-export const resourceClaimController: Controller<undefined, Journal<Subject>> = {
+export const resourceClaimController: Controller<undefined, Journal<SyncTarget>> = {
   name: 'resourceclaim-controller',
   serviceAccount: 'resource-claim-controller',
   eventSource: 'resource_claim',
@@ -35,7 +35,7 @@ export const resourceClaimController: Controller<undefined, Journal<Subject>> = 
   proceed: (_key, journal, results, _state, scope) => run(continueSteps(journal, results), scope),
 };
 
-function run(journal: Journal<Subject>, scope: Scope): Round<Journal<Subject>> {
+function run(journal: Journal<SyncTarget>, scope: Scope): Round<Journal<SyncTarget>> {
   const { explanation: _dispensable, ...round } = runSteps(
     journal,
     (subject, steps) => {
@@ -57,7 +57,7 @@ function onPod(pod: Pod, isDeleted: boolean, scope: Scope, enqueue: Enqueue): vo
 /** Whether the pod needs claims created, or reserved because it was bound without the scheduler. */
 function needsWork(pod: Pod, scope: Scope): boolean {
   if (pod.metadata.deletionTimestamp !== undefined || isDone(pod)) return false;
-  return missingClaims(pod, scope).length > 0 || unreserved(pod, scope).length > 0;
+  return missingClaims(pod, scope).length > 0 || unreservedClaims(pod, scope).length > 0;
 }
 
 function onClaim(claim: ResourceResourceClaim, isDeleted: boolean, scope: Scope, enqueue: Enqueue): void {

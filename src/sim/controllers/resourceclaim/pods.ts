@@ -1,7 +1,7 @@
 // Creates a pod's claims from their templates and records their names in the pod status.
 import type { Pod, PodResourceClaim, ResourceClaimTemplate, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { controllerOf, keyFor, keyOf } from '../../api/meta.ts';
-import { canBeReserved, claimKeysOf, claimOf, foreignResourceClaim, isReservedFor, reservedFor } from '../../api/resource-claims.ts';
+import { canBeReserved, claimKeysOf, claimOf, resourceClaimOwnerError, isReservedFor, withReservation } from '../../api/resource-claims.ts';
 import { PODS, RESOURCE_CLAIMS } from '../../api/resources.ts';
 import { createRequest, patchRequest, updateRequest } from '../../client/requests.ts';
 import { errorText, isSuccess } from '../api-errors.ts';
@@ -24,12 +24,12 @@ export function missingClaims(pod: Pod, scope: Scope): readonly PodResourceClaim
     if (reference === undefined) return true;
     if (reference.name === undefined) return false;
     const claim = scope.informer('resourceclaims').get(keyFor(pod.metadata.namespace, reference.name));
-    return claim === undefined || foreignResourceClaim(pod, claim as ResourceResourceClaim) !== undefined;
+    return claim === undefined || resourceClaimOwnerError(pod, claim as ResourceResourceClaim) !== undefined;
   });
 }
 
 /** Returns the allocated claims not yet reserved for a pod that was bound without the scheduler, or before they were allocated. */
-export function unreserved(pod: Pod, scope: Scope): readonly ResourceResourceClaim[] {
+export function unreservedClaims(pod: Pod, scope: Scope): readonly ResourceResourceClaim[] {
   if (!pod.spec?.nodeName) return [];
   return claimKeysOf(pod).flatMap((key) => {
     const claim = scope.informer('resourceclaims').get(key) as ResourceResourceClaim | undefined;
@@ -47,13 +47,13 @@ export function syncPod(pod: Pod, steps: Steps, scope: Scope): void {
     const patch = { metadata: { uid }, status: { resourceClaimStatuses: created } };
     steps.write(write('claimStatuses', patchRequest(PODS, namespace, name, 'strategic', patch, 'status')));
   }
-  for (const claim of steps.remember(() => unreserved(pod, scope)))
-    steps.write(write('reserveClaim', updateRequest(RESOURCE_CLAIMS, reservedFor(claim, pod), 'status')));
+  for (const claim of steps.remember(() => unreservedClaims(pod, scope)))
+    steps.write(write('reserveClaim', updateRequest(RESOURCE_CLAIMS, withReservation(claim, pod), 'status')));
 }
 
 /** Returns the claim name for an entry. Reuses a claim that was created but never recorded in the pod status, or creates one. */
 function generatedClaim(pod: Pod, entry: PodResourceClaim, steps: Steps, scope: Scope): string {
-  const orphan = steps.remember(() => madeBefore(pod, entry, scope)?.metadata.name ?? '');
+  const orphan = steps.remember(() => findGeneratedClaim(pod, entry, scope)?.metadata.name ?? '');
   if (orphan !== '') return orphan;
   const { resourceClaimTemplateName: name = '' } = entry;
   const { namespace = '' } = pod.metadata;
@@ -61,18 +61,25 @@ function generatedClaim(pod: Pod, entry: PodResourceClaim, steps: Steps, scope: 
     () => (scope.informer('resourceclaimtemplates').get(keyFor(namespace, name)) as ResourceClaimTemplate | undefined) ?? null,
   );
   if (!template)
-    return refuse(pod, entry, `resource claim template "${name}": resourceclaimtemplate.resource.k8s.io "${name}" not found`, steps);
+    return failClaimCreation(
+      pod,
+      entry,
+      `resource claim template "${name}": resourceclaimtemplate.resource.k8s.io "${name}" not found`,
+      steps,
+    );
   const result = steps.attempt(write('createClaim', createRequest(RESOURCE_CLAIMS, claimFrom(template, pod, entry), namespace)));
-  return isSuccess(result) ? (result.body.metadata.name ?? '') : refuse(pod, entry, `create ResourceClaim : ${errorText(result)}`, steps);
+  return isSuccess(result)
+    ? (result.body.metadata.name ?? '')
+    : failClaimCreation(pod, entry, `create ResourceClaim : ${errorText(result)}`, steps);
 }
 
-function refuse(pod: Pod, { name }: PodResourceClaim, problem: string, steps: Steps): never {
+function failClaimCreation(pod: Pod, { name }: PodResourceClaim, problem: string, steps: Steps): never {
   const message = `PodResourceClaim ${name}: ${problem}`;
   steps.event({ about: pod, type: 'Warning', reason: 'FailedResourceClaimCreation', message });
   throw new SyncError(`pod ${keyOf(pod)}, ${message}`);
 }
 
-function madeBefore(pod: Pod, { name }: PodResourceClaim, scope: Scope): ResourceResourceClaim | undefined {
+function findGeneratedClaim(pod: Pod, { name }: PodResourceClaim, scope: Scope): ResourceResourceClaim | undefined {
   for (const claim of scope.informer('resourceclaims').byIndex('namespace', pod.metadata.namespace ?? ''))
     if (controllerOf(claim)?.uid === pod.metadata.uid && claim.metadata.annotations?.[POD_CLAIM_NAME] === name)
       return claim as ResourceResourceClaim;

@@ -125,7 +125,7 @@ export function hasStorage(set: StatefulSet, pod: Pod): boolean {
 }
 
 /** A pod with its identity and volumes as they should be. */
-export function corrected(set: StatefulSet, pod: Pod): Pod {
+export function withIdentityAndStorage(set: StatefulSet, pod: Pod): Pod {
   const ordinal = ordinalOf(pod);
   const labels = { ...pod.metadata.labels, [POD_NAME]: pod.metadata.name ?? '', [POD_INDEX]: String(ordinal) };
   const identified: Pod = hasIdentity(set, pod) ? pod : { ...pod, metadata: { ...pod.metadata, labels } };

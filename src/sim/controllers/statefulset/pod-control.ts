@@ -6,10 +6,10 @@ import { PERSISTENT_VOLUME_CLAIMS, PODS } from '../../api/resources.ts';
 import { createRequest, deleteRequest, updateRequest } from '../../client/requests.ts';
 import { errorText, isAlreadyExists, isNotFound, isSuccess } from '../api-errors.ts';
 import type { WriteResult } from '../controller.ts';
-import { SyncError, refusal } from '../steps.ts';
+import { SyncError, toSyncError } from '../steps.ts';
 import type { Steps } from '../steps.ts';
-import { claimName, claimsFor, corrected, hasIdentity, hasStorage, ordinalOf } from './identity.ts';
-import { deletesWhenScaled, hasStrangeController, isStale, ownersAreRight, withRightOwners } from './retention.ts';
+import { claimName, claimsFor, withIdentityAndStorage, hasIdentity, hasStorage, ordinalOf } from './identity.ts';
+import { deletesWhenScaled, hasUnexpectedController, isStale, hasDesiredOwners, withDesiredOwners } from './retention.ts';
 
 const CONFLICT_RETRIES = 4;
 
@@ -47,19 +47,19 @@ export class PodControl {
 
   private onCreated(set: StatefulSet, pod: Pod, result: WriteResult, failures: SyncError[]): void {
     if (isSuccess(result)) this.context.wrote('pods', result.body);
-    else failures.push(refusal(result));
+    else failures.push(toSyncError(result));
     if (isAlreadyExists(result)) return;
     const error = this.keepRetention(set, pod);
     if (error) {
       failures.push(error);
-      this.tell(set, pod, 'Update', error.message);
-    } else this.tell(set, pod, 'Create', isSuccess(result) ? undefined : errorText(result));
+      this.recordPodEvent(set, pod, 'Update', error.message);
+    } else this.recordPodEvent(set, pod, 'Create', isSuccess(result) ? undefined : errorText(result));
   }
 
   private claimsReady(set: StatefulSet, pod: Pod, failures: SyncError[]): boolean {
     const error = this.createClaims(set, pod);
     if (!error) return true;
-    this.tell(set, pod, 'Create', error.message);
+    this.recordPodEvent(set, pod, 'Create', error.message);
     failures.push(error);
     return false;
   }
@@ -78,7 +78,7 @@ export class PodControl {
     if (error) throw error;
     const retention = this.keepRetention(set, pod);
     if (!retention) return;
-    this.tell(set, pod, 'Update', retention.message);
+    this.recordPodEvent(set, pod, 'Update', retention.message);
     throw retention;
   }
 
@@ -92,27 +92,27 @@ export class PodControl {
       const result = this.steps.attempt({ purpose: 'createClaim', spec: createRequest(PERSISTENT_VOLUME_CLAIMS, wanted, namespace) });
       if (isSuccess(result)) this.context.wrote('persistentvolumeclaims', result.body);
       else errors.push(`failed to create PVC ${name}: ${errorText(result)}`);
-      if (!isAlreadyExists(result)) this.tellClaim(set, pod, name ?? '', isSuccess(result) ? undefined : errorText(result));
+      if (!isAlreadyExists(result)) this.recordClaimEvent(set, pod, name ?? '', isSuccess(result) ? undefined : errorText(result));
     }
     return errors.length === 0 ? undefined : new SyncError(errors.length === 1 ? (errors[0] as string) : `[${errors.join(', ')}]`);
   }
 
   retentionKept(set: StatefulSet, pod: Pod): boolean {
-    return this.claimsOf(set, pod).every((claim) => ownersAreRight(claim, set, pod));
+    return this.claimsOf(set, pod).every((claim) => hasDesiredOwners(claim, set, pod));
   }
 
   /** Updates the owner references of the pod's claims to match the retention policy. */
   keepRetention(set: StatefulSet, pod: Pod): SyncError | undefined {
     for (const claim of this.claimsOf(set, pod)) {
       const { name = '' } = claim.metadata;
-      if (hasStrangeController(claim, set, pod)) {
+      if (hasUnexpectedController(claim, set, pod)) {
         const message = `PersistentVolumeClaim ${name} has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim`;
         this.steps.event({ about: set, type: 'Warning', reason: 'ConflictingController', message });
       }
-      if (ownersAreRight(claim, set, pod)) continue;
+      if (hasDesiredOwners(claim, set, pod)) continue;
       const result = this.steps.attempt({
         purpose: 'ownClaim',
-        spec: updateRequest(PERSISTENT_VOLUME_CLAIMS, withRightOwners(claim, set, pod)),
+        spec: updateRequest(PERSISTENT_VOLUME_CLAIMS, withDesiredOwners(claim, set, pod)),
       });
       if (!isSuccess(result)) return new SyncError(`could not update claim ${name} for delete policy ownerRefs: ${errorText(result)}`);
       this.context.wrote('persistentvolumeclaims', result.body);
@@ -128,19 +128,19 @@ export class PodControl {
       if (!dirty) return;
       const error = (hasStorage(set, pod) ? undefined : this.createClaims(set, pod)) ?? this.keepRetention(set, pod);
       if (error) {
-        this.tell(set, pod, 'Update', error.message);
+        this.recordPodEvent(set, pod, 'Update', error.message);
         throw error;
       }
-      const next = corrected(set, pod);
+      const next = withIdentityAndStorage(set, pod);
       const result = this.steps.attempt({ purpose: 'updatePod', spec: updateRequest(PODS, next) });
       if (isSuccess(result)) {
         this.context.wrote('pods', result.body);
-        this.tell(set, pod, 'Update', undefined);
+        this.recordPodEvent(set, pod, 'Update', undefined);
         return;
       }
       if (result.code !== 409 || attempt >= CONFLICT_RETRIES) {
-        this.tell(set, pod, 'Update', errorText(result));
-        throw refusal(result);
+        this.recordPodEvent(set, pod, 'Update', errorText(result));
+        throw toSyncError(result);
       }
       const key = keyOf(pod);
       pod = this.steps.remember(() => this.context.pod(key)) ?? pod;
@@ -155,8 +155,8 @@ export class PodControl {
     let failure: SyncError | undefined;
     results.forEach((result, index) => {
       const failed = !isSuccess(result) && !isNotFound(result);
-      this.tell(set, pods[index] as Pod, 'Delete', failed ? errorText(result) : undefined);
-      if (failed) failure ??= refusal(result);
+      this.recordPodEvent(set, pods[index] as Pod, 'Delete', failed ? errorText(result) : undefined);
+      if (failed) failure ??= toSyncError(result);
     });
     if (failure) throw failure;
   }
@@ -174,7 +174,7 @@ export class PodControl {
     });
   }
 
-  private tell(set: StatefulSet, pod: Pod, verb: Verb, error: string | undefined): void {
+  private recordPodEvent(set: StatefulSet, pod: Pod, verb: Verb, error: string | undefined): void {
     const { name } = pod.metadata;
     if (error === undefined)
       this.steps.event({
@@ -192,7 +192,7 @@ export class PodControl {
       });
   }
 
-  private tellClaim(set: StatefulSet, pod: Pod, claim: string, error: string | undefined): void {
+  private recordClaimEvent(set: StatefulSet, pod: Pod, claim: string, error: string | undefined): void {
     const { name } = pod.metadata;
     if (error === undefined)
       this.steps.event({

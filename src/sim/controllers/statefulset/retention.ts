@@ -38,7 +38,7 @@ export function isStale(claim: PersistentVolumeClaim, owner: ApiObject): boolean
 }
 
 /** Whether the claim has an unexpected controller although the retention policy needs the set or pod to own it. */
-export function hasStrangeController(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): boolean {
+export function hasUnexpectedController(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): boolean {
   const { deletesScaled, deletesAll } = policyOf(set);
   if (!deletesScaled && !deletesAll) return false;
   return ownersOf(claim).some((reference) => {
@@ -48,25 +48,25 @@ export function hasStrangeController(claim: PersistentVolumeClaim, set: Stateful
 }
 
 /** Whether the set or the pod should own the claim. */
-function wantedOwners(set: StatefulSet, pod: Pod): { readonly bySet: boolean; readonly byPod: boolean } {
+function desiredOwners(set: StatefulSet, pod: Pod): { readonly bySet: boolean; readonly byPod: boolean } {
   const { deletesScaled, deletesAll } = policyOf(set);
   const scaledDown = deletesScaled && !inRange(set, pod);
   return { bySet: deletesAll && !scaledDown, byPod: scaledDown };
 }
 
-export function ownersAreRight(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): boolean {
+export function hasDesiredOwners(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): boolean {
   if (isStale(claim, set) || isStale(claim, pod)) return true;
   const [ownedBySet, ownedByPod] = [isOwnedBy(claim, set), isOwnedBy(claim, pod)];
-  if (hasStrangeController(claim, set, pod)) return !ownedBySet && !ownedByPod;
+  if (hasUnexpectedController(claim, set, pod)) return !ownedBySet && !ownedByPod;
   const ours = ownersOf(claim).filter(({ uid }) => uid === set.metadata.uid || uid === pod.metadata.uid);
   if (ours.some((reference) => !reference.controller)) return false;
-  const { bySet, byPod } = wantedOwners(set, pod);
+  const { bySet, byPod } = desiredOwners(set, pod);
   return ownedBySet === bySet && ownedByPod === byPod;
 }
 
-export function withRightOwners(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): PersistentVolumeClaim {
+export function withDesiredOwners(claim: PersistentVolumeClaim, set: StatefulSet, pod: Pod): PersistentVolumeClaim {
   const others = ownersOf(claim).filter((reference) => !refersTo(reference, set) && !refersTo(reference, pod));
-  const { bySet, byPod } = hasStrangeController(claim, set, pod) ? { bySet: false, byPod: false } : wantedOwners(set, pod);
+  const { bySet, byPod } = hasUnexpectedController(claim, set, pod) ? { bySet: false, byPod: false } : desiredOwners(set, pod);
   const ownerReferences = [...others, ...(byPod ? [controllerRef(pod)] : []), ...(bySet ? [controllerRef(set)] : [])];
   return { ...claim, metadata: { ...claim.metadata, ownerReferences } };
 }

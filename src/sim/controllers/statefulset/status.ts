@@ -35,7 +35,7 @@ export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions:
 }
 
 /** When all pods are of the new revision and ready, it becomes the current one. */
-export function completed(set: StatefulSet, status: StatefulSetStatus): StatefulSetStatus {
+export function completeRollingUpdate(set: StatefulSet, status: StatefulSetStatus): StatefulSetStatus {
   const wanted = replicasOf(set);
   if (
     set.spec?.updateStrategy?.type !== 'RollingUpdate' ||
@@ -61,7 +61,7 @@ export function statusDiffers({ status: before }: StatefulSet, status: StatefulS
 }
 
 /** Omits zero counts as Go does, except for fields without omitempty. */
-export function encoded(status: StatefulSetStatus): StatefulSetStatus {
+export function omitZeroCounts(status: StatefulSetStatus): StatefulSetStatus {
   const kept = new Set(['replicas', 'availableReplicas', 'collisionCount']);
   return Object.fromEntries(
     Object.entries(status).filter(([name, value]) => kept.has(name) || value !== 0),

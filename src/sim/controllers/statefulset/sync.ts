@@ -11,7 +11,7 @@ import { claim } from '../claim.ts';
 import type { PlanExplanation } from '../controller.ts';
 import { adoptRevisions, createRevision, deleteRevision, newRevision, renumberRevision, sameRevision, templateOf } from '../history.ts';
 import { isAvailable, isReady, isTerminal, readySinceUs } from '../pods.ts';
-import { SyncError, refusal } from '../steps.ts';
+import { SyncError, toSyncError } from '../steps.ts';
 import type { Action, Outcome, Steps } from '../steps.ts';
 import {
   hasIdentity,
@@ -30,7 +30,7 @@ import {
 } from './identity.ts';
 import { PodControl } from './pod-control.ts';
 import type { PodControlContext } from './pod-control.ts';
-import { completed, computeStatus, encoded, statusDiffers } from './status.ts';
+import { completeRollingUpdate, computeStatus, omitZeroCounts, statusDiffers } from './status.ts';
 
 export interface SyncInput {
   readonly key: string;
@@ -51,7 +51,7 @@ export function syncStatefulSet(input: SyncInput, steps: Steps, caches: SyncCach
   return new Sync(input, steps, caches).run();
 }
 
-interface Generations {
+interface SetRevisions {
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
   readonly collisionCount: number;
@@ -87,11 +87,11 @@ class Sync {
     const { status, failure } = this.update(generations, pods);
     this.truncate(revisions, generations, pods);
     if (failure) throw failure;
-    return this.nextLook(status, pods);
+    return this.requeueForAvailability(status, pods);
   }
 
   /** Returns the current revision and the update revision. */
-  private generations(revisions: readonly ControllerRevision[]): Generations {
+  private generations(revisions: readonly ControllerRevision[]): SetRevisions {
     const { set, steps } = this;
     const latest = revisions.at(-1);
     const count = set.status?.collisionCount ?? 0;
@@ -111,7 +111,7 @@ class Sync {
 
   /** Acts on the pods and writes the status, also when something failed. */
   private update(
-    generations: Generations,
+    generations: SetRevisions,
     pods: readonly Pod[],
   ): { readonly status: StatefulSetStatus; readonly failure: SyncError | undefined } {
     const { current, update, collisionCount } = generations;
@@ -121,7 +121,7 @@ class Sync {
     if (this.set.metadata.deletionTimestamp === undefined) {
       const plan = this.plan(generations, pods);
       try {
-        const deleted = this.act(plan, generations);
+        const deleted = this.executePlan(plan, generations);
         status = computeStatus(this.set, [...plan.replicas, ...plan.condemned], names, this.input.unixUs);
         if (deleted) status = { ...status, currentReplicas: (status.currentReplicas ?? 0) - 1 };
       } catch (thrown) {
@@ -130,13 +130,13 @@ class Sync {
         status = computeStatus(this.set, [...plan.replicas, ...plan.condemned], names, this.input.unixUs);
       }
     }
-    status = completed(this.set, status);
+    status = completeRollingUpdate(this.set, status);
     const refused = statusDiffers(this.set, status) ? this.writeStatus(status) : undefined;
     failure ??= refused;
     return { status, failure };
   }
 
-  private plan({ current, update }: Generations, pods: readonly Pod[]): Plan {
+  private plan({ current, update }: SetRevisions, pods: readonly Pod[]): Plan {
     const { set } = this;
     const versions = {
       currentSet: withTemplate(set, current),
@@ -147,7 +147,7 @@ class Sync {
     const byOrdinal = new Map(pods.filter((pod) => inRange(set, pod)).map((pod) => [ordinalOf(pod), pod]));
     const replicas = Array.from(
       { length: replicasOf(set) },
-      (_, index) => byOrdinal.get(startOrdinal(set) + index) ?? this.planned(versions, startOrdinal(set) + index),
+      (_, index) => byOrdinal.get(startOrdinal(set) + index) ?? this.podForOrdinal(versions, startOrdinal(set) + index),
     );
     const condemned = pods.filter((pod) => !inRange(set, pod) && ordinalOf(pod) >= 0).sort((a, b) => ordinalOf(b) - ordinalOf(a));
     const { unixUs } = this.input;
@@ -157,7 +157,7 @@ class Sync {
   }
 
   /** Below the partition (without one: among those not yet updated) a missing pod comes back at the current revision. */
-  private planned({ currentSet, updateSet, currentName, updateName }: Versions, ordinal: number): Pod {
+  private podForOrdinal({ currentSet, updateSet, currentName, updateName }: RevisionTemplates, ordinal: number): Pod {
     const { type, rollingUpdate } = this.set.spec?.updateStrategy ?? {};
     const start = startOrdinal(this.set);
     const boundary = rollingUpdate
@@ -169,7 +169,7 @@ class Sync {
   }
 
   /** Returns whether a pod was deleted to be updated. */
-  private act(plan: Plan, generations: Generations): boolean {
+  private executePlan(plan: Plan, generations: SetRevisions): boolean {
     const blocked = this.isParallel() ? this.allReplicas(plan) : plan.replicas.some((pod) => this.replicaBlocks(plan, pod));
     if (blocked) return false;
     for (const pod of plan.condemned) {
@@ -181,7 +181,7 @@ class Sync {
         plan.condemned.filter((pod) => !isTerminating(pod)),
         (batch) => this.control.delete(this.set, batch, 'scaleDown'),
       );
-    else if (plan.condemned.length > 0 && this.condemn(plan, plan.condemned[0] as Pod)) return false;
+    else if (plan.condemned.length > 0 && this.processCondemned(plan, plan.condemned[0] as Pod)) return false;
     return this.replaceOutdated(plan, generations.update.metadata.name ?? '');
   }
 
@@ -209,7 +209,7 @@ class Sync {
       });
       return true;
     }
-    this.correct(plan, pod);
+    this.repairPod(plan, pod);
     return false;
   }
 
@@ -228,13 +228,13 @@ class Sync {
       for (const pod of batch) {
         if (finished.includes(pod) || !isCreated(pod)) continue;
         if (pod.status?.phase === 'Pending') control.createMissingClaims(set, pod);
-        this.correct(plan, pod);
+        this.repairPod(plan, pod);
       }
     });
     return false;
   }
 
-  private correct(plan: Plan, pod: Pod): void {
+  private repairPod(plan: Plan, pod: Pod): void {
     if (hasIdentity(this.set, pod) && hasStorage(this.set, pod) && this.control.retentionKept(plan.updateSet, pod)) return;
     this.control.update(plan.updateSet, pod);
   }
@@ -245,7 +245,7 @@ class Sync {
   }
 
   /** Scales down one pod in OrderedReady mode. Returns true if it was deleted now or the sync must wait. */
-  private condemn(plan: Plan, pod: Pod): boolean {
+  private processCondemned(plan: Plan, pod: Pod): boolean {
     if (isTerminating(pod)) return true;
     const healthy = isRunningAndReady(pod) && isAvailable(pod, this.set.spec?.minReadySeconds ?? 0, this.input.unixUs);
     if (healthy || pod === plan.firstUnavailable) this.control.delete(this.set, [pod], 'scaleDown');
@@ -277,21 +277,21 @@ class Sync {
         this.caches.wrote('statefulsets', result.body);
         return undefined;
       }
-      if (result.code !== 409 || tries >= STATUS_TRIES) return refusal(result);
+      if (result.code !== 409 || tries >= STATUS_TRIES) return toSyncError(result);
       const base = set;
       set = this.steps.remember(() => this.caches.set(keyOf(base)) ?? base);
     }
   }
 
   /** Deletes unused revisions beyond the history limit. */
-  private truncate(revisions: readonly ControllerRevision[], { current, update }: Generations, pods: readonly Pod[]): void {
+  private truncate(revisions: readonly ControllerRevision[], { current, update }: SetRevisions, pods: readonly Pod[]): void {
     const live = new Set([current.metadata.name, update.metadata.name, ...pods.map(revisionOf)]);
     const history = revisions.filter((revision) => !live.has(revision.metadata.name));
     const limit = this.set.spec?.revisionHistoryLimit ?? 10;
     for (const revision of history.slice(0, Math.max(0, history.length - limit))) deleteRevision(this.steps, revision);
   }
 
-  private nextLook(status: StatefulSetStatus, pods: readonly Pod[]): Outcome {
+  private requeueForAvailability(status: StatefulSetStatus, pods: readonly Pod[]): Outcome {
     const minReadySeconds = this.set.spec?.minReadySeconds ?? 0;
     if (minReadySeconds === 0 || status.readyReplicas === status.availableReplicas) return {};
     const ripe = pods
@@ -309,7 +309,7 @@ interface Plan {
   readonly updateSet: StatefulSet;
 }
 
-interface Versions {
+interface RevisionTemplates {
   readonly currentSet: StatefulSet;
   readonly updateSet: StatefulSet;
   readonly currentName: string;
@@ -321,7 +321,7 @@ function withTemplate(set: StatefulSet, revision: ControllerRevision): StatefulS
 }
 
 function withStatus(set: StatefulSet, status: StatefulSetStatus): StatefulSet {
-  return { ...set, status: encoded(status) };
+  return { ...set, status: omitZeroCounts(status) };
 }
 
 /** Describes the observed and desired state for the UI. */

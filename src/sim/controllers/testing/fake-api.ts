@@ -14,7 +14,7 @@ const STOP_US = 300_000;
 const GAP_US = 250_000;
 
 /** A test input: a simplified user request. */
-export interface Do {
+export interface UserRequest {
   readonly type: 'do';
   readonly verb: 'create' | 'update' | 'delete' | 'patch-spec';
   readonly resource: string;
@@ -49,7 +49,7 @@ export interface FakeApiArgs {
   readonly podQuota?: number;
 }
 
-export const fakeApi: Actor<FakeApiState, ToApiServer | Do | PodTimer | { readonly type: 'start' }> = {
+export const fakeApi: Actor<FakeApiState, ToApiServer | UserRequest | PodTimer | { readonly type: 'start' }> = {
   kind: API_SERVER,
   init: (_id, args) => ({
     version: 1,
@@ -70,7 +70,7 @@ export const fakeApi: Actor<FakeApiState, ToApiServer | Do | PodTimer | { readon
   }),
 };
 
-interface Answer {
+interface FakeResponse {
   readonly code: number;
   readonly body: ApiObject;
 }
@@ -84,7 +84,7 @@ class Server {
     this.ctx = ctx;
   }
 
-  receive(message: ToApiServer | Do | PodTimer | { readonly type: 'start' }): void {
+  receive(message: ToApiServer | UserRequest | PodTimer | { readonly type: 'start' }): void {
     switch (message.type) {
       case 'start':
         return;
@@ -121,7 +121,7 @@ class Server {
     this.ctx.send(this.ctx.from, response, 1000);
   }
 
-  private answer(request: ApiRequest): Answer {
+  private answer(request: ApiRequest): FakeResponse {
     const { resource, namespace, name } = request;
     const old = this.state.objects.get(`${resource}/${keyFor(namespace, name)}`);
     switch (request.verb) {
@@ -137,7 +137,7 @@ class Server {
         return old ? this.update(request, old) : status(404, 'NotFound', `${resource} "${name}" not found`);
       case 'patch':
         return old
-          ? { code: 200, body: this.store(resource, patched(old, request.body as JsonObject), old) }
+          ? { code: 200, body: this.store(resource, mergePatch(old, request.body as JsonObject), old) }
           : status(404, 'NotFound', `${resource} "${name}" not found`);
       default:
         throw new Error(`the fake server does not know ${request.verb}`);
@@ -149,7 +149,7 @@ class Server {
     return { apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: String(this.state.version) }, items } as ApiObject;
   }
 
-  private create(resource: string, namespace: string, body: ApiObject): Answer {
+  private create(resource: string, namespace: string, body: ApiObject): FakeResponse {
     const name = body.metadata.name ?? generateName(body.metadata.generateName ?? '', this.random5());
     if (resource === 'pods' && this.count('pods') >= this.state.podQuota)
       return status(403, 'Forbidden', `pods "${name}" is forbidden: exceeded quota: pods`);
@@ -167,7 +167,7 @@ class Server {
     return { code: 201, body: this.store(resource, created, undefined) };
   }
 
-  private update(request: ApiRequest, old: ApiObject): Answer {
+  private update(request: ApiRequest, old: ApiObject): FakeResponse {
     const body = request.body as ApiObject;
     if (body.metadata.resourceVersion !== old.metadata.resourceVersion) {
       return status(
@@ -202,7 +202,7 @@ class Server {
   private drop(resource: string, old: ApiObject): void {
     const gone = { ...old, metadata: { ...old.metadata, resourceVersion: String(++this.state.version) } };
     this.state.objects.delete(`${resource}/${keyOf(old)}`);
-    this.tell(resource, 'DELETED', gone);
+    this.notifyWatchers(resource, 'DELETED', gone);
   }
 
   private store(resource: string, object: ApiObject, old: ApiObject | undefined): ApiObject {
@@ -211,12 +211,12 @@ class Server {
     const stored = { ...object, metadata: { ...object.metadata, generation, resourceVersion: String(++this.state.version) } };
     this.state.objects.set(`${resource}/${keyOf(stored)}`, stored);
     if (resource !== 'pods') this.state.history.push(stored);
-    this.tell(resource, old ? 'MODIFIED' : 'ADDED', stored);
+    this.notifyWatchers(resource, old ? 'MODIFIED' : 'ADDED', stored);
     if (resource === 'pods' && !old) this.podTimer(stored, 'start', START_US);
     return stored;
   }
 
-  private tell(resource: string, event: WatchEventType, object: ApiObject): void {
+  private notifyWatchers(resource: string, event: WatchEventType, object: ApiObject): void {
     for (const watch of this.state.watches) {
       if (watch.resource !== resource) continue;
       const message: WatchEvent = { type: 'watch-event', requestId: watch.requestId, resource, event, object };
@@ -249,7 +249,7 @@ class Server {
     }
   }
 
-  private perform({ verb, resource, object }: Do): void {
+  private perform({ verb, resource, object }: UserRequest): void {
     const old = this.state.objects.get(`${resource}/${keyOf(object)}`);
     if (verb === 'create') this.create(resource, object.metadata.namespace ?? '', object);
     else if (old && verb === 'delete') this.remove(resource, old);
@@ -279,12 +279,12 @@ function targetOf(pod: Pod): string | undefined {
     ?.values?.[0];
 }
 
-function status(code: number, reason: string, message: string): Answer {
+function status(code: number, reason: string, message: string): FakeResponse {
   return { code, body: { apiVersion: 'v1', kind: 'Status', metadata: {}, code, reason, message, status: 'Failure' } as ApiObject };
 }
 
 /** Merges, with owner references by uid and `$patch: delete`. */
-function patched(old: ApiObject, patch: JsonObject): ApiObject {
+function mergePatch(old: ApiObject, patch: JsonObject): ApiObject {
   const { metadata = {}, ...rest } = patch as unknown as Partial<ApiObject>;
   const { ownerReferences, ...others } = metadata as ApiObject['metadata'];
   const owners = new Map((old.metadata.ownerReferences ?? []).map((owner) => [owner.uid, owner]));

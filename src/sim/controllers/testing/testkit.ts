@@ -62,7 +62,7 @@ export class TestKit<S, P> {
     const informer = this.informers.get(resource);
     if (informer) {
       informer.resourceVersion = version;
-      this.changed(informer.put(stored));
+      this.notifyChange(informer.put(stored));
     }
     return stored;
   }
@@ -71,7 +71,7 @@ export class TestKit<S, P> {
     const object = this.objects.get(`${resource}/${key}`);
     this.objects.delete(`${resource}/${key}`);
     const change = object && this.informers.get(resource)?.remove(object);
-    if (change) this.changed(change);
+    if (change) this.notifyChange(change);
   }
 
   get<T extends ApiObject>(resource: string, key: string): T | undefined {
@@ -132,7 +132,7 @@ export class TestKit<S, P> {
     };
   }
 
-  private changed(change: Change): void {
+  private notifyChange(change: Change): void {
     this.controller.onChange(change, this.state, this.scope, (key, delayUs) => this.enqueue(key, delayUs));
   }
 

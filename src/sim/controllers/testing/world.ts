@@ -5,7 +5,7 @@ import { CONTROLLER_MANAGER, controllerManagerOf } from '../controller-manager.t
 import type { ControllerManagerState } from '../controller-manager.ts';
 import type { Controller } from '../controller.ts';
 import { fakeApi } from './fake-api.ts';
-import type { Do, FakeApiArgs, FakeApiState } from './fake-api.ts';
+import type { UserRequest, FakeApiArgs, FakeApiState } from './fake-api.ts';
 
 /** Test fixture: kube-controller-manager with the given controllers, running against the fake API server. */
 export class FakeWorld {
@@ -34,8 +34,8 @@ export class FakeWorld {
     this.kernel.runUntil(this.kernel.nowUs + seconds * 1_000_000, 2_000_000);
   }
 
-  do(verb: Do['verb'], resource: string, object: ApiObject): void {
-    const message: Do = { type: 'do', verb, resource, object };
+  do(verb: UserRequest['verb'], resource: string, object: ApiObject): void {
+    const message: UserRequest = { type: 'do', verb, resource, object };
     this.kernel.input(API_SERVER, message);
   }
 

@@ -2,13 +2,13 @@
 import type { RaftVote, RaftVoteResponse } from '../../wire/raft.ts';
 import { beginTerm } from './replication.ts';
 import { ELECTION_US, becomeFollower, quorumOf, send, waitForLeader } from './state.ts';
-import type { MemberId, Moment, Raft } from './state.ts';
+import type { MemberId, RaftClock, Raft } from './state.ts';
 
 /**
  * Starts an election. The pre-vote phase comes first, so that a partitioned member cannot rejoin with a higher term and depose a healthy
  * leader.
  */
-export function campaign(raft: Raft<unknown, unknown>, kind: 'pre-candidate' | 'candidate', moment: Moment): void {
+export function campaign(raft: Raft<unknown, unknown>, kind: 'pre-candidate' | 'candidate', moment: RaftClock): void {
   raft.role = kind;
   raft.lead = '';
   raft.resting = false;
@@ -28,12 +28,12 @@ export function campaign(raft: Raft<unknown, unknown>, kind: 'pre-candidate' | '
 }
 
 /** Whether this member has heard from a leader recently enough to ignore vote requests. */
-export function hearsLeader({ lead, role, resting, heardUs }: Raft<unknown, unknown>, { nowUs }: Moment): boolean {
+export function hasRecentLeader({ lead, role, resting, heardUs }: Raft<unknown, unknown>, { nowUs }: RaftClock): boolean {
   return lead !== '' && (role === 'leader' || resting || nowUs < heardUs + ELECTION_US);
 }
 
 /** Handles a vote request whose term is at least the current one. */
-export function onVote(raft: Raft<unknown, unknown>, from: MemberId, vote: RaftVote, moment: Moment): void {
+export function onVote(raft: Raft<unknown, unknown>, from: MemberId, vote: RaftVote, moment: RaftClock): void {
   const pre = vote.type === 'raft-pre-vote';
   const free = raft.vote === from || (raft.vote === '' && raft.lead === '') || (pre && vote.term > raft.term);
   const { lastTerm, last } = raft.log;
@@ -50,7 +50,7 @@ export function onVote(raft: Raft<unknown, unknown>, from: MemberId, vote: RaftV
   send(raft, from, response);
 }
 
-export function onVoteResponse(raft: Raft<unknown, unknown>, from: MemberId, response: RaftVoteResponse, moment: Moment): void {
+export function onVoteResponse(raft: Raft<unknown, unknown>, from: MemberId, response: RaftVoteResponse, moment: RaftClock): void {
   const awaited = response.type === 'raft-pre-vote-response' ? 'pre-candidate' : 'candidate';
   if (raft.role !== awaited) return;
   raft.votes.set(from, response.granted);
@@ -62,7 +62,7 @@ export function onVoteResponse(raft: Raft<unknown, unknown>, from: MemberId, res
 }
 
 /** Steps down if no quorum has responded within an election timeout, so that an isolated leader stops acting as one. */
-export function checkQuorum(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function checkQuorum(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   const { nowUs } = moment;
   let heard = 1;
   for (const progress of raft.progress.values()) {

@@ -1,12 +1,12 @@
 // Leader heartbeats, which are suspended (`resting`) while the group is idle.
 import type { RaftHeartbeat, RaftHeartbeatResponse } from '../../wire/raft.ts';
 import { ELECTION_US, HEARTBEAT_US, send, waitForLeader } from './state.ts';
-import type { MemberId, Moment, Raft } from './state.ts';
+import type { MemberId, RaftClock, Raft } from './state.ts';
 
 /** Sends heartbeats. If the group is idle, they tell followers that heartbeats are now suspended. */
-export function beat(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function tickHeartbeat(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   raft.beatUs = moment.nowUs + HEARTBEAT_US;
-  if (mayRest(raft, moment)) {
+  if (canSuspendHeartbeats(raft, moment)) {
     raft.resting = true;
     raft.beatUs = raft.electionUs = Infinity;
   }
@@ -14,7 +14,7 @@ export function beat(raft: Raft<unknown, unknown>, moment: Moment): void {
 }
 
 /** Whether heartbeats may be suspended: all is committed, no read is pending, and each peer is up to date or has long been silent. */
-function mayRest({ log, committed, progress, reads, wokenUs }: Raft<unknown, unknown>, { nowUs }: Moment): boolean {
+function canSuspendHeartbeats({ log, committed, progress, reads, wokenUs }: Raft<unknown, unknown>, { nowUs }: RaftClock): boolean {
   if (committed !== log.last || reads.length > 0) return false;
   return [...progress.values()].every(
     ({ match, heardUs }) => (match === log.last && heardUs > wokenUs) || heardUs < nowUs - 2 * ELECTION_US,
@@ -38,7 +38,7 @@ export function onHeartbeat(raft: Raft<unknown, unknown>, from: MemberId, { comm
 }
 
 /** Resumes heartbeats and election timeouts after a fault or a recovery, as if a heartbeat had just arrived. */
-export function wake(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function wake(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   const { nowUs } = moment;
   if (!raft.resting) return;
   raft.resting = false;
@@ -47,5 +47,5 @@ export function wake(raft: Raft<unknown, unknown>, moment: Moment): void {
   for (const progress of raft.progress.values()) progress.heardUs = nowUs;
   raft.wokenUs = nowUs;
   raft.electionUs = nowUs + ELECTION_US;
-  beat(raft, moment);
+  tickHeartbeat(raft, moment);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Prng } from '../../../base/prng.ts';
 import type { RaftMessage } from '../../wire/raft.ts';
-import { nextCommitted, propose, ready, restart, saved, step, tick } from './raft.ts';
+import { nextCommitted, propose, takeReady, restart, markPersisted, step, tick } from './raft.ts';
 import { HEARTBEAT_US, cloneRaft, newRaft } from './state.ts';
 import type { MemberId, Raft } from './state.ts';
 
@@ -32,8 +32,8 @@ class Group {
     for (let moved = true; moved;) {
       moved = false;
       for (const from of among) {
-        const { messages, write } = ready(this.at(from));
-        if (write) saved(this.at(from));
+        const { messages, write } = takeReady(this.at(from));
+        if (write) markPersisted(this.at(from));
         moved ||= write || messages.length > 0;
         for (const { to, message } of messages) if (among.includes(to)) this.deliver(from, to, message);
       }
@@ -138,8 +138,8 @@ describe('Raft', () => {
     tick(a, { ...moment, nowUs: 20_000_000 });
     step(a, 'b', { type: 'raft-pre-vote-response', term: 2, granted: true }, moment);
     step(a, 'b', { type: 'raft-vote-response', term: 2, granted: true }, moment);
-    ready(a);
-    saved(a);
+    takeReady(a);
+    markPersisted(a);
     expect([a.role, group.log('a')]).toEqual(['leader', '1· 1old 2·']);
     step(a, 'b', { type: 'raft-append-response', term: 2, index: 2, rejected: false }, moment);
     expect(a.committed).toBe(0);
@@ -151,7 +151,7 @@ describe('Raft', () => {
     const group = new Group();
     group.elect('a', 'b', 'c');
     propose(group.at('a'), ['x']);
-    ready(group.at('a'));
+    takeReady(group.at('a'));
     expect(group.log('a')).toBe('1· 1x');
     restart(group.at('a'), { nowUs: 0, random: Prng.stream(3, 'dice') });
     expect([group.log('a'), group.at('a').term, group.at('a').vote]).toEqual(['1·', 1, 'a']);

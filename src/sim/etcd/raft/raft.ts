@@ -3,27 +3,27 @@
  * `ready` returns the messages to send and whether to persist, and `nextCommitted` returns entries to apply. Terms, pre-votes, votes,
  * CheckQuorum, replication, ReadIndex and snapshots behave as in etcd. Membership changes and leadership transfer are not modelled.
  */
-import { campaign, checkQuorum, hearsLeader, onVote, onVoteResponse } from './election.ts';
-import { beat, onHeartbeat, wake } from './heartbeats.ts';
+import { campaign, checkQuorum, hasRecentLeader, onVote, onVoteResponse } from './election.ts';
+import { tickHeartbeat, onHeartbeat, wake } from './heartbeats.ts';
 import type { Entry, RaftAppendResponse, RaftMessage, RaftVoteResponse } from '../../wire/raft.ts';
 import { onReadIndex, onReadIndexResponse } from './reads.ts';
-import { commit, lead, onAppend, onAppendResponse, onHeartbeatResponse, onSnapshot } from './replication.ts';
+import { commit, appendAsLeader, onAppend, onAppendResponse, onHeartbeatResponse, onSnapshot } from './replication.ts';
 import { ELECTION_US, HEARTBEAT_US, becomeFollower, isUnsaved, send, waitForLeader } from './state.ts';
-import type { MemberId, Moment, Outgoing, Raft } from './state.ts';
+import type { MemberId, RaftClock, OutgoingMessage, Raft } from './state.ts';
 
 /** Returns the time at which `tick` must next be called. */
 export function dueUs({ electionUs, beatUs }: Raft<unknown, unknown>): number {
   return Math.min(electionUs, beatUs);
 }
 
-export function tick(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function tick(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   const { nowUs } = moment;
   if (raft.role !== 'leader') {
     if (nowUs >= raft.electionUs) campaign(raft, 'pre-candidate', moment);
     return;
   }
   if (nowUs >= raft.electionUs) checkQuorum(raft, moment);
-  if (nowUs >= raft.beatUs) beat(raft, moment);
+  if (nowUs >= raft.beatUs) tickHeartbeat(raft, moment);
 }
 
 /** Proposes entries. They stay queued until there is a leader. */
@@ -32,19 +32,19 @@ export function propose<T>(raft: Raft<T, unknown>, data: readonly T[]): void {
 }
 
 /** Handles a message from a peer. Returns true if it is a snapshot that the caller must install. */
-export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessage<T, S>, moment: Moment): boolean {
+export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessage<T, S>, moment: RaftClock): boolean {
   if ('term' in message && message.term !== raft.term && !settleTerm(raft, from, message, moment)) return false;
   switch (message.type) {
     case 'raft-append':
-      follow(raft, from, moment);
+      acceptLeader(raft, from, moment);
       onAppend(raft, from, message);
       return false;
     case 'raft-heartbeat':
-      follow(raft, from, moment);
+      acceptLeader(raft, from, moment);
       onHeartbeat(raft, from, message);
       return false;
     case 'raft-snapshot':
-      follow(raft, from, moment);
+      acceptLeader(raft, from, moment);
       return onSnapshot(raft, from, message);
     case 'raft-append-response':
       onAppendResponse(raft, from, message, moment);
@@ -75,7 +75,7 @@ export function step<T, S>(raft: Raft<T, S>, from: MemberId, message: RaftMessag
 type WithTerm = Extract<RaftMessage<unknown, unknown>, { readonly term: number }>;
 
 /** Handles a term mismatch: adopts a higher term, or rejects a stale one. Returns whether to go on processing the message. */
-function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithTerm, moment: Moment): boolean {
+function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithTerm, moment: RaftClock): boolean {
   const { type, term } = message;
   const asksForVote = type === 'raft-vote' || type === 'raft-pre-vote';
   if (term < raft.term) {
@@ -88,7 +88,7 @@ function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithT
     }
     return false;
   }
-  if (asksForVote && hearsLeader(raft, moment)) {
+  if (asksForVote && hasRecentLeader(raft, moment)) {
     // A follower has lost contact with the leader, so resume heartbeats.
     if (raft.role === 'leader') wake(raft, moment);
     return false;
@@ -100,7 +100,7 @@ function settleTerm(raft: Raft<unknown, unknown>, from: MemberId, message: WithT
 }
 
 /** Accepts the sender as leader of this term. A candidate reverts to follower. */
-function follow(raft: Raft<unknown, unknown>, from: MemberId, moment: Moment): void {
+function acceptLeader(raft: Raft<unknown, unknown>, from: MemberId, moment: RaftClock): void {
   if (raft.role !== 'follower') becomeFollower(raft, raft.term, from, moment);
   raft.lead = from;
   raft.heardUs = moment.nowUs;
@@ -111,8 +111,8 @@ function follow(raft: Raft<unknown, unknown>, from: MemberId, moment: Moment): v
  * Returns the work to do after `step` or `tick`: send `messages` and, if `write` is set, persist the log and then call `saved`. Proposals
  * made during a disk write are batched into the next write and the next message.
  */
-export function ready<T, S>(raft: Raft<T, S>): { readonly messages: readonly Outgoing<T, S>[]; readonly write: boolean } {
-  place(raft);
+export function takeReady<T, S>(raft: Raft<T, S>): { readonly messages: readonly OutgoingMessage<T, S>[]; readonly write: boolean } {
+  flushProposals(raft);
   const write = !raft.writing && isUnsaved(raft);
   if (!raft.writing) {
     if (write) raft.writing = { term: raft.term, vote: raft.vote, last: raft.log.last, out: raft.outAfterSync };
@@ -124,16 +124,16 @@ export function ready<T, S>(raft: Raft<T, S>): { readonly messages: readonly Out
   return { messages, write };
 }
 
-function place<T, S>(raft: Raft<T, S>): void {
+function flushProposals<T, S>(raft: Raft<T, S>): void {
   const { proposals: data, role, lead: to } = raft;
   if (data.length === 0 || to === '' || (role === 'leader' && raft.writing)) return;
-  if (role === 'leader') lead(raft, data);
+  if (role === 'leader') appendAsLeader(raft, data);
   else send(raft, to, { type: 'raft-propose', data });
   raft.proposals = [];
 }
 
 /** Marks the disk write in progress as complete. */
-export function saved(raft: Raft<unknown, unknown>): void {
+export function markPersisted(raft: Raft<unknown, unknown>): void {
   if (!raft.writing) return;
   const { term, vote, last, out } = raft.writing;
   raft.disk = { term, vote, last };
@@ -151,7 +151,7 @@ export function nextCommitted<T, S>(raft: Raft<T, S>): Entry<T> | undefined {
  * Starts or restarts the member from its persisted state. The first election timeout is shortened, so that a new cluster gets a leader
  * quickly (--initial-election-tick-advance).
  */
-export function restart(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function restart(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   const { term, vote, last } = raft.disk;
   raft.log.cut(last + 1);
   raft.writing = undefined;

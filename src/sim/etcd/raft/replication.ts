@@ -2,13 +2,13 @@
 import type { RaftAppend, RaftAppendResponse, RaftHeartbeatResponse, RaftSnapshot } from '../../wire/raft.ts';
 import { confirmReads } from './reads.ts';
 import { ELECTION_US, HEARTBEAT_US, quorumOf, send } from './state.ts';
-import type { MemberId, Moment, Progress, Raft } from './state.ts';
+import type { MemberId, RaftClock, Progress, Raft } from './state.ts';
 
 /** Maximum number of entries in one append message. */
 const ENTRIES_MAX = 256;
 
 /** Becomes leader and appends an empty entry. Committing it also commits the entries of earlier terms. */
-export function beginTerm<T, S>(raft: Raft<T, S>, moment: Moment): void {
+export function beginTerm<T, S>(raft: Raft<T, S>, moment: RaftClock): void {
   const { nowUs } = moment;
   raft.role = 'leader';
   raft.lead = raft.id;
@@ -17,11 +17,11 @@ export function beginTerm<T, S>(raft: Raft<T, S>, moment: Moment): void {
   raft.wokenUs = nowUs;
   const next = raft.log.last + 1;
   raft.progress = new Map(raft.peers.map((peer) => [peer, { match: 0, next, flowing: false, paused: false, heardUs: nowUs }]));
-  lead(raft, [undefined]);
+  appendAsLeader(raft, [undefined]);
 }
 
 /** Appends entries to the leader's log and replicates them. */
-export function lead<T, S>(raft: Raft<T, S>, data: readonly (T | undefined)[]): void {
+export function appendAsLeader<T, S>(raft: Raft<T, S>, data: readonly (T | undefined)[]): void {
   for (const each of data) raft.log.append({ index: raft.log.last + 1, term: raft.term, data: each });
   for (const peer of raft.peers) sendAppend(raft, peer, false);
 }
@@ -87,7 +87,12 @@ function lastPossible({ log, committed }: Raft<unknown, unknown>, { prevIndex, p
   return index;
 }
 
-export function onAppendResponse<T, S>(raft: Raft<T, S>, from: MemberId, { index, rejected }: RaftAppendResponse, { nowUs }: Moment): void {
+export function onAppendResponse<T, S>(
+  raft: Raft<T, S>,
+  from: MemberId,
+  { index, rejected }: RaftAppendResponse,
+  { nowUs }: RaftClock,
+): void {
   const progress = raft.progress.get(from);
   if (!progress) return;
   const missedCommits = progress.paused;
@@ -138,7 +143,7 @@ export function onHeartbeatResponse(
   raft: Raft<unknown, unknown>,
   from: MemberId,
   { read }: RaftHeartbeatResponse,
-  { nowUs }: Moment,
+  { nowUs }: RaftClock,
 ): void {
   const progress = raft.progress.get(from);
   if (!progress) return;

@@ -12,7 +12,7 @@ export const HEARTBEAT_US = 100_000;
 export const ELECTION_US = 1_000_000;
 
 /** The current time, and the random source for election timeouts. */
-export interface Moment {
+export interface RaftClock {
   readonly nowUs: number;
   readonly random: Prng;
   readonly stable?: StableRandom | undefined;
@@ -38,7 +38,7 @@ export interface Disk {
   last: number;
 }
 
-export interface Outgoing<T, S> {
+export interface OutgoingMessage<T, S> {
   readonly to: MemberId;
   readonly message: RaftMessage<T, S>;
 }
@@ -64,7 +64,7 @@ export interface Raft<T, S> {
   applied: number;
   disk: Disk;
   /** The disk write in progress, and the messages to send when it completes. */
-  writing: (Disk & { readonly out: readonly Outgoing<T, S>[] }) | undefined;
+  writing: (Disk & { readonly out: readonly OutgoingMessage<T, S>[] }) | undefined;
   votes: Map<MemberId, boolean>;
   progress: Map<MemberId, Progress>;
   /** When a follower starts an election, or a leader checks its quorum. */
@@ -83,8 +83,8 @@ export interface Raft<T, S> {
   /** Confirmed reads, each with the index that must be applied before serving it. */
   readable: readonly { readonly read: number; readonly index: number }[];
   /** Messages to send now (`out`), and messages to send once the current state is persisted (`outAfterSync`). */
-  out: Outgoing<T, S>[];
-  outAfterSync: Outgoing<T, S>[];
+  out: OutgoingMessage<T, S>[];
+  outAfterSync: OutgoingMessage<T, S>[];
 }
 
 export function newRaft<T, S>(id: MemberId, members: readonly MemberId[]): Raft<T, S> {
@@ -147,12 +147,12 @@ export function send<T, S>(raft: Raft<T, S>, to: MemberId, message: RaftMessage<
 }
 
 /** Resets the election timer to a random value between one and two election timeouts, so that split votes are rare. */
-export function waitForLeader(raft: Raft<unknown, unknown>, moment: Moment): void {
+export function waitForLeader(raft: Raft<unknown, unknown>, moment: RaftClock): void {
   const random = moment.stable?.streamFor(`${raft.id} ${raft.term}`, 'election') ?? moment.random;
   raft.electionUs = moment.nowUs + ELECTION_US + random.below(ELECTION_US);
 }
 
-export function becomeFollower(raft: Raft<unknown, unknown>, term: number, lead: MemberId, moment: Moment): void {
+export function becomeFollower(raft: Raft<unknown, unknown>, term: number, lead: MemberId, moment: RaftClock): void {
   if (term !== raft.term) raft.vote = '';
   raft.role = 'follower';
   raft.term = term;

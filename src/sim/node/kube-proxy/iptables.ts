@@ -3,7 +3,7 @@
 import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
-import { digest, allowsNodeTraffic } from './service-ports.ts';
+import { digest, loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
 /** Above this many endpoints, rule comments are omitted to reduce the load on the kernel. */
@@ -181,7 +181,7 @@ class PortRules {
     } = this;
     for (const address of loadBalancerIps)
       this.filter.add('KUBE-PROXY-FIREWALL', `${comment(`${id} traffic not accepted by ${firewall}`)} ${this.to(address)} -j DROP`);
-    for (const source of [...sourceRanges, ...allowsNodeTraffic(this.port, this.node)])
+    for (const source of [...sourceRanges, ...loopbackSources(this.port, this.node)])
       this.nat.add(firewall, `${comment(`${id} loadbalancer IP`)} -s ${source} -j ${external}`);
     this.nat.add(firewall, comment(`other traffic to ${id} will be dropped by KUBE-PROXY-FIREWALL`));
   }

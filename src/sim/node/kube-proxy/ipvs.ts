@@ -5,7 +5,7 @@ import { IP_SETS } from './ip-sets.ts';
 import type { IpSet } from './ip-sets.ts';
 import { MARK, Table, comment } from './iptables-save.ts';
 import { forwardRules, masqueradeRules } from './iptables.ts';
-import { allowsNodeTraffic } from './service-ports.ts';
+import { loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort, Traffic } from './service-ports.ts';
 
 interface VirtualServer {
@@ -83,7 +83,7 @@ function addEntries(sets: Entries, port: ProxyPort, node: ProxyNode): void {
   if (isLocal) add('KUBE-LOAD-BALANCER-LOCAL', ...loadBalancerIps.map(at));
   if (sourceRanges.length > 0) add('KUBE-LOAD-BALANCER-FW', ...loadBalancerIps.map(at));
   add('KUBE-LOAD-BALANCER-SOURCE-CIDR', ...loadBalancerIps.flatMap((address) => sourceRanges.map((range) => `${at(address)},${range}`)));
-  add('KUBE-LOAD-BALANCER-SOURCE-IP', ...allowsNodeTraffic(port, node).map((address) => `${at(address)},${address}`));
+  add('KUBE-LOAD-BALANCER-SOURCE-IP', ...loopbackSources(port, node).map((address) => `${at(address)},${address}`));
   if (nodePort > 0) {
     const [name, entry] =
       protocol === 'sctp'
@@ -173,6 +173,6 @@ function filterRules(sets: Entries, ports: readonly ProxyPort[], node: ProxyNode
 /** A node outside the source ranges must not use the load balancer's addresses, although they are bound to it. */
 function sourceDropRules(port: ProxyPort, node: ProxyNode): readonly string[] {
   const { protocol, loadBalancerIps, sourceRanges } = port;
-  if (sourceRanges.length === 0 || allowsNodeTraffic(port, node).length > 0) return [];
+  if (sourceRanges.length === 0 || loopbackSources(port, node).length > 0) return [];
   return loadBalancerIps.map((address) => `-s ${address} -m ipvs --vaddr ${address} --vproto ${protocol} --vport ${port.port} -j DROP`);
 }

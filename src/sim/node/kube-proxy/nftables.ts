@@ -4,7 +4,7 @@ import { joinHostPort } from '../../net/endpoints.ts';
 import type { Target } from '../../net/endpoints.ts';
 import { MARK } from './iptables-save.ts';
 import { NftTable } from './nft-table.ts';
-import { digest, allowsNodeTraffic } from './service-ports.ts';
+import { digest, loopbackSources } from './service-ports.ts';
 import type { ProxyNode, ProxyPort } from './service-ports.ts';
 
 const NAME_MAX = 240;
@@ -159,7 +159,7 @@ class PortChains {
     for (const key of keys) this.table.element('firewall-ips', key, `goto ${firewall}`);
     this.table.rule(
       firewall,
-      `${this.ip} saddr != { ${[...this.port.sourceRanges, ...allowsNodeTraffic(this.port, this.node)].join(' , ')} } drop`,
+      `${this.ip} saddr != { ${[...this.port.sourceRanges, ...loopbackSources(this.port, this.node)].join(' , ')} } drop`,
     );
   }
 

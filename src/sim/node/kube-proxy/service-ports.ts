@@ -157,7 +157,7 @@ export function digest(text: string, length: number): string {
  * If the node is in the source ranges, its own traffic to the load balancer loops back locally with the load balancer's address as the
  * source. Returns those addresses.
  */
-export function allowsNodeTraffic({ sourceRanges, loadBalancerIps }: ProxyPort, { address }: ProxyNode): readonly string[] {
+export function loopbackSources({ sourceRanges, loadBalancerIps }: ProxyPort, { address }: ProxyNode): readonly string[] {
   const ip = parseIp(address);
   return ip && sourceRanges.some((range) => cidrContains(range, ip, ip.bytes.length * 8)) ? loadBalancerIps : [];
 }

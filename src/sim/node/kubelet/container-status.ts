@@ -1,6 +1,6 @@
 // Builds a container's API status (models convertToAPIContainerStatuses) from its current and previous runtime state and its waiting
 // reason, falling back to the last API status.
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import { formatTime } from '../../../base/time.ts';
 import type { Container, ContainerState, ContainerStatus, ContainerUser, Pod, VolumeMountStatus } from '../../api/generated/types.ts';
 import { fullName } from '../../../catalog/images/reference.ts';
@@ -11,7 +11,7 @@ import { removedStatus } from './restart-all.ts';
 import { actualResources } from './resources.ts';
 import type { ContainerView } from './state.ts';
 import { ROOT_USER } from '../shell/access.ts';
-import type { UserView } from '../../wire/files.ts';
+import type { ProcessUser } from '../../wire/files.ts';
 
 const ROOT = { linux: ROOT_USER };
 const NO_STATE: ContainerState = {};
@@ -48,7 +48,7 @@ function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined
   if (!spec.volumeMounts || spec.volumeMounts.length === 0) return undefined;
   let mounts = mountStatusCache.get(spec.volumeMounts);
   if (!mounts) {
-    mounts = mapped(spec.volumeMounts, ({ name, mountPath, readOnly, recursiveReadOnly }) => ({
+    mounts = mapPacked(spec.volumeMounts, ({ name, mountPath, readOnly, recursiveReadOnly }) => ({
       name,
       mountPath,
       ...(readOnly === true && {
@@ -62,7 +62,7 @@ function volumeMounts(spec: Container): readonly VolumeMountStatus[] | undefined
 }
 
 /** Returns the user that the container runs as. Its own securityContext overrides the pod's. */
-export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly linux: UserView } {
+export function userOf(pod: Pod, spec: Container): ContainerUser & { readonly linux: ProcessUser } {
   if (!spec.securityContext && !pod.spec?.securityContext) return ROOT;
   const {
     runAsUser: uid = 0,

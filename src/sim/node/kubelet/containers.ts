@@ -1,5 +1,5 @@
 // Queries on a pod's containers, based on its spec and the runtime state.
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import type { Container, ContainerRestartRule, Pod, PodSpec, PodStatus } from '../../api/generated/types.ts';
 import type { RuntimeContainer } from '../../wire/cri.ts';
 import type { ContainerView, PodWorker, ProbeState, ProbeType } from './state.ts';
@@ -31,7 +31,7 @@ export function newViews(pod: Pod): ContainerView[] {
     probes: NO_PROBES,
   });
   const { initContainers, containers = [], ephemeralContainers } = pod.spec ?? {};
-  const views = mapped(containers, (container, index) => view(container, 'container', index));
+  const views = mapPacked(containers, (container, index) => view(container, 'container', index));
   if (!initContainers && !ephemeralContainers) return views;
   return [
     ...(initContainers ?? []).map((container, index) => view(container, container.restartPolicy === 'Always' ? 'sidecar' : 'init', index)),

@@ -2,7 +2,7 @@
 // containers stop (models pkg/kubelet/cm/dra).
 import type { Container, Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
-import { claimOf, foreignResourceClaim, isReservedFor, notCreatedYet } from '../../api/resource-claims.ts';
+import { claimOf, resourceClaimOwnerError, isReservedFor, notCreatedYet } from '../../api/resource-claims.ts';
 import { RESOURCE_CLAIMS } from '../../api/resources.ts';
 import type { Context } from '../../kernel/actor.ts';
 import type { DeviceClaimReference } from '../../wire/dra.ts';
@@ -40,7 +40,7 @@ function readClaims(
 }
 
 function claimProblem(pod: Pod, claim: ResourceResourceClaim, isGenerated: boolean): string | undefined {
-  const foreign = isGenerated ? foreignResourceClaim(pod, claim) : undefined;
+  const foreign = isGenerated ? resourceClaimOwnerError(pod, claim) : undefined;
   if (foreign !== undefined || isReservedFor(claim, pod)) return foreign;
   const { name, uid } = pod.metadata;
   return `pod ${name} (${uid}) is not allowed to use ResourceClaim ${claim.metadata.name} (${claim.metadata.uid})`;

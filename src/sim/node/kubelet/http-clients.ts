@@ -1,7 +1,7 @@
 // Requests that reach the kubelet's server over the network rather than through the API server.
 import type { Context } from '../../kernel/actor.ts';
 import { writeHttp } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import type { NetConnect, NetConnectResponse } from '../../wire/network.ts';
 import type { KubeletStream } from '../../wire/streams.ts';
 import type { KubeletState, HttpClient } from './state.ts';
@@ -10,27 +10,32 @@ import type { KubeletState, HttpClient } from './state.ts';
 const FIRST_REQUEST_ID = 2 ** 40;
 
 /** Registers a request and returns the ID to respond with. */
-export function registerHttpClient(state: KubeletState, { requestId, secure = false }: NetConnect, asked: HttpAsked, ctx: Context): number {
+export function registerHttpClient(
+  state: KubeletState,
+  { requestId, secure = false }: NetConnect,
+  asked: RawHttpRequest,
+  ctx: Context,
+): number {
   const id = FIRST_REQUEST_ID + state.nextCallId++;
   state.visitors.set(id, { from: ctx.from, requestId, asked, isSecure: secure, text: '' });
   return id;
 }
 
 /** Buffers part of a response. The client receives it in one piece. */
-export function respondToHttpClient(state: KubeletState, visitor: HttpClient, part: KubeletStream, ctx: Context): void {
-  const body = visitor.text + part.text;
+export function respondToHttpClient(state: KubeletState, httpClient: HttpClient, part: KubeletStream, ctx: Context): void {
+  const body = httpClient.text + part.text;
   if (!part.done) {
-    state.visitors.set(part.requestId, { ...visitor, text: body });
+    state.visitors.set(part.requestId, { ...httpClient, text: body });
     return;
   }
   state.visitors.delete(part.requestId);
   const type = part.mediaType ?? 'text/plain; charset=utf-8';
   const response: NetConnectResponse = {
     type: 'net-connect-response',
-    requestId: visitor.requestId,
+    requestId: httpClient.requestId,
     outcome: 'answered',
-    text: writeHttp({ status: part.status, type, body }, visitor.asked, '', ctx.unixUs),
-    secure: visitor.isSecure,
+    text: writeHttp({ status: part.status, type, body }, httpClient.asked, '', ctx.unixUs),
+    secure: httpClient.isSecure,
   };
-  ctx.send(visitor.from, response);
+  ctx.send(httpClient.from, response);
 }

@@ -6,7 +6,7 @@ import type { Pod } from '../../api/generated/types.ts';
 import { METRICS_SERVER } from '../../wire/actors.ts';
 import { logOptions } from '../../rest/query-options.ts';
 import { parseQuery } from '../../rest/routes.ts';
-import { Refusal } from '../../api/status.ts';
+import { StatusError } from '../../api/status.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { digestOf } from '../../../catalog/images/reference.ts';
 import type { ListContainerStatsResponse } from '../../wire/cri.ts';
@@ -22,9 +22,9 @@ import { statsSummary } from './summary.ts';
 
 type EndpointResponse = Pick<KubeletStream, 'status' | 'text' | 'mediaType'>;
 
-const text = (said: string, mediaType?: string): EndpointResponse => ({
+const text = (content: string, mediaType?: string): EndpointResponse => ({
   status: 200,
-  text: said,
+  text: content,
   ...(mediaType !== undefined && { mediaType }),
 });
 const json = (value: unknown): EndpointResponse => text(JSON.stringify(value), 'application/json');
@@ -83,17 +83,17 @@ interface ContainerPath {
 
 function containerLogs(state: KubeletState, requestId: number, named: ContainerPath, query: string, ctx: Context): void {
   const worker = [...state.pods.values()].find(({ key }) => key === `${named.namespace}/${named.pod}`);
-  const refuse = (status: number, problem: string): void => respondWith(state, requestId, { status, text: problem }, ctx);
-  if (!worker) return refuse(404, `pod ${JSON.stringify(named.pod)} does not exist`);
+  const errorResponse = (status: number, problem: string): void => respondWith(state, requestId, { status, text: problem }, ctx);
+  if (!worker) return errorResponse(404, `pod ${JSON.stringify(named.pod)} does not exist`);
   if (!worker.containers.some(({ name }) => name === named.container))
-    return refuse(404, `container ${JSON.stringify(named.container)} not found in pod ${JSON.stringify(named.pod)}`);
+    return errorResponse(404, `container ${JSON.stringify(named.container)} not found in pod ${JSON.stringify(named.pod)}`);
   try {
     const { log = WHOLE_LOG } = logOptions(parseQuery(query));
     // A proxied response is delivered in one piece, so `follow` is not supported.
     onServerRequest(state, { type: 'kubelet-logs', requestId, ...named, options: { ...log, follow: false } }, ctx);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    refuse(400, '{"message": "Unable to decode query."}');
+    if (!(error instanceof StatusError)) throw error;
+    errorResponse(400, '{"message": "Unable to decode query."}');
   }
 }
 

@@ -22,15 +22,15 @@ const TOLERATE_NO_EXECUTE: Toleration = { operator: 'Exists', effect: 'NoExecute
 
 /** @param path the file's path, from which the pod's UID is derived */
 export function readManifest(path: string, text: string, nodeName: string, unixUs: number): Manifest {
-  const refuse = (problem: string): Manifest => ({ text, pod: undefined, problem });
+  const invalidManifest = (problem: string): Manifest => ({ text, pod: undefined, problem });
   const decoded = decode(text);
-  if (typeof decoded === 'string') return refuse(`${path}: couldn't parse as pod(${decoded}), please check config file`);
-  if (!decoded.metadata?.name) return refuse('invalid pod: name is needed for the pod');
+  if (typeof decoded === 'string') return invalidManifest(`${path}: couldn't parse as pod(${decoded}), please check config file`);
+  if (!decoded.metadata?.name) return invalidManifest('invalid pod: name is needed for the pod');
   const pod = applyStaticPodDefaults(podKind.applyDefaults(decoded as Pod) as Pod, path, nodeName, unixUs);
   const errors = podKind.validate(pod);
-  if (errors.length > 0) return refuse(`invalid pod: [${errors.map((error) => `${error.path}: ${error.message}`).join(' ')}]`);
+  if (errors.length > 0) return invalidManifest(`invalid pod: [${errors.map((error) => `${error.path}: ${error.message}`).join(' ')}]`);
   const reference = pod.spec && apiReferenceOf(pod.spec);
-  return reference === undefined ? { text, pod, problem: '' } : refuse(`static pods may not reference ${reference}`);
+  return reference === undefined ? { text, pod, problem: '' } : invalidManifest(`static pods may not reference ${reference}`);
 }
 
 /** Returns the decoded pod, or an error message. */

@@ -63,14 +63,16 @@ export function isMissing(state: KubeletState, resource: string, namespace: stri
 export function onObject(state: KubeletState, request: ApiRequest, response: ApiResponse, ctx: Context): readonly string[] {
   const key = keyOf(request.resource, request.namespace, request.name);
   const singular = request.resource.slice(0, -1);
-  const told = (response.body as { readonly message?: string }).message ?? '';
+  const statusMessage = (response.body as { readonly message?: string }).message ?? '';
   const found: CachedObject =
     response.code === 200
       ? { object: response.body as ApiObject, problem: '', fetchedUs: ctx.nowUs }
       : {
           object: undefined,
           problem:
-            response.code === 404 && (singular === 'configmap' || singular === 'secret') ? `${singular} "${request.name}" not found` : told,
+            response.code === 404 && (singular === 'configmap' || singular === 'secret')
+              ? `${singular} "${request.name}" not found`
+              : statusMessage,
           fetchedUs: ctx.nowUs,
         };
   state.objects.set(key, found);

@@ -1,5 +1,5 @@
 // The status of a pod as the kubelet sees it (models generateAPIPodStatus and getPhase). Pure.
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/generated/types.ts';
 import { findCondition } from '../../api/conditions.ts';
 import { podAmounts } from '../../api/quota/pod-resources.ts';
@@ -136,7 +136,7 @@ export function generatePodStatus(worker: ReadonlyWorker, nodeIp: string, now: s
 
 /** Returns the status of every container, reusing the previous object where nothing changed. */
 function statusesOf(worker: ReadonlyWorker, old: PodStatus): readonly ContainerWithStatus[] {
-  return mapped(worker.containers, (view): ContainerWithStatus => {
+  return mapPacked(worker.containers, (view): ContainerWithStatus => {
     const before = old[LISTS[view.kind].status]?.find(({ name }) => name === view.name);
     const status = containerStatus(worker, view, before);
     return { name: view.name, kind: view.kind, status: before && sameJson(before, status) ? before : status };

@@ -48,8 +48,8 @@ export function onStreamPart(state: KubeletState, part: StreamPart, ctx: Context
 }
 
 function sendToClient(state: KubeletState, message: KubeletStream, ctx: Context): void {
-  const visitor = state.visitors.get(message.requestId);
-  if (visitor) respondToHttpClient(state, visitor, message, ctx);
+  const httpClient = state.visitors.get(message.requestId);
+  if (httpClient) respondToHttpClient(state, httpClient, message, ctx);
   else ctx.send(API_SERVER, message);
 }
 
@@ -64,12 +64,12 @@ const respondWithError = (state: KubeletState, requestId: number, status: number
 export function respondWith(
   state: KubeletState,
   requestId: number,
-  said: Pick<KubeletStream, 'status' | 'text' | 'mediaType'>,
+  reply: Pick<KubeletStream, 'status' | 'text' | 'mediaType'>,
   ctx: Context,
 ): void {
   sendToClient(
     state,
-    { type: 'kubelet-stream', requestId, ...said, to: 'out', connection: 0, closes: false, done: true, exitCode: 0 },
+    { type: 'kubelet-stream', requestId, ...reply, to: 'out', connection: 0, closes: false, done: true, exitCode: 0 },
     ctx,
   );
 }

@@ -8,7 +8,7 @@ import type { NodeArgs } from '../args.ts';
 import type { DeviceClaimReference } from '../../wire/dra.ts';
 import type { ListContainerStatsResponse, RuntimeContainer, RuntimeImage, RuntimeSandbox, Variable } from '../../wire/cri.ts';
 import type { CsiDriverInfo } from '../../wire/csi-node.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { CowRecords } from './cow-records.ts';
 import type { Owned } from './cow-records.ts';
 
@@ -456,7 +456,7 @@ export interface HttpClient {
   /** The network plugin that delivered the request, and its request ID there. */
   readonly from: ActorId;
   readonly requestId: number;
-  readonly asked: HttpAsked;
+  readonly asked: RawHttpRequest;
   readonly isSecure: boolean;
   /** The response body so far. */
   readonly text: string;

@@ -1,5 +1,5 @@
 // Builds the kubelet's strategic merge patches: only changed fields, and lists with merge keys element by element.
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import { findCondition } from '../../api/conditions.ts';
 import type { Json, JsonObject, NodeCondition, NodeStatus, PodCondition, PodStatus } from '../../api/generated/types.ts';
 import { RESIZE_CONDITIONS } from './conditions.ts';
@@ -55,7 +55,7 @@ function withConditions(
 ): void {
   const changed = changedConditions(old, next);
   if (!changed || !next) return;
-  status['$setElementOrder/conditions'] = mapped<AnyCondition, JsonObject>(next, ({ type }) => ({ type }));
+  status['$setElementOrder/conditions'] = mapPacked<AnyCondition, JsonObject>(next, ({ type }) => ({ type }));
   status['conditions'] = changed;
 }
 

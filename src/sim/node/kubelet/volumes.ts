@@ -3,7 +3,7 @@
 // attach-detach controller (if the driver requires it), staged once per node and published per pod. The real reconciler polls every 100 ms.
 // This one runs on changes.
 import { extend } from '../../../base/extend.ts';
-import { mapped } from '../../../base/mapped.ts';
+import { mapPacked } from '../../../base/map-packed.ts';
 import type {
   CSIDriver,
   ConfigMap,
@@ -29,7 +29,7 @@ const RETRY_INITIAL_US = 500_000;
 const RETRY_MAX_US = 122_000_000;
 
 export function newVolumes(pod: Pod): VolumeView[] {
-  return mapped(pod.spec?.volumes ?? [], ({ name }) => ({
+  return mapPacked(pod.spec?.volumes ?? [], ({ name }) => ({
     name,
     phase: 'pending',
     driver: '',
@@ -53,7 +53,7 @@ export function volumesInUse(state: KubeletState): readonly string[] {
 }
 
 export function setVolume(worker: PodWorker, name: string, change: Partial<VolumeView>): void {
-  worker.volumes = mapped(worker.volumes, (volume) => (volume.name === name ? extend(volume, change) : volume));
+  worker.volumes = mapPacked(worker.volumes, (volume) => (volume.name === name ? extend(volume, change) : volume));
 }
 
 export function areMounted(worker: Readonly<PodWorker>): boolean {

@@ -7,7 +7,7 @@ import { parseDurationUs } from '../process/behavior.ts';
 import { parseImage } from '../../../catalog/images/reference.ts';
 import { CRI_DOWN, CRI_SOCKET } from './files.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../../wire/cri.ts';
-import type { Dialled, Order } from '../../wire/network.ts';
+import type { DialResult, NodeCommand } from '../../wire/network.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { WHOLE_LOG } from '../../wire/streams.ts';
 import { sendServiceRequest } from './services.ts';
@@ -227,15 +227,16 @@ const inspect: Command = (args, node, process) => {
 
 // ---- mutating commands ----
 
-type Request = Extract<Order, { readonly to: 'containerd' }>['request'];
-const call = (process: ProgramProcess, request: Request): Dialled | undefined => sendServiceRequest(process, { to: 'containerd', request });
+type Request = Extract<NodeCommand, { readonly to: 'containerd' }>['request'];
+const call = (process: ProgramProcess, request: Request): DialResult | undefined =>
+  sendServiceRequest(process, { to: 'containerd', request });
 
 /** Runs an action on each argument and prints the argument as it was typed. */
 function forEachArgument(
   args: Args,
   node: ServicesView,
   process: ProgramProcess,
-  act: (container: RuntimeContainer, word: string) => Dialled | number | undefined,
+  act: (container: RuntimeContainer, word: string) => DialResult | number | undefined,
 ): number {
   for (let at = 1; at < Math.max(2, args.words.length); at++) {
     const container = findContainer(args, node, process, at);

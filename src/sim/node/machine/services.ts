@@ -1,7 +1,7 @@
 // The node services that administrators manage, as seen by programs on the node.
 import { KUBELET_PID } from '../kubelet/log.ts';
 import type { ServiceName } from '../../wire/machine.ts';
-import type { Dialled, Order } from '../../wire/network.ts';
+import type { DialResult, NodeCommand } from '../../wire/network.ts';
 import type { ProgramProcess } from '../shell/process.ts';
 
 /** A service's systemd unit data. */
@@ -33,6 +33,6 @@ export const SERVICES: Readonly<Record<ServiceName, Service>> = {
 };
 
 /** Sends a request to a service. Returns undefined while it is pending or if it was interrupted. */
-export function sendServiceRequest(process: ProgramProcess, order: Order): Dialled | undefined {
+export function sendServiceRequest(process: ProgramProcess, order: NodeCommand): DialResult | undefined {
   return process.dial({ host: order.to, protocol: 'TCP', port: 0, asked: undefined, order, timeoutUs: Infinity });
 }

@@ -4,7 +4,7 @@ import { SECOND_US, formatDate, formatTime } from '../../../base/time.ts';
 import type { ProgramProcess, ServicesView } from '../shell/process.ts';
 import { linesOf } from './journalctl.ts';
 import { SERVICES, sendServiceRequest } from './services.ts';
-import type { Order } from '../../wire/network.ts';
+import type { NodeCommand } from '../../wire/network.ts';
 import type { ServiceName } from '../../wire/machine.ts';
 
 /** systemctl's exit codes, inherited from init scripts. */
@@ -14,7 +14,7 @@ const NOT_INSTALLED = 5;
 const UNITS = '/usr/lib/systemd/system';
 const STATUS_LINES = 10;
 
-type Verb = Extract<Order, { readonly to: 'systemd' }>['verb'];
+type Verb = Extract<NodeCommand, { readonly to: 'systemd' }>['verb'];
 const ACTIONS_BY_VERB: Readonly<Record<string, readonly Verb[]>> = {
   start: ['start'],
   stop: ['stop'],

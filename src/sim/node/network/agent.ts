@@ -15,7 +15,7 @@ import { SLICES_BY_SERVICE, slicesFrom } from '../../client/service-slices.ts';
 import type { ActorId, Context, Explanation, MessageId, TimerId } from '../../kernel/actor.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from './api-calls.ts';
-import type { Dial, Dialled, NameAnswer, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
+import type { Dial, DialResult, NameAnswer, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { readyNodes } from '../../net/endpoints.ts';
 import { healthText } from './health.ts';
 import { ATTEMPT_US, afterAnswer, afterTimeout, externalDnsAnswer, beginLookup, unresolvedRoute } from './lookups.ts';
@@ -92,7 +92,7 @@ interface OpenConnection {
 }
 
 /** Details of a finished connection other than its outcome. */
-interface ConnectionDetails extends Partial<Pick<Dialled, 'secure' | 'rcode'>> {
+interface ConnectionDetails extends Partial<Pick<DialResult, 'secure' | 'rcode'>> {
   readonly afterUs?: number;
 }
 
@@ -112,7 +112,7 @@ const originOf = ({ client, pod, namespace, outside }: NetDial): Origin => ({
 });
 
 /** Returns the outcome that a process sees when no DNS server responds. */
-const dnsTimeoutOutcome = ({ protocol }: Dial): Dialled['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
+const dnsTimeoutOutcome = ({ protocol }: Dial): DialResult['outcome'] => (protocol === 'DNS' ? 'timeout' : 'unresolved');
 
 export class NetworkAgent {
   private readonly node: string;
@@ -330,7 +330,7 @@ export class NetworkAgent {
 
   private end(
     id: number,
-    outcome: Dialled['outcome'],
+    outcome: DialResult['outcome'],
     text: string,
     ctx: Context,
     { afterUs = 0, secure = false, rcode }: ConnectionDetails = {},

@@ -1,11 +1,11 @@
 // Network clients in containers: their requests, and their output on success and failure.
 import { byteLength } from '../../../base/base64.ts';
 import { readArgs } from '../../../shell/programs/args.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { absolute } from '../shell/files.ts';
 import { mysql, nodetool, redisCli, startZookeeper, xbstream } from './databases.ts';
 import { nslookup } from './nslookup.ts';
-import type { Dialled } from '../../wire/network.ts';
+import type { DialResult } from '../../wire/network.ts';
 import { ping } from './ping.ts';
 import { LOOPBACK, SYN_TIMEOUT_US, limitationNote, reach } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
@@ -16,7 +16,7 @@ const UNTRUSTED =
   'SSL certificate problem: unable to get local issuer certificate\nMore details here: https://curl.se/docs/sslcerts.html\n\ncurl failed to verify the legitimacy of the server and therefore could not\nestablish a secure connection to it. To learn more about this situation and\nhow to fix it, please visit the webpage mentioned above.';
 
 /** Returns the result of a TCP connection, or undefined while it is pending. */
-function connect(process: ClientProcess, host: string, port: number, seconds = 0): Dialled | undefined {
+function connect(process: ClientProcess, host: string, port: number, seconds = 0): DialResult | undefined {
   return reach(process, { host, protocol: 'TCP', port, asked: undefined, timeoutUs: seconds * 1_000_000 || SYN_TIMEOUT_US });
 }
 
@@ -58,7 +58,7 @@ function buildRequest(
   agent: string,
   given: readonly string[],
   body?: string,
-): HttpAsked {
+): RawHttpRequest {
   const own = given.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()] as const);
   const usual = [
     ['Host', port === (secure ? 443 : 80) ? host : `${host}:${port}`],
@@ -126,8 +126,8 @@ function curl(words: readonly string[], process: ClientProcess): number | undefi
   const beganUs = process.nowUs;
   const end = (exitCode: number, problem: string, { status = 0, body = '' }: Partial<HttpResponse> = {}): number => {
     if (exitCode !== 0 && !quiet) process.emit(`curl: (${exitCode}) ${problem}\n`, 'err');
-    const told = { exitCode, problem, status, bytes: byteLength(body), tookUs: process.nowUs - beganUs };
-    process.emit(formatWriteOut(args.value('w', 'write-out') ?? '', told));
+    const transferInfo = { exitCode, problem, status, bytes: byteLength(body), tookUs: process.nowUs - beganUs };
+    process.emit(formatWriteOut(args.value('w', 'write-out') ?? '', transferInfo));
     return exitCode;
   };
   const url = readUrl(args.words[0] ?? args.value('', 'url') ?? '');

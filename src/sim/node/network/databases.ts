@@ -48,7 +48,7 @@ const UNITS: Readonly<Record<string, number>> = { '': 1, k: 1000, kb: 1024, m: 1
 function startupConfiguration(process: ClientProcess): Readonly<Record<string, string>> {
   const [, path] = /redis-server\s+(\/\S+)/.exec(process.machine.processes.map(({ command }) => command).join('\n')) ?? [];
   const lines = (path === undefined ? undefined : process.files.contentOf(path, 0))?.split('\n') ?? [];
-  const told = Object.fromEntries(
+  const configEntries = Object.fromEntries(
     lines.flatMap((line) =>
       /^\s*(#|$)/.test(line)
         ? []
@@ -60,8 +60,12 @@ function startupConfiguration(process: ClientProcess): Readonly<Record<string, s
           ],
     ),
   );
-  const [, size, unit = ''] = /^(\d+)([a-z]*)$/i.exec(String(told['maxmemory'] ?? '')) ?? [];
-  return { ...DEFAULTS, ...told, ...(size !== undefined && { maxmemory: String(Number(size) * (UNITS[unit.toLowerCase()] ?? 1)) }) };
+  const [, size, unit = ''] = /^(\d+)([a-z]*)$/i.exec(String(configEntries['maxmemory'] ?? '')) ?? [];
+  return {
+    ...DEFAULTS,
+    ...configEntries,
+    ...(size !== undefined && { maxmemory: String(Number(size) * (UNITS[unit.toLowerCase()] ?? 1)) }),
+  };
 }
 
 export function redisCli(words: readonly string[], process: ClientProcess): number {

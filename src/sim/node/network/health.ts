@@ -1,12 +1,12 @@
 // kube-proxy's health check node port, which tells load balancers whether a node has endpoints of a Service with traffic policy Local
 // (models pkg/proxy/healthcheck).
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { writeHttp } from '../../net/http-text.ts';
 import { countReadyOnNode } from '../../net/endpoints.ts';
 import type { NetworkSource } from './routes.ts';
 
 /** Returns this node's response, or undefined if the port is not a health check node port. */
-export function healthText(port: number, asked: HttpAsked | undefined, source: NetworkSource, unixUs: number): string | undefined {
+export function healthText(port: number, asked: RawHttpRequest | undefined, source: NetworkSource, unixUs: number): string | undefined {
   const service = asked && source.nodePorts().find(({ spec }) => spec?.healthCheckNodePort === port);
   if (!service) return undefined;
   const { namespace = '', name = '' } = service.metadata;

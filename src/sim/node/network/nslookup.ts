@@ -1,5 +1,5 @@
 // busybox nslookup. Since 1.29 it queries the server directly. Earlier versions use the libc resolver and print less.
-import type { Dialled, Resolver } from '../../wire/network.ts';
+import type { DialResult, Resolver } from '../../wire/network.ts';
 import { isAddress, reverseName } from '../../net/names.ts';
 import { limitationNote } from './reach.ts';
 import type { ClientProcess } from './reach.ts';
@@ -15,12 +15,12 @@ const BUSYBOX = /busybox|alpine|\/curl\b/;
 /** Versions before 1.29. The Kubernetes project's busybox image has not been updated in years, even under `latest`. */
 const OLD_BUSYBOX = /\bbusybox:1\.(?:\d|1\d|2[0-8])(?:\.|-|$)|(?:k8s\.io|k8s\.gcr\.io|google[-_]containers)\/busybox(?::latest)?$/;
 
-function queryName(process: ClientProcess, host: string, server: string | undefined): Dialled | undefined {
+function queryName(process: ClientProcess, host: string, server: string | undefined): DialResult | undefined {
   return process.dial({ host, protocol: 'DNS', port: 0, asked: undefined, timeoutUs: TIMEOUT_US, ...(server !== undefined && { server }) });
 }
 
 /** Does a reverse lookup. Returns undefined while pending. */
-const queryAddress = (process: ClientProcess, address: string, server: string | undefined): Dialled | undefined =>
+const queryAddress = (process: ClientProcess, address: string, server: string | undefined): DialResult | undefined =>
   queryName(process, `${reverseName(address)}.`, server);
 
 export function nslookup(words: readonly string[], process: ClientProcess): number | undefined {
@@ -29,7 +29,7 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   if (OLD_BUSYBOX.test(process.image)) return legacyNslookup(host, server, process);
   const isBusybox = BUSYBOX.test(process.image);
   const names = isAddress(host) ? [`${reverseName(host)}.`] : isBusybox ? questionsFor(host, process) : [host];
-  const answers: Dialled[] = [];
+  const answers: DialResult[] = [];
   for (const name of names) {
     const dialled = queryName(process, name, server);
     if (!dialled) return 0;
@@ -41,7 +41,7 @@ export function nslookup(words: readonly string[], process: ClientProcess): numb
   }
   const answering = answers[0]?.text;
   process.emit(`Server:\t\t${answering}\nAddress:\t${answering}${isBusybox ? ':' : '#'}53\n\n`);
-  const why = isBusybox && answers[0]?.missing ? FQDN_HINT : limitationNote(answers[0] as Dialled);
+  const why = isBusybox && answers[0]?.missing ? FQDN_HINT : limitationNote(answers[0] as DialResult);
   const texts = answers.map((answer, i) => formatLookup(answer, (names[i] ?? '').replace(/\.$/, ''), isAddress(host), why));
   process.emit(texts.join(''));
   // It also queries AAAA records, and prints a blank line for an empty answer.
@@ -58,7 +58,12 @@ function questionsFor(host: string, process: ClientProcess): readonly string[] {
   return host.includes('.') || searches.length === 0 ? [`${host.replace(/\.$/, '')}.`] : searches.map((domain) => `${host}.${domain}.`);
 }
 
-function formatLookup({ outcome, name, addresses, rcode = 'NXDOMAIN' }: Dialled, asked: string, isReverse: boolean, why: string): string {
+function formatLookup(
+  { outcome, name, addresses, rcode = 'NXDOMAIN' }: DialResult,
+  asked: string,
+  isReverse: boolean,
+  why: string,
+): string {
   if (outcome !== 'answered') return `** server can't find ${asked}: ${rcode}${why}\n\n`;
   if (isReverse) return `${asked}\tname = ${name}\n\n`;
   return `${addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('')}\n`;

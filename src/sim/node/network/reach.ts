@@ -1,12 +1,12 @@
 // Opens connections from a process in a container.
 import type { Connections, ToolProcess } from '../shell/process.ts';
-import type { Dial, Dialled } from '../../wire/network.ts';
+import type { Dial, DialResult } from '../../wire/network.ts';
 export type ClientProcess = ToolProcess & Connections;
 /** Linux gives up connecting after six unanswered SYN retries. */
 export const SYN_TIMEOUT_US = 131_000_000;
 export const LOOPBACK = /^(?:localhost|127\.\d+\.\d+\.\d+)$/;
 
-export function reach(process: ClientProcess, dial: Dial): Dialled | undefined {
+export function reach(process: ClientProcess, dial: Dial): DialResult | undefined {
   if (dial.protocol === 'ICMP' && LOOPBACK.test(dial.host))
     return { outcome: 'answered', name: dial.host, addresses: ['127.0.0.1'], missing: '', secure: false, text: '' };
   if (!process.ask || !LOOPBACK.test(dial.host)) return process.dial({ ...dial, host: inHostsFile(process, dial.host) ?? dial.host });
@@ -31,6 +31,6 @@ function inHostsFile({ files, nowUs }: ClientProcess, host: string): string | un
 }
 
 /** Formats a note on why something that works in a real cluster fails in the simulator. */
-export function limitationNote({ missing }: Dialled): string {
+export function limitationNote({ missing }: DialResult): string {
   return missing === '' ? '' : ` (${missing})`;
 }

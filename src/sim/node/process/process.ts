@@ -91,12 +91,12 @@ function initialInputs(config: ContainerConfig): ReceivedInputs {
 }
 
 /** Plans a container's main process as far as its inputs so far allow. Pure. */
-export function planProcess(image: CatalogueImage, config: ContainerConfig, met = initialInputs(config)): ProcessPlan {
-  const clash = met.from ? undefined : mountProblem(config);
+export function planProcess(image: CatalogueImage, config: ContainerConfig, inputs = initialInputs(config)): ProcessPlan {
+  const clash = inputs.from ? undefined : mountProblem(config);
   if (clash !== undefined) return { ...NOT_STARTED, startError: clash };
   const behavior = parseBehavior(config.behavior);
   const argv = argvOf(image, config);
-  const base = argv === undefined ? planDefaultProgram(image, config) : planCommand(image, config, argv, met);
+  const base = argv === undefined ? planDefaultProgram(image, config) : planCommand(image, config, argv, inputs);
   const program = config.command[0] ?? config.args[0] ?? '/entrypoint';
   return withCpu(withMemory(withBehavior(base, behavior, program), behavior, config.memoryLimitBytes), behavior, config.cpuLimitMilli);
 }
@@ -171,8 +171,8 @@ export function lacksVariable(image: CatalogueImage, config: ContainerConfig): b
 
 function planDefaultProgram(image: CatalogueImage, config: ContainerConfig): ProcessPlan {
   // A custom image that runs as a task, with arguments or as a stand-in, is assumed to complete.
-  const isErrand = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
-  if (image.kind === 'once' || isErrand)
+  const completesAsTask = image.bringsPrograms && config.isTask && (config.args.length > 0 || image.isStandIn);
+  if (image.kind === 'once' || completesAsTask)
     return planOf(image, config, {
       exit: { atUs: image.startMs * 1000, exitCode: 0, reason: 'Completed' },
       ...(image.isStandIn && { isStandInTask: true }),
@@ -236,21 +236,21 @@ export function containerEnvironment(
 }
 
 /** Builds the shell host for a container's main process. */
-function hostOf(image: CatalogueImage, config: ContainerConfig, met: ReceivedInputs): ShellHost {
+function hostOf(image: CatalogueImage, config: ContainerConfig, inputs: ReceivedInputs): ShellHost {
   return {
     startUs: 0,
     listening: () => false,
-    ...met,
-    ...containerEnvironment(config, met.by ?? '', config.tty),
+    ...inputs,
+    ...containerEnvironment(config, inputs.by ?? '', config.tty),
     hasTar: image.bare !== true,
     userland: { image, name: config.image },
     ...(config.tty && { prompt: promptOf(image) }),
   };
 }
 
-function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], met: ReceivedInputs): ProcessPlan {
-  const host = hostOf(image, config, met);
-  const problem = met.from ? undefined : execProblem({ image, name: config.image }, argv[0] ?? '', new HostedProcess(host));
+function planCommand(image: CatalogueImage, config: ContainerConfig, argv: readonly string[], inputs: ReceivedInputs): ProcessPlan {
+  const host = hostOf(image, config, inputs);
+  const problem = inputs.from ? undefined : execProblem({ image, name: config.image }, argv[0] ?? '', new HostedProcess(host));
   if (problem !== undefined) return { ...NOT_STARTED, startError: problem };
   const run = serverPlanOf(runCommand(argv, host), image, config);
   const shared = {
@@ -300,10 +300,10 @@ export function runTermTrap(
   config: ContainerConfig,
   startedUnixUs: number,
   atUs: number,
-  met: ReceivedInputs,
+  inputs: ReceivedInputs,
 ): TermTrapResult | undefined {
   const argv = argvOf(image, config);
-  return argv && signalShell(argv, { ...hostOf(image, config, met), startedUnixUs }, atUs);
+  return argv && signalShell(argv, { ...hostOf(image, config, inputs), startedUnixUs }, atUs);
 }
 
 function withBehavior(plan: ProcessPlan, behavior: Behavior, program: string): ProcessPlan {
@@ -392,12 +392,12 @@ export function printedParts(
   config: ContainerConfig,
   startedUnixUs: number,
   untilUs: number,
-  met = initialInputs(config),
+  inputs = initialInputs(config),
 ): Pick<ShellRun, 'parts' | 'point'> {
   const argv = argvOf(image, config);
   if (argv === undefined) return { parts: [], point: undefined };
-  const { parts, point } = runCommand(argv, { ...hostOf(image, config, met), startedUnixUs, record: { untilUs } });
-  return { parts: [...met.printed, ...parts.filter(({ atUs }) => atUs <= untilUs)], point };
+  const { parts, point } = runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs } });
+  return { parts: [...inputs.printed, ...parts.filter(({ atUs }) => atUs <= untilUs)], point };
 }
 
 /** Returns the commands that the main process is running at a given time, the foreground one last. */
@@ -406,10 +406,10 @@ export function runningCommandsAt(
   config: ContainerConfig,
   startedUnixUs: number,
   atUs: number,
-  met: ReceivedInputs,
+  inputs: ReceivedInputs,
 ): readonly (readonly string[])[] {
   const argv = argvOf(image, config);
-  return argv === undefined ? [] : runCommand(argv, { ...hostOf(image, config, met), startedUnixUs, record: { untilUs: atUs } }).doing;
+  return argv === undefined ? [] : runCommand(argv, { ...hostOf(image, config, inputs), startedUnixUs, record: { untilUs: atUs } }).doing;
 }
 
 /** Splits output parts into log lines. */

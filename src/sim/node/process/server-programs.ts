@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/time.ts';
 import { dateParts, headerOf, nginxPage } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { HTTPD_INDEX, NGINX_INDEX } from '../images/files.ts';
 import { digestOf, versionOf } from '../../../catalog/images/reference.ts';
@@ -91,7 +91,7 @@ export function serverName(image: CatalogueImage, { image: name }: ContainerConf
 }
 
 /** Builds the response for a request that the process handles with `status`, which is 404 for paths that it does not serve. */
-export function buildHttpResponse(status: number, asked: HttpAsked, from: ServerContext): HttpAnswer {
+export function buildHttpResponse(status: number, asked: RawHttpRequest, from: ServerContext): HttpAnswer {
   const path = asked.path.split('?')[0] ?? '/';
   const root = from.root ?? (from.image.accessLog && ROOTS[from.image.accessLog]);
   const folder = root === '/' ? '' : root;
@@ -102,7 +102,7 @@ export function buildHttpResponse(status: number, asked: HttpAsked, from: Server
 }
 
 /** Redirects a directory path that lacks its trailing slash. */
-function redirect(asked: HttpAsked, root: string, { image, config, files, atUs }: ServerContext): HttpAnswer | undefined {
+function redirect(asked: RawHttpRequest, root: string, { image, config, files, atUs }: ServerContext): HttpAnswer | undefined {
   const [path = '/'] = asked.path.split('?');
   if (path.endsWith('/') || !files.isFolder(`${root}${path}`, atUs)) return undefined;
   if (image.accessLog === undefined)
@@ -165,7 +165,7 @@ function failureOf(status: number, { image, config }: ServerContext): string {
   return image.accessLog === 'nginx' ? nginxPage(text, serverName(image, config)) : page(text);
 }
 
-function bodyOf(asked: HttpAsked, from: ServerContext): Omit<HttpAnswer, 'status'> {
+function bodyOf(asked: RawHttpRequest, from: ServerContext): Omit<HttpAnswer, 'status'> {
   const { image, config } = from;
   if (image.isStandIn)
     return { type: TEXT, body: `Hello from ${config.hostname}, version ${versionOf(config.image)} (a stand-in for ${config.image})\n` };
@@ -213,7 +213,7 @@ function bodyOf(asked: HttpAsked, from: ServerContext): Omit<HttpAnswer, 'status
 }
 
 /** `netexec` serves its test endpoints, and the current time on all other paths. The other agnhost commands return the hostname. */
-function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, client, unixUs }: ServerContext): string {
+function agnhostBody(asked: RawHttpRequest, { config: { command, args, hostname }, client, unixUs }: ServerContext): string {
   if (![...command, ...args].includes('netexec')) return hostname;
   switch (asked.path.split('?')[0]) {
     case '/echo':
@@ -234,7 +234,7 @@ function agnhostBody(asked: HttpAsked, { config: { command, args, hostname }, cl
 }
 
 /** Echoes the client and the request, in the format of version 1.4 or of later versions. */
-function echoedRequest(asked: HttpAsked, { image, config, client }: ServerContext): string {
+function echoedRequest(asked: RawHttpRequest, { image, config, client }: ServerContext): string {
   const [path = '/', query = ''] = asked.path.split('?');
   const host = headerOf(asked, 'host').replace(/:\d+$/, '');
   const headers = asked.headers.map(([name, value]) => `${name.toLowerCase()}=${value}\n`).sort();
@@ -246,13 +246,13 @@ function echoedRequest(asked: HttpAsked, { image, config, client }: ServerContex
 }
 
 /** Simulates these images' page in the format of their `plain-text` tag. */
-function nginxHello({ path }: HttpAsked, { image, config: { hostname }, ip, unixUs }: ServerContext): string {
+function nginxHello({ path }: RawHttpRequest, { image, config: { hostname }, ip, unixUs }: ServerContext): string {
   const { day, month, year, time } = dateParts(unixUs);
   const id = digestOf(`${hostname} ${unixUs}`).slice(-32);
   return `Server address: ${ip}:${image.ports[0]}\nServer name: ${hostname}\nDate: ${day}/${month}/${year}:${time} +0000\nURI: ${path}\nRequest ID: ${id}\n`;
 }
 
-function whoAmI(asked: HttpAsked, { config: { hostname }, ip, client }: ServerContext): string {
+function whoAmI(asked: RawHttpRequest, { config: { hostname }, ip, client }: ServerContext): string {
   const headers = asked.headers
     .filter(([name]) => name.toLowerCase() !== 'host')
     .map(([name, value]) => `${name}: ${value}\n`)

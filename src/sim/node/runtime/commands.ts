@@ -289,12 +289,21 @@ export function onDialled(
   const record = caller && recordAt(state, caller.containerId);
   state.dials.delete(requestId);
   if (!caller || record?.container.state !== 'CONTAINER_RUNNING') return;
-  const heard: DialRecord = { outcome, name, addresses, missing, secure, text, ...(rcode && { rcode }), atUs: runSinceUs(record, ctx) };
-  if (caller.by === 'process') return replanProcess(state, { ...record, past: withDialRecord(record.past, caller.index, heard) }, ctx);
-  if (caller.by === 'exec') return onExecDialResult(state, caller.id, caller.index, heard, ctx);
+  const dialRecord: DialRecord = {
+    outcome,
+    name,
+    addresses,
+    missing,
+    secure,
+    text,
+    ...(rcode && { rcode }),
+    atUs: runSinceUs(record, ctx),
+  };
+  if (caller.by === 'process') return replanProcess(state, { ...record, past: withDialRecord(record.past, caller.index, dialRecord) }, ctx);
+  if (caller.by === 'exec') return onExecDialResult(state, caller.id, caller.index, dialRecord, ctx);
   const stream = state.streams.get(caller.id);
   if (stream?.kind === 'command')
-    continueCommand(state, caller.id, { ...stream, past: withDialRecord(stream.past, caller.index, heard) }, ctx);
+    continueCommand(state, caller.id, { ...stream, past: withDialRecord(stream.past, caller.index, dialRecord) }, ctx);
 }
 
 function withExit(record: ContainerRecord, ctx: Context): ContainerRecord {

@@ -25,7 +25,7 @@ import { NO_REQUEST_LOAD, sendToKubelet } from './state.ts';
 import { readTerminationMessage } from './termination-message.ts';
 import { recordAccess } from './logs.ts';
 import { watchMemory, checkMemoryAfterStart } from './memory.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { startProgram, stopProgram } from './programs.ts';
 import { LOCALHOST, respondToRequest, connectToPort, listenerOf, receivedInputs, servesFiles } from './serving.ts';
 import { cpuUsedNs } from './stats.ts';
@@ -257,7 +257,7 @@ function statusAt(
   client: string,
   unixUs: number,
 ): number | undefined {
-  const asked: HttpAsked = { method: 'GET', path, version: 'HTTP/1.1', headers: [] };
+  const asked: RawHttpRequest = { method: 'GET', path, version: 'HTTP/1.1', headers: [] };
   const answer = respondToRequest(state, record, port, asked, client, unixUs)?.answer;
   const elsewhere = answer?.location?.replace(/^http:\/\/[^/]*/, '');
   return elsewhere === undefined ? answer?.status : statusAt(state, record, port, elsewhere, client, unixUs);

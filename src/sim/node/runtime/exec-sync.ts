@@ -83,9 +83,9 @@ export function onExecDue(state: RuntimeState, requestId: number, ctx: Context):
   if (call) resumeExec(state, requestId, call, ctx);
 }
 
-export function onExecDialResult(state: RuntimeState, requestId: number, index: number, heard: DialRecord, ctx: Context): void {
+export function onExecDialResult(state: RuntimeState, requestId: number, index: number, dialRecord: DialRecord, ctx: Context): void {
   const call = state.execs.get(requestId);
-  if (call) resumeExec(state, requestId, { ...call, past: withDialRecord(call.past, index, heard) }, ctx);
+  if (call) resumeExec(state, requestId, { ...call, past: withDialRecord(call.past, index, dialRecord) }, ctx);
 }
 
 export function onExecDone(state: RuntimeState, { requestId, exitCode, output, errors, timedOut }: ExecDone, ctx: Context): void {

@@ -78,11 +78,11 @@ export function recordAt({ nodeName, containers, bootUnixUs }: RuntimeState, id:
 /** Returns the shell environment for a command run in a container or on the node. */
 export function environmentAt({ args }: RuntimeState, { container: { id }, config }: ContainerRecord, tty: boolean): Partial<ShellHost> {
   const image = pulledImage(config.image);
-  const around = containerEnvironment(config, id, tty);
+  const environment = containerEnvironment(config, id, tty);
   const userland = { image, name: config.image };
-  if (id !== HOST) return { ...around, userland, ...(tty && { prompt: promptOf(image) }) };
+  if (id !== HOST) return { ...environment, userland, ...(tty && { prompt: promptOf(image) }) };
   return {
-    ...around,
+    ...environment,
     mounts: [{ containerPath: '/', volume: HOST, subPath: '', readOnly: false, files: machineFiles(args) }],
     userland: { ...userland, isMachine: true },
     ...(tty && { prompt: `root@${config.hostname}:/# ` }),

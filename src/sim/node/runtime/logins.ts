@@ -1,7 +1,7 @@
 // SSH logins to the node (models sshd): an interactive shell or a single command, independent of the kubelet.
 import type { Context } from '../../kernel/actor.ts';
 import { HOST } from '../shell/files.ts';
-import { DENIED, RESET, brokenOff } from '../../wire/streams.ts';
+import { DENIED, RESET, errorChunk } from '../../wire/streams.ts';
 import type { Login, LoginEnd, LoginInput } from '../../wire/streams.ts';
 import { beginCommand } from './commands.ts';
 import { recordAt } from './host.ts';
@@ -12,7 +12,7 @@ import { endStream, onInput } from './streams.ts';
 const LOGIN_US = 150_000;
 
 export function logIn(state: RuntimeState, { requestId, client, user, command, stdin, tty }: Login, ctx: Context): void {
-  if (user !== 'root') return void ctx.send(client, brokenOff(requestId, DENIED), LOGIN_US);
+  if (user !== 'root') return void ctx.send(client, errorChunk(requestId, DENIED), LOGIN_US);
   const machine = recordAt(state, HOST);
   if (!machine) return;
   state.logins.set(requestId, client);
@@ -25,7 +25,7 @@ export function logIn(state: RuntimeState, { requestId, client, user, command, s
 export function onLoginInput(state: RuntimeState, message: LoginInput, ctx: Context): void {
   const { requestId, client } = message;
   if (state.logins.has(requestId)) onInput(state, { ...message, type: 'stream-input' }, ctx);
-  else ctx.send(client, brokenOff(requestId, RESET));
+  else ctx.send(client, errorChunk(requestId, RESET));
 }
 
 export function endLogin(state: RuntimeState, { requestId }: LoginEnd, ctx: Context): void {

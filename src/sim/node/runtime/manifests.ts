@@ -3,7 +3,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { ManifestsFound } from '../../wire/machine.ts';
 import { STATIC_PODS } from '../machine/files.ts';
 import { HOST } from '../shell/files.ts';
-import { NO_FILES, folded } from '../../wire/files.ts';
+import { NO_FILES, collapseEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { sendToKubelet } from './state.ts';
 import type { ManifestsDue, RuntimeState } from './state.ts';
@@ -22,12 +22,12 @@ export function watchManifests(events: readonly FileEvent[], fromUnixUs: number,
 export function sendManifests(state: RuntimeState, ctx: Context, isStart: boolean): void {
   const events = (state.volumes.get(HOST) ?? NO_FILES).filter(({ path, unixUs }) => unixUs <= ctx.unixUs && MANIFEST.test(path));
   if (events.length === 0) return;
-  const files = folded(events).flatMap(({ path, is, content }): [string, string][] =>
+  const files = collapseEvents(events).flatMap(({ path, is, content }): [string, string][] =>
     is === 'file' && content !== undefined ? [[path.slice(STATIC_PODS.length + 1), content]] : [],
   );
-  const told = JSON.stringify(files);
-  if (told === state.manifestsTold && !isStart) return;
-  state.manifestsTold = told;
+  const serialized = JSON.stringify(files);
+  if (serialized === state.manifestsTold && !isStart) return;
+  state.manifestsTold = serialized;
   const message: ManifestsFound = { type: 'manifests-found', files: Object.fromEntries(files) };
   sendToKubelet(state, ctx, message);
 }

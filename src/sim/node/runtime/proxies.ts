@@ -4,7 +4,7 @@ import { assert } from '../../../base/assert.ts';
 import { INGRESS_NGINX, cniId } from '../../wire/actors.ts';
 import type { ConfigureNginx, ProxyConfiguration } from '../../wire/nginx.ts';
 import type { Context } from '../../kernel/actor.ts';
-import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
+import type { HeaderChanges, RawHttpRequest } from '../../wire/http.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
 import { isAddress } from '../../net/names.ts';
@@ -93,7 +93,7 @@ export function forwardToUpstream(
   state: RuntimeState,
   { container }: ContainerRecord,
   connect: NetConnect,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   upstream: string,
   ctx: Context,
 ): void {

@@ -1,7 +1,7 @@
 // Handles a request to a server, including its side effects.
 import type { Context } from '../../kernel/actor.ts';
 import { headerOf } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import { parseDirective } from '../process/server-programs.ts';
 import { recordAccess } from './logs.ts';
 import { respondToRequest } from './serving.ts';
@@ -14,7 +14,7 @@ export function serveRequest(
   state: RuntimeState,
   server: ContainerRecord,
   port: number,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   client: string,
   ctx: Context,
 ): ServerResponse | undefined {

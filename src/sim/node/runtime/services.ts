@@ -4,7 +4,7 @@ import type { Context } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import { SERVICES } from '../machine/services.ts';
 import type { ServiceState, ServiceStates } from '../shell/process.ts';
-import type { Order } from '../../wire/network.ts';
+import type { NodeCommand } from '../../wire/network.ts';
 import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { CriRequest } from '../../wire/cri.ts';
@@ -81,7 +81,7 @@ function call(request: CriRequest, requestId: number, ctx: Context): void {
 }
 
 /** Executes a program's request to a service. `requestId` identifies its connection. */
-export function executeServiceRequest(state: RuntimeState, requestId: number, order: Order, ctx: Context): void {
+export function executeServiceRequest(state: RuntimeState, requestId: number, order: NodeCommand, ctx: Context): void {
   switch (order.to) {
     case 'systemd': {
       const { verb, service } = order;

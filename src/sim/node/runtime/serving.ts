@@ -1,7 +1,7 @@
 // Computes a container's responses on its ports.
 import { writeHttp } from '../../net/http-text.ts';
 import type { HttpAnswer } from '../../net/http-text.ts';
-import type { HttpAsked } from '../../wire/http.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
 import type { CatalogueImage } from '../../../catalog/images/catalogue.ts';
 import { pulledImage } from '../../../catalog/images/registry.ts';
 import type { LocalCall } from '../shell/process.ts';
@@ -93,7 +93,7 @@ export function respondToRequest(
   state: RuntimeState,
   record: ContainerRecord,
   port: number,
-  asked: HttpAsked,
+  asked: RawHttpRequest,
   client: string,
   unixUs: number,
 ): ServerResponse | undefined {
@@ -135,7 +135,7 @@ export function localCaller(
   { container: { sandboxId, startedUnixUs } }: ContainerRecord,
 ): { readonly ask?: (atUs: number) => LocalCall } {
   if (state.sandboxes.get(sandboxId)?.hostNetwork !== false) return {};
-  const ask = (atUs: number) => (port: number, asked: HttpAsked | undefined) => {
+  const ask = (atUs: number) => (port: number, asked: RawHttpRequest | undefined) => {
     const server = listenerOf(state, sandboxId, port, startedUnixUs + atUs);
     return server && (asked ? respondToRequest(state, server, port, asked, LOCALHOST, startedUnixUs + atUs)?.text : '');
   };

@@ -3,7 +3,7 @@ import type { ProxyConfiguration } from '../../wire/nginx.ts';
 import type { ActorId, Body, Context, MessageId, TimerId } from '../../kernel/actor.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DraResponse } from '../../wire/dra.ts';
-import type { HeaderChanges, HttpAsked } from '../../wire/http.ts';
+import type { HeaderChanges, RawHttpRequest } from '../../wire/http.ts';
 import { errorText } from '../kubelet/calls.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { ManifestsFound, MemoryLow, DiskLow, StorageUsed } from '../../wire/machine.ts';
@@ -84,7 +84,7 @@ export interface ProxiedRequest {
   readonly isSecure: boolean;
   readonly upstream: string;
   /** The request as sent upstream. */
-  readonly asked: HttpAsked;
+  readonly asked: RawHttpRequest;
   /** Remaining upstreams as `address:port`, the current one first. */
   readonly addresses: readonly string[];
   readonly answerHeaders: HeaderChanges;

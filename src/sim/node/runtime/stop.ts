@@ -37,8 +37,8 @@ export function stopContainer(state: RuntimeState, { requestId, containerId, tim
     return;
   }
   const timeoutUs = timeoutSeconds * 1_000_000;
-  const farewell = record.plan.traps && record.farewell.length === 0 ? termTrapResult(state, record, ctx) : undefined;
-  const stop = record.plan.traps ? farewell : record.plan.stop;
+  const trapResult = record.plan.traps && record.farewell.length === 0 ? termTrapResult(state, record, ctx) : undefined;
+  const stop = record.plan.traps ? trapResult : record.plan.stop;
   const inTime = stop !== undefined && stop.afterUs <= timeoutUs;
   const endUs = ctx.nowUs + (inTime ? stop.afterUs : timeoutUs + SIGKILL_US);
   const stopWaiters = [...record.stopWaiters, requestId];
@@ -46,7 +46,7 @@ export function stopContainer(state: RuntimeState, { requestId, containerId, tim
     state.containers.set(containerId, { ...record, stopWaiters });
     return;
   }
-  state.containers.set(containerId, { ...record, stopWaiters, farewell: farewell?.parts ?? record.farewell });
+  state.containers.set(containerId, { ...record, stopWaiters, farewell: trapResult?.parts ?? record.farewell });
   scheduleExit(state, containerId, inTime ? stop.exitCode : EXIT_CODE_SIGKILL, endUs - ctx.nowUs, ctx);
 }
 

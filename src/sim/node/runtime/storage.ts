@@ -3,7 +3,7 @@
 import type { Context } from '../../kernel/actor.ts';
 import type { PodStorage, StorageUsed } from '../../wire/machine.ts';
 import type { RuntimeSandbox } from '../../wire/cri.ts';
-import { folded, sizeOf } from '../../wire/files.ts';
+import { collapseEvents, sizeOf } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { sendToKubelet } from './state.ts';
 import type { RuntimeState, StorageDue } from './state.ts';
@@ -73,7 +73,7 @@ export function volumesInMemory(state: RuntimeState): ReadonlySet<string> {
 
 /** Returns the total size of the files at a given time. */
 export function bytesAt(events: readonly FileEvent[], unixUs: number): number {
-  return folded(events.filter((event) => event.unixUs <= unixUs)).reduce((sum, event) => sum + sizeOf(event), 0);
+  return collapseEvents(events.filter((event) => event.unixUs <= unixUs)).reduce((sum, event) => sum + sizeOf(event), 0);
 }
 
 export function storageOf(state: RuntimeState, podUid: string, unixUs: number): PodStorage {

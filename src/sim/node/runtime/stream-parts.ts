@@ -1,6 +1,6 @@
 // Helpers shared by all stream types.
 import type { Context } from '../../kernel/actor.ts';
-import type { Part, StreamChunk, StreamPart } from '../../wire/streams.ts';
+import type { ResponsePart, StreamChunk, StreamPart } from '../../wire/streams.ts';
 import type { PrintedPart } from '../shell/host.ts';
 import { toCrlf } from '../shell/terminal-line.ts';
 import { sendToKubelet } from './state.ts';
@@ -8,7 +8,7 @@ import type { ContainerRecord, RuntimeState, RuntimeStream, StreamDue } from './
 
 const READ_US = 400;
 
-export function sendPart(state: RuntimeState, requestId: number, part: Partial<Part>, ctx: Context, processingUs = READ_US): void {
+export function sendPart(state: RuntimeState, requestId: number, part: Partial<ResponsePart>, ctx: Context, processingUs = READ_US): void {
   const message: StreamPart = {
     type: 'stream-part',
     requestId,

@@ -8,7 +8,7 @@ import { csiNodeId } from '../../wire/actors.ts';
 import type { FindPathRequest, FindPathResponse } from '../../wire/cri.ts';
 import type { MountVolume, UnmountVolume, VolumeWritten, WriteFiles } from '../../wire/volumes.ts';
 import { Files, HOST, absolute } from '../shell/files.ts';
-import { NO_FILES, folded, inOrder } from '../../wire/files.ts';
+import { NO_FILES, collapseEvents, compareFileEvents } from '../../wire/files.ts';
 import type { FileEvent } from '../../wire/files.ts';
 import { watchManifests } from './manifests.ts';
 import { watchDisk } from './disk.ts';
@@ -99,7 +99,7 @@ function put(state: RuntimeState, volume: string, events: readonly FileEvent[], 
 
 /** Compacts old events, except those that their process would repeat when re-evaluated. */
 function compactEvents(state: RuntimeState, volume: string, events: readonly FileEvent[]): readonly FileEvent[] {
-  const byTime = events.toSorted(inOrder);
+  const byTime = events.toSorted(compareFileEvents);
   const untilUnixUs = Math.min(byTime[byTime.length - EVENTS_MAX / 2]?.unixUs ?? 0, state.devices.get(volume)?.sentUnixUs ?? Infinity);
   const isSettled = ({ by, unixUs }: FileEvent): boolean => {
     const record = state.containers.get(by.split('/')[0] ?? '');
@@ -111,14 +111,14 @@ function compactEvents(state: RuntimeState, volume: string, events: readonly Fil
       )
     );
   };
-  return [...folded(byTime.filter(isSettled)), ...byTime.filter((event) => !isSettled(event))];
+  return [...collapseEvents(byTime.filter(isSettled)), ...byTime.filter((event) => !isSettled(event))];
 }
 
 /** Replaces a volume's contents with files from the kubelet, such as those of a ConfigMap. */
 export function writeFiles(state: RuntimeState, { podUid, name, files }: WriteFiles, ctx: Context): void {
   const volume = `${podUid}/${name}`;
   const events = state.volumes.get(volume) ?? NO_FILES;
-  const present = new Map(folded(events).map((event) => [event.path, event]));
+  const present = new Map(collapseEvents(events).map((event) => [event.path, event]));
   const event = { volume, unixUs: ctx.unixUs, adds: false, by: '' };
   const gone = [...present.values()]
     .filter(({ path, is }) => is && !Object.hasOwn(files, path))

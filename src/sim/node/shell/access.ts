@@ -1,7 +1,7 @@
 // File ownership and permissions. Root bypasses permission checks.
-import type { Access, UserView } from '../../wire/files.ts';
+import type { Access, ProcessUser } from '../../wire/files.ts';
 
-export const ROOT_USER: UserView = { uid: 0, gid: 0, supplementalGroups: [0] };
+export const ROOT_USER: ProcessUser = { uid: 0, gid: 0, supplementalGroups: [0] };
 
 export const ROOT_FILE: Access = { uid: 0, gid: 0, mode: 0o644 };
 /** Default permissions of an image's executables. */
@@ -13,7 +13,7 @@ export const OPEN_FOLDER: Access = { uid: 0, gid: 0, mode: 0o1777 };
 const SETGID = 0o2000;
 
 /** Returns the owner and mode of a new file or directory, with umask 022. */
-export function newAccess({ uid, gid }: UserView, folder: Access, is: 'file' | 'folder'): Access | undefined {
+export function newAccess({ uid, gid }: ProcessUser, folder: Access, is: 'file' | 'folder'): Access | undefined {
   const isShared = (folder.mode & SETGID) !== 0;
   const usual = is === 'file' ? ROOT_FILE : ROOT_FOLDER;
   if (uid === 0 && gid === 0 && !isShared) return undefined;
@@ -22,7 +22,7 @@ export function newAccess({ uid, gid }: UserView, folder: Access, is: 'file' | '
 
 const BITS = { read: 4, write: 2, execute: 1 };
 
-export function allows({ uid, gid, mode }: Access, user: UserView, what: keyof typeof BITS): boolean {
+export function allows({ uid, gid, mode }: Access, user: ProcessUser, what: keyof typeof BITS): boolean {
   const bits = uid === user.uid ? mode >> 6 : gid === user.gid || user.supplementalGroups.includes(gid) ? mode >> 3 : mode;
   return (bits & BITS[what]) !== 0;
 }

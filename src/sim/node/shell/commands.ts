@@ -128,7 +128,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
   }
 
   get environment(): ReadonlyMap<string, string> {
-    return this.variables.handedDown;
+    return this.variables.childEnvironment;
   }
 
   assign(name: string, value: string): void {
@@ -236,7 +236,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
   /** Runs a script in a new shell. */
   protected script(text: string, name: string, args: readonly string[], options = ''): number {
     const outer = this.variables;
-    this.variables = outer.handedOn(this.folder);
+    this.variables = outer.forChildShell(this.folder);
     this.variables.set('0', name);
     this.variables.arguments = args;
     this.variables.setOptions(options);
@@ -377,7 +377,7 @@ export abstract class CommandRunner extends StreamedProcess implements ProgramPr
 
   private prompt(): number {
     const outer = this.variables;
-    this.variables = outer.handedOn(this.folder);
+    this.variables = outer.forChildShell(this.folder);
     const code = this.readCommands();
     this.variables = outer;
     return code;

@@ -2,8 +2,8 @@
 // deleted are tracked. The image's own files are assumed to exist, with unknown content.
 
 import { formatTime } from '../../../base/time.ts';
-import type { Access, FileEvent, Mount, UserView } from '../../wire/files.ts';
-import { NO_FILES, inOrder, sizeOf } from '../../wire/files.ts';
+import type { Access, FileEvent, Mount, ProcessUser } from '../../wire/files.ts';
+import { NO_FILES, compareFileEvents, sizeOf } from '../../wire/files.ts';
 import { OPEN_FOLDER, ROOT_FILE, ROOT_FOLDER, ROOT_PROGRAM, ROOT_USER, allows, newAccess } from './access.ts';
 export const NO_VOLUMES: readonly string[] = [];
 
@@ -25,7 +25,7 @@ export interface FileView {
   /** The container's working directory. It is created if the image lacks it. */
   readonly folder?: string;
   /** Owner of new files. Defaults to root. */
-  readonly user?: UserView;
+  readonly user?: ProcessUser;
   /** The process's own events after this time are recomputed. */
   readonly sinceUs: number;
   readonly nowUs: number;
@@ -97,7 +97,7 @@ export class Files {
   private ahead = 0;
   /** Events up to this time were computed in an earlier run and are already recorded. */
   settledUs = -1;
-  private readonly looked = new Set<string>();
+  private readonly readVolumes = new Set<string>();
   /** Caches the last file read, up to one of its events, because following a long log rereads it many times. */
   private read: { readonly history: readonly FileEvent[]; readonly last: number; readonly text: string } | undefined;
   /** By volume and path, each in the order of time. */
@@ -110,7 +110,7 @@ export class Files {
 
   /** Volumes that this process has read. */
   get reads(): readonly string[] {
-    return this.looked.size === 0 ? NO_VOLUMES : [...this.looked];
+    return this.readVolumes.size === 0 ? NO_VOLUMES : [...this.readVolumes];
   }
 
   /** Resets the look-ahead budget, so that a concurrent process can be simulated equally far. */
@@ -141,7 +141,7 @@ export class Files {
     const happened = [...files, ...(this.view.volumes.get(volume) ?? NO_FILES)].filter(
       (event) => event.by !== by || event.unixUs <= startedUnixUs + sinceUs,
     );
-    for (const event of happened.sort(inOrder)) {
+    for (const event of happened.sort(compareFileEvents)) {
       const history = paths.get(event.path);
       if (history) history.push(event);
       else paths.set(event.path, [event]);
@@ -150,7 +150,7 @@ export class Files {
   }
 
   private historyOf({ mount, inside }: ResolvedPath): readonly FileEvent[] {
-    if (!KERNEL_PATHS.test(inside)) this.looked.add(mount.volume);
+    if (!KERNEL_PATHS.test(inside)) this.readVolumes.add(mount.volume);
     return this.historiesOf(mount).get(inside) ?? NO_FILES;
   }
 
@@ -241,7 +241,7 @@ export class Files {
     return WORLD_WRITABLE.test(inside) && (isLayer(mount) || mount.volume === HOST) ? OPEN_FOLDER : ROOT_FOLDER;
   }
 
-  private get user(): UserView {
+  private get user(): ProcessUser {
     return this.view.user ?? ROOT_USER;
   }
 

@@ -1,13 +1,13 @@
 // A process's network history and its checkpoint for re-evaluation. Without checkpoints, a process that polls in a loop would be replayed
 // from the start for every response.
-import type { Dial, Dialled } from '../../wire/network.ts';
+import type { Dial, DialResult } from '../../wire/network.ts';
 import type { InputPosition } from './input.ts';
 import type { ProcessLoad } from './load.ts';
 import type { ShellNode } from '../../../shell/syntax.ts';
 import type { VariablesPoint } from '../../../shell/variables.ts';
 
 /** Times count from the start of the container's process. */
-export interface DialRecord extends Dialled {
+export interface DialRecord extends DialResult {
   readonly atUs: number;
 }
 /** A connection that a process is waiting for. `index` numbers its connections from 0. */

@@ -3,7 +3,7 @@ import { DEFAULT_CAPABILITIES, hasCapability } from '../capabilities.ts';
 import { Files } from './files.ts';
 import { NO_FILES } from '../../wire/files.ts';
 import type { FileView } from './files.ts';
-import type { FileEvent, Mount, UserView } from '../../wire/files.ts';
+import type { FileEvent, Mount, ProcessUser } from '../../wire/files.ts';
 import type { ProcessInput } from './input.ts';
 import type { MemoryStep } from '../process/memory.ts';
 import type { BusySpan } from './load.ts';
@@ -52,7 +52,7 @@ export interface ShellHost {
   readonly hasTar?: boolean;
   /** The available programs. Defaults to all known ones. */
   readonly userland?: Userland;
-  readonly user?: UserView;
+  readonly user?: ProcessUser;
   /** Root's capabilities. Defaults to containerd's. */
   readonly capabilities?: number;
   /** The machine at a moment, counted from the start of the container's process. */
@@ -136,7 +136,7 @@ export class HostedProcess {
     return this.host.hasTar ?? true;
   }
 
-  get user(): UserView {
+  get user(): ProcessUser {
     return this.host.user ?? ROOT_USER;
   }
 

@@ -1,9 +1,9 @@
 // The process interface that simulated tools and programs are written against.
-import type { HttpAsked } from '../../wire/http.ts';
-import type { Dial, Dialled } from '../../wire/network.ts';
+import type { RawHttpRequest } from '../../wire/http.ts';
+import type { Dial, DialResult } from '../../wire/network.ts';
 import type { RuntimeContainer, RuntimeImage, RuntimeSandbox } from '../../wire/cri.ts';
 import type { ServiceName } from '../../wire/machine.ts';
-import type { UserView } from '../../wire/files.ts';
+import type { ProcessUser } from '../../wire/files.ts';
 import type { Files } from './files.ts';
 
 /** A program's environment: its files, streams and host. */
@@ -30,7 +30,7 @@ export interface ToolProcess {
   exhaustMemory(): void;
   /** Environment variables. */
   readonly environment: ReadonlyMap<string, string>;
-  readonly user: UserView;
+  readonly user: ProcessUser;
   isCapable(of: string): boolean;
   hasProgram(name: string): boolean;
   /** The machine and the container's processes, as of now. */
@@ -80,7 +80,7 @@ export interface AssumedProgram {
 }
 
 /** Calls a port in the same pod. Returns the raw response, or undefined if nothing is listening. */
-export type LocalCall = (port: number, asked: HttpAsked | undefined) => string | undefined;
+export type LocalCall = (port: number, asked: RawHttpRequest | undefined) => string | undefined;
 
 /** A process's network interface: outgoing connections and listening. */
 export interface Connections {
@@ -91,7 +91,7 @@ export interface Connections {
   /** Whether it is blocked on input or a network response. */
   readonly waiting: boolean;
   /** Returns a connection's result, or undefined while it is pending or if it was interrupted. */
-  dial(dial: Dial): Dialled | undefined;
+  dial(dial: Dial): DialResult | undefined;
   /** Advances time, unless interrupted. */
   advanceTime(us: number): void;
   /** Starts listening, in the foreground or background, and serves files from `root` if given. */

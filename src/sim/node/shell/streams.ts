@@ -1,7 +1,7 @@
 // A running command's I/O: output, stdin, network and elapsed time.
-import { ownText } from '../../../base/own-text.ts';
+import { copyString } from '../../../base/copy-string.ts';
 import type { Files } from './files.ts';
-import type { Dial, Dialled } from '../../wire/network.ts';
+import type { Dial, DialResult } from '../../wire/network.ts';
 import { HostedProcess } from './host.ts';
 import type { PrintedPart, ShellHost } from './host.ts';
 import type { AssumedProgram } from './process.ts';
@@ -50,7 +50,7 @@ export abstract class StreamedProcess extends HostedProcess {
     const { output, errorsToOutput, outputToErrors } = this.plumbing;
     const goesOut = to === 'out' ? !outputToErrors : errorsToOutput;
     if (given === '' || (!goesOut && to === 'err' && this.muted)) return;
-    const text = ownText(given);
+    const text = copyString(given);
     if (goesOut && output) writeToSink(text, output, this.files, this.nowUs);
     else if (this.host.record) {
       this.parts.push({ atUs: this.nowUs, text, to: goesOut ? 'out' : 'err' });
@@ -102,7 +102,7 @@ export abstract class StreamedProcess extends HostedProcess {
     this.runForever();
   }
 
-  dial(dial: Dial): Dialled | undefined {
+  dial(dial: Dial): DialResult | undefined {
     const { heard } = this.host;
     if (!heard) return { outcome: 'answered', name: dial.host, addresses: [], missing: '', secure: false, text: '' };
     const index = this.calls++;

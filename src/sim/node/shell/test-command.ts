@@ -1,6 +1,6 @@
 // `test` and `expr` on a container's files and streams.
 import { evaluateExpr, evaluateTest } from '../../../shell/conditions.ts';
-import type { Filtered } from '../../../shell/programs/filters.ts';
+import type { FilterResult } from '../../../shell/programs/filters.ts';
 import { absolute } from './files.ts';
 import type { Tool, ToolProcess } from './process.ts';
 
@@ -17,7 +17,7 @@ function testFile(operator: string, path: string, { files, folder, nowUs }: Tool
   return !(operator === '-f' && isFolder);
 }
 
-function report({ text, error, exitCode }: Filtered, process: ToolProcess): number {
+function report({ text, error, exitCode }: FilterResult, process: ToolProcess): number {
   process.emit(text);
   if (error !== undefined) process.emit(`${error}\n`, 'err');
   return exitCode;

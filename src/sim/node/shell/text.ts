@@ -1,6 +1,6 @@
 // Text tools that read files or stdin and print all or part of them.
 import { filesOf, filters, isInPlace } from '../../../shell/programs/filters.ts';
-import type { Filtered } from '../../../shell/programs/filters.ts';
+import type { FilterResult } from '../../../shell/programs/filters.ts';
 import { printError, unreadablePathError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import type { ToolProcess } from './process.ts';
@@ -98,12 +98,17 @@ export function filter(
   return failed || result.exitCode;
 }
 
-function filterConcatenated(process: ToolProcess, name: string, args: readonly string[], paths: readonly string[]): Filtered | undefined {
+function filterConcatenated(
+  process: ToolProcess,
+  name: string,
+  args: readonly string[],
+  paths: readonly string[],
+): FilterResult | undefined {
   const text = paths.length > 0 ? paths.map((path) => readFileOrStdin(process, path)).join('') : readAll(process);
   return process.over ? undefined : filters[name]?.(args, text);
 }
 
-const EMPTY_RESULT: Filtered = { text: '', exitCode: 0 };
+const EMPTY_RESULT: FilterResult = { text: '', exitCode: 0 };
 const WC_WIDTH = 9;
 
 /** Runs the filter on each file and labels the output with the file's name. */
@@ -113,7 +118,7 @@ function filterEachFile(
   args: readonly string[],
   paths: readonly string[],
   hasNames: boolean,
-): Filtered {
+): FilterResult {
   const texts = paths.map((path) => readFileOrStdin(process, path));
   const results = texts.map((text) => filters[name]?.(args, text) ?? EMPTY_RESULT);
   const parts = results.map((result, i) => withFileHeader(name, args, paths[i] ?? '', result, hasNames));
@@ -125,7 +130,7 @@ function filterEachFile(
   return { text: parts.join(isHead && hasNames ? '\n' : ''), exitCode: Math.min(...results.map(({ exitCode }) => exitCode)) };
 }
 
-function withFileHeader(name: string, args: readonly string[], path: string, { text, exitCode }: Filtered, hasNames: boolean): string {
+function withFileHeader(name: string, args: readonly string[], path: string, { text, exitCode }: FilterResult, hasNames: boolean): string {
   const has = (letter: string): boolean => args.some((word) => /^-[a-zA-Z]+$/.test(word) && word.includes(letter));
   if (name === 'wc') return `${text.trimEnd().padStart(hasNames ? WC_WIDTH : 0)} ${path}\n`;
   if (name === 'sha256sum') return text.replace(/-\n$/, `${path}\n`);

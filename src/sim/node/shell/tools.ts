@@ -1,7 +1,7 @@
 // The basic tools in every image that has a shell: they print, read, create, copy and archive files.
 import { echoText } from '../../../shell/builtins.ts';
-import { formatted } from '../../../shell/programs/printf.ts';
-import { counted, filters } from '../../../shell/programs/filters.ts';
+import { runPrintf } from '../../../shell/programs/printf.ts';
+import { seq, filters } from '../../../shell/programs/filters.ts';
 import { printError, pathsOf } from './arguments.ts';
 import { absolute } from './files.ts';
 import { changePaths, FILE_TOOLS } from './file-tools.ts';
@@ -20,7 +20,7 @@ const NOT_FOUND = 127;
 const TOOLS: Readonly<Record<string, Tool>> = {
   ...SYSTEM_TOOLS,
   echo: (args, process) => print(process, echoText(args), ''),
-  printf: (args, process) => print(process, formatted(args), ''),
+  printf: (args, process) => print(process, runPrintf(args), ''),
   date,
   env: (_, process) => print(process, [...process.environment].map(([key, value]) => `${key}=${value}\n`).join(''), ''),
   printenv: (args, process) => printVariables(process, pathsOf(args)),
@@ -29,7 +29,7 @@ const TOOLS: Readonly<Record<string, Tool>> = {
   '[[': test,
   hostname,
   pwd: (_, process) => print(process, process.folder),
-  seq: (args, process) => print(process, counted(pathsOf(args).map(Number)), ''),
+  seq: (args, process) => print(process, seq(pathsOf(args).map(Number)), ''),
   tar,
   expr,
   ...FILE_TOOLS,

@@ -4,7 +4,7 @@ import type { ExtensionPoint } from '../framework/framework.ts';
 import { DEFAULT_PLUGIN_ARGS } from '../plugin-args.ts';
 import { PLUGINS } from '../plugins/index.ts';
 import type { EnabledPlugin, PluginSet } from '../profile.ts';
-import { EXTENSION_POINTS, pluginSetOf, takesPartIn } from '../profile.ts';
+import { EXTENSION_POINTS, pluginSetOf, implementsPoint } from '../profile.ts';
 import type { Field } from './reader.ts';
 
 /** Extension points that the configuration knows and none of the built-in plugins uses by itself. */
@@ -51,7 +51,9 @@ function mergeMultiPoint({ enabled, disabled }: Choice): readonly EnabledPlugin[
 }
 
 function implementers(point: ExtensionPoint): ReadonlySet<string> {
-  return new Set(PLUGINS.filter((registration) => takesPartIn(registration.create(DEFAULT_PLUGIN_ARGS), point)).map(({ name }) => name));
+  return new Set(
+    PLUGINS.filter((registration) => implementsPoint(registration.create(DEFAULT_PLUGIN_ARGS), point)).map(({ name }) => name),
+  );
 }
 
 /** Order: plugins that this extension point overrides, the rest of multiPoint, then plugins enabled only here. */
@@ -64,10 +66,10 @@ function expand(point: ExtensionPoint, multiPoint: readonly EnabledPlugin[], cho
   }
   const fromMulti = choice.disabled.has('*') ? [] : multiPoint.filter(({ name }) => able.has(name) && !choice.disabled.has(name));
   const isInMulti = ({ name }: EnabledPlugin) => fromMulti.some((plugin) => plugin.name === name);
-  const isOwn = ({ name }: EnabledPlugin) => choice.enabled.some((plugin) => plugin.name === name);
+  const isExplicitlyEnabled = ({ name }: EnabledPlugin) => choice.enabled.some((plugin) => plugin.name === name);
   const ordered = [
     ...choice.enabled.filter(isInMulti),
-    ...fromMulti.filter((plugin) => !isOwn(plugin)),
+    ...fromMulti.filter((plugin) => !isExplicitlyEnabled(plugin)),
     ...choice.enabled.filter((plugin) => !isInMulti(plugin)),
   ];
   // A weight of zero means one: a plugin is switched off by disabling it.

@@ -53,7 +53,7 @@ export class Field {
       return;
     }
     for (const name of Object.keys(this.value)) {
-      if (!names.includes(name)) this.child(name).note('FieldValueForbidden', 'Forbidden: unknown field');
+      if (!names.includes(name)) this.child(name).addError('FieldValueForbidden', 'Forbidden: unknown field');
     }
   }
 
@@ -79,31 +79,31 @@ export class Field {
   }
 
   invalid(detail: string, value: Json | undefined = this.value): void {
-    this.note('FieldValueInvalid', `Invalid value: ${JSON.stringify(value ?? null)}: ${detail}`);
+    this.addError('FieldValueInvalid', `Invalid value: ${JSON.stringify(value ?? null)}: ${detail}`);
   }
 
   required(detail: string): void {
-    this.note('FieldValueRequired', detail === '' ? 'Required value' : `Required value: ${detail}`);
+    this.addError('FieldValueRequired', detail === '' ? 'Required value' : `Required value: ${detail}`);
   }
 
   forbidden(detail: string): void {
-    this.note('FieldValueForbidden', `Forbidden: ${detail}`);
+    this.addError('FieldValueForbidden', `Forbidden: ${detail}`);
   }
 
   duplicate(value: string): void {
-    this.note('FieldValueDuplicate', `Duplicate value: ${JSON.stringify(value)}`);
+    this.addError('FieldValueDuplicate', `Duplicate value: ${JSON.stringify(value)}`);
   }
 
   notSupported(supported: readonly string[]): void {
     const values = supported.map((value) => JSON.stringify(value)).join(', ');
-    this.note('FieldValueNotSupported', `Unsupported value: ${JSON.stringify(this.value ?? '')}: supported values: ${values}`);
+    this.addError('FieldValueNotSupported', `Unsupported value: ${JSON.stringify(this.value ?? '')}: supported values: ${values}`);
   }
 
   private typeError(detail: string): void {
-    this.note('FieldValueTypeInvalid', `Invalid value: ${JSON.stringify(this.value ?? null)}: ${detail}`);
+    this.addError('FieldValueTypeInvalid', `Invalid value: ${JSON.stringify(this.value ?? null)}: ${detail}`);
   }
 
-  private note(type: ErrorType, message: string): void {
+  private addError(type: ErrorType, message: string): void {
     this.errors.push({ type, path: this.path, message });
   }
 }

@@ -12,7 +12,7 @@ import type {
 import { selectsDevice } from '../../api/cel/device.ts';
 import { keyOf } from '../../api/meta.ts';
 import { constraintsOf, keepsConstraints } from './constraints.ts';
-import type { Choice, Constraint, Wanted } from './constraints.ts';
+import type { Choice, Constraint, ExactRequest } from './constraints.ts';
 import { hasCounters } from './counters.ts';
 import type { Counters } from './counters.ts';
 import { commonSelector } from './inventory.ts';
@@ -32,7 +32,7 @@ export class AllocationError extends Error {
 /** Stands in for the real allocator's ten-second timeout. */
 const MAX_STEPS = 100_000;
 
-export interface Means {
+export interface AllocatorInput {
   /** Pools available to the node. */
   readonly pools: readonly Pool[];
   /** IDs of allocated devices. */
@@ -46,7 +46,7 @@ export interface Means {
 interface Task {
   readonly claim: ResourceResourceClaim;
   readonly constraints: readonly Constraint[];
-  readonly forms: readonly Wanted[];
+  readonly forms: readonly ExactRequest[];
 }
 
 function tasksOf(claim: ResourceResourceClaim): readonly Task[] {
@@ -62,12 +62,12 @@ function tasksOf(claim: ResourceResourceClaim): readonly Task[] {
 }
 
 class Search {
-  private readonly means: Means;
+  private readonly means: AllocatorInput;
   private readonly tasks: readonly Task[];
   private readonly chosen: Choice[] = [];
   private steps = 0;
 
-  constructor(means: Means, tasks: readonly Task[]) {
+  constructor(means: AllocatorInput, tasks: readonly Task[]) {
     this.means = means;
     this.tasks = tasks;
   }
@@ -89,7 +89,7 @@ class Search {
   }
 
   /** Picks `left` more devices, starting at index `first`. A request's devices are interchangeable, so permutations are skipped. */
-  private take(at: number, wanted: Wanted, devices: readonly PlacedDevice[], first: number, left: number): boolean {
+  private take(at: number, wanted: ExactRequest, devices: readonly PlacedDevice[], first: number, left: number): boolean {
     if (left === 0) return this.from(at + 1);
     for (let i = first; i + left <= devices.length; i++) {
       const device = devices[i] as PlacedDevice;
@@ -100,14 +100,14 @@ class Search {
     return false;
   }
 
-  private takeAll(at: number, wanted: Wanted, devices: readonly PlacedDevice[]): boolean {
+  private takeAll(at: number, wanted: ExactRequest, devices: readonly PlacedDevice[]): boolean {
     const before = this.chosen.length;
     if (devices.every((device) => this.add(at, wanted, device)) && this.from(at + 1)) return true;
     this.chosen.length = before;
     return false;
   }
 
-  private add(at: number, wanted: Wanted, device: PlacedDevice): boolean {
+  private add(at: number, wanted: ExactRequest, device: PlacedDevice): boolean {
     if (++this.steps > MAX_STEPS) throw new AllocationError('timed out trying to allocate devices', 'UnschedulableAndUnresolvable');
     const { claim, constraints } = this.tasks[at] as Task;
     const isTaken = this.means.allocated.has(device.id) || this.chosen.some((choice) => !choice.wanted.isAdmin && choice.device === device);
@@ -123,7 +123,7 @@ class Search {
     return this.chosen.filter(({ wanted }) => !wanted.isAdmin).map(({ device }) => device);
   }
 
-  private selectable(claim: ResourceResourceClaim, { name, request }: Wanted): readonly PlacedDevice[] {
+  private selectable(claim: ResourceResourceClaim, { name, request }: ExactRequest): readonly PlacedDevice[] {
     const { deviceClassName, selectors = [], allocationMode, tolerations = [] } = request;
     const deviceClass = this.means.classOf(deviceClassName);
     if (!deviceClass)
@@ -163,7 +163,7 @@ function isTolerated({ key, value = '', effect }: DeviceTaint, tolerations: read
 }
 
 /** Returns one allocation per claim, in order; undefined if the node cannot satisfy them. */
-export function allocate(claims: readonly ResourceResourceClaim[], means: Means): readonly AllocationResult[] | undefined {
+export function allocate(claims: readonly ResourceResourceClaim[], means: AllocatorInput): readonly AllocationResult[] | undefined {
   const chosen = new Search(means, claims.flatMap(tasksOf)).run();
   return (
     chosen &&
@@ -177,7 +177,7 @@ export function allocate(claims: readonly ResourceResourceClaim[], means: Means)
   );
 }
 
-function resultOf(claim: ResourceResourceClaim, choices: readonly Choice[], means: Means): AllocationResult {
+function resultOf(claim: ResourceResourceClaim, choices: readonly Choice[], means: AllocatorInput): AllocationResult {
   const config = configOf(claim, choices, means);
   const nodeSelector = commonSelector(choices.map(({ device }) => device));
   const results = choices.map(({ wanted, device: { driver, pool, device } }) => ({
@@ -192,7 +192,11 @@ function resultOf(claim: ResourceResourceClaim, choices: readonly Choice[], mean
 }
 
 /** Builds the configuration passed to drivers: from the classes first, then from the claim. */
-function configOf({ spec }: ResourceResourceClaim, choices: readonly Choice[], means: Means): readonly DeviceAllocationConfiguration[] {
+function configOf(
+  { spec }: ResourceResourceClaim,
+  choices: readonly Choice[],
+  means: AllocatorInput,
+): readonly DeviceAllocationConfiguration[] {
   const served = new Map(choices.map(({ wanted }) => [wanted.name, wanted.request.deviceClassName]));
   const ofClasses = [...served].flatMap(([request, name]) =>
     (means.classOf(name)?.spec.config ?? []).map(({ opaque }) => ({ source: 'FromClass' as const, requests: [request], opaque })),

@@ -3,13 +3,13 @@
 import type { ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 
-interface Assumed {
+interface AssumedClaim {
   readonly claim: ResourceResourceClaim;
   readonly isWritten: boolean;
 }
 
 export class AssumedClaims {
-  private claims = new Map<string, Assumed>();
+  private claims = new Map<string, AssumedClaim>();
 
   clone(): AssumedClaims {
     const copy = new AssumedClaims();
@@ -39,7 +39,7 @@ export class AssumedClaims {
   }
 
   /** Records that the informer has observed this version of the claim, or its deletion. */
-  seen(claim: ResourceResourceClaim, isDeleted: boolean): void {
+  observe(claim: ResourceResourceClaim, isDeleted: boolean): void {
     const known = this.claims.get(keyOf(claim));
     const isNewer = Number(claim.metadata.resourceVersion) >= Number(known?.claim.metadata.resourceVersion);
     if (isDeleted || (known?.isWritten === true && isNewer)) this.forget(keyOf(claim));

@@ -3,7 +3,7 @@
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyOf } from '../../api/meta.ts';
 import type { ApiObject } from '../../api/meta.ts';
-import { CLAIM_FINALIZER, reservedFor } from '../../api/resource-claims.ts';
+import { CLAIM_FINALIZER, withReservation } from '../../api/resource-claims.ts';
 import type { BindWrite } from '../framework/attempt.ts';
 
 const STATUS = 'resourceclaims/status';
@@ -13,14 +13,14 @@ export function isClaimWrite(write: BindWrite | undefined): boolean {
 }
 
 /** Returns the updated claims that these writes allocate. */
-export function allocatedBy(writes: readonly BindWrite[]): readonly ResourceResourceClaim[] {
+export function allocatedClaims(writes: readonly BindWrite[]): readonly ResourceResourceClaim[] {
   return writes
     .filter((write) => write.resource === STATUS && write.allocates === true)
     .map(({ object }) => object as ResourceResourceClaim);
 }
 
 /** Updates the next write with the claim version that the previous write returned. */
-export function continued(writes: readonly BindWrite[], next: number, answer: ApiObject): readonly BindWrite[] {
+export function withLatestVersion(writes: readonly BindWrite[], next: number, answer: ApiObject): readonly BindWrite[] {
   const write = writes[next];
   if (write === undefined || !isClaimWrite(write) || keyOf(write.object) !== keyOf(answer)) return writes;
   const metadata = { ...write.object.metadata, resourceVersion: answer.metadata.resourceVersion };
@@ -28,16 +28,20 @@ export function continued(writes: readonly BindWrite[], next: number, answer: Ap
 }
 
 /** Reapplies a write to a newer version of its claim, or returns an error message. */
-export function rebased({ resource, allocates, object, ...write }: BindWrite, fresh: ResourceResourceClaim, pod: Pod): BindWrite | string {
+export function rebaseWrite(
+  { resource, allocates, object, ...write }: BindWrite,
+  fresh: ResourceResourceClaim,
+  pod: Pod,
+): BindWrite | string {
   if (fresh.metadata.deletionTimestamp !== undefined) return `claim ${keyOf(fresh)} got deleted in the meantime`;
   if (resource === 'resourceclaims') {
     const finalizers = [...new Set([...(fresh.metadata.finalizers ?? []), CLAIM_FINALIZER])];
     return { ...write, resource, object: { ...fresh, metadata: { ...fresh.metadata, finalizers } } };
   }
-  if (allocates !== true) return { ...write, resource, object: reservedFor(fresh, pod) };
+  if (allocates !== true) return { ...write, resource, object: withReservation(fresh, pod) };
   if (fresh.status?.allocation !== undefined) return `claim ${keyOf(fresh)} got allocated elsewhere in the meantime`;
   const { allocation } = (object as ResourceResourceClaim).status ?? {};
-  return { ...write, resource, allocates, object: reservedFor({ ...fresh, status: { ...fresh.status, allocation } }, pod) };
+  return { ...write, resource, allocates, object: withReservation({ ...fresh, status: { ...fresh.status, allocation } }, pod) };
 }
 
 /** Formats the error for a failed claim write. */

@@ -31,7 +31,7 @@ function valueOf({ driver, device }: PlacedDevice, attribute: string): string | 
   return found && JSON.stringify(found);
 }
 
-function isMeant({ requests }: Constraint, request: string): boolean {
+function appliesTo({ requests }: Constraint, request: string): boolean {
   return requests.length === 0 || requests.includes(request) || requests.includes(request.split('/')[0] ?? '');
 }
 
@@ -42,20 +42,20 @@ export function keepsConstraints(
   { claim, wanted, device }: Choice,
 ): boolean {
   return constraints.every((constraint) => {
-    if (!isMeant(constraint, wanted.name)) return true;
+    if (!appliesTo(constraint, wanted.name)) return true;
     const value = valueOf(device, constraint.attribute);
     if (value === undefined) return false;
     return chosen.every(
       (other) =>
         other.claim !== claim ||
-        !isMeant(constraint, other.wanted.name) ||
+        !appliesTo(constraint, other.wanted.name) ||
         (valueOf(other.device, constraint.attribute) === value) === constraint.isSame,
     );
   });
 }
 
 /** An exact request, or one of a request's alternatives. */
-export interface Wanted {
+export interface ExactRequest {
   /** `gpu`, or `gpu/large` for an alternative. */
   readonly name: string;
   readonly request: ExactDeviceRequest | DeviceSubRequest;
@@ -64,6 +64,6 @@ export interface Wanted {
 
 export interface Choice {
   readonly claim: ResourceResourceClaim;
-  readonly wanted: Wanted;
+  readonly wanted: ExactRequest;
   readonly device: PlacedDevice;
 }

@@ -6,7 +6,7 @@ import type { PlacedDevice, Pool } from './inventory.ts';
 /** Amounts by `driver/pool/set/counter`. */
 export type Counters = ReadonlyMap<string, number>;
 
-function usedBy(pool: string, { consumesCounters = [] }: Device): readonly (readonly [string, number])[] {
+function consumedCounters(pool: string, { consumesCounters = [] }: Device): readonly (readonly [string, number])[] {
   return consumesCounters.flatMap(({ counterSet, counters }) =>
     Object.entries(counters).map(([name, { value: amount }]) => [`${pool}/${counterSet}/${name}`, value(amount)] as const),
   );
@@ -20,17 +20,17 @@ export function countersLeft(pools: readonly Pool[], allocated: ReadonlySet<stri
     for (const { name: set, counters } of counterSets)
       for (const [name, { value: amount }] of Object.entries(counters)) left.set(`${id}/${set}/${name}`, value(amount));
     for (const { id: device, device: spec } of devices)
-      if (allocated.has(device)) for (const [name, amount] of usedBy(id, spec)) left.set(name, (left.get(name) ?? 0) - amount);
+      if (allocated.has(device)) for (const [name, amount] of consumedCounters(id, spec)) left.set(name, (left.get(name) ?? 0) - amount);
   }
   return left;
 }
 
 /** Whether there is enough for one more device besides those that were chosen. */
 export function hasCounters(left: Counters, chosen: readonly PlacedDevice[], { driver, pool, device }: PlacedDevice): boolean {
-  return usedBy(`${driver}/${pool}`, device).every(([name, amount]) => {
+  return consumedCounters(`${driver}/${pool}`, device).every(([name, amount]) => {
     let rest = left.get(name) ?? 0;
     for (const other of chosen)
-      for (const [used, taken] of usedBy(`${other.driver}/${other.pool}`, other.device)) if (used === name) rest -= taken;
+      for (const [used, taken] of consumedCounters(`${other.driver}/${other.pool}`, other.device)) if (used === name) rest -= taken;
     return amount <= rest;
   });
 }

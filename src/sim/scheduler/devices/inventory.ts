@@ -28,7 +28,7 @@ export function deviceId(driver: string, pool: string, device: string): string {
   return `${driver}/${pool}/${device}`;
 }
 
-function placed({ spec }: ResourceSlice): readonly PlacedDevice[] {
+function devicesOfSlice({ spec }: ResourceSlice): readonly PlacedDevice[] {
   return (spec.devices ?? []).map((device) => {
     const { nodeName, nodeSelector } = spec.perDeviceNodeSelection === true ? device : spec;
     return {
@@ -83,7 +83,7 @@ function poolsOf(slices: readonly ResourceSlice[]): readonly Pool[] {
     .map(([id, members]) => ({
       id,
       isIncomplete: members.length !== members[0]?.spec.pool.resourceSliceCount,
-      devices: members.flatMap(placed),
+      devices: members.flatMap(devicesOfSlice),
       counterSets: members.flatMap(({ spec }) => spec.sharedCounters ?? []),
     }));
 }

@@ -1,7 +1,7 @@
 // The claims of a pod as the scheduler knows them.
 import type { Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import { keyFor } from '../../api/meta.ts';
-import { claimOf, foreignResourceClaim, notCreatedYet } from '../../api/resource-claims.ts';
+import { claimOf, resourceClaimOwnerError, notCreatedYet } from '../../api/resource-claims.ts';
 import type { Listers } from '../listers.ts';
 import type { AssumedClaims } from './assumed-claims.ts';
 
@@ -16,7 +16,7 @@ export function claimsOfPod(pod: Pod, listers: Listers, assumed?: AssumedClaims)
     const claim = assumed?.get(key) ?? listers.get('resourceclaims', key);
     if (claim === undefined) return `could not find ResourceClaim "${key}"`;
     if (claim.metadata.deletionTimestamp !== undefined) return `resourceclaim "${reference.name}" is being deleted`;
-    const problem = reference.isGenerated ? foreignResourceClaim(pod, claim) : undefined;
+    const problem = reference.isGenerated ? resourceClaimOwnerError(pod, claim) : undefined;
     if (problem !== undefined) return problem;
     claims.push(claim);
   }

@@ -3,29 +3,29 @@ import type { ApiObject } from '../../api/meta.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { Code } from './status.ts';
 
-export interface PluginVerdict {
+export interface PluginResult {
   readonly plugin: string;
   readonly status: Code;
   readonly message?: string;
 }
 
 /** One plugin's PreFilter. `nodes`: it narrows the search to these. */
-export interface PreFilterRow extends PluginVerdict {
+export interface PreFilterRow extends PluginResult {
   readonly nodes?: readonly string[];
 }
 
-export interface Refusal {
+export interface NodeRejection {
   readonly plugin: string;
   readonly code: Code;
   readonly reasons: readonly string[];
 }
-export type Verdict = 'passed' | { readonly code: Code; readonly reasons: readonly string[] };
+export type FilterVerdict = 'passed' | { readonly code: Code; readonly reasons: readonly string[] };
 
 /**
  * A conflict between a pod and a node: field paths (`spec.tolerations`, `metadata.labels["zone"]`), and a code with parameters that the
  * page turns into text.
  */
-export interface Collision {
+export interface FilterConflict {
   readonly code: string;
   readonly pod?: string;
   readonly node?: string;
@@ -44,13 +44,13 @@ export type Normalization = 'none' | 'byMax' | 'byMaxReversed' | 'minMax' | 'few
 /** One row of the filter matrix: every Filter plugin by itself, and what the scheduler reports. */
 export interface FilterRow {
   readonly node: string;
-  readonly plugins: Readonly<Record<string, Verdict>>;
+  readonly plugins: Readonly<Record<string, FilterVerdict>>;
   /** The first failing plugin, nominated pods counted in; absent when the node is feasible. */
-  readonly first?: Refusal;
+  readonly first?: NodeRejection;
   /** Nominated pods of equal or higher priority that were counted in. */
   readonly nominated?: readonly string[];
   /** The conflicts, by rejecting plugin. */
-  readonly why?: Readonly<Record<string, readonly Collision[]>>;
+  readonly why?: Readonly<Record<string, readonly FilterConflict[]>>;
 }
 
 /** One row of the score matrix: [raw, normalised, weighted] by plugin. */
@@ -92,7 +92,7 @@ export interface RuleDetail {
 export interface PreemptionDetail {
   readonly candidates: readonly CandidateDetail[];
   /** Nodes where preemption would not help. */
-  readonly notHelped: Readonly<Record<string, Refusal>>;
+  readonly notHelped: Readonly<Record<string, NodeRejection>>;
   readonly rules: readonly RuleDetail[];
 }
 
@@ -100,7 +100,7 @@ export interface PreemptionOutcome {
   readonly status: Code;
   readonly message: string;
   /** The answers of the PostFilter plugins, in order. */
-  readonly plugins: readonly PluginVerdict[];
+  readonly plugins: readonly PluginResult[];
   readonly nominated?: Victims;
   readonly tied: number;
   readonly clearNomination: boolean;
@@ -120,7 +120,7 @@ export interface AttemptDetail {
   /** Absent when PreFilter refused the pod. */
   readonly filter?: readonly FilterRow[];
   readonly feasible: readonly string[];
-  readonly preScore?: readonly PluginVerdict[];
+  readonly preScore?: readonly PluginResult[];
   /** False when scoring was skipped because there was no choice of nodes. */
   readonly scored: boolean;
   readonly score?: readonly ScoreRow[];

@@ -8,12 +8,12 @@ import { schedulingPart } from '../pod-info.ts';
 import type {
   BindWrite,
   Candidate,
-  Collision,
-  PluginVerdict,
+  FilterConflict,
+  PluginResult,
   PreFilterRow,
   PreemptionDetail,
   PreemptionOutcome,
-  Verdict,
+  FilterVerdict,
 } from './attempt.ts';
 import type { Entry, FilterPlugin, Framework, ScoreEntry } from './framework.ts';
 import type { Handle, Plugin, PostFilterContext, PostFilterResult, PreScoreResult } from './plugin.ts';
@@ -37,7 +37,7 @@ export class Cycle implements PostFilterContext {
   readonly tieBreaker: TieBreaker;
   readonly detail: boolean;
   readonly preFilterRows: PreFilterRow[] = [];
-  readonly preScoreRows: PluginVerdict[] = [];
+  readonly preScoreRows: PluginResult[] = [];
   /** Names of the plugins that narrowed the search. */
   readonly narrowedBy: string[] = [];
   /** Nodes worth looking at; undefined: all. */
@@ -106,8 +106,8 @@ export class Cycle implements PostFilterContext {
   }
 
   /** Runs each filter independently, producing one row of the filter matrix. */
-  verdicts(node: NodeInfo): Record<string, Verdict> {
-    const row: Record<string, Verdict> = {};
+  verdicts(node: NodeInfo): Record<string, FilterVerdict> {
+    const row: Record<string, FilterVerdict> = {};
     for (const { plugin, state } of this.filters) {
       const refusal = plugin.filter(state, this.pod, node, this.handle);
       row[plugin.name] = refusal === undefined ? 'passed' : { code: refusal.code, reasons: refusal.reasons };
@@ -116,15 +116,15 @@ export class Cycle implements PostFilterContext {
   }
 
   /** Returns the conflicts for each plugin that rejects the node, including those caused by nominated pods. */
-  why(node: NodeInfo): Record<string, readonly Collision[]> {
+  explainRejection(node: NodeInfo): Record<string, readonly FilterConflict[]> {
     const nominated = this.nominatedOn(node.name);
     return nominated.length === 0
       ? this.collisions(node)
-      : { ...this.collisions(node), ...this.crowded(node, nominated, (crowded) => this.collisions(crowded)) };
+      : { ...this.collisions(node), ...this.withPodsAdded(node, nominated, (crowded) => this.collisions(crowded)) };
   }
 
-  private collisions(node: NodeInfo): Record<string, readonly Collision[]> {
-    const why: Record<string, readonly Collision[]> = {};
+  private collisions(node: NodeInfo): Record<string, readonly FilterConflict[]> {
+    const why: Record<string, readonly FilterConflict[]> = {};
     for (const { plugin, state } of this.filters) {
       if (plugin.explainFilter === undefined || plugin.filter(state, this.pod, node, this.handle) === undefined) continue;
       why[plugin.name] = plugin.explainFilter(state, this.pod, node, this.handle);
@@ -167,11 +167,11 @@ export class Cycle implements PostFilterContext {
   filter(node: NodeInfo): Status | undefined {
     const nominated = this.nominatedOn(node.name);
     if (nominated.length === 0) return this.runFilters(node);
-    return this.crowded(node, nominated, (crowded) => this.runFilters(crowded)) ?? this.runFilters(node);
+    return this.withPodsAdded(node, nominated, (crowded) => this.runFilters(crowded)) ?? this.runFilters(node);
   }
 
   /** Evaluates `ask` on a copy of the node with these pods added. */
-  private crowded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (crowded: NodeInfo) => T): T {
+  private withPodsAdded<T>(node: NodeInfo, pods: readonly PodInfo[], ask: (crowded: NodeInfo) => T): T {
     const crowded = node.clone(node.owner);
     for (const info of pods) this.addPod(info, crowded);
     const answer = ask(crowded);
@@ -189,7 +189,7 @@ export class Cycle implements PostFilterContext {
     for (const { plugin, state } of this.extensions) plugin.removePod?.(state, this.handle, this.pod, removed, node);
   }
 
-  refuse(node: NodeInfo, refusal: Status): void {
+  rejectNode(node: NodeInfo, refusal: Status): void {
     this.refused.push(node);
     this.refusals.push(refusal);
     if (refusal !== this.lastRefusal) {
@@ -200,7 +200,7 @@ export class Cycle implements PostFilterContext {
   }
 
   /** How many nodes were refused for which reason. */
-  refusalCounts(): ReadonlyMap<Status, number> {
+  rejectionCounts(): ReadonlyMap<Status, number> {
     this.flushCount();
     return this.counts;
   }
@@ -219,7 +219,7 @@ export class Cycle implements PostFilterContext {
     return this.ran.has(plugin);
   }
 
-  refusedNodes(code: Code): readonly NodeInfo[] {
+  rejectedNodes(code: Code): readonly NodeInfo[] {
     const nodes: NodeInfo[] = [];
     for (let i = 0; i < this.refused.length; i++) {
       const node = this.refused[i];
@@ -228,14 +228,14 @@ export class Cycle implements PostFilterContext {
     return nodes;
   }
 
-  refusalOf(nodeName: string): Status | undefined {
+  rejectionOf(nodeName: string): Status | undefined {
     const index = this.refused.findIndex((node) => node.name === nodeName);
     return index < 0 ? this.absent : this.refusals[index];
   }
 
   /** RunPostFilterPlugins: the first success ends it; otherwise all reasons are joined. */
   runPostFilter(): PreemptionOutcome {
-    const plugins: PluginVerdict[] = [];
+    const plugins: PluginResult[] = [];
     const reasons: string[] = [];
     let clearNomination = false;
     let writes: readonly BindWrite[] | undefined;
@@ -244,7 +244,7 @@ export class Cycle implements PostFilterContext {
       const result = plugin.postFilter(this);
       detail = result.detail ?? detail;
       writes = result.writes ?? writes;
-      if (result.status === undefined) return nominated(result, plugins, detail);
+      if (result.status === undefined) return nominationOutcome(result, plugins, detail);
       const { status: answer } = result;
       plugins.push({ plugin: plugin.name, status: answer.code, message: messageOf(answer) });
       if (!isRejected(answer) || answer.code === 'UnschedulableAndUnresolvable') {
@@ -262,7 +262,7 @@ export class Cycle implements PostFilterContext {
     for (const { plugin, index } of this.framework.preScore) {
       const result = plugin.preScore(this.handle, this.pod, feasible);
       results[index] = result;
-      if (this.detail) this.preScoreRows.push(verdictRow(plugin.name, result.status));
+      if (this.detail) this.preScoreRows.push(resultRow(plugin.name, result.status));
       if (result.status?.code === 'Error')
         return status(plugin.name, 'Error', `running PreScore plugin "${plugin.name}": ${messageOf(result.status)}`);
     }
@@ -272,7 +272,7 @@ export class Cycle implements PostFilterContext {
       const result = results[index] ?? plugin.preScore?.(this.handle, this.pod, feasible);
       if (result?.status?.code === 'Skip') continue;
       const state = plugin.prepareScore ? plugin.prepareScore(this.handle, this.pod) : result ? result.state : this.states[index];
-      if (!this.detail && plugin.scoresNothing?.(state)) continue;
+      if (!this.detail && plugin.scoresAllZero?.(state)) continue;
       active.push({ plugin, index, weight, state });
     }
     return active;
@@ -329,7 +329,7 @@ export class Cycle implements PostFilterContext {
   }
 
   private recordPreFilter(plugin: string, refusal: Status | undefined, nodes: ReadonlySet<string> | undefined): void {
-    const row = verdictRow(plugin, refusal);
+    const row = resultRow(plugin, refusal);
     this.preFilterRows.push(nodes === undefined ? row : { ...row, nodes: [...nodes].sort() });
   }
 }
@@ -338,11 +338,15 @@ function intersection(known: ReadonlySet<string> | undefined, nodes: ReadonlySet
   return known === undefined ? nodes : new Set([...known].filter((name) => nodes.has(name)));
 }
 
-function verdictRow(plugin: string, answer: Status | undefined): PluginVerdict {
+function resultRow(plugin: string, answer: Status | undefined): PluginResult {
   const row = { plugin, status: answer?.code ?? 'Success' } as const;
   return answer === undefined || answer.reasons.length === 0 ? row : { ...row, message: messageOf(answer) };
 }
 
-function nominated(result: PostFilterResult, plugins: readonly PluginVerdict[], detail: PreemptionDetail | undefined): PreemptionOutcome {
+function nominationOutcome(
+  result: PostFilterResult,
+  plugins: readonly PluginResult[],
+  detail: PreemptionDetail | undefined,
+): PreemptionOutcome {
   return { status: 'Success', message: '', plugins, nominated: result.nominated, tied: result.tied ?? 1, clearNomination: false, detail };
 }

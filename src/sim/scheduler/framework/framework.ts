@@ -53,7 +53,7 @@ export class Framework {
     this.postFilter = entries(enabled.postFilter, (p): p is PostFilterPlugin => p.postFilter !== undefined).map((e) => e.plugin);
     this.preScore = entries(enabled.preScore, (p): p is PreScorePlugin => p.preScore !== undefined);
     this.score = enabled.score.flatMap(({ plugin, weight }) =>
-      givesScores(plugin) ? [{ plugin, index: plugins.indexOf(plugin), weight }] : [],
+      isScorePlugin(plugin) ? [{ plugin, index: plugins.indexOf(plugin), weight }] : [],
     );
     this.preBind = entries(enabled.preBind, (p): p is PreBindPlugin => p.preBind !== undefined);
     this.bind = entries(enabled.bind, (p): p is BindPlugin => p.bind !== undefined).map((e) => e.plugin);
@@ -61,6 +61,6 @@ export class Framework {
 }
 
 /** Whether the plugin scores nodes, one by one or all at once. */
-export function givesScores(plugin: Plugin): boolean {
+export function isScorePlugin(plugin: Plugin): boolean {
   return plugin.score !== undefined || plugin.scoreAll !== undefined;
 }

@@ -44,8 +44,8 @@ export function nodeUpdateEvents(before: Node, after: Node): readonly ClusterEve
   const add = (action: number, label: string) => events.push({ resource: 'Node', action, label });
   if (!same(before.status?.allocatable, after.status?.allocatable)) add(Action.UpdateNodeAllocatable, 'NodeAllocatableChange');
   if (!same(before.metadata.labels, after.metadata.labels)) add(Action.UpdateNodeLabel, 'NodeLabelChange');
-  const cordoned = (node: Node) => node.spec?.unschedulable === true;
-  if (cordoned(before) !== cordoned(after) || !same(before.spec?.taints, after.spec?.taints))
+  const isCordoned = (node: Node) => node.spec?.unschedulable === true;
+  if (isCordoned(before) !== isCordoned(after) || !same(before.spec?.taints, after.spec?.taints))
     add(Action.UpdateNodeTaint, 'NodeTaintChange');
   const conditions = (node: Node) => (node.status?.conditions ?? []).map(({ type, status }) => [type, status]);
   if (!same(conditions(before), conditions(after))) add(Action.UpdateNodeCondition, 'NodeConditionChange');

@@ -7,7 +7,7 @@ import type { Listers } from '../listers.ts';
 import type { NodeInfo } from '../node-info.ts';
 import type { PodInfo } from '../pod-info.ts';
 import type { TieBreaker } from './tie-breaker.ts';
-import type { BindWrite, Candidate, Collision, Normalization, PreemptionDetail, ScoreTerm, Victims } from './attempt.ts';
+import type { BindWrite, Candidate, FilterConflict, Normalization, PreemptionDetail, ScoreTerm, Victims } from './attempt.ts';
 import type { EventRegistration } from './events.ts';
 import type { Code, Status } from './status.ts';
 
@@ -68,12 +68,12 @@ export interface PostFilterContext {
   /** Whether that plugin's PreFilter ran. */
   preFilterRan(plugin: string): boolean;
   /** Nodes that were refused with that code, in the order in which they were looked at. */
-  refusedNodes(code: Code): readonly NodeInfo[];
+  rejectedNodes(code: Code): readonly NodeInfo[];
   /** Returns the cached victims for an unchanged node; undefined if the result depends on more than the pod's spec and the node. */
   rememberedVictims(node: NodeInfo): Candidate | Status | undefined;
   rememberVictims(node: NodeInfo, answer: Candidate | Status): void;
   /** Why the node was refused. */
-  refusalOf(nodeName: string): Status | undefined;
+  rejectionOf(nodeName: string): Status | undefined;
   /** Filters once more, nominated pods of equal or higher priority counted in. */
   filter(node: NodeInfo): Status | undefined;
   /** Simulates that a pod joins or leaves `node`, which must be a copy. Exact inverses. */
@@ -108,7 +108,7 @@ export interface Plugin<F = unknown, S = unknown> {
   /** True if Filter passes every node, so that it can be skipped unless the detailed table is requested. */
   passesEveryNode?(handle: Handle, pod: PodInfo): boolean;
   /** Lists the conflicts on a node that Filter rejects. Called only for the detailed table. */
-  explainFilter?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): readonly Collision[];
+  explainFilter?(state: F, pod: PodInfo, node: NodeInfo, handle: Handle): readonly FilterConflict[];
   postFilter?(context: PostFilterContext): PostFilterResult;
 
   /** `feasible`: slots of the nodes that are going to be scored. */
@@ -120,7 +120,7 @@ export interface Plugin<F = unknown, S = unknown> {
   /** Batch alternative to `score`, for plugins that need only each node's slot. */
   scoreAll?(state: S, slots: Int32Array, scores: Float64Array): void;
   /** True if Score gives every node 0, so that it can be skipped unless the detailed table is requested. */
-  scoresNothing?(state: S): boolean;
+  scoresAllZero?(state: S): boolean;
   /** Changes raw scores into 0 … 100 in place; `scores[i]` belongs to the node in `slots[i]`. */
   normalizeScore?(state: S, scores: Float64Array, slots: Int32Array): void;
 

@@ -1,7 +1,7 @@
 import { findCondition } from '../../api/conditions.ts';
 import type { PodDisruptionBudget } from '../../api/generated/types.ts';
-import type { Candidate, Refusal } from '../framework/attempt.ts';
-import { countRefusals, fitErrorMessage } from '../fit-error.ts';
+import type { Candidate, NodeRejection } from '../framework/attempt.ts';
+import { countRejections, fitErrorMessage } from '../fit-error.ts';
 import type { Plugin, PostFilterContext, PostFilterResult } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
 import { unresolvable, unschedulable } from '../framework/status.ts';
@@ -27,7 +27,7 @@ function ineligible(context: PostFilterContext): string | undefined {
   const { spec, status } = context.pod.pod;
   if (spec?.preemptionPolicy === 'Never') return NEVER;
   const nominated = status?.nominatedNodeName;
-  if (!nominated || context.refusalOf(nominated)?.code === 'UnschedulableAndUnresolvable') return undefined;
+  if (!nominated || context.rejectionOf(nominated)?.code === 'UnschedulableAndUnresolvable') return undefined;
   const pods = context.handle.cache.node(nominated)?.pods ?? [];
   const waits = pods.some((info) => info.priority < context.pod.priority && isTerminatingByPreemption(info));
   return waits ? VICTIM_TERMINATING : undefined;
@@ -75,7 +75,7 @@ function dryRun(context: PostFilterContext, nodes: readonly NodeInfo[], enough: 
   return { candidates: [...withinBudgets, ...violating], tried, refusals };
 }
 
-function notHelped({ tried, refusals }: DryRun): Record<string, Refusal> {
+function rejectionsByNode({ tried, refusals }: DryRun): Record<string, NodeRejection> {
   return Object.fromEntries(
     tried.map((node, i) => {
       const { plugin = '', code = 'Unschedulable', reasons = [] } = refusals[i] ?? {};
@@ -84,32 +84,32 @@ function notHelped({ tried, refusals }: DryRun): Record<string, Refusal> {
   );
 }
 
-function failed(context: PostFilterContext, run: DryRun): PostFilterResult {
+function noCandidateResult(context: PostFilterContext, run: DryRun): PostFilterResult {
   const message = fitErrorMessage({
     nodes: context.handle.cache.nodeCount,
     preFilterMessage: '',
-    refusals: countRefusals(run.refusals),
+    refusals: countRejections(run.refusals),
     absent: NOT_HELPFUL,
   });
   return {
     status: unschedulable(NAME, `preemption: ${message}`),
     clearNomination: true,
-    ...(context.detail && { detail: { candidates: [], notHelped: notHelped(run), rules: [] } }),
+    ...(context.detail && { detail: { candidates: [], notHelped: rejectionsByNode(run), rules: [] } }),
   };
 }
 
 function postFilter(context: PostFilterContext, args: DefaultPreemptionArgs): PostFilterResult {
   const why = ineligible(context);
   if (why !== undefined) return { status: unschedulable(NAME, `preemption: ${why}`) };
-  const nodes = context.refusedNodes('Unschedulable');
-  if (nodes.length === 0) return failed(context, { candidates: [], tried: [], refusals: [] });
+  const nodes = context.rejectedNodes('Unschedulable');
+  if (nodes.length === 0) return noCandidateResult(context, { candidates: [], tried: [], refusals: [] });
   const enough = Math.max(Math.trunc((nodes.length * args.minCandidateNodesPercentage) / 100), args.minCandidateNodesAbsolute);
   const run = dryRun(context, nodes, enough);
-  if (run.candidates.length === 0) return failed(context, run);
+  if (run.candidates.length === 0) return noCandidateResult(context, run);
   const { best, rules } = selectCandidate(run.candidates, context.handle.unixUs, context.detail);
   const chosen = best[context.tieBreaker.pick(best.length, (index) => best[index]?.node ?? '')];
   if (!context.detail) return { nominated: chosen, tied: best.length };
-  const detail = { candidates: run.candidates.map(candidateDetail), notHelped: notHelped(run), rules };
+  const detail = { candidates: run.candidates.map(candidateDetail), notHelped: rejectionsByNode(run), rules };
   return { nominated: chosen, tied: best.length, detail };
 }
 

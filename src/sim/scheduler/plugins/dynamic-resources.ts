@@ -2,7 +2,7 @@ import { formatTime } from '../../../base/time.ts';
 import type { AllocationResult, Node, Pod, ResourceResourceClaim } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { keyOf } from '../../api/meta.ts';
-import { canBeReserved, CLAIM_FINALIZER, isReservedFor, reservedFor } from '../../api/resource-claims.ts';
+import { canBeReserved, CLAIM_FINALIZER, isReservedFor, withReservation } from '../../api/resource-claims.ts';
 import { matchesNodeSelector } from '../../api/selectors.ts';
 import { allocate, AllocationError } from '../devices/allocator.ts';
 import { countersLeft } from '../devices/counters.ts';
@@ -25,7 +25,7 @@ const NAME = 'DynamicResources';
 const SKIP = { status: status(NAME, 'Skip') };
 const NO_STATE = { status: status(NAME, 'Error', 'not found') };
 const NO_CLAIMS = { status: unschedulable(NAME, 'no new claims to deallocate') };
-const NOTHING_HELPS = { status: unschedulable(NAME, 'still not schedulable') };
+const STILL_UNSCHEDULABLE = { status: unschedulable(NAME, 'still not schedulable') };
 const DEALLOCATED = unschedulable(NAME, 'deallocation of ResourceClaim completed');
 const MAX_ALTERNATIVES = 8;
 const CANNOT_ALLOCATE = unresolvable(NAME, 'cannot allocate all claims');
@@ -112,7 +112,7 @@ function preBind(state: DeviceState | undefined, { pod }: PodInfo, node: NodeInf
   return (state?.claims ?? []).flatMap((claim): readonly BindWrite[] => {
     if (isReservedFor(claim, pod)) return [];
     const allocation = state?.decisions.get(node.name)?.[state.toAllocate.indexOf(claim)];
-    if (allocation === undefined) return [{ verb: 'update', resource: 'resourceclaims/status', object: reservedFor(claim, pod) }];
+    if (allocation === undefined) return [{ verb: 'update', resource: 'resourceclaims/status', object: withReservation(claim, pod) }];
     const { finalizers = [] } = claim.metadata;
     const kept = finalizers.includes(CLAIM_FINALIZER)
       ? claim
@@ -121,7 +121,7 @@ function preBind(state: DeviceState | undefined, { pod }: PodInfo, node: NodeInf
     const writeStatus: BindWrite = {
       verb: 'update',
       resource: 'resourceclaims/status',
-      object: reservedFor(allocated, pod),
+      object: withReservation(allocated, pod),
       allocates: true,
     };
     return kept === claim ? [writeStatus] : [{ verb: 'update', resource: 'resourceclaims', object: kept }, writeStatus];
@@ -134,17 +134,17 @@ function postFilter(context: PostFilterContext): PostFilterResult {
   const { handle, pod: info } = context;
   if (info.pod.spec?.resourceClaims === undefined) return NO_CLAIMS;
   const claims = claimsOfPod(info.pod, handle.listers, handle.assumedClaims);
-  const refused = context.refusedNodes('UnschedulableAndUnresolvable');
+  const refused = context.rejectedNodes('UnschedulableAndUnresolvable');
   // If PreFilter rejected the pod, no node was evaluated, and the real plugin has no claims in its state.
-  const wereLookedAt = refused.length > 0 || context.refusedNodes('Unschedulable').length > 0;
+  const wereLookedAt = refused.length > 0 || context.rejectedNodes('Unschedulable').length > 0;
   if (typeof claims === 'string' || claims.length === 0 || !wereLookedAt) return NO_CLAIMS;
-  const nodes = refused.filter(({ name }) => context.refusalOf(name) === NOT_AVAILABLE);
+  const nodes = refused.filter(({ name }) => context.rejectionOf(name) === NOT_AVAILABLE);
   const stuck = claims.find(
     (claim) =>
       (claim.status?.reservedFor ?? []).every(({ uid }) => uid === info.uid) &&
       nodes.some(({ node }) => node !== undefined && !isAvailableOn(claim, node)),
   );
-  if (!stuck) return NOTHING_HELPS;
+  if (!stuck) return STILL_UNSCHEDULABLE;
   const free: ResourceResourceClaim = { ...stuck, status: {} };
   return { status: DEALLOCATED, writes: [{ verb: 'update', resource: 'resourceclaims/status', object: free }] };
 }
@@ -199,7 +199,7 @@ export const dynamicResources: Plugin<DeviceState, DeviceState | undefined> = {
   filter: (state, _pod, node, handle) => filter(handle, state, node),
   postFilter,
   score: (state, _pod, slot, { cache }) => (state ? rank(state, cache.at(slot).name) : 0),
-  scoresNothing: (state) => state === undefined,
+  scoresAllZero: (state) => state === undefined,
   normalizeScore(state, scores) {
     if (state) normalizeByMax(scores, false);
   },

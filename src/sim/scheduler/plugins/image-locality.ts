@@ -49,7 +49,7 @@ export const imageLocality: Plugin<undefined, Images> = {
         params: { image: name, ...image, nodeCount, minBytes: MIN_THRESHOLD_BYTES, maxBytes: maxThresholdBytes },
       })),
   // Even a node with all of the images would stay below the threshold.
-  scoresNothing: ({ names }) => names.reduce((sum, { scaledBytes }) => sum + scaledBytes, 0) <= MIN_THRESHOLD_BYTES,
+  scoresAllZero: ({ names }) => names.reduce((sum, { scaledBytes }) => sum + scaledBytes, 0) <= MIN_THRESHOLD_BYTES,
   score({ names, maxThresholdBytes }, _pod, slot, { cache }) {
     const { images } = cache.at(slot);
     let bytes = 0;

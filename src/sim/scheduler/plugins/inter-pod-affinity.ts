@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../api/generated/types.ts';
 import type { Labels } from '../../api/selectors.ts';
-import type { Collision } from '../framework/attempt.ts';
+import type { FilterConflict } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin, PreFilterResult, PreScoreResult } from '../framework/plugin.ts';
 import { labelPath, MAX_NODE_SCORE } from '../framework/plugin.ts';
@@ -16,9 +16,9 @@ import { TermCounts } from '../term-counts.ts';
 
 const NAME = 'InterPodAffinity';
 const SKIP = { status: status(NAME, 'Skip') };
-const AFFINITY_REFUSAL = unresolvable(NAME, "node(s) didn't match pod affinity rules");
-const ANTI_AFFINITY_REFUSAL = unschedulable(NAME, "node(s) didn't match pod anti-affinity rules");
-const EXISTING_REFUSAL = unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules");
+const AFFINITY_MISMATCH = unresolvable(NAME, "node(s) didn't match pod affinity rules");
+const ANTI_AFFINITY_MISMATCH = unschedulable(NAME, "node(s) didn't match pod anti-affinity rules");
+const EXISTING_ANTI_AFFINITY_MISMATCH = unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules");
 
 type NamespaceLabels = (namespace: string) => Labels | undefined;
 
@@ -46,12 +46,12 @@ const withoutLabels: NamespaceLabels = () => undefined;
  * Whether a term of the incoming pod matches `pod`. The real plugin resolves namespaces first and then also evaluates the namespace
  * selector against empty labels, so a selector such as `!team` matches every namespace.
  */
-function wants(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): boolean {
+function incomingTermMatches(term: AffinityTerm, pod: PodInfo, labelsOf: NamespaceLabels): boolean {
   return matches(term, pod, labelsOf) || (!term.namespaceSelector.nothing && matches(term, pod, withoutLabels));
 }
 
-function wantsAll(terms: readonly AffinityTerm[], pod: PodInfo, labelsOf: NamespaceLabels): boolean {
-  return terms.length > 0 && terms.every((term) => wants(term, pod, labelsOf));
+function allTermsMatch(terms: readonly AffinityTerm[], pod: PodInfo, labelsOf: NamespaceLabels): boolean {
+  return terms.length > 0 && terms.every((term) => incomingTermMatches(term, pod, labelsOf));
 }
 
 /** Groups of running pods that some of the terms may be about: those of the named namespaces, or all. */
@@ -81,12 +81,12 @@ function preFilter(handle: Handle, pod: PodInfo): PreFilterResult<AffinityState>
   const { requiredAffinity, requiredAntiAffinity } = pod;
   if (state.existingAntiAffinity.nonZero === 0 && requiredAffinity.length === 0 && requiredAntiAffinity.length === 0) return SKIP;
   for (const group of groupsFor(handle, requiredAffinity)) {
-    if (!wantsAll(requiredAffinity, group.sample, labelsOf)) continue;
+    if (!allTermsMatch(requiredAffinity, group.sample, labelsOf)) continue;
     for (const term of requiredAffinity) state.affinity.addGroup(term.topologyKey, group, 1);
   }
   for (const group of groupsFor(handle, requiredAntiAffinity)) {
     for (const term of requiredAntiAffinity) {
-      if (wants(term, group.sample, labelsOf)) state.antiAffinity.addGroup(term.topologyKey, group, 1);
+      if (incomingTermMatches(term, group.sample, labelsOf)) state.antiAffinity.addGroup(term.topologyKey, group, 1);
     }
   }
   return { state };
@@ -97,11 +97,11 @@ function update(state: AffinityState, pod: PodInfo, changed: PodInfo, { slot }: 
   for (const term of changed.requiredAntiAffinity) {
     if (matches(term, pod, state.namespaceLabels)) state.existingAntiAffinity.add(term.topologyKey, slot, delta);
   }
-  if (wantsAll(pod.requiredAffinity, changed, state.namespaceLabels)) {
+  if (allTermsMatch(pod.requiredAffinity, changed, state.namespaceLabels)) {
     for (const term of pod.requiredAffinity) state.affinity.add(term.topologyKey, slot, delta);
   }
   for (const term of pod.requiredAntiAffinity) {
-    if (wants(term, changed, state.namespaceLabels)) state.antiAffinity.add(term.topologyKey, slot, delta);
+    if (incomingTermMatches(term, changed, state.namespaceLabels)) state.antiAffinity.add(term.topologyKey, slot, delta);
   }
 }
 
@@ -112,24 +112,24 @@ function satisfiesAffinity(state: AffinityState, pod: PodInfo, node: NodeInfo): 
     if (state.affinity.tally(term.topologyKey).topology.idAt(node.slot) < 0) return false;
     if (state.affinity.at(term.topologyKey, node) <= 0) present = false;
   }
-  return present || (state.affinity.nonZero === 0 && wantsAll(pod.requiredAffinity, pod, state.namespaceLabels));
+  return present || (state.affinity.nonZero === 0 && allTermsMatch(pod.requiredAffinity, pod, state.namespaceLabels));
 }
 
-function someAt(counts: TermCounts, node: NodeInfo): boolean {
+function hasMatchInDomain(counts: TermCounts, node: NodeInfo): boolean {
   if (counts.nonZero === 0) return false;
   for (const { topology, counts: tally } of counts.tallies) if ((tally[topology.idAt(node.slot)] ?? 0) > 0) return true;
   return false;
 }
 
 function filter(state: AffinityState, pod: PodInfo, node: NodeInfo): Status | undefined {
-  if (pod.requiredAffinity.length > 0 && !satisfiesAffinity(state, pod, node)) return AFFINITY_REFUSAL;
-  if (someAt(state.antiAffinity, node)) return ANTI_AFFINITY_REFUSAL;
-  return someAt(state.existingAntiAffinity, node) ? EXISTING_REFUSAL : undefined;
+  if (pod.requiredAffinity.length > 0 && !satisfiesAffinity(state, pod, node)) return AFFINITY_MISMATCH;
+  if (hasMatchInDomain(state.antiAffinity, node)) return ANTI_AFFINITY_MISMATCH;
+  return hasMatchInDomain(state.existingAntiAffinity, node) ? EXISTING_ANTI_AFFINITY_MISMATCH : undefined;
 }
 
 const AFFINITY = 'requiredDuringSchedulingIgnoredDuringExecution';
 
-function collision(code: string, path: string | undefined, counts: TermCounts, topologyKey: string, node: NodeInfo): Collision {
+function collision(code: string, path: string | undefined, counts: TermCounts, topologyKey: string, node: NodeInfo): FilterConflict {
   const { topology } = counts.tally(topologyKey);
   const domain = topology.values[topology.idAt(node.slot)];
   const params = { topologyKey, count: counts.at(topologyKey, node), ...(domain !== undefined && { domain }) };
@@ -137,7 +137,7 @@ function collision(code: string, path: string | undefined, counts: TermCounts, t
 }
 
 /** Lists unmet affinity terms, violated anti-affinity terms, and topologies excluded by existing pods' anti-affinity. */
-function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonly Collision[] {
+function collisions(state: AffinityState, pod: PodInfo, node: NodeInfo): readonly FilterConflict[] {
   const alone = !satisfiesAffinity(state, pod, node);
   const near = pod.requiredAffinity.flatMap(({ topologyKey }, i) =>
     alone && state.affinity.at(topologyKey, node) <= 0
@@ -176,7 +176,7 @@ function addPreferencesFor(group: PodGroup, pod: PodInfo, labelsOf: NamespaceLab
     [pod.preferredAntiAffinity, -1],
   ] as const) {
     for (const term of terms) {
-      if (wants(term, group.sample, labelsOf)) scores.addGroup(term.topologyKey, group, sign * term.weight);
+      if (incomingTermMatches(term, group.sample, labelsOf)) scores.addGroup(term.topologyKey, group, sign * term.weight);
     }
   }
 }
@@ -222,7 +222,7 @@ function normalize(scores: Float64Array): void {
  * Whether a pod matching the pending pod's affinity appeared, or one with an anti-affinity conflict in either direction went away. The real
  * hints do not resolve namespaces, so a namespace selector matches all or none.
  */
-function podChangeMatters(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
+function podChangeMayHelp(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   const waiting = podInfoOf(pod);
   const matchesAll = (terms: readonly AffinityTerm[], other: Pod | undefined) =>
     other !== undefined && terms.length > 0 && terms.every((term) => matches(term, podInfoOf(other), withoutLabels));
@@ -232,12 +232,12 @@ function podChangeMatters(pod: Pod, before: Pod | undefined, after: Pod | undefi
 }
 
 /** Whether a node joined a topology domain relevant to the pod's affinity, or left one relevant to its anti-affinity. */
-function nodeChangeMatters(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
+function nodeChangeMayHelp(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const { requiredAffinity, requiredAntiAffinity } = podInfoOf(pod);
   const value = (node: Node | undefined, { topologyKey }: AffinityTerm) => node?.metadata.labels?.[topologyKey];
-  const moved = (term: AffinityTerm) => value(before, term) !== value(after, term);
-  if (requiredAffinity.some((term) => value(after, term) !== undefined && moved(term))) return true;
-  return requiredAntiAffinity.some((term) => before === undefined || (value(before, term) !== undefined && moved(term)));
+  const domainChanged = (term: AffinityTerm) => value(before, term) !== value(after, term);
+  if (requiredAffinity.some((term) => value(after, term) !== undefined && domainChanged(term))) return true;
+  return requiredAntiAffinity.some((term) => before === undefined || (value(before, term) !== undefined && domainChanged(term)));
 }
 
 /** Models InterPodAffinity: required terms of both sides filter, preferred terms of both sides score. */
@@ -248,7 +248,7 @@ export function interPodAffinity(args: InterPodAffinityArgs): Plugin<AffinitySta
       {
         resource: 'AssignedPod',
         action: Action.Add | Action.Delete | Action.UpdatePodLabel,
-        hint: (pod, before, after) => podChangeMatters(pod, before as Pod | undefined, after as Pod | undefined),
+        hint: (pod, before, after) => podChangeMayHelp(pod, before as Pod | undefined, after as Pod | undefined),
       },
       {
         resource: 'UnscheduledPod',
@@ -258,7 +258,7 @@ export function interPodAffinity(args: InterPodAffinityArgs): Plugin<AffinitySta
       {
         resource: 'Node',
         action: Action.Add | Action.UpdateNodeLabel,
-        hint: (pod, before, after) => nodeChangeMatters(pod, before as Node | undefined, after as Node | undefined),
+        hint: (pod, before, after) => nodeChangeMayHelp(pod, before as Node | undefined, after as Node | undefined),
       },
     ],
     preFilter,

@@ -11,8 +11,8 @@ import type { NodeAffinityArgs } from '../plugin-args.ts';
 const NAME = 'NodeAffinity';
 const SKIP = { status: status(NAME, 'Skip') };
 const CONFLICT = { status: unresolvable(NAME, 'pod affinity terms conflict') };
-const REFUSAL = unresolvable(NAME, "node(s) didn't match Pod's node affinity/selector");
-const ENFORCED = unresolvable(NAME, "node(s) didn't match scheduler-enforced node affinity");
+const AFFINITY_MISMATCH = unresolvable(NAME, "node(s) didn't match Pod's node affinity/selector");
+const ENFORCED_AFFINITY_MISMATCH = unresolvable(NAME, "node(s) didn't match scheduler-enforced node affinity");
 
 /** The nodes that one term names by metadata.name; undefined when it names none. */
 function namesIn(term: NodeSelectorTerm): ReadonlySet<string> | undefined {
@@ -45,7 +45,7 @@ function preferenceScore(terms: readonly PreferredSchedulingTerm[], node: Node |
 }
 
 /** Lists errors for preferred terms that compare with a non-numeric value, which the real plugin rejects. */
-function unreadable(terms: readonly PreferredSchedulingTerm[]): readonly string[] {
+function invalidTermErrors(terms: readonly PreferredSchedulingTerm[]): readonly string[] {
   return terms.flatMap(({ weight, preference }, i) =>
     (weight === 0 ? [] : (preference.matchExpressions ?? [])).flatMap(({ operator, values }, j) => {
       const [bound = ''] = values ?? [];
@@ -84,15 +84,15 @@ export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<undefi
       return required === undefined || required.nodeSelectorTerms.length === 0 ? {} : narrow(required.nodeSelectorTerms);
     },
     filter(_state, pod, { node }) {
-      if (node === undefined) return REFUSAL;
-      if (addedRequired !== undefined && !matchesNodeSelector(addedRequired, node)) return ENFORCED;
-      return requiredNodeAffinityMatches(pod.pod, node) ? undefined : REFUSAL;
+      if (node === undefined) return AFFINITY_MISMATCH;
+      if (addedRequired !== undefined && !matchesNodeSelector(addedRequired, node)) return ENFORCED_AFFINITY_MISMATCH;
+      return requiredNodeAffinityMatches(pod.pod, node) ? undefined : AFFINITY_MISMATCH;
     },
     explainFilter: (_state, pod, { node }) => (node === undefined ? [] : affinityCollisions(pod.pod, node)),
     preScore(_handle, pod) {
       const preferred = pod.pod.spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution;
       if (preferred === undefined && addedPreferred.length === 0) return SKIP;
-      const problems = unreadable(preferred ?? []);
+      const problems = invalidTermErrors(preferred ?? []);
       if (problems.length > 0)
         return { status: status(NAME, 'Error', problems.length === 1 ? problems.join() : `[${problems.join(', ')}]`) };
       return { state: [...addedPreferred, ...(preferred ?? [])] };

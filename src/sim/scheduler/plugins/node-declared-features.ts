@@ -5,7 +5,7 @@ import { status, unresolvable } from '../framework/status.ts';
 
 const NAME = 'NodeDeclaredFeatures';
 const SKIP = { status: status(NAME, 'Skip') };
-const REFUSAL = unresolvable(NAME, "node(s) didn't match Pod's required features");
+const FEATURES_MISSING = unresolvable(NAME, "node(s) didn't match Pod's required features");
 
 /** Kubelet features that a pod may require, each with a test on the pod's spec. */
 const FEATURES: readonly { readonly name: string; uses(pod: Pod): boolean }[] = [
@@ -24,7 +24,7 @@ function declaresAll(node: Node | undefined, needed: readonly string[]): boolean
   return needed.every((name) => declared.includes(name));
 }
 
-function neededBy(pod: Pod): readonly string[] {
+function requiredFeatures(pod: Pod): readonly string[] {
   return FEATURES.filter((feature) => feature.uses(pod)).map((feature) => feature.name);
 }
 
@@ -36,16 +36,16 @@ export const nodeDeclaredFeatures: Plugin<readonly string[]> = {
     {
       resource: 'Node',
       action: Action.Add | Action.UpdateNodeDeclaredFeature,
-      hint: (pod, _before, after) => declaresAll(after as Node | undefined, neededBy(pod)),
+      hint: (pod, _before, after) => declaresAll(after as Node | undefined, requiredFeatures(pod)),
     },
   ],
   preFilter(_handle, pod) {
-    const needed = neededBy(pod.pod);
+    const needed = requiredFeatures(pod.pod);
     return needed.length === 0 ? SKIP : { state: needed };
   },
   explainFilter: (needed, _pod, { node }) =>
     needed
       .filter((name) => !declaresAll(node, [name]))
       .map((feature) => ({ code: 'undeclaredFeature', pod: 'spec', node: 'status.declaredFeatures', params: { feature } })),
-  filter: (needed, _pod, node) => (declaresAll(node.node, needed) ? undefined : REFUSAL),
+  filter: (needed, _pod, node) => (declaresAll(node.node, needed) ? undefined : FEATURES_MISSING),
 };

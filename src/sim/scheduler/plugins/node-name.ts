@@ -3,7 +3,7 @@ import type { Plugin } from '../framework/plugin.ts';
 import { unresolvable } from '../framework/status.ts';
 
 const NAME = 'NodeName';
-const REFUSAL = unresolvable(NAME, "node(s) didn't match the requested node name");
+const NAME_MISMATCH = unresolvable(NAME, "node(s) didn't match the requested node name");
 
 /** Models NodeName: spec.nodeName, if set, must be the node. */
 export const nodeName: Plugin = {
@@ -12,7 +12,7 @@ export const nodeName: Plugin = {
   events: [{ resource: 'Node', action: Action.Add }],
   filter(_state, pod, node) {
     const wanted = pod.pod.spec?.nodeName;
-    return !wanted || wanted === node.name ? undefined : REFUSAL;
+    return !wanted || wanted === node.name ? undefined : NAME_MISMATCH;
   },
   explainFilter: (_state, pod, node) => [
     { code: 'otherNode', pod: 'spec.nodeName', node: 'metadata.name', params: { wanted: pod.pod.spec?.nodeName ?? '', actual: node.name } },

@@ -7,7 +7,7 @@ import { podInfoOf } from '../pod-info.ts';
 
 const NAME = 'NodePorts';
 const SKIP = { status: status(NAME, 'Skip') };
-const REFUSAL = unschedulable(NAME, "node(s) didn't have free ports for the requested pod ports");
+const PORTS_IN_USE = unschedulable(NAME, "node(s) didn't have free ports for the requested pod ports");
 
 function collide(a: readonly HostPort[], b: readonly HostPort[]): boolean {
   return a.some((x) =>
@@ -50,5 +50,5 @@ export const nodePorts: Plugin<readonly HostPort[]> = {
           pod: node.pods.find((other) => collide([port], other.hostPorts))?.key ?? '',
         },
       })),
-  filter: (ports, _pod, node) => (ports.some((port) => node.portInUse(port)) ? REFUSAL : undefined),
+  filter: (ports, _pod, node) => (ports.some((port) => node.portInUse(port)) ? PORTS_IN_USE : undefined),
 };

@@ -1,6 +1,6 @@
 import { byKey } from '../../../base/order.ts';
 import type { Node, Pod } from '../../api/generated/types.ts';
-import type { Collision } from '../framework/attempt.ts';
+import type { FilterConflict } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
@@ -14,7 +14,7 @@ import { fitScorer } from '../scoring-strategy.ts';
 
 const NAME = 'NodeResourcesFit';
 
-interface Wanted {
+interface PodRequests {
   readonly milliCPU: number;
   readonly memory: number;
   readonly ephemeralStorage: number;
@@ -30,14 +30,14 @@ const EPHEMERAL_STORAGE = 8;
 const BEYOND_CAPACITY = 16;
 const REASONS = ['Too many pods', 'Insufficient cpu', 'Insufficient memory', 'Insufficient ephemeral-storage'] as const;
 
-function refusalOf(shortage: number, scalars: readonly string[]): Status {
+function shortageStatus(shortage: number, scalars: readonly string[]): Status {
   const reasons = [...REASONS.filter((_, bit) => (shortage & (1 << bit)) !== 0), ...scalars.map((name) => `Insufficient ${name}`)];
   return (shortage & BEYOND_CAPACITY) === 0 ? unschedulable(NAME, ...reasons) : unresolvable(NAME, ...reasons);
 }
 
-const REFUSALS: readonly Status[] = Array.from({ length: 32 }, (_, shortage) => refusalOf(shortage, []));
+const SHORTAGE_STATUSES: readonly Status[] = Array.from({ length: 32 }, (_, shortage) => shortageStatus(shortage, []));
 
-function shortageOf(wanted: Wanted, node: NodeInfo): number {
+function shortageOf(wanted: PodRequests, node: NodeInfo): number {
   let shortage = node.pods.length + 1 > node.allowedPodNumber ? PODS : 0;
   if (wanted.milliCPU > 0 && wanted.milliCPU > node.allocatableMilliCPU - node.requestedMilliCPU) {
     shortage |= wanted.milliCPU > node.allocatableMilliCPU ? CPU | BEYOND_CAPACITY : CPU;
@@ -52,7 +52,7 @@ function shortageOf(wanted: Wanted, node: NodeInfo): number {
 }
 
 /** Rejects a node that lacks the requested resources. A request above capacity is unresolvable, because eviction cannot help. */
-function check(wanted: Wanted, node: NodeInfo): Status | undefined {
+function check(wanted: PodRequests, node: NodeInfo): Status | undefined {
   let shortage = shortageOf(wanted, node);
   let scalars: string[] | undefined;
   for (const [name, amount] of wanted.scalar) {
@@ -61,14 +61,14 @@ function check(wanted: Wanted, node: NodeInfo): Status | undefined {
     if (amount > capacity) shortage |= BEYOND_CAPACITY;
     (scalars ??= []).push(name);
   }
-  if (scalars !== undefined) return refusalOf(shortage, scalars);
-  return shortage === 0 ? undefined : REFUSALS[shortage];
+  if (scalars !== undefined) return shortageStatus(shortage, scalars);
+  return shortage === 0 ? undefined : SHORTAGE_STATUSES[shortage];
 }
 
-function wantedBy(info: PodInfo, args: NodeResourcesFitArgs): Wanted {
+function requestsToFit(info: PodInfo, args: NodeResourcesFitArgs): PodRequests {
   const { milliCPU, memory, ephemeralStorage, scalar } = info.requests;
-  const ignored = (name: string) => args.ignoredResources.includes(name) || args.ignoredResourceGroups.includes(name.split('/')[0] ?? '');
-  const amounts = [...(scalar ?? [])].filter(([name, amount]) => amount > 0 && !ignored(name)).sort(byKey);
+  const isIgnored = (name: string) => args.ignoredResources.includes(name) || args.ignoredResourceGroups.includes(name.split('/')[0] ?? '');
+  const amounts = [...(scalar ?? [])].filter(([name, amount]) => amount > 0 && !isIgnored(name)).sort(byKey);
   return { milliCPU, memory, ephemeralStorage, scalar: amounts };
 }
 
@@ -80,7 +80,7 @@ function requestPath(pod: Pod, resource: string): string {
 }
 
 /** Every resource that the node is short of, in the scheduler's units. */
-function shortages(wanted: Wanted, pod: PodInfo, node: NodeInfo): readonly Collision[] {
+function shortages(wanted: PodRequests, pod: PodInfo, node: NodeInfo): readonly FilterConflict[] {
   const amounts = [
     ['cpu', wanted.milliCPU],
     ['memory', wanted.memory],
@@ -103,7 +103,7 @@ function shortages(wanted: Wanted, pod: PodInfo, node: NodeInfo): readonly Colli
 }
 
 /** Whether deleting or scaling down a pod freed a resource that the pending pod requests. */
-function freesWanted(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
+function freesRequestedResource(pod: Pod, before: Pod | undefined, after: Pod | undefined): boolean {
   if (before === undefined) return false;
   const wanted = podInfoOf(pod).requests;
   const old = podInfoOf(before).requests;
@@ -135,7 +135,7 @@ function nodeMayFit(pod: Pod, before: Node | undefined, after: Node | undefined)
  * Models NodeResourcesFit: filters on unrequested allocatable resources and scores by strategy. Scoring ignores the incoming pod's
  * pod-level requests, and assumes 100m and 200Mi for containers without requests.
  */
-export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Wanted, readonly number[]> {
+export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<PodRequests, readonly number[]> {
   const { resources } = args.scoringStrategy;
   const scorer = fitScorer(args.scoringStrategy);
   return {
@@ -146,7 +146,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Wanted, rea
       {
         resource: 'AssignedPod',
         action: Action.Delete | Action.UpdatePodScaleDown,
-        hint: (pod, before, after) => freesWanted(pod, before as Pod | undefined, after as Pod | undefined),
+        hint: (pod, before, after) => freesRequestedResource(pod, before as Pod | undefined, after as Pod | undefined),
       },
       {
         resource: 'UnscheduledPod',
@@ -159,7 +159,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Wanted, rea
         hint: (pod, before, after) => nodeMayFit(pod, before as Node | undefined, after as Node | undefined),
       },
     ],
-    preFilter: (_handle: Handle, pod) => ({ state: wantedBy(pod, args) }),
+    preFilter: (_handle: Handle, pod) => ({ state: requestsToFit(pod, args) }),
     filter: (wanted, _pod, node) => check(wanted, node),
     explainFilter: shortages,
     preScore(_handle, pod) {

@@ -5,7 +5,7 @@ import { unresolvable } from '../framework/status.ts';
 import { toleratedByAny } from '../../api/taints.ts';
 
 const NAME = 'NodeUnschedulable';
-const REFUSAL = unresolvable(NAME, 'node(s) were unschedulable');
+const NODE_CORDONED = unresolvable(NAME, 'node(s) were unschedulable');
 const UNSCHEDULABLE: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /** Models NodeUnschedulable: cordoned nodes take only pods that tolerate the unschedulable taint. */
@@ -31,7 +31,7 @@ export const nodeUnschedulable: Plugin = {
   ],
   filter(_state, pod, node) {
     if (node.node?.spec?.unschedulable !== true) return undefined;
-    return toleratedByAny(pod.pod.spec?.tolerations, UNSCHEDULABLE) ? undefined : REFUSAL;
+    return toleratedByAny(pod.pod.spec?.tolerations, UNSCHEDULABLE) ? undefined : NODE_CORDONED;
   },
   explainFilter: () => [{ code: 'cordoned', pod: 'spec.tolerations', node: 'spec.unschedulable', params: {} }],
 };

@@ -1,5 +1,5 @@
 import type { CSINode, PersistentVolumeClaim, Pod } from '../../api/generated/types.ts';
-import { claimsOfPod, foreignClaim, storageClassOf } from '../../api/volumes.ts';
+import { claimsOfPod, claimOwnerError, storageClassOf } from '../../api/volumes.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
@@ -11,10 +11,10 @@ import { findClaim } from '../volumes.ts';
 
 const NAME = 'NodeVolumeLimits';
 const SKIP = { status: status(NAME, 'Skip') };
-const REFUSAL = unschedulable(NAME, 'node(s) exceed max volume count');
+const LIMIT_EXCEEDED = unschedulable(NAME, 'node(s) exceed max volume count');
 
 /** In-tree volume types that have been migrated to CSI drivers. */
-const MIGRATED = [
+const MIGRATED_TYPES = [
   'awsElasticBlockStore',
   'azureDisk',
   'azureFile',
@@ -48,7 +48,7 @@ function collect(listers: Listers, pod: Pod, isNew: boolean, into: AttachableVol
       if (!isNew) continue;
       return unresolvable(NAME, `looking up PVC ${pod.metadata.namespace ?? ''}/${name}: persistentvolumeclaim "${name}" not found`);
     }
-    const foreign = ephemeral ? foreignClaim(pod, claim) : undefined;
+    const foreign = ephemeral ? claimOwnerError(pod, claim) : undefined;
     if (foreign !== undefined) return status(NAME, 'Error', foreign);
     volumeOfClaim(listers, claim, into);
   }
@@ -68,7 +68,7 @@ function limitGrew(before: CSINode, after: CSINode): boolean {
 }
 
 const mayAttach = (pod: Pod): boolean =>
-  claimsOfPod(pod).length > 0 || (pod.spec?.volumes ?? []).some((volume) => MIGRATED.some((kind) => volume[kind]));
+  claimsOfPod(pod).length > 0 || (pod.spec?.volumes ?? []).some((volume) => MIGRATED_TYPES.some((kind) => volume[kind]));
 
 /** Adds volumes that have a VolumeAttachment on the node, even if no pod currently uses them. */
 function addAttachments(listers: Listers, nodeName: string, into: AttachableVolumes): void {
@@ -108,7 +108,7 @@ function filter({ listers }: Handle, pod: PodInfo, node: NodeInfo): Status | und
   const inUse = countByDriver(attached);
   for (const [driver, count] of countByDriver(wanted)) {
     const limit = limits.get(driver);
-    if (limit !== undefined && (inUse.get(driver) ?? 0) + count > limit) return REFUSAL;
+    if (limit !== undefined && (inUse.get(driver) ?? 0) + count > limit) return LIMIT_EXCEEDED;
   }
   return undefined;
 }

@@ -1,7 +1,7 @@
 import type { Node, Pod, TopologySpreadConstraint } from '../../api/generated/types.ts';
 import type { Selector } from '../../api/selectors.ts';
 import { matchesSelector } from '../../api/selectors.ts';
-import type { Collision, ScoreTerm } from '../framework/attempt.ts';
+import type { FilterConflict, ScoreTerm } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin, PreScoreResult } from '../framework/plugin.ts';
 import { labelPath, MAX_NODE_SCORE } from '../framework/plugin.ts';
@@ -18,7 +18,7 @@ import type { Topology } from '../topology-index.ts';
 
 const NAME = 'PodTopologySpread';
 const SKIP = { status: status(NAME, 'Skip') };
-const REFUSAL = unschedulable(NAME, "node(s) didn't match pod topology spread constraints");
+const CONSTRAINTS_VIOLATED = unschedulable(NAME, "node(s) didn't match pod topology spread constraints");
 const NONE_IGNORED = { ignored: undefined, count: 0 };
 const MISSING_LABEL = unresolvable(NAME, "node(s) didn't match pod topology spread constraints (missing required label)");
 
@@ -88,12 +88,12 @@ function filter({ perConstraint }: SpreadState, node: NodeInfo): Status | undefi
     if (id < 0) return MISSING_LABEL;
     const known = domain.counts[id] ?? NOT_A_DOMAIN;
     const count = known === NOT_A_DOMAIN ? 0 : known;
-    if (count + domain.selfMatch - minimum(domain) > domain.constraint.maxSkew) return REFUSAL;
+    if (count + domain.selfMatch - minimum(domain) > domain.constraint.maxSkew) return CONSTRAINTS_VIOLATED;
   }
   return undefined;
 }
 
-function collisions({ perConstraint }: SpreadState, node: NodeInfo): readonly Collision[] {
+function collisions({ perConstraint }: SpreadState, node: NodeInfo): readonly FilterConflict[] {
   return perConstraint.flatMap((domain) => {
     const {
       constraint: { index, topologyKey, maxSkew },
@@ -281,7 +281,7 @@ function hardConstraints(pod: Pod): readonly TopologySpreadConstraint[] {
   return (pod.spec?.topologySpreadConstraints ?? []).filter((constraint) => constraint.whenUnsatisfiable === 'DoNotSchedule');
 }
 
-function nodeChangeMatters(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
+function nodeChangeMayHelp(pod: Pod, before: Node | undefined, after: Node | undefined): boolean {
   const constraints = hardConstraints(pod);
   const hasAll = (node: Node | undefined) =>
     node !== undefined && constraints.every(({ topologyKey }) => node.metadata.labels?.[topologyKey] !== undefined);
@@ -292,7 +292,7 @@ function nodeChangeMatters(pod: Pod, before: Node | undefined, after: Node | und
 }
 
 /** Whether a pod that came, went or changed its labels now counts for a constraint, or no longer. */
-function podChangeMatters(
+function podChangeMayHelp(
   pod: Pod,
   before: Pod | undefined,
   after: Pod | undefined,
@@ -314,13 +314,13 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<SpreadSta
       {
         resource: 'AssignedPod',
         action: Action.Add | Action.Delete | Action.UpdatePodLabel,
-        hint: (pod, before, after, listers) => podChangeMatters(pod, before as Pod | undefined, after as Pod | undefined, listers, args),
+        hint: (pod, before, after, listers) => podChangeMayHelp(pod, before as Pod | undefined, after as Pod | undefined, listers, args),
       },
       {
         resource: 'UnscheduledPod',
         action: Action.UpdatePodLabel,
         hint: (pod, before, after, listers) =>
-          after?.metadata.uid === pod.metadata.uid && podChangeMatters(pod, before as Pod | undefined, after as Pod, listers, args),
+          after?.metadata.uid === pod.metadata.uid && podChangeMayHelp(pod, before as Pod | undefined, after as Pod, listers, args),
       },
       {
         resource: 'UnscheduledPod',
@@ -331,7 +331,7 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<SpreadSta
       {
         resource: 'Node',
         action: Action.Add | Action.Delete | Action.UpdateNodeLabel | Action.UpdateNodeTaint,
-        hint: (pod, before, after) => nodeChangeMatters(pod, before as Node | undefined, after as Node | undefined),
+        hint: (pod, before, after) => nodeChangeMayHelp(pod, before as Node | undefined, after as Node | undefined),
       },
     ],
     preFilter(handle, pod) {

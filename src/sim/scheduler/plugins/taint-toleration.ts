@@ -6,7 +6,7 @@ import { unresolvable } from '../framework/status.ts';
 import { hasForbiddingTaint, toleratedByAny } from '../../api/taints.ts';
 
 const NAME = 'TaintToleration';
-const REFUSAL = unresolvable(NAME, 'node(s) had untolerated taint(s)');
+const UNTOLERATED_TAINT = unresolvable(NAME, 'node(s) had untolerated taint(s)');
 
 /**
  * Models TaintToleration: every NoSchedule and NoExecute taint must be tolerated. The raw score is the number of untolerated
@@ -21,8 +21,8 @@ export const taintToleration: Plugin<undefined, readonly Toleration[]> = {
       resource: 'Node',
       action: Action.Add | Action.UpdateNodeTaint,
       hint(pod, before, after) {
-        const refused = (node: Node | undefined) => hasForbiddingTaint(node?.spec?.taints, pod.spec?.tolerations);
-        return (before === undefined || refused(before as Node)) && !refused(after as Node | undefined);
+        const hasUntoleratedTaint = (node: Node | undefined) => hasForbiddingTaint(node?.spec?.taints, pod.spec?.tolerations);
+        return (before === undefined || hasUntoleratedTaint(before as Node)) && !hasUntoleratedTaint(after as Node | undefined);
       },
     },
     {
@@ -32,7 +32,7 @@ export const taintToleration: Plugin<undefined, readonly Toleration[]> = {
     },
   ],
   filter(_state, pod, node) {
-    return hasForbiddingTaint(node.node?.spec?.taints, pod.pod.spec?.tolerations) ? REFUSAL : undefined;
+    return hasForbiddingTaint(node.node?.spec?.taints, pod.pod.spec?.tolerations) ? UNTOLERATED_TAINT : undefined;
   },
   explainFilter: (_state, pod, { node }) =>
     (node?.spec?.taints ?? []).flatMap((taint, i) => {

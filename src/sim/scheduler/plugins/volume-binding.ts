@@ -9,8 +9,8 @@ import type {
 } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { value } from '../../api/quantity.ts';
-import { SELECTED_NODE, claimsOfPod, foreignClaim, storageClassOf } from '../../api/volumes.ts';
-import type { BindWrite, Collision } from '../framework/attempt.ts';
+import { SELECTED_NODE, claimsOfPod, claimOwnerError, storageClassOf } from '../../api/volumes.ts';
+import type { BindWrite, FilterConflict } from '../framework/attempt.ts';
 import { Action } from '../framework/events.ts';
 import type { Handle, Plugin, PreFilterResult } from '../framework/plugin.ts';
 import type { Status } from '../framework/status.ts';
@@ -63,7 +63,7 @@ function claimProblem(pod: Pod, name: string, ephemeral: boolean, claim: Persist
   if (claim.status?.phase === 'Lost')
     return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`;
   if (claim.metadata.deletionTimestamp !== undefined) return `persistentvolumeclaim "${name}" is being deleted`;
-  return ephemeral ? foreignClaim(pod, claim) : undefined;
+  return ephemeral ? claimOwnerError(pod, claim) : undefined;
 }
 
 function preFilter({ listers }: Handle, { pod }: PodInfo): PreFilterResult<VolumeState> {
@@ -88,16 +88,16 @@ function preFilter({ listers }: Handle, { pod }: PodInfo): PreFilterResult<Volum
       listers.list('persistentvolumes').filter((volume) => (volume.spec?.storageClassName ?? '') === name),
     );
   }
-  return { state: { bound, unbound: inOrder(unbound), volumes, decisions: new Map() } };
+  return { state: { bound, unbound: sortClaims(unbound), volumes, decisions: new Map() } };
 }
 
 /** Orders claims: those with a selected node first, in the pod's order, then the rest by ascending size. */
-function inOrder(claims: readonly PersistentVolumeClaim[]): readonly PersistentVolumeClaim[] {
+function sortClaims(claims: readonly PersistentVolumeClaim[]): readonly PersistentVolumeClaim[] {
   const isSettled = ({ metadata }: PersistentVolumeClaim) => metadata.annotations?.[SELECTED_NODE] !== undefined;
   return [...claims.filter(isSettled), ...claims.filter((claim) => !isSettled(claim)).sort(byRequestedSize)];
 }
 
-interface Finding {
+interface VolumeMatch {
   readonly volumes: PodVolumes;
   readonly reason?: string;
   readonly error?: string;
@@ -123,7 +123,7 @@ function checkProvisions(
 }
 
 /** Static volumes for as many claims as possible, the smallest that fits each; the rest is to be provisioned. */
-function findVolumes(handle: Handle, state: VolumeState, node: NodeInfo): Finding {
+function findVolumes(handle: Handle, state: VolumeState, node: NodeInfo): VolumeMatch {
   const bind: { claim: PersistentVolumeClaim; volume: PersistentVolume }[] = [];
   const provision: PersistentVolumeClaim[] = [];
   const unmatched: PersistentVolumeClaim[] = [];
@@ -155,11 +155,11 @@ function boundProblem({ listers }: Handle, claims: readonly PersistentVolumeClai
   return undefined;
 }
 
-function collision(code: string, claim: PersistentVolumeClaim, reason: string): Collision {
+function collision(code: string, claim: PersistentVolumeClaim, reason: string): FilterConflict {
   return { code, pod: 'spec.volumes', params: { claim: claim.metadata.name ?? '', volume: claim.spec?.volumeName ?? '', reason } };
 }
 
-function unboundProblem(handle: Handle, state: VolumeState, node: NodeInfo): readonly Collision[] {
+function unboundProblem(handle: Handle, state: VolumeState, node: NodeInfo): readonly FilterConflict[] {
   const { reason } = state.unbound.length === 0 ? {} : findVolumes(handle, state, node);
   return reason === undefined ? [] : state.unbound.map((claim) => collision('unboundClaim', claim, reason));
 }
@@ -232,7 +232,7 @@ export const volumeBinding: Plugin<VolumeState> = {
     {
       resource: 'CSINode',
       action: Action.Add | Action.UpdateOther,
-      hint: (_pod, before, after) => before === undefined || migrated(before) !== migrated(after),
+      hint: (_pod, before, after) => before === undefined || migratedPlugins(before) !== migratedPlugins(after),
     },
     {
       resource: 'CSIDriver',
@@ -264,6 +264,6 @@ export const volumeBinding: Plugin<VolumeState> = {
   preBind: (state, _pod, node) => preBind(state, node),
 };
 
-function migrated(node: ApiObject | undefined): string | undefined {
+function migratedPlugins(node: ApiObject | undefined): string | undefined {
   return (node as CSINode | undefined)?.metadata.annotations?.['storage.alpha.kubernetes.io/migrated-plugins'];
 }

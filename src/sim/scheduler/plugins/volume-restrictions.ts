@@ -7,8 +7,8 @@ import { podInfoOf } from '../pod-info.ts';
 
 const NAME = 'VolumeRestrictions';
 const SKIP = { status: status(NAME, 'Skip') };
-const DISK_REFUSAL = unschedulable(NAME, 'node(s) had no available disk');
-const EXCLUSIVE_REFUSAL = unschedulable(
+const DISK_CONFLICT = unschedulable(NAME, 'node(s) had no available disk');
+const READ_WRITE_ONCE_POD_CONFLICT = unschedulable(
   NAME,
   'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
 );
@@ -110,8 +110,8 @@ export const volumeRestrictions: Plugin<State> = {
   filter(state, pod, node) {
     for (const volume of pod.pod.spec?.volumes ?? []) {
       if (!isRestricted(volume)) continue;
-      for (const other of node.pods) if (other.pod.spec?.volumes?.some((theirs) => conflict(volume, theirs))) return DISK_REFUSAL;
+      for (const other of node.pods) if (other.pod.spec?.volumes?.some((theirs) => conflict(volume, theirs))) return DISK_CONFLICT;
     }
-    return state.conflicts > 0 ? EXCLUSIVE_REFUSAL : undefined;
+    return state.conflicts > 0 ? READ_WRITE_ONCE_POD_CONFLICT : undefined;
   },
 };

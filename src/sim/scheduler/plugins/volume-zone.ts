@@ -10,7 +10,7 @@ import type { PodInfo } from '../pod-info.ts';
 
 const NAME = 'VolumeZone';
 const SKIP = { status: status(NAME, 'Skip') };
-const REFUSAL = unresolvable(NAME, 'node(s) had no available volume zone');
+const ZONE_CONFLICT = unresolvable(NAME, 'node(s) had no available volume zone');
 /** Maps deprecated zone and region labels to their replacements. */
 const MODERN: ReadonlyMap<string, string> = new Map([
   ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
@@ -33,24 +33,24 @@ function topologiesOf(volume: PersistentVolume): readonly VolumeTopology[] {
   });
 }
 
-function refuse(reason: string): Status {
+function rejectWith(reason: string): Status {
   return unresolvable(NAME, reason);
 }
 
 /** The claim's volume; undefined while it waits for a consumer, or a refusal. */
 function volumeOf({ listers }: Handle, key: string): PersistentVolume | Status | undefined {
   const name = key.slice(key.indexOf('/') + 1);
-  if (name === '') return refuse('PersistentVolumeClaim had no name');
+  if (name === '') return rejectWith('PersistentVolumeClaim had no name');
   const claim = listers.get('persistentvolumeclaims', key);
-  if (claim === undefined) return refuse(`persistentvolumeclaim "${name}" not found`);
+  if (claim === undefined) return rejectWith(`persistentvolumeclaim "${name}" not found`);
   const volumeName = claim.spec?.volumeName;
-  if (volumeName) return listers.get('persistentvolumes', volumeName) ?? refuse(`persistentvolume "${volumeName}" not found`);
+  if (volumeName) return listers.get('persistentvolumes', volumeName) ?? rejectWith(`persistentvolume "${volumeName}" not found`);
   const className = storageClassOf(claim);
-  if (className === '') return refuse('PersistentVolumeClaim had no pv name and storageClass name');
+  if (className === '') return rejectWith('PersistentVolumeClaim had no pv name and storageClass name');
   const storageClass = listers.get('storageclasses', className);
-  if (storageClass === undefined) return refuse(`storageclass.storage.k8s.io "${className}" not found`);
-  if (storageClass.volumeBindingMode === undefined) return refuse(`VolumeBindingMode not set for StorageClass "${className}"`);
-  return storageClass.volumeBindingMode === 'WaitForFirstConsumer' ? undefined : refuse('PersistentVolume had no name');
+  if (storageClass === undefined) return rejectWith(`storageclass.storage.k8s.io "${className}" not found`);
+  if (storageClass.volumeBindingMode === undefined) return rejectWith(`VolumeBindingMode not set for StorageClass "${className}"`);
+  return storageClass.volumeBindingMode === 'WaitForFirstConsumer' ? undefined : rejectWith('PersistentVolume had no name');
 }
 
 function preFilter(handle: Handle, pod: PodInfo): PreFilterResult<readonly VolumeTopology[]> {
@@ -68,7 +68,7 @@ function filter(topologies: readonly VolumeTopology[], { labels }: NodeInfo): St
   if (!TOPOLOGY_LABELS.some((key) => labels[key] !== undefined)) return undefined;
   for (const { key, values } of topologies) {
     const value = labels[key] ?? labels[MODERN.get(key) ?? key];
-    if (value === undefined || !values.has(value)) return REFUSAL;
+    if (value === undefined || !values.has(value)) return ZONE_CONFLICT;
   }
   return undefined;
 }

@@ -159,8 +159,8 @@ function podGroups(groups: ReadonlyMap<string, readonly unknown[][]>): Record<st
 }
 
 function trajectory(trajectories: ReadonlyMap<string, unknown[]>): Record<string, unknown[]> {
-  const told = [...trajectories].filter(([, sequence]) => sequence.length > 0).sort(by(([key]) => key));
-  return Object.fromEntries(told.map(([key, sequence]) => [key, rewrite(sequence, withoutNumbers)]));
+  const included = [...trajectories].filter(([, sequence]) => sequence.length > 0).sort(by(([key]) => key));
+  return Object.fromEntries(included.map(([key, sequence]) => [key, rewrite(sequence, withoutNumbers)]));
 }
 
 /** Artefacts of recording on a cluster whose nodes were made for each scenario. */

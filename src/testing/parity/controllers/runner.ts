@@ -50,7 +50,7 @@ class Player {
   /** The number of log entries from before the first step. */
   private before = 0;
   /** The number of log entries already scanned for `lastChangeUs`. */
-  private looked = 0;
+  private scanned = 0;
   private lastChangeUs = 0;
   private previousMs = 0;
 
@@ -72,7 +72,7 @@ class Player {
       object,
       initial: true,
     }));
-    this.before = this.looked = this.cluster.recorder.log.length;
+    this.before = this.scanned = this.cluster.recorder.log.length;
     this.lastChangeUs = this.cluster.nowUs;
     this.previousMs = this.cluster.nowMs;
     this.marks.set('start', this.cluster.nowMs);
@@ -242,8 +242,8 @@ class Player {
 
   private lookForChanges(): void {
     const { log } = this.cluster.recorder;
-    for (; this.looked < log.length; this.looked++) {
-      const entry = log[this.looked];
+    for (; this.scanned < log.length; this.scanned++) {
+      const entry = log[this.scanned];
       if (entry && this.concerns(entry)) this.lastChangeUs = Math.round(entry.t * MS);
     }
   }

@@ -111,7 +111,7 @@ export class SimulatedCluster implements Driver {
     const state = () => this.kernel.stateOf(KUBECTL) as KubectlState;
     const output = () => outputOf(state(), id);
     if (args.includes('-i')) {
-      this.runUntil(() => output()?.exitCode !== undefined || state().runs.get(id)?.typedInto() !== undefined, COMMAND_LIMIT_S);
+      this.runUntil(() => output()?.exitCode !== undefined || state().runs.get(id)?.inputStream() !== undefined, COMMAND_LIMIT_S);
       const typed: TypeInto = { type: 'kubectl-type', run: id, sent: { connection: 0, port: 0, text: stdin, end: true } };
       this.kernel.input(KUBECTL, typed);
     }

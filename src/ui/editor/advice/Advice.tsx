@@ -33,7 +33,7 @@ export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Eleme
   const advice = adviceAt(text, range, said, field);
   const sentence = advice?.sentence ?? remedyFor(said);
   if (sentence === undefined) return null;
-  const mend = (changed: string): void => {
+  const applyFix = (changed: string): void => {
     const { startLine, startColumn } = advice?.range ?? range;
     void fixProblem(changed, problem);
     revealRange(fileId, { startLine, startColumn, endLine: startLine, endColumn: startColumn });
@@ -43,7 +43,7 @@ export function Advice({ fileId, range, problem }: AdviceProps): React.JSX.Eleme
     <span className={styles['advice']} data-testid="answer-advice">
       {sentence}
       {mended && (
-        <Button small look="outlined" hint={t('slip.mendTitle')} onClick={() => mend(mended())}>
+        <Button small look="outlined" hint={t('slip.mendTitle')} onClick={() => applyFix(mended())}>
           {t('slip.mend')}
         </Button>
       )}

@@ -10,14 +10,14 @@ import { formatSyntaxHint, findSyntaxHint } from './syntax-hints.ts';
 export function adviceAt(
   text: string,
   range: TextRange,
-  said: string,
+  errorMessage: string,
   field: string,
   lines: readonly string[] = text.split('\n'),
 ): Advice | undefined {
-  const slip = findSyntaxHint(lines, range.startLine, said);
-  if (!slip) return suggestionAt(text, range, field);
-  const { line, mended } = slip;
+  const hint = findSyntaxHint(lines, range.startLine, errorMessage);
+  if (!hint) return suggestionAt(text, range, field);
+  const { line, mended } = hint;
   const place =
     line === range.startLine ? range : { startLine: line, startColumn: 1, endLine: line, endColumn: (lines[line - 1] ?? '').length + 1 };
-  return { sentence: formatSyntaxHint(slip), range: place, ...(mended && { mended }) };
+  return { sentence: formatSyntaxHint(hint), range: place, ...(mended && { mended }) };
 }

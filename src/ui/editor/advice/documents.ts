@@ -48,7 +48,7 @@ const IDENTITY = ['apiVersion', 'kind'] as const;
 function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaError | undefined {
   const within = spanOf(map);
   const [apiVersion, kind] = IDENTITY.map((name) => map.get(name, true));
-  const say = (key: 'meant' | 'version', found: string, meant: string): string =>
+  const translate = (key: 'meant' | 'version', found: string, meant: string): string =>
     i18next.t(`misfit.${key}`, { ns: 'advice', found, meant });
   if (isScalar(apiVersion) && isScalar(kind)) {
     const written = { apiVersion: String(apiVersion.value), kind: String(kind.value) };
@@ -70,7 +70,7 @@ function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaE
       return {
         at,
         within,
-        sentence: say('meant', String(key), meant),
+        sentence: translate('meant', String(key), meant),
         mend: () => applyEdits(text, [{ start: at[0], end: at[1], text: meant }]),
       };
   }
@@ -79,7 +79,7 @@ function identityOf(text: string, map: YAMLMap, { kinds }: KnownSchema): SchemaE
   if (only === undefined || served.length > 1 || map.flow) return undefined;
   const indent = ' '.repeat(within[0] - text.lastIndexOf('\n', within[0] - 1) - 1);
   const mend = (): string => applyEdits(text, [insert(within[0], `apiVersion: ${only}\n${indent}`)]);
-  return { at: spanOf(kind), within, sentence: say('version', String(kind), only), mend };
+  return { at: spanOf(kind), within, sentence: translate('version', String(kind), only), mend };
 }
 
 function schemaErrorsOf(text: string, schema: KnownSchema): readonly SchemaError[] {
@@ -105,10 +105,10 @@ const CACHE_SIZE = 50;
 
 function cachedSchemaErrors(text: string, schema: KnownSchema): readonly SchemaError[] {
   const key = `${i18next.language} ${text}`;
-  const misfits = errorCache.get(key) ?? schemaErrorsOf(text, schema);
+  const schemaErrors = errorCache.get(key) ?? schemaErrorsOf(text, schema);
   if (errorCache.size >= CACHE_SIZE) errorCache.clear();
-  errorCache.set(key, misfits);
-  return misfits;
+  errorCache.set(key, schemaErrors);
+  return schemaErrors;
 }
 
 /** A suggested fix for an error. */
@@ -134,12 +134,12 @@ export function suggestionAt(text: string, range: TextRange, field: string): Adv
   const [start, next] = [text.lastIndexOf('\n---', from) + 1, text.indexOf('\n---', from)];
   const end = next < 0 ? text.length : next + 1;
   if (known === undefined || end - start > MAX_DOCUMENT_LENGTH) return undefined;
-  const misfits = cachedSchemaErrors(text.slice(start, end), known);
-  const misfit =
-    misfits.find(({ within }) => from < start + within[1] && to > start + within[0]) ??
-    misfits.find((each) => explainsMissingField(each, field.replaceAll(/\[[^\]]*\]/g, '')));
-  if (misfit === undefined) return undefined;
-  const { at, sentence, mend } = misfit;
+  const schemaErrors = cachedSchemaErrors(text.slice(start, end), known);
+  const schemaError =
+    schemaErrors.find(({ within }) => from < start + within[1] && to > start + within[0]) ??
+    schemaErrors.find((each) => explainsMissingField(each, field.replaceAll(/\[[^\]]*\]/g, '')));
+  if (schemaError === undefined) return undefined;
+  const { at, sentence, mend } = schemaError;
   return {
     sentence,
     range: rangeOf(text, [start + at[0], start + at[1]]),

@@ -22,16 +22,16 @@ const isBuiltInGroup = (group: string): boolean => !group.includes('.') || group
 /** Explains why a kind is not served. */
 export function explainKind({ apiVersion, kind }: KnownKind, served: readonly KnownKind[]): ExplainedKind {
   const group = groupOf(apiVersion);
-  const say = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone', all: readonly string[] = []): string =>
+  const translate = (key: 'elsewhere' | 'meant' | 'others' | 'none' | 'gone', all: readonly string[] = []): string =>
     i18next.t(`unknownKind.${key}`, { ns: 'advice', apiVersion, kind, all: [...new Set(all)].join(', ') });
   const beside = served.filter((each) => each.apiVersion === apiVersion).map((each) => each.kind);
   // A third-party kind may have the same name as a served one.
   const near = served.filter((each) => beside.length > 0 || isBuiltInGroup(group) || groupOf(each.apiVersion) === group);
   const elsewhere = near.filter((each) => each.kind === kind).map((each) => each.apiVersion);
   const newest = elsewhere.toSorted().at(-1);
-  if (newest !== undefined) return { sentence: say('elsewhere', elsewhere), meant: { apiVersion: newest, kind } };
+  if (newest !== undefined) return { sentence: translate('elsewhere', elsewhere), meant: { apiVersion: newest, kind } };
   const meant = nearest(kind, [...beside, ...near.map((each) => each.kind)]);
-  if (meant !== undefined) return { sentence: say('meant', [meant]), meant: { apiVersion, kind: meant } };
-  if (beside.length > 0) return { sentence: say('others', beside) };
-  return { sentence: say(group.includes('.') ? 'none' : 'gone') };
+  if (meant !== undefined) return { sentence: translate('meant', [meant]), meant: { apiVersion, kind: meant } };
+  if (beside.length > 0) return { sentence: translate('others', beside) };
+  return { sentence: translate(group.includes('.') ? 'none' : 'gone') };
 }

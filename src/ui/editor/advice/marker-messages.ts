@@ -69,13 +69,13 @@ export function translateMarkers<M extends EditorMarker>(marks: readonly M[], te
   if (marks.length === 0) return marks;
   const whole = text();
   const lines = whole.split('\n');
-  const told = new Set<string>();
+  const reported = new Set<string>();
   return marks
     .map((mark, index) => translateMarker(mark, whole, index < MAX_PROBLEMS ? lines : undefined))
     .filter(({ message, startLineNumber, startColumn }) => {
       const said = `${startLineNumber}:${startColumn} ${message}`;
-      const isNew = !told.has(said);
-      told.add(said);
+      const isNew = !reported.has(said);
+      reported.add(said);
       return isNew;
     });
 }

@@ -14,9 +14,9 @@ const remedies: readonly (readonly [RegExp, Remedy])[] = [
 ];
 
 /** Returns a translated remedy, or undefined if the message already has one or none is known. */
-export function remedyFor(said: string): string | undefined {
+export function remedyFor(errorMessage: string): string | undefined {
   for (const [pattern, remedy] of remedies) {
-    const match = pattern.exec(said);
+    const match = pattern.exec(errorMessage);
     if (match) return i18next.t(`remedy.${remedy}`, { ns: 'advice', what: match[1] });
   }
   return undefined;

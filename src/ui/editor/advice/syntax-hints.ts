@@ -98,10 +98,10 @@ const matchOf = (pattern: RegExp, line = ''): RegExpExecArray | null => (line.le
 function hintInLine(lines: readonly string[], line: number, { kind, pattern, mend, everywhere }: Rule): SyntaxHint | undefined {
   const match = matchOf(pattern, lines[line - 1]);
   if (!match) return undefined;
-  const slip = { kind, line, found: match.groups?.['found'] ?? match.groups?.['other'] ?? '' };
-  if (!mend) return slip;
+  const hint = { kind, line, found: match.groups?.['found'] ?? match.groups?.['other'] ?? '' };
+  if (!mend) return hint;
   const isMeant = (text: string, at: number): boolean => at !== line - 1 && !(everywhere && matchOf(pattern, text));
-  return { ...slip, mended: () => lines.flatMap((text, at) => (isMeant(text, at) ? [text] : (mend(text) ?? []))).join('\n') };
+  return { ...hint, mended: () => lines.flatMap((text, at) => (isMeant(text, at) ? [text] : (mend(text) ?? []))).join('\n') };
 }
 
 /** Matches parse errors. Any other error means that the text was parsed. */
@@ -121,8 +121,8 @@ export function findSyntaxHint(lines: readonly string[], line: number, said: str
   for (const rule of rules) {
     if ((!isUnreadable && !rule.readable) || (rule.said && !rule.said.test(said))) continue;
     for (const place of isUnreadable || rule.readable === 'near' ? [line, line - 1, line + 1] : [line]) {
-      const slip = hintInLine(lines, place, rule);
-      if (slip) return slip;
+      const hint = hintInLine(lines, place, rule);
+      if (hint) return hint;
     }
   }
   return WRONG_COLUMN.test(said) ? overIndentedLine(lines, line) : undefined;

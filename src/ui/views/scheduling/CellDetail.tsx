@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Attempt, Collision, FilterRow } from '../../../sim/scheduler/framework/attempt.ts';
+import type { Attempt, FilterConflict, FilterRow } from '../../../sim/scheduler/framework/attempt.ts';
 import { excerpts, ownTolerations } from '../../../view/scheduling/excerpt.ts';
 import type { ExcerptLine } from '../../../view/scheduling/excerpt.ts';
 import { fixesFor } from '../../../view/scheduling/fixes.ts';
@@ -62,7 +62,7 @@ export function CellDetail({ found, messageId, station }: CellDetailProps): Reac
   );
 }
 
-const NONE: readonly Collision[] = [];
+const NONE: readonly FilterConflict[] = [];
 
 function FilterDetail({
   found,
@@ -119,7 +119,7 @@ function Fields({
   messageId,
   node,
   collisions,
-}: DetailProps & { readonly node: string; readonly collisions: readonly Collision[] }): React.JSX.Element {
+}: DetailProps & { readonly node: string; readonly collisions: readonly FilterConflict[] }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const object = useNodeObject(messageId, node);
   const { pod, given } = useMemo(() => ownTolerations(found.pod), [found.pod]);

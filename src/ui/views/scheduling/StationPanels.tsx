@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { PluginVerdict } from '../../../sim/scheduler/framework/attempt.ts';
+import type { PluginResult } from '../../../sim/scheduler/framework/attempt.ts';
 import { SIZES, rounded } from '../../../view/scheduling/fixes.ts';
 import { yamlText } from '../../../view/yaml-text.ts';
 import type { AttemptNode, FoundAttempt } from '../../../protocol/index.ts';
@@ -42,7 +42,7 @@ export function RecordPanel({
   upTo,
   asks,
 }: {
-  readonly rows: readonly PluginVerdict[];
+  readonly rows: readonly PluginResult[];
   readonly upTo: number;
   readonly asks: 'checks' | 'rates';
 }): React.JSX.Element {

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import en from '../../../i18n/en/scheduling.ts';
-import type { Collision } from '../../../sim/scheduler/framework/attempt.ts';
+import type { FilterConflict } from '../../../sim/scheduler/framework/attempt.ts';
 import type { Backoff } from '../../../sim/scheduler/queue.ts';
 import { quantity } from '../../../view/scheduling/fixes.ts';
 import type { Fix } from '../../../view/scheduling/fixes.ts';
 import type { ScoreFormula } from '../../../view/scheduling/formulas.ts';
 
 const isKey = <T extends object>(table: T, key: PropertyKey): key is keyof T => Object.hasOwn(table, key);
-type Params = Collision['params'];
+type Params = FilterConflict['params'];
 
 /** Formats a collision's parameters for use in a sentence. */
 function spoken(params: Params): Record<string, string | number> {
@@ -38,9 +38,9 @@ export function lastPart(key: string): string {
 
 export interface Words {
   /** Describes a collision in a sentence; empty if its code has no translation. */
-  collision(collision: Collision): string;
+  collision(collision: FilterConflict): string;
   /** Describes a collision in a word or two, for a cell. */
-  short(collision: Collision | undefined): string;
+  short(collision: FilterConflict | undefined): string;
   /** The question that a plugin answers in Filter. */
   checks(plugin: string): string;
   /** The question that it answers in Score. */

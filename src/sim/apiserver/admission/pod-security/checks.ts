@@ -8,7 +8,7 @@ export interface Violation {
 }
 export type CheckPod = (metadata: ObjectMeta, spec: PodSpec) => Violation | undefined;
 
-interface Versioned {
+interface VersionedCheck {
   /** The first minor version that uses this variant of the check. */
   readonly from: number;
   readonly run: CheckPod;
@@ -19,7 +19,7 @@ interface Versioned {
 export interface Check {
   readonly id: string;
   readonly level: 'baseline' | 'restricted';
-  readonly versions: readonly Versioned[];
+  readonly versions: readonly VersionedCheck[];
 }
 
 type Security = NonNullable<Container['securityContext']>;
@@ -28,7 +28,7 @@ function containersOf({ initContainers = [], containers, ephemeralContainers = [
   return [...initContainers, ...containers, ...ephemeralContainers];
 }
 
-function quoted(items: readonly string[]): string {
+function quoteList(items: readonly string[]): string {
   return items.map((item) => `"${item}"`).join(', ');
 }
 
@@ -36,17 +36,17 @@ function plural(word: string, count: number): string {
   return count === 1 ? word : `${word}s`;
 }
 
-function sorted(items: Iterable<string>): readonly string[] {
+function sortedUnique(items: Iterable<string>): readonly string[] {
   return [...new Set(items)].sort();
 }
 
-function named(containers: readonly string[]): string {
-  return `${plural('container', containers.length)} ${quoted(containers)}`;
+function describeContainers(containers: readonly string[]): string {
+  return `${plural('container', containers.length)} ${quoteList(containers)}`;
 }
 
 /** `pod and container "a"`. */
 function setters(pod: boolean, containers: readonly string[]): readonly string[] {
-  return [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [named(containers)] : [])];
+  return [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [describeContainers(containers)] : [])];
 }
 
 function badContainers(spec: PodSpec, isBad: (security: Security | undefined, container: Container) => boolean): readonly string[] {
@@ -60,7 +60,7 @@ function onLinux(check: CheckPod): CheckPod {
 }
 
 /** Skips a check for pods in a user namespace, where root has no privileges on the host. */
-function unlessOwnUsers(check: CheckPod): CheckPod {
+function skipInUserNamespace(check: CheckPod): CheckPod {
   return (metadata, spec) => (spec.hostUsers === false ? undefined : check(metadata, spec));
 }
 
@@ -68,7 +68,10 @@ const allowPrivilegeEscalation: CheckPod = (_, spec) => {
   const bad = badContainers(spec, (security) => security?.allowPrivilegeEscalation !== false);
   return bad.length === 0
     ? undefined
-    : { reason: 'allowPrivilegeEscalation != false', detail: `${named(bad)} must set securityContext.allowPrivilegeEscalation=false` };
+    : {
+        reason: 'allowPrivilegeEscalation != false',
+        detail: `${describeContainers(bad)} must set securityContext.allowPrivilegeEscalation=false`,
+      };
 };
 
 const APPARMOR_ANNOTATION = 'container.apparmor.security.beta.kubernetes.io/';
@@ -88,12 +91,12 @@ const appArmorProfile: CheckPod = ({ annotations = {} }, spec) => {
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
     .sort();
   const who = [...setters(isBad(ofPod), bad), ...(forbidden.length > 0 ? [plural('annotation', forbidden.length)] : [])];
-  const all = [...sorted(values), ...forbidden];
+  const all = [...sortedUnique(values), ...forbidden];
   return who.length === 0
     ? undefined
     : {
         reason: plural('forbidden AppArmor profile', all.length),
-        detail: `${who.join(' and ')} must not set AppArmor profile type to ${quoted(all)}`,
+        detail: `${who.join(' and ')} must not set AppArmor profile type to ${quoteList(all)}`,
       };
 };
 
@@ -122,7 +125,7 @@ const capabilitiesRestricted: CheckPod = (_, spec) => {
   const missing = badContainers(spec, (security) => !security?.capabilities?.drop?.includes('ALL'));
   const added = addedBeyond(spec, ['NET_BIND_SERVICE']);
   const details = [
-    ...(missing.length > 0 ? [`${named(missing)} must set securityContext.capabilities.drop=["ALL"]`] : []),
+    ...(missing.length > 0 ? [`${describeContainers(missing)} must set securityContext.capabilities.drop=["ALL"]`] : []),
     ...(added === undefined ? [] : [added]),
   ];
   return details.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: details.join('; ') };
@@ -132,8 +135,10 @@ function addedBeyond(spec: PodSpec, allowed: readonly string[]): string | undefi
   const added = (security: Security | undefined): readonly string[] =>
     (security?.capabilities?.add ?? []).filter((name) => !allowed.includes(name));
   const bad = badContainers(spec, (security) => added(security).length > 0);
-  const names = sorted(containersOf(spec).flatMap(({ securityContext }) => added(securityContext)));
-  return bad.length === 0 ? undefined : `${named(bad)} must not include ${quoted(names)} in securityContext.capabilities.add`;
+  const names = sortedUnique(containersOf(spec).flatMap(({ securityContext }) => added(securityContext)));
+  return bad.length === 0
+    ? undefined
+    : `${describeContainers(bad)} must not include ${quoteList(names)} in securityContext.capabilities.add`;
 }
 
 const hostNamespaces: CheckPod = (_, { hostNetwork, hostPID, hostIPC }) => {
@@ -143,18 +148,18 @@ const hostNamespaces: CheckPod = (_, { hostNetwork, hostPID, hostIPC }) => {
 
 const hostPathVolumes: CheckPod = (_, { volumes = [] }) => {
   const bad = volumes.filter(({ hostPath }) => hostPath).map(({ name }) => name);
-  return bad.length === 0 ? undefined : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoted(bad)}` };
+  return bad.length === 0 ? undefined : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoteList(bad)}` };
 };
 
 const hostPorts: CheckPod = (_, spec) => {
   const portsOf = ({ ports = [] }: Container): readonly string[] => ports.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : []));
   const bad = badContainers(spec, (_security, container) => portsOf(container).length > 0);
-  const ports = sorted(containersOf(spec).flatMap(portsOf));
+  const ports = sortedUnique(containersOf(spec).flatMap(portsOf));
   return bad.length === 0
     ? undefined
     : {
         reason: 'hostPort',
-        detail: `${named(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('hostPort', ports.length)} ${ports.join(', ')}`,
+        detail: `${describeContainers(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('hostPort', ports.length)} ${ports.join(', ')}`,
       };
 };
 
@@ -163,29 +168,31 @@ const hostProbes: CheckPod = (_, spec) => {
     [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
       .flatMap((handler) => [handler?.httpGet?.host, handler?.tcpSocket?.host])
       .filter((host) => host !== undefined && host !== '') as readonly string[];
-  const bad = sorted(badContainers(spec, (_security, container) => hostsOf(container).length > 0));
-  const hosts = sorted(containersOf(spec).flatMap(hostsOf));
+  const bad = sortedUnique(badContainers(spec, (_security, container) => hostsOf(container).length > 0));
+  const hosts = sortedUnique(containersOf(spec).flatMap(hostsOf));
   return bad.length === 0
     ? undefined
     : {
         reason: 'probe or lifecycle host',
-        detail: `${named(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('probe or lifecycle host', hosts.length)} ${quoted(hosts)}`,
+        detail: `${describeContainers(bad)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('probe or lifecycle host', hosts.length)} ${quoteList(hosts)}`,
       };
 };
 
 const privileged: CheckPod = (_, spec) => {
   const bad = badContainers(spec, (security) => security?.privileged === true);
-  return bad.length === 0 ? undefined : { reason: 'privileged', detail: `${named(bad)} must not set securityContext.privileged=true` };
+  return bad.length === 0
+    ? undefined
+    : { reason: 'privileged', detail: `${describeContainers(bad)} must not set securityContext.privileged=true` };
 };
 
 const procMount: CheckPod = (_, spec) => {
   const typeOf = ({ securityContext }: Container): readonly string[] =>
     securityContext?.procMount && securityContext.procMount !== 'Default' ? [securityContext.procMount] : [];
   const bad = badContainers(spec, (_security, container) => typeOf(container).length > 0);
-  const types = sorted(containersOf(spec).flatMap(typeOf));
+  const types = sortedUnique(containersOf(spec).flatMap(typeOf));
   return bad.length === 0
     ? undefined
-    : { reason: 'procMount', detail: `${named(bad)} must not set securityContext.procMount to ${quoted(types)}` };
+    : { reason: 'procMount', detail: `${describeContainers(bad)} must not set securityContext.procMount to ${quoteList(types)}` };
 };
 
 const PLAIN_VOLUMES: readonly (keyof Volume)[] = [
@@ -225,13 +232,13 @@ const OTHER_VOLUMES: readonly (keyof Volume)[] = [
 
 const restrictedVolumes: CheckPod = (_, { volumes = [] }) => {
   const bad = volumes.filter((volume) => !PLAIN_VOLUMES.some((type) => volume[type]));
-  const types = sorted(bad.map((volume) => OTHER_VOLUMES.find((type) => volume[type]) ?? 'unknown'));
+  const types = sortedUnique(bad.map((volume) => OTHER_VOLUMES.find((type) => volume[type]) ?? 'unknown'));
   const names = bad.map(({ name }) => name);
   return bad.length === 0
     ? undefined
     : {
         reason: 'restricted volume types',
-        detail: `${plural('volume', bad.length)} ${quoted(names)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('restricted volume type', types.length)} ${quoted(types)}`,
+        detail: `${plural('volume', bad.length)} ${quoteList(names)} ${bad.length === 1 ? 'uses' : 'use'} ${plural('restricted volume type', types.length)} ${quoteList(types)}`,
       };
 };
 
@@ -246,7 +253,7 @@ const runAsNonRoot: CheckPod = (_, spec) => {
   const silent = ofPod === true ? [] : badContainers(spec, (security) => security?.runAsNonRoot === undefined);
   return silent.length === 0
     ? undefined
-    : { reason: 'runAsNonRoot != true', detail: `pod or ${named(silent)} must set securityContext.runAsNonRoot=true` };
+    : { reason: 'runAsNonRoot != true', detail: `pod or ${describeContainers(silent)} must set securityContext.runAsNonRoot=true` };
 };
 
 const runAsUser: CheckPod = (_, spec) => {
@@ -266,9 +273,9 @@ function seLinuxOptions(allowed: readonly string[]): CheckPod {
       isBad(spec.securityContext?.seLinuxOptions),
       badContainers(spec, (security) => isBad(security?.seLinuxOptions)),
     );
-    const types = sorted(all.flatMap((options) => (options?.type && !allowed.includes(options.type) ? [options.type] : [])));
+    const types = sortedUnique(all.flatMap((options) => (options?.type && !allowed.includes(options.type) ? [options.type] : [])));
     const data = [
-      ...(types.length > 0 ? [`${plural('type', types.length)} ${quoted(types)}`] : []),
+      ...(types.length > 0 ? [`${plural('type', types.length)} ${quoteList(types)}`] : []),
       ...(all.some((options) => options?.user) ? ['user may not be set'] : []),
       ...(all.some((options) => options?.role) ? ['role may not be set'] : []),
     ];
@@ -286,7 +293,7 @@ const seccompAnnotations: CheckPod = ({ annotations = {} }, spec) => {
   const names = [SECCOMP_POD, ...containersOf(spec).map(({ name }) => SECCOMP_CONTAINER + name)];
   const isBad = (value: string | undefined): boolean =>
     value !== undefined && value !== 'runtime/default' && value !== 'docker/default' && !value.startsWith('localhost/');
-  const bad = sorted(names.filter((name) => isBad(annotations[name])).map((name) => `${name}=${JSON.stringify(annotations[name])}`));
+  const bad = sortedUnique(names.filter((name) => isBad(annotations[name])).map((name) => `${name}=${JSON.stringify(annotations[name])}`));
   return bad.length === 0
     ? undefined
     : { reason: 'seccompProfile', detail: `forbidden ${plural('annotation', bad.length)} ${bad.join(', ')}` };
@@ -303,10 +310,10 @@ const seccompBaseline: CheckPod = (_, spec) => {
     badContainers(spec, (security) => isBadSeccomp(security?.seccompProfile)),
   );
   const profiles = [ofPod, ...containersOf(spec).map(({ securityContext }) => securityContext?.seccompProfile)];
-  const values = sorted(profiles.flatMap((profile) => (profile && isBadSeccomp(profile) ? [profile.type] : [])));
+  const values = sortedUnique(profiles.flatMap((profile) => (profile && isBadSeccomp(profile) ? [profile.type] : [])));
   return who.length === 0
     ? undefined
-    : { reason: 'seccompProfile', detail: `${who.join(' and ')} must not set securityContext.seccompProfile.type to ${quoted(values)}` };
+    : { reason: 'seccompProfile', detail: `${who.join(' and ')} must not set securityContext.seccompProfile.type to ${quoteList(values)}` };
 };
 
 const seccompRestricted: CheckPod = (metadata, spec) => {
@@ -317,7 +324,7 @@ const seccompRestricted: CheckPod = (metadata, spec) => {
     ? undefined
     : {
         reason: 'seccompProfile',
-        detail: `pod or ${named(silent)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+        detail: `pod or ${describeContainers(silent)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
       };
 };
 
@@ -357,11 +364,11 @@ const windowsHostProcess: CheckPod = (_, spec) => {
 
 const SELINUX_TYPES: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t'];
 
-function baseline(id: string, ...versions: readonly Versioned[]): Check {
+function baseline(id: string, ...versions: readonly VersionedCheck[]): Check {
   return { id, level: 'baseline', versions };
 }
 
-function restricted(id: string, ...versions: readonly Versioned[]): Check {
+function restricted(id: string, ...versions: readonly VersionedCheck[]): Check {
   return { id, level: 'restricted', versions };
 }
 
@@ -374,7 +381,7 @@ export const CHECKS: readonly Check[] = [
   baseline('hostPorts', { from: 0, run: hostPorts }),
   baseline('hostProbesAndHostLifecycle', { from: 34, run: hostProbes }),
   baseline('privileged', { from: 0, run: privileged }),
-  baseline('procMount', { from: 0, run: procMount }, { from: 35, run: unlessOwnUsers(procMount) }),
+  baseline('procMount', { from: 0, run: procMount }, { from: 35, run: skipInUserNamespace(procMount) }),
   baseline(
     'seLinuxOptions',
     { from: 0, run: seLinuxOptions(SELINUX_TYPES) },
@@ -397,8 +404,8 @@ export const CHECKS: readonly Check[] = [
   ),
   restricted('procMount_restricted', { from: 35, run: procMount, overrides: ['procMount'] }),
   restricted('restrictedVolumes', { from: 0, run: restrictedVolumes, overrides: ['hostPathVolumes'] }),
-  restricted('runAsNonRoot', { from: 0, run: runAsNonRoot }, { from: 35, run: unlessOwnUsers(runAsNonRoot) }),
-  restricted('runAsUser', { from: 23, run: runAsUser }, { from: 35, run: unlessOwnUsers(runAsUser) }),
+  restricted('runAsNonRoot', { from: 0, run: runAsNonRoot }, { from: 35, run: skipInUserNamespace(runAsNonRoot) }),
+  restricted('runAsUser', { from: 23, run: runAsUser }, { from: 35, run: skipInUserNamespace(runAsUser) }),
   restricted(
     'seccompProfile_restricted',
     { from: 19, run: seccompRestricted, overrides: ['seccompProfile_baseline'] },

@@ -12,8 +12,8 @@ import { jsonEqual } from '../../../api/json-equal.ts';
 import type { ApiObject, FieldError } from '../../../api/meta.ts';
 import { controllerOf } from '../../../api/meta.ts';
 import { resourceOf, warn } from '../../call.ts';
-import { Refusal, invalid } from '../../../api/status.ts';
-import { forbid, lookUp, lookUpAll } from '../plugin.ts';
+import { StatusError, invalid } from '../../../api/status.ts';
+import { forbid, getCached, listCached } from '../plugin.ts';
 import type { AdmissionPlugin, Attributes } from '../plugin.ts';
 import { CHECKS } from './checks.ts';
 import type { CheckPod, Violation } from './checks.ts';
@@ -85,7 +85,7 @@ function violationText(violations: readonly Violation[]): string {
 // ---- pods and workloads ----
 
 function labelsOfNamespace(attributes: Attributes): Readonly<Record<string, string>> | undefined {
-  return lookUp(attributes, 'namespaces', '', attributes.call.request.namespace)?.metadata.labels;
+  return getCached(attributes, 'namespaces', '', attributes.call.request.namespace)?.metadata.labels;
 }
 
 function validatePod(pod: Pod, attributes: Attributes): void {
@@ -100,9 +100,9 @@ function validatePod(pod: Pod, attributes: Attributes): void {
 
 /** An update to an existing pod is only re-evaluated if it changes an image or the list of containers. */
 function isSignificant(spec: PodSpec, old: PodSpec | undefined): boolean {
-  const changed = (now: PodSpec['containers'] = [], before: PodSpec['containers'] = []): boolean =>
+  const imagesChanged = (now: PodSpec['containers'] = [], before: PodSpec['containers'] = []): boolean =>
     now.length !== before.length || now.some(({ image }, i) => image !== before[i]?.image);
-  if (changed(spec.containers, old?.containers) || changed(spec.initContainers, old?.initContainers)) return true;
+  if (imagesChanged(spec.containers, old?.containers) || imagesChanged(spec.initContainers, old?.initContainers)) return true;
   return (spec.ephemeralContainers ?? []).some(
     ({ name, image }) => !old?.ephemeralContainers?.some((other) => other.name === name && other.image === image),
   );
@@ -136,7 +136,7 @@ function warnOf({ call }: Attributes, at: LevelVersion, metadata: ObjectMeta, sp
 function validateNamespace(namespace: Namespace, attributes: Attributes): void {
   const { policy, errors } = policyOf(namespace.metadata.labels);
   const before = attributes.old && policyOf(attributes.old.metadata.labels);
-  if (errors.length > 0 && !(before && jsonEqual(errors, before.errors))) refuse(namespace, errors);
+  if (errors.length > 0 && !(before && jsonEqual(errors, before.errors))) rejectNamespace(namespace, errors);
   if (!before) return;
   const { enforce } = policy;
   const was = before.policy.enforce;
@@ -144,13 +144,13 @@ function validateNamespace(namespace: Namespace, attributes: Attributes): void {
   warn(attributes.call, warningsOfExisting(attributes, namespace.metadata.name ?? '', enforce));
 }
 
-function refuse({ metadata }: Namespace, errors: readonly FieldError[]): never {
-  throw new Refusal(invalid('', 'Namespace', metadata.name ?? '', errors));
+function rejectNamespace({ metadata }: Namespace, errors: readonly FieldError[]): never {
+  throw new StatusError(invalid('', 'Namespace', metadata.name ?? '', errors));
 }
 
 /** Warns about existing pods that violate the namespace's new level, once per kind of violation. */
 function warningsOfExisting(attributes: Attributes, namespace: string, enforce: LevelVersion): readonly string[] {
-  const pods = prioritized(lookUpAll(attributes, 'pods', namespace) as readonly Pod[]);
+  const pods = prioritizePods(listCached(attributes, 'pods', namespace) as readonly Pod[]);
   const found = new Map<string, { name: string; count: number }>();
   for (const { metadata, spec } of pods.slice(0, MAX_PODS_TO_CHECK)) {
     const reasons = spec
@@ -168,8 +168,9 @@ function warningsOfExisting(attributes: Attributes, namespace: string, enforce: 
       ? [`new PodSecurity enforce level only checked against the first ${MAX_PODS_TO_CHECK} of ${pods.length} existing pods`]
       : [];
   if (found.size === 0) return checked;
-  const others = (count: number): string => (count === 1 ? '' : count === 2 ? ' (and 1 other pod)' : ` (and ${count - 1} other pods)`);
-  const lines = [...found].map(([reasons, { name, count }]) => `${name}${others(count)}: ${reasons}`).sort();
+  const otherPodsSuffix = (count: number): string =>
+    count === 1 ? '' : count === 2 ? ' (and 1 other pod)' : ` (and ${count - 1} other pods)`;
+  const lines = [...found].map(([reasons, { name, count }]) => `${name}${otherPodsSuffix(count)}: ${reasons}`).sort();
   return [
     ...checked,
     `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${levelText(enforce)}"`,
@@ -178,7 +179,7 @@ function warningsOfExisting(attributes: Attributes, namespace: string, enforce: 
 }
 
 /** Moves one pod of each controller to the front. */
-function prioritized(pods: readonly Pod[]): readonly Pod[] {
+function prioritizePods(pods: readonly Pod[]): readonly Pod[] {
   const seen = new Set<string>();
   const first: Pod[] = [];
   const rest: Pod[] = [];

@@ -33,14 +33,14 @@ export function policyOf(labels: Labels): { readonly policy: Policy; readonly er
     const text = labels[PREFIX + mode];
     if (text === undefined) return undefined;
     const known = LEVELS.find((name) => name === text);
-    if (!known) errors.push(unreadable(PREFIX + mode, text, `must be one of ${LEVELS.join(', ')}`));
+    if (!known) errors.push(invalidLabel(PREFIX + mode, text, `must be one of ${LEVELS.join(', ')}`));
     return known ?? fallback;
   };
   const version = (mode: string): LevelVersion['version'] => {
     const text = labels[`${PREFIX}${mode}-version`] ?? 'latest';
     if (text === 'latest') return text;
     const minor = /^v1\.([0-9]|[1-9][0-9]*)$/.exec(text)?.[1];
-    if (minor === undefined) errors.push(unreadable(`${PREFIX}${mode}-version`, text, 'must be "latest" or "v1.x"'));
+    if (minor === undefined) errors.push(invalidLabel(`${PREFIX}${mode}-version`, text, 'must be "latest" or "v1.x"'));
     return minor === undefined ? 'latest' : Number(minor);
   };
   const enforce: LevelVersion = { level: level('enforce', 'restricted') ?? 'privileged', version: version('enforce') };
@@ -55,7 +55,7 @@ export function policyOf(labels: Labels): { readonly policy: Policy; readonly er
   return { policy: { enforce, audit, warn }, errors };
 }
 
-function unreadable(label: string, value: string, why: string): FieldError {
+function invalidLabel(label: string, value: string, why: string): FieldError {
   return { type: 'FieldValueInvalid', path: `metadata.labels[${label}]`, message: `Invalid value: ${JSON.stringify(value)}: ${why}` };
 }
 

@@ -5,7 +5,7 @@ import type { CelCompilation, CelOutcome } from '../../../api/cel/expression.ts'
 import type { Validation, ValidatingAdmissionPolicySpec } from '../../../api/generated/types.ts';
 
 /** A failed validation. */
-interface Finding {
+interface ValidationFailure {
   readonly message: string;
   readonly reason: string;
 }
@@ -15,14 +15,14 @@ interface AuditNote {
   readonly value: string;
 }
 
-interface Verdict {
-  readonly findings: readonly Finding[];
+interface PolicyEvaluation {
+  readonly findings: readonly ValidationFailure[];
   /** Errors in audit annotations. They deny the request regardless of the binding's actions. */
   readonly errors: readonly string[];
   readonly notes: readonly AuditNote[];
 }
 
-const NOTHING: Verdict = { findings: [], errors: [], notes: [] };
+const EMPTY_EVALUATION: PolicyEvaluation = { findings: [], errors: [], notes: [] };
 const MAX_MESSAGE_BYTES = 5 * 1024;
 
 export type Activation = Readonly<Record<string, unknown>>;
@@ -49,21 +49,21 @@ export function meetsConditions(
 }
 
 /** Evaluates a policy. Evaluation errors count as violations unless failurePolicy is Ignore. */
-export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): Verdict {
+export function evaluate(spec: ValidatingAdmissionPolicySpec, input: AdmissionInput): PolicyEvaluation {
   const compiled = compilePolicy(spec);
   const activation = activationOf(compiled.variables, input);
   const ignores = spec.failurePolicy === 'Ignore';
-  const failed = (message: string): readonly Finding[] => (ignores ? [] : [{ message, reason: '' }]);
+  const failuresFor = (message: string): readonly ValidationFailure[] => (ignores ? [] : [{ message, reason: '' }]);
   const answer = meetsConditions(spec, compiled, activation);
-  if (answer === false) return NOTHING;
-  if (answer !== true) return { ...NOTHING, findings: failed(answer) };
+  if (answer === false) return EMPTY_EVALUATION;
+  if (answer !== true) return { ...EMPTY_EVALUATION, findings: failuresFor(answer) };
   const findings = (spec.validations ?? []).flatMap((validation, index) => {
     const { expression, message } = compiled.validations[index] as (typeof compiled.validations)[number];
     const outcome = run(expression, validation.expression, activation);
-    if (!outcome.ok) return failed(outcome.message);
+    if (!outcome.ok) return failuresFor(outcome.message);
     return outcome.value === true ? [] : [{ message: messageOf(validation, message, activation), reason: validation.reason ?? 'Invalid' }];
   });
-  return { findings, ...audited(spec, compiled.auditAnnotations, activation) };
+  return { findings, ...evaluateAuditAnnotations(spec, compiled.auditAnnotations, activation) };
 }
 
 /** The messageExpression's text if it has a usable one, else the message, else the expression. */
@@ -74,11 +74,11 @@ function messageOf({ expression, message = '' }: Validation, compiled: CelCompil
   return message.trim() || `failed expression: ${expression.trim()}`;
 }
 
-function audited(
+function evaluateAuditAnnotations(
   { auditAnnotations = [], failurePolicy }: ValidatingAdmissionPolicySpec,
   compiled: readonly CelCompilation[],
   activation: Activation,
-): Pick<Verdict, 'errors' | 'notes'> {
+): Pick<PolicyEvaluation, 'errors' | 'notes'> {
   const errors: string[] = [];
   const notes: AuditNote[] = [];
   auditAnnotations.forEach(({ key, valueExpression }, i) => {

@@ -1,15 +1,15 @@
 import type { ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding } from '../../../api/generated/types.ts';
 import { record, resourceOf, warn } from '../../call.ts';
 import type { StageOutcome } from '../../explanations.ts';
-import { Refusal, forbidden } from '../../../api/status.ts';
+import { StatusError, forbidden } from '../../../api/status.ts';
 import type { AdmissionPlugin } from '../plugin.ts';
 import { evaluate } from './evaluation.ts';
 import { inputOf } from './input.ts';
-import { forEachInvocation, mayConcern } from './invocations.ts';
+import { forEachInvocation, mayApply } from './invocations.ts';
 import type { Invocation } from './invocations.ts';
 import { VALIDATING } from './lookup.ts';
 import { subjectOf } from './matching.ts';
-import type { Subject } from './matching.ts';
+import type { AdmissionSubject } from './matching.ts';
 
 const CODES: Readonly<Record<string, number | undefined>> = { Forbidden: 403, RequestEntityTooLarge: 413 };
 
@@ -22,7 +22,7 @@ interface Denial {
 }
 
 /** The results of all policies for one request. */
-interface Hearing {
+interface PolicyResults {
   readonly denials: Denial[];
   readonly outcomes: StageOutcome[];
 }
@@ -35,24 +35,24 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   resources: ['*'],
   operations: ['CREATE', 'UPDATE', 'DELETE'],
   validate(object, attributes) {
-    if (!mayConcern(attributes, VALIDATING.policies)) return;
+    if (!mayApply(attributes, VALIDATING.policies)) return;
     const subject = subjectOf(object, attributes);
-    const hearing: Hearing = { denials: [], outcomes: [] };
+    const hearing: PolicyResults = { denials: [], outcomes: [] };
     forEachInvocation<Policy, ValidatingAdmissionPolicyBinding>(VALIDATING, subject, {
-      invoke: (invocation) => judge(invocation, subject, hearing),
-      misconfigured: (policy, binding, message) =>
+      invoke: (invocation) => applyBinding(invocation, subject, hearing),
+      onConfigError: (policy, binding, message) =>
         hearing.denials.push({ policy: policy.metadata.name ?? '', binding: binding?.metadata.name, message, reason: '' }),
     });
     const [first] = hearing.denials;
-    if (first) refuse(first, subject);
+    if (first) denyRequest(first, subject);
     for (const outcome of hearing.outcomes) record(attributes.call, outcome);
   },
 };
 
-function judge(
+function applyBinding(
   { policy, binding, resource, params }: Invocation<Policy, ValidatingAdmissionPolicyBinding>,
-  subject: Subject,
-  { denials, outcomes }: Hearing,
+  subject: AdmissionSubject,
+  { denials, outcomes }: PolicyResults,
 ): void {
   const { call } = subject.attributes;
   const policyName = policy.metadata.name ?? '';
@@ -60,26 +60,26 @@ function judge(
   const { findings, errors, notes } = evaluate(policy.spec, inputOf(subject, resource, params));
   const who = { policy: policyName, binding: bindingName };
   const actions = binding.spec.validationActions;
-  const say = (code: string, params: StageOutcome['params']): void => {
+  const recordOutcome = (code: string, params: StageOutcome['params']): void => {
     outcomes.push({ stage: 'validatingAdmission', outcome: 'passed', code, params: { ...who, ...params } });
   };
   for (const { message, reason } of findings) {
     if (actions.includes('Deny')) denials.push({ ...who, message, reason });
-    if (actions.includes('Audit')) say('policyAudits', { message });
+    if (actions.includes('Audit')) recordOutcome('policyAudits', { message });
     if (!actions.includes('Warn')) continue;
     warn(call, [`Validation failed for ValidatingAdmissionPolicy '${policyName}' with binding '${bindingName}': ${message}`]);
-    say('policyWarns', { message });
+    recordOutcome('policyWarns', { message });
   }
-  for (const { key, value } of notes) say('policyNotes', { key: `${policyName}/${key}`, value });
+  for (const { key, value } of notes) recordOutcome('policyNotes', { key: `${policyName}/${key}`, value });
   for (const message of errors) denials.push({ ...who, message, reason: '' });
-  if (findings.length + errors.length === 0) say('policyAllows', {});
+  if (findings.length + errors.length === 0) recordOutcome('policyAllows', {});
 }
 
-function refuse({ policy, binding, message, reason }: Denial, { attributes, object, name }: Subject): never {
+function denyRequest({ policy, binding, message, reason }: Denial, { attributes, object, name }: AdmissionSubject): never {
   const { group, resource } = resourceOf(attributes.call);
   const text = `ValidatingAdmissionPolicy '${policy}'${binding === undefined ? '' : ` with binding '${binding}'`} denied request: ${message}`;
   const status = forbidden({ group, resource }, name || object?.metadata.generateName || 'Unknown', text);
-  throw new Refusal({
+  throw new StatusError({
     ...status,
     reason: reason || 'Invalid',
     code: CODES[reason] ?? 422,

@@ -5,11 +5,11 @@ import { resourceOf } from '../../call.ts';
 import type { Resource } from '../../scheme.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Attributes } from '../plugin.ts';
-import { lookUpAll } from '../plugin.ts';
+import { listCached } from '../plugin.ts';
 import { REGISTRATION } from './lookup.ts';
 import { matchedResource } from './matching.ts';
-import type { Subject } from './matching.ts';
-import { Misconfigured, paramResource, paramsFor } from './params.ts';
+import type { AdmissionSubject } from './matching.ts';
+import { PolicyConfigError, paramResource, paramsFor } from './params.ts';
 
 /** The fields common to validating and mutating policies. */
 export type Policy = ApiObject & {
@@ -28,27 +28,27 @@ export interface Invocation<P, B> {
 }
 
 /** `misconfigured` reports why a policy with failurePolicy Fail cannot run. Without a binding, the error is in the policy itself. */
-export interface Listener<P, B> {
+export interface InvocationHandler<P, B> {
   invoke(invocation: Invocation<P, B>): void;
-  misconfigured(policy: P, binding: B | undefined, message: string): void;
+  onConfigError(policy: P, binding: B | undefined, message: string): void;
 }
 
 /**
  * Whether any policy of this kind could apply to the request. Admission configuration is exempt, so that a bad policy can always be fixed.
  */
-export function mayConcern({ server, call }: Attributes, policies: string): boolean {
+export function mayApply({ server, call }: Attributes, policies: string): boolean {
   return (cacheNamed(server, policies)?.size ?? 0) > 0 && resourceOf(call).group !== REGISTRATION;
 }
 
 /** Visits each invocation that applies to a request, in policy order. */
 export function forEachInvocation<P extends Policy, B extends Binding>(
   names: { readonly policies: string; readonly bindings: string },
-  subject: Subject,
-  listener: Listener<P, B>,
+  subject: AdmissionSubject,
+  listener: InvocationHandler<P, B>,
 ): void {
-  const bindings = lookUpAll(subject.attributes, names.bindings, '') as readonly B[];
-  for (const policy of lookUpAll(subject.attributes, names.policies, '') as readonly P[]) {
-    ofPolicy(
+  const bindings = listCached(subject.attributes, names.bindings, '') as readonly B[];
+  for (const policy of listCached(subject.attributes, names.policies, '') as readonly P[]) {
+    invokePolicy(
       policy,
       bindings.filter(({ spec }) => spec.policyName === policy.metadata.name),
       subject,
@@ -57,32 +57,32 @@ export function forEachInvocation<P extends Policy, B extends Binding>(
   }
 }
 
-function ofPolicy<P extends Policy, B extends Binding>(
+function invokePolicy<P extends Policy, B extends Binding>(
   policy: P,
   bindings: readonly B[],
-  subject: Subject,
-  listener: Listener<P, B>,
+  subject: AdmissionSubject,
+  listener: InvocationHandler<P, B>,
 ): void {
   const { matchConstraints, paramKind, failurePolicy } = policy.spec;
   const { server } = subject.attributes;
   const resource = matchConstraints && matchedResource(matchConstraints, subject);
   if (!resource) return;
-  const configured = <T>(binding: B | undefined, run: () => T): T | undefined => {
+  const catchConfigError = <T>(binding: B | undefined, run: () => T): T | undefined => {
     try {
       return run();
     } catch (error) {
-      if (!(error instanceof Misconfigured)) throw error;
+      if (!(error instanceof PolicyConfigError)) throw error;
       if (failurePolicy !== 'Ignore')
-        listener.misconfigured(policy, binding, `failed to configure ${binding === undefined ? 'policy' : 'binding'}: ${error.message}`);
+        listener.onConfigError(policy, binding, `failed to configure ${binding === undefined ? 'policy' : 'binding'}: ${error.message}`);
       return undefined;
     }
   };
-  const kind = paramKind && configured(undefined, () => paramResource(server, paramKind));
+  const kind = paramKind && catchConfigError(undefined, () => paramResource(server, paramKind));
   if (paramKind && !kind) return;
   for (const binding of bindings) {
     const { matchResources, paramRef } = binding.spec;
     if (matchResources && !matchedResource(matchResources, subject)) continue;
-    const given = configured(binding, () => paramsFor(server, kind, paramRef, subject.namespace)) ?? [];
+    const given = catchConfigError(binding, () => paramsFor(server, kind, paramRef, subject.namespace)) ?? [];
     for (const params of given) listener.invoke({ policy, binding, resource, params });
   }
 }

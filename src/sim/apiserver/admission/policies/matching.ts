@@ -5,10 +5,10 @@ import { matchesLabelSelector } from '../../../api/selectors.ts';
 import { resourceOf } from '../../call.ts';
 import type { Resource } from '../../scheme.ts';
 import type { Attributes } from '../plugin.ts';
-import { lookUp } from '../plugin.ts';
+import { getCached } from '../plugin.ts';
 
 /** The request as policies see it. */
-export interface Subject {
+export interface AdmissionSubject {
   readonly attributes: Attributes;
   readonly object: ApiObject | undefined;
   readonly old: ApiObject | undefined;
@@ -17,7 +17,7 @@ export interface Subject {
   readonly name: string;
 }
 
-export function subjectOf(object: ApiObject | undefined, attributes: Attributes): Subject {
+export function subjectOf(object: ApiObject | undefined, attributes: Attributes): AdmissionSubject {
   const { call, old } = attributes;
   const { request } = call;
   const name = request.name || object?.metadata.name || '';
@@ -29,7 +29,7 @@ export function isNamespace({ name }: Resource): boolean {
 }
 
 /** The resource that a rule matches: the request's own or, with matchPolicy Equivalent, another version. undefined if none matches. */
-export function matchedResource(match: MatchResources, subject: Subject): Resource | undefined {
+export function matchedResource(match: MatchResources, subject: AdmissionSubject): Resource | undefined {
   const { resourceRules = [], excludeResourceRules = [] } = match;
   if (!matchesNamespace(match, subject) || !matchesObject(match, subject)) return undefined;
   const versions = versionsOf(match, subject);
@@ -40,21 +40,21 @@ export function matchedResource(match: MatchResources, subject: Subject): Resour
 }
 
 /** Cluster-scoped objects always match a namespaceSelector. */
-function matchesNamespace({ namespaceSelector = {} }: MatchResources, subject: Subject): boolean {
+function matchesNamespace({ namespaceSelector = {} }: MatchResources, subject: AdmissionSubject): boolean {
   return subject.namespace === '' || matchesLabelSelector(namespaceSelector, namespaceLabels(subject));
 }
 
-function namespaceLabels({ attributes, object, namespace }: Subject): Readonly<Record<string, string>> | undefined {
+function namespaceLabels({ attributes, object, namespace }: AdmissionSubject): Readonly<Record<string, string>> | undefined {
   if (isNamespace(resourceOf(attributes.call)) && attributes.call.request.subresource === '' && object) return object.metadata.labels;
-  return lookUp(attributes, 'namespaces', '', namespace)?.metadata.labels;
+  return getCached(attributes, 'namespaces', '', namespace)?.metadata.labels;
 }
 
-function matchesObject({ objectSelector = {} }: MatchResources, { object, old }: Subject): boolean {
+function matchesObject({ objectSelector = {} }: MatchResources, { object, old }: AdmissionSubject): boolean {
   return [object, old].some((each) => each !== undefined && matchesLabelSelector(objectSelector, each.metadata.labels));
 }
 
 /** The request's own resource first, then other versions of it. */
-function versionsOf({ matchPolicy }: MatchResources, { attributes }: Subject): readonly Resource[] {
+function versionsOf({ matchPolicy }: MatchResources, { attributes }: AdmissionSubject): readonly Resource[] {
   const own = resourceOf(attributes.call);
   if (matchPolicy !== 'Equivalent') return [own];
   return [own, ...attributes.server.scheme.resources.filter((other) => other !== own && other.prefix === own.prefix)];
@@ -67,7 +67,7 @@ function includes(items: readonly string[] | undefined, wanted: string): boolean
 function matchesRule(
   { operations, apiGroups, apiVersions, resources = [], resourceNames = [], scope = '*' }: NamedRuleWithOperations,
   resource: Resource,
-  subject: Subject,
+  subject: AdmissionSubject,
 ): boolean {
   const { attributes, name, namespace } = subject;
   const { subresource } = attributes.call.request;

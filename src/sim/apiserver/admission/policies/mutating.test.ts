@@ -48,7 +48,7 @@ function worldWith(object: object): TestWorld {
 }
 
 const created = (object: object, sent = pod()): Pod => worldWith(object).must<Pod>(createRequest(PODS, sent, 'default'));
-const refusal = (object: object): unknown => worldWith(object).ask(createRequest(PODS, pod(), 'default')).body;
+const refusal = (object: object): unknown => worldWith(object).call(createRequest(PODS, pod(), 'default')).body;
 
 describe('MutatingAdmissionPolicy', () => {
   it('merges an apply configuration by list keys', () => {
@@ -111,7 +111,7 @@ describe('MutatingAdmissionPolicy', () => {
   it('is validated on creation', () => {
     const world = new TestWorld(allKinds);
     const causes = (object: object): readonly string[] => {
-      const { body } = world.ask(createRequest(gvr('mutatingadmissionpolicies'), object, '')) as unknown as {
+      const { body } = world.call(createRequest(gvr('mutatingadmissionpolicies'), object, '')) as unknown as {
         readonly body: { readonly details?: { readonly causes?: readonly { readonly field: string; readonly message: string }[] } };
       };
       return (body.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`);

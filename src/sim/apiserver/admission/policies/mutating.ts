@@ -1,7 +1,7 @@
 import { firstOf } from '../../../../base/first-of.ts';
 import { activationOf, compileMutatingPolicy, withObject } from '../../../api/cel/admission.ts';
 import type { CelCompilation } from '../../../api/cel/expression.ts';
-import { CelInitialised, jsonOf, misnamed } from '../../../api/cel/initialisers.ts';
+import { CelInitialised, jsonOf, typeNameMismatch } from '../../../api/cel/initialisers.ts';
 import { decodeValue } from '../../../api/decode.ts';
 import type { Json, JsonObject, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation } from '../../../api/generated/types.ts';
 import type { ApiObject } from '../../../api/meta.ts';
@@ -9,25 +9,25 @@ import { PatchError, applyJsonPatch } from '../../../api/patch/patch.ts';
 import { schemaOf } from '../../../api/schema.ts';
 import { resourceOf } from '../../call.ts';
 import { merge, typeOf } from '../../managed-fields/typed.ts';
-import { atomicsIn, misfit } from '../../managed-fields/validate.ts';
+import { atomicsIn, schemaErrorMessage } from '../../managed-fields/validate.ts';
 import type { Resource } from '../../scheme.ts';
-import { Refusal, forbidden, internalError } from '../../../api/status.ts';
+import { StatusError, forbidden, internalError } from '../../../api/status.ts';
 import { asStored, asVersion } from '../../stored-versions.ts';
 import type { AdmissionPlugin } from '../plugin.ts';
 import { meetsConditions, run } from './evaluation.ts';
 import type { Activation } from './evaluation.ts';
 import { inputOf } from './input.ts';
-import { forEachInvocation, mayConcern } from './invocations.ts';
+import { forEachInvocation, mayApply } from './invocations.ts';
 import type { Invocation } from './invocations.ts';
 import { MUTATING } from './lookup.ts';
 import { subjectOf } from './matching.ts';
-import type { Subject } from './matching.ts';
+import type { AdmissionSubject } from './matching.ts';
 
 type Policy = MutatingAdmissionPolicy & { readonly spec: NonNullable<MutatingAdmissionPolicy['spec']> };
 type Binding = MutatingAdmissionPolicyBinding & { readonly spec: NonNullable<MutatingAdmissionPolicyBinding['spec']> };
 
 /** A mutation failed. */
-class Unmade extends Error {}
+class MutationError extends Error {}
 
 /** Policies that change objects with CEL (models admission/plugin/policy/mutating). */
 export const mutatingAdmissionPolicy: AdmissionPlugin = {
@@ -36,7 +36,7 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
   operations: ['CREATE', 'UPDATE'],
   asksAgain: true,
   admit(object, attributes) {
-    if (!mayConcern(attributes, MUTATING.policies)) return object;
+    if (!mayApply(attributes, MUTATING.policies)) return object;
     const subject = subjectOf(object, attributes);
     const invocations: Invocation<Policy, Binding>[] = [];
     const failures: string[] = [];
@@ -47,7 +47,7 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
           : `policy "${metadata.name ?? ''}" denied request: ${message}`,
       );
     };
-    forEachInvocation<Policy, Binding>(MUTATING, subject, { invoke: (invocation) => invocations.push(invocation), misconfigured: fail });
+    forEachInvocation<Policy, Binding>(MUTATING, subject, { invoke: (invocation) => invocations.push(invocation), onConfigError: fail });
     let changed = object;
     for (const invocation of invocations) {
       const { policy, binding } = invocation;
@@ -56,16 +56,16 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
         if (policy.spec.failurePolicy !== 'Ignore') fail(policy, binding, message);
       });
     }
-    if (failures.length > 0) refuse(failures, subject);
+    if (failures.length > 0) denyRequest(failures, subject);
     return changed;
   },
 };
 
 /** Rejects with the first failure as the message and the others in the details. */
-function refuse(failures: readonly string[], { attributes, object, name }: Subject): never {
+function denyRequest(failures: readonly string[], { attributes, object, name }: AdmissionSubject): never {
   const { group, resource } = resourceOf(attributes.call);
   const status = forbidden({ group, resource }, name || object?.metadata.generateName || 'Unknown', '');
-  throw new Refusal({
+  throw new StatusError({
     ...status,
     message: failures[0] ?? '',
     reason: 'Invalid',
@@ -76,7 +76,7 @@ function refuse(failures: readonly string[], { attributes, object, name }: Subje
 /** Applies all mutations of a policy, skipping those that fail. */
 function mutate(
   { policy: { spec }, resource, params }: Invocation<Policy, Binding>,
-  subject: Subject,
+  subject: AdmissionSubject,
   fail: (message: string) => void,
 ): ApiObject {
   const compiled = compileMutatingPolicy(spec);
@@ -91,10 +91,10 @@ function mutate(
   for (const [i, mutation] of (spec.mutations ?? []).entries()) {
     try {
       object = resource.kind.applyDefaults(
-        mutated(mutation, compiled.mutations[i] as CelCompilation, object, resource, withObject(activation, object)),
+        applyMutation(mutation, compiled.mutations[i] as CelCompilation, object, resource, withObject(activation, object)),
       );
     } catch (error) {
-      if (!(error instanceof Unmade)) throw error;
+      if (!(error instanceof MutationError)) throw error;
       fail(error.message);
     }
   }
@@ -103,7 +103,7 @@ function mutate(
   return sent === resource ? object : asVersion(sent, asStored(resource, object));
 }
 
-function mutated(
+function applyMutation(
   { patchType, applyConfiguration, jsonPatch }: Mutation,
   compiled: CelCompilation,
   object: ApiObject,
@@ -112,15 +112,15 @@ function mutated(
 ): ApiObject {
   const expression = (patchType === 'JSONPatch' ? jsonPatch : applyConfiguration)?.expression ?? '';
   const outcome = run(compiled, expression, activation);
-  if (!outcome.ok) throw new Unmade(outcome.message);
+  if (!outcome.ok) throw new MutationError(outcome.message);
   const document = object as unknown as JsonObject;
   const result =
     patchType === 'JSONPatch'
-      ? patched(document, outcome.value as readonly CelInitialised[])
-      : applied(document, outcome.value as CelInitialised, resource);
+      ? applyPatchOperations(document, outcome.value as readonly CelInitialised[])
+      : mergeApplyConfiguration(document, outcome.value as CelInitialised, resource);
   if (result === document) return object;
   const decoded = decodeValue(result, schemaOf(resource.kind.schema), false);
-  if (!decoded.ok) throw new Refusal(internalError(decoded.message));
+  if (!decoded.ok) throw new StatusError(internalError(decoded.message));
   return decoded.value as unknown as ApiObject;
 }
 
@@ -128,38 +128,38 @@ function jsonFrom(value: unknown): Json {
   try {
     return jsonOf(value);
   } catch (error) {
-    throw new Unmade(error instanceof Error ? error.message : String(error));
+    throw new MutationError(error instanceof Error ? error.message : String(error));
   }
 }
 
 /** Merges fields as server-side apply does, without recording ownership. */
-function applied(document: JsonObject, value: CelInitialised, { kind }: Resource): JsonObject {
-  const wrong = misnamed(value, 'Object');
-  if (wrong !== undefined) throw new Unmade(`type mismatch: ${wrong}`);
+function mergeApplyConfiguration(document: JsonObject, value: CelInitialised, { kind }: Resource): JsonObject {
+  const wrong = typeNameMismatch(value, 'Object');
+  if (wrong !== undefined) throw new MutationError(`type mismatch: ${wrong}`);
   const type = typeOf(schemaOf(kind.schema));
   const config = { ...(jsonFrom(value) as JsonObject), apiVersion: document['apiVersion'], kind: document['kind'] } as JsonObject;
-  const unfit = misfit(config, type);
-  if (unfit !== undefined) throw new Unmade(`error applying patch: failed to convert patch object to typed object: ${unfit}`);
+  const unfit = schemaErrorMessage(config, type);
+  if (unfit !== undefined) throw new MutationError(`error applying patch: failed to convert patch object to typed object: ${unfit}`);
   const atomics = atomicsIn(config, type);
   if (atomics.length > 0)
-    throw new Unmade(
+    throw new MutationError(
       `error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomics.join(', ')}`,
     );
   return merge(document, config, type) as JsonObject;
 }
 
 /** A patch whose test fails changes nothing. */
-function patched(document: JsonObject, operations: readonly CelInitialised[]): JsonObject {
+function applyPatchOperations(document: JsonObject, operations: readonly CelInitialised[]): JsonObject {
   const wrong = firstOf(operations, (operation) => {
     const value = operation.get('value');
-    return value instanceof CelInitialised ? misnamed(value, value.typeName) : undefined;
+    return value instanceof CelInitialised ? typeNameMismatch(value, value.typeName) : undefined;
   });
-  if (wrong !== undefined) throw new Unmade(`type mismatch: ${wrong}`);
+  if (wrong !== undefined) throw new MutationError(`type mismatch: ${wrong}`);
   try {
     return applyJsonPatch(document, jsonFrom(operations));
   } catch (error) {
     if (!(error instanceof PatchError)) throw error;
     if (error.message.endsWith('test failed')) return document;
-    throw new Unmade(`JSON Patch: ${error.message}`);
+    throw new MutationError(`JSON Patch: ${error.message}`);
   }
 }

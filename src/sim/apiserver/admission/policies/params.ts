@@ -9,7 +9,7 @@ import type { Server } from '../../server.ts';
 import { asVersion } from '../../stored-versions.ts';
 
 /** An error in a policy or its binding, handled according to failurePolicy. */
-export class Misconfigured extends Error {}
+export class PolicyConfigError extends Error {}
 
 /** The resource of a paramKind. Throws Misconfigured. */
 export function paramResource({ scheme }: Server, { apiVersion = '', kind = '' }: ParamKind): Resource {
@@ -18,7 +18,7 @@ export function paramResource({ scheme }: Server, { apiVersion = '', kind = '' }
       resource.kind.kind === kind && apiVersionOf(resource.group, resource.kind.version) === apiVersion && resource.kind.verbs.length > 0,
   );
   if (!found)
-    throw new Misconfigured(
+    throw new PolicyConfigError(
       `failed to find resource referenced by paramKind: '${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}'`,
     );
   return found;
@@ -37,8 +37,9 @@ export function paramsFor(
   const { name = '', namespace = '', selector, parameterNotFoundAction } = paramRef;
   const { namespaced } = resource.kind;
   if (namespaced && namespace === '' && requestNamespace === '')
-    throw new Misconfigured('cannot use namespaced paramRef in policy binding that matches cluster-scoped resources');
-  if (!namespaced && namespace !== '') throw new Misconfigured('paramRef.namespace must not be provided for a cluster-scoped `paramKind`');
+    throw new PolicyConfigError('cannot use namespaced paramRef in policy binding that matches cluster-scoped resources');
+  if (!namespaced && namespace !== '')
+    throw new PolicyConfigError('paramRef.namespace must not be provided for a cluster-scoped `paramKind`');
   const where = namespaced ? namespace || requestNamespace : '';
   const cache = cacheOf(server, resource);
   const named = name === '' ? undefined : cache.get(where, name);
@@ -51,6 +52,6 @@ export function paramsFor(
           .list({ namespace: where, name: '', labels: undefined, fields: undefined, view: undefined })
           .filter(({ metadata }) => matchesLabelSelector(selector, metadata.labels));
   if (found.length === 0 && parameterNotFoundAction === 'Deny')
-    throw new Misconfigured('no params found for policy binding with `Deny` parameterNotFoundAction');
+    throw new PolicyConfigError('no params found for policy binding with `Deny` parameterNotFoundAction');
   return found.map((object) => asVersion(resource, object));
 }

@@ -10,10 +10,10 @@ import type { Call, User } from '../../call.ts';
 import { cacheNamed } from '../../server.ts';
 import type { Server } from '../../server.ts';
 import { authorize } from '../../stages/authorization/authorizer.ts';
-import { Refusal, invalid } from '../../../api/status.ts';
+import { StatusError, invalid } from '../../../api/status.ts';
 import { MUTATING, VALIDATING } from './lookup.ts';
 
-/** Checks a new or changed policy or binding. Throws Refusal (422). */
+/** Checks a new or changed policy or binding. Throws StatusError (422). */
 export function checkParams(server: Server, call: Call, object: ApiObject, old: ApiObject | undefined): void {
   switch (object.kind) {
     case 'ValidatingAdmissionPolicy':
@@ -36,7 +36,7 @@ function checkPolicy(
   if (paramKind === undefined || jsonEqual(paramKind, old?.spec?.paramKind)) return;
   if (mayRead(server, call.user, paramKind, 'get', '*', '*')) return;
   const { kind = '', apiVersion = '' } = paramKind;
-  refuse(
+  rejectField(
     call,
     metadata.name,
     'spec.paramKind',
@@ -65,7 +65,7 @@ function checkBinding(
     : paramKind && !paramResourceOf(server, paramKind)
       ? `resolve paramKind &{${paramKind.apiVersion ?? ''} ${paramKind.kind ?? ''}}`
       : undefined;
-  refuse(
+  rejectField(
     call,
     metadata.name,
     'spec.paramRef',
@@ -100,7 +100,7 @@ function userText({ name, uid, groups, extra }: User): string {
   return `&{${name} ${uid} ${goValue(groups)} ${goValue(extra as Json)}}`;
 }
 
-function refuse(call: Call, name: string | undefined, path: string, why: string): never {
+function rejectField(call: Call, name: string | undefined, path: string, why: string): never {
   const { kind } = resourceOf(call);
-  throw new Refusal(invalid(kind.group, kind.kind, name ?? '', [{ type: 'FieldValueForbidden', path, message: `Forbidden: ${why}` }]));
+  throw new StatusError(invalid(kind.group, kind.kind, name ?? '', [{ type: 'FieldValueForbidden', path, message: `Forbidden: ${why}` }]));
 }

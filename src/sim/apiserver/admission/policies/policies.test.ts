@@ -49,7 +49,7 @@ function worldWith(spec: ValidatingAdmissionPolicySpec, bound: Partial<Validatin
 
 /** Returns the server's validation result for a policy. */
 function complaint(spec: ValidatingAdmissionPolicySpec): string {
-  return said(new TestWorld(allKinds).ask(createRequest(POLICIES, policy(spec), ''))).replace(
+  return said(new TestWorld(allKinds).call(createRequest(POLICIES, policy(spec), ''))).replace(
     /^422 ValidatingAdmissionPolicy.admissionregistration.k8s.io "p" is invalid: /,
     '',
   );
@@ -103,7 +103,7 @@ describe('policy validation', () => {
 
   it('validates bindings', () => {
     const world = new TestWorld(allKinds);
-    const errors = said(world.ask(createRequest(BINDINGS, binding({ validationActions: ['Deny', 'Warn'], paramRef: {} }), '')));
+    const errors = said(world.call(createRequest(BINDINGS, binding({ validationActions: ['Deny', 'Warn'], paramRef: {} }), '')));
     expect(errors).toContain(
       'spec.paramRef: Required value: one of name or selector must be specified, spec.paramRef.parameterNotFoundAction: Required value',
     );
@@ -124,12 +124,12 @@ describe('policy evaluation', () => {
         },
       ],
     });
-    expect(said(world.ask(makes(configMap('a', { x: '1', y: '2' }))))).toBe(`422 configmaps "a" is forbidden: ${refusal('too much')}`);
+    expect(said(world.call(makes(configMap('a', { x: '1', y: '2' }))))).toBe(`422 configmaps "a" is forbidden: ${refusal('too much')}`);
     world.must(makes(configMap('kept', { x: '1' })));
-    expect(said(world.ask(patchRequest(CONFIG_MAPS, 'default', 'kept', 'merge', { data: { y: '2' } })))).toBe(
+    expect(said(world.call(patchRequest(CONFIG_MAPS, 'default', 'kept', 'merge', { data: { y: '2' } })))).toBe(
       `422 configmaps "kept" is forbidden: ${refusal('too much')}`,
     );
-    expect(said(world.ask(deleteRequest(CONFIG_MAPS, 'default', 'kept')))).toBe(
+    expect(said(world.call(deleteRequest(CONFIG_MAPS, 'default', 'kept')))).toBe(
       `403 configmaps "kept" is forbidden: ${refusal('keep kept in default')}`,
     );
   });
@@ -147,7 +147,7 @@ describe('policy evaluation', () => {
       },
     );
     const me = { judge: 'me' };
-    expect(said(world.ask(makes(configMap('a', {}, me))))).toBe(`422 configmaps "a" is forbidden: ${refusal('failed expression: false')}`);
+    expect(said(world.call(makes(configMap('a', {}, me))))).toBe(`422 configmaps "a" is forbidden: ${refusal('failed expression: false')}`);
     for (const [name, labels] of [
       ['unlabelled', {}],
       ['excluded', me],
@@ -167,10 +167,10 @@ describe('policy evaluation', () => {
       validations: [{ expression: 'variables.small || variables.broken == "x"', messageExpression: '"has " + string(variables.size)' }],
     });
     world.must(makes(configMap('a', { x: '1' })));
-    expect(said(world.ask(makes(configMap('b', { x: '1', y: '2' }))))).toContain(
+    expect(said(world.call(makes(configMap('b', { x: '1', y: '2' }))))).toContain(
       'composited variable "broken" fails to evaluate: no such key: missing',
     );
-    expect(said(world.ask(makes(configMap('c', { missing: '1', y: '2' }))))).toContain(refusal('has 2'));
+    expect(said(world.call(makes(configMap('c', { missing: '1', y: '2' }))))).toContain(refusal('has 2'));
   });
 
   it("uses the binding's parameters", () => {
@@ -182,7 +182,7 @@ describe('policy evaluation', () => {
       },
       { paramRef: { selector: { matchLabels: { limits: 'yes' } }, parameterNotFoundAction: 'Deny' } },
     );
-    expect(said(world.ask(makes(configMap('a', { x: '1' }))))).toContain(
+    expect(said(world.call(makes(configMap('a', { x: '1' }))))).toContain(
       'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction',
     );
   });
@@ -198,23 +198,23 @@ describe('policy evaluation', () => {
     world.must(makes(configMap('early', { x: '1', y: '2' })));
     world.must(makes(configMap('limit', { max: '1' })));
     world.run(1);
-    expect(said(world.ask(makes(configMap('late', { x: '1', y: '2' }))))).toContain(refusal('failed expression: object.metadata.name'));
+    expect(said(world.call(makes(configMap('late', { x: '1', y: '2' }))))).toContain(refusal('failed expression: object.metadata.name'));
   });
 
   it('follows failurePolicy', () => {
     const broken = { validations: [{ expression: 'object.data.missing == "x"' }] };
-    expect(said(worldWith(broken).ask(makes(configMap('a', { x: '1' }))))).toContain(
+    expect(said(worldWith(broken).call(makes(configMap('a', { x: '1' }))))).toContain(
       `expression 'object.data.missing == "x"' resulted in error: no such key: missing`,
     );
     worldWith({ ...broken, failurePolicy: 'Ignore' }).must(makes(configMap('a', { x: '1' })));
     const unknown = { paramKind: { apiVersion: 'example.org/v1', kind: 'Limit' }, validations: [{ expression: 'true' }] };
-    expect(said(worldWith(unknown).ask(makes(configMap('a'))))).toContain(
+    expect(said(worldWith(unknown).call(makes(configMap('a'))))).toContain(
       "ValidatingAdmissionPolicy 'p' denied request: failed to configure policy: failed to find resource referenced by paramKind: 'example.org/v1, Kind=Limit'",
     );
   });
 
   it('supports the Warn action', () => {
-    const answer = worldWith({ validations: [{ expression: 'false', message: 'hm' }] }, { validationActions: ['Warn', 'Audit'] }).ask(
+    const answer = worldWith({ validations: [{ expression: 'false', message: 'hm' }] }, { validationActions: ['Warn', 'Audit'] }).call(
       makes(configMap('a')),
     );
     expect([answer.code, answer.warnings]).toEqual([201, ["Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': hm"]]);
@@ -229,7 +229,7 @@ describe('policy evaluation', () => {
         { expression: 'authorizer.serviceAccount("default", "x").requestResource.check("create").allowed()', message: 'x may not' },
       ],
     });
-    expect(said(world.ask(makes(configMap('a'))))).toBe(`422 configmaps "a" is forbidden: ${refusal('x may not')}`);
+    expect(said(world.call(makes(configMap('a'))))).toBe(`422 configmaps "a" is forbidden: ${refusal('x may not')}`);
   });
 
   it('never applies to policies themselves', () => {
@@ -237,7 +237,7 @@ describe('policy evaluation', () => {
       matchConstraints: { resourceRules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*'] }] },
       validations: [{ expression: 'false' }],
     });
-    expect(said(world.ask(makes(configMap('a'))))).toContain('denied request');
+    expect(said(world.call(makes(configMap('a'))))).toContain('denied request');
     world.must(deleteRequest(BINDINGS, '', 'b'));
     world.run(1);
     world.must(makes(configMap('a')));
@@ -276,18 +276,18 @@ describe('parameters', () => {
       ),
     );
     world.run(1);
-    const policyAnswer = world.ask(createRequest(POLICIES, policy(withParams), ''), alice);
+    const policyAnswer = world.call(createRequest(POLICIES, policy(withParams), ''), alice);
     expect(said(policyAnswer)).toBe(
       '422 ValidatingAdmissionPolicy.admissionregistration.k8s.io "p" is invalid: spec.paramKind: Forbidden: user &{alice  [system:authenticated] map[]} must have "get" permission on all objects of the referenced paramKind (kind=ConfigMap, apiVersion=v1)',
     );
     world.must(createRequest(POLICIES, policy(withParams), ''));
-    const bindingAnswer = world.ask(
+    const bindingAnswer = world.call(
       createRequest(BINDINGS, binding({ paramRef: { name: 'limit', namespace: 'default', parameterNotFoundAction: 'Deny' } }), ''),
       alice,
     );
     expect(said(bindingAnswer)).toBe(
       '422 ValidatingAdmissionPolicyBinding.admissionregistration.k8s.io "b" is invalid: spec.paramRef: Forbidden: user &{alice  [system:authenticated] map[]} does not have "get" permission on the object referenced by paramRef',
     );
-    expect(world.ask(createRequest(BINDINGS, binding(), ''), alice).code).toBe(201);
+    expect(world.call(createRequest(BINDINGS, binding(), ''), alice).code).toBe(201);
   });
 });

@@ -13,16 +13,16 @@ const DENIED: Decision = { allowed: false, authorizer: 'none', reason: 'Everythi
 /** Runs the authorizers in order until one allows the request. */
 export function authorize(server: Server, attributes: Attributes): Decision {
   if (attributes.user.groups.includes('system:masters')) return MASTERS;
-  return firstAllowing(server, (mode) => (mode === 'Node' ? nodeDecision(server, attributes) : rbacDecision(server, attributes)));
+  return firstAllowDecision(server, (mode) => (mode === 'Node' ? nodeDecision(server, attributes) : rbacDecision(server, attributes)));
 }
 
 /** Authorizes a non-resource path. The Node authorizer does not handle these. */
 export function pathDecision(server: Server, user: User, verb: string, path: string): Decision {
   if (user.groups.includes('system:masters')) return MASTERS;
-  return firstAllowing(server, (mode) => (mode === 'Node' ? undefined : rbacPathDecision(server, user, verb, path)));
+  return firstAllowDecision(server, (mode) => (mode === 'Node' ? undefined : rbacPathDecision(server, user, verb, path)));
 }
 
-function firstAllowing({ config }: Server, decide: (mode: 'Node' | 'RBAC') => Decision | undefined): Decision {
+function firstAllowDecision({ config }: Server, decide: (mode: 'Node' | 'RBAC') => Decision | undefined): Decision {
   let reasons = '';
   for (const mode of config.authorizationModes) {
     const decision = mode === 'AlwaysAllow' ? ALLOWED : mode === 'AlwaysDeny' ? DENIED : decide(mode);

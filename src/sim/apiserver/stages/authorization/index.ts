@@ -3,23 +3,23 @@ import { namespaceOf, record } from '../../call.ts';
 import type { Call, User } from '../../call.ts';
 import type { StageOutcome } from '../../explanations.ts';
 import type { Server } from '../../server.ts';
-import { Refusal, failure, forbidden } from '../../../api/status.ts';
+import { StatusError, failure, forbidden } from '../../../api/status.ts';
 import { authorize, forbiddenText, pathDecision } from './authorizer.ts';
 import type { Attributes, Decision } from './attributes.ts';
 import type { PolicyRule } from './rules.ts';
 
-/** Authorizes the request. Throws Refusal (403). */
+/** Authorizes the request. Throws StatusError (403). */
 export function authorization(server: Server, call: Call): void {
-  record(call, allowed(checkRequest(server, call, call.request.verb), call.user));
+  record(call, allowedOutcome(checkRequest(server, call, call.request.verb), call.user));
 }
 
-/** Authorizes `verb` on the request's target. Throws Refusal (403). */
+/** Authorizes `verb` on the request's target. Throws StatusError (403). */
 export function checkRequest(server: Server, call: Call, verb: string): Decision {
   const { group, resource } = call.request;
   if (resource === '') return checkPath(server, call, verb);
   const attributes = attributesOf(call, verb);
   const decision = authorize(server, attributes);
-  if (!decision.allowed) throw new Refusal(forbidden({ group, resource }, attributes.name, forbiddenText(attributes, decision)));
+  if (!decision.allowed) throw new StatusError(forbidden({ group, resource }, attributes.name, forbiddenText(attributes, decision)));
   return decision;
 }
 
@@ -27,17 +27,17 @@ export function checkRequest(server: Server, call: Call, verb: string): Decision
 function checkPath(server: Server, { user, request }: Call, verb: string): Decision {
   const decision = pathDecision(server, user, verb, request.name);
   if (!decision.allowed)
-    throw new Refusal(
+    throw new StatusError(
       failure(403, 'Forbidden', `forbidden: User ${JSON.stringify(user.name)} cannot ${verb} path ${JSON.stringify(request.name)}`, {}),
     );
   return decision;
 }
 
-/** Authorizes create for an update or apply whose object does not exist. Throws Refusal (403). */
+/** Authorizes create for an update or apply whose object does not exist. Throws StatusError (403). */
 export function authorizeCreate(server: Server, call: Call): void {
   const attributes = attributesOf(call, 'create');
   const decision = authorize(server, attributes);
-  if (!decision.allowed) throw new Refusal(forbidden(call.request, attributes.name, forbiddenText(attributes, decision)));
+  if (!decision.allowed) throw new StatusError(forbidden(call.request, attributes.name, forbiddenText(attributes, decision)));
 }
 
 function attributesOf({ request, user }: Call, verb: string): Attributes {
@@ -67,7 +67,7 @@ function ruleText(rule: PolicyRule): string {
 
 const outcomes = new WeakMap<Decision, StageOutcome>();
 
-function allowed(decision: Decision, user: User): StageOutcome {
+function allowedOutcome(decision: Decision, user: User): StageOutcome {
   let outcome = outcomes.get(decision);
   if (!outcome) {
     const { authorizer, reason, rule } = decision;

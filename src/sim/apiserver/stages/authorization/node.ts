@@ -34,27 +34,27 @@ export function nodeDecision(server: Server, attributes: Attributes): Decision |
     case 'serviceaccounts':
       return serviceAccount(server, node, attributes);
     case 'leases.coordination.k8s.io':
-      return ownLease(node, attributes);
+      return authorizeLease(node, attributes);
     case 'csinodes.storage.k8s.io':
-      return ownNamed(node, attributes, 'CSINode');
+      return authorizeByNodeName(node, attributes, 'CSINode');
     case 'nodes':
-      return ownNode(node, attributes);
+      return authorizeNode(node, attributes);
     case 'pods':
-      return ownPods(server, node, attributes);
+      return authorizePod(server, node, attributes);
     default:
-      return uniform(attributes);
+      return authorizeByNodeRole(attributes);
   }
 }
 
 let nodeRules: readonly PolicyRule[] | undefined;
 
 /** The permissions common to all nodes are the rules of the legacy system:node role. */
-function uniform(attributes: Attributes): Decision {
+function authorizeByNodeRole(attributes: Attributes): Decision {
   nodeRules ??= bootstrapObjects().clusterRoles.find(({ metadata }) => metadata.name === 'system:node')?.rules ?? [];
   return nodeRules.some((rule) => ruleAllows(rule, attributes)) ? ALLOWED : noOpinion('');
 }
 
-function ownNode(node: string, { verb, subresource, name }: Attributes): Decision {
+function authorizeNode(node: string, { verb, subresource, name }: Attributes): Decision {
   if (subresource === 'status') return verb === 'update' || verb === 'patch' ? ALLOWED : noOpinion('');
   if (subresource !== '') return noOpinion('');
   switch (verb) {
@@ -76,7 +76,7 @@ function ownNode(node: string, { verb, subresource, name }: Attributes): Decisio
   }
 }
 
-function ownPods(server: Server, node: string, attributes: Attributes): Decision {
+function authorizePod(server: Server, node: string, attributes: Attributes): Decision {
   const { verb, subresource, name } = attributes;
   if (subresource === 'status') return verb === 'update' || verb === 'patch' ? ALLOWED : noOpinion('');
   if (subresource === 'eviction') return verb === 'create' ? ALLOWED : noOpinion('');
@@ -86,11 +86,13 @@ function ownPods(server: Server, node: string, attributes: Attributes): Decision
     case 'delete':
       return ALLOWED;
     case 'get':
-      return related(server, node, attributes);
+      return authorizeByPodReference(server, node, attributes);
     case 'list':
     case 'watch':
       if (selectsNode(attributes.fieldSelector, node)) return ALLOWED;
-      return name === '' ? noOpinion('can only list/watch pods with spec.nodeName field selector') : related(server, node, attributes);
+      return name === ''
+        ? noOpinion('can only list/watch pods with spec.nodeName field selector')
+        : authorizeByPodReference(server, node, attributes);
     default:
       return noOpinion('');
   }
@@ -102,7 +104,7 @@ function selectsNode(fieldSelector: string | undefined, node: string): boolean {
   return parseFieldSelector(fieldSelector).some(({ field, value, negated }) => field === 'spec.nodeName' && value === node && !negated);
 }
 
-function ownLease(node: string, attributes: Attributes): Decision {
+function authorizeLease(node: string, attributes: Attributes): Decision {
   if (!['get', 'create', 'update', 'patch', 'delete'].includes(attributes.verb))
     return noOpinion('can only get, create, update, patch, or delete a node lease');
   if (attributes.namespace !== 'kube-node-lease') return noOpinion('can only access leases in the "kube-node-lease" system namespace');
@@ -111,7 +113,7 @@ function ownLease(node: string, attributes: Attributes): Decision {
     : noOpinion('can only access node lease with the same name as the requesting node');
 }
 
-function ownNamed(node: string, { verb, name, subresource }: Attributes, kind: string): Decision {
+function authorizeByNodeName(node: string, { verb, name, subresource }: Attributes, kind: string): Decision {
   if (!['get', 'create', 'update', 'patch', 'delete'].includes(verb))
     return noOpinion(`can only get, create, update, patch, or delete a ${kind}`);
   if (subresource !== '') return noOpinion(`cannot authorize ${kind} subresources`);
@@ -122,26 +124,30 @@ function readByPods(server: Server, node: string, attributes: Attributes): Decis
   if (!['get', 'list', 'watch'].includes(attributes.verb)) return noOpinion('can only read resources of this type');
   if (attributes.subresource !== '') return noOpinion('cannot read subresource');
   if (attributes.namespace === '') return noOpinion('can only read namespaced object of this type');
-  return related(server, node, attributes);
+  return authorizeByPodReference(server, node, attributes);
 }
 
 function getByPods(server: Server, node: string, attributes: Attributes): Decision {
   const { verb, resource, subresource } = attributes;
   if (resource === 'persistentvolumeclaims' && subresource === 'status')
-    return verb === 'update' || verb === 'patch' ? related(server, node, attributes) : noOpinion('can only get/update/patch this type');
+    return verb === 'update' || verb === 'patch'
+      ? authorizeByPodReference(server, node, attributes)
+      : noOpinion('can only get/update/patch this type');
   if (verb !== 'get') return noOpinion('can only get individual resources of this type');
-  return subresource === '' ? related(server, node, attributes) : noOpinion('cannot get subresource');
+  return subresource === '' ? authorizeByPodReference(server, node, attributes) : noOpinion('cannot get subresource');
 }
 
 function serviceAccount(server: Server, node: string, attributes: Attributes): Decision {
   const { verb, subresource, name } = attributes;
-  if (verb === 'get' && subresource === '') return related(server, node, attributes);
+  if (verb === 'get' && subresource === '') return authorizeByPodReference(server, node, attributes);
   if (verb !== 'create' || name === '') return noOpinion('can only create tokens for individual service accounts');
-  return subresource === 'token' ? related(server, node, attributes) : noOpinion('can only create token subresource of serviceaccount');
+  return subresource === 'token'
+    ? authorizeByPodReference(server, node, attributes)
+    : noOpinion('can only create token subresource of serviceaccount');
 }
 
 /** Whether a pod on the node references the object. A node has few pods, so no graph is maintained. */
-function related(server: Server, node: string, attributes: Attributes): Decision {
+function authorizeByPodReference(server: Server, node: string, attributes: Attributes): Decision {
   if (attributes.name === '') return noOpinion('No Object name found');
   const pods =
     cacheNamed(server, 'pods')?.list({

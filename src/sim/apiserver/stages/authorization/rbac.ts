@@ -83,14 +83,14 @@ function subjectsOf(user: User): readonly string[] {
 
 // ---- the index ----
 
-interface Cached {
+interface CachedIndex {
   /** Where the roles and bindings come from. */
   readonly sources: readonly WatchCache[];
   readonly changes: number;
   readonly index: Index;
 }
 /** Keyed by the server's map of caches, which is replaced whenever a cache is added or removed. */
-const indexes = new WeakMap<Server['caches'], Cached>();
+const indexes = new WeakMap<Server['caches'], CachedIndex>();
 
 /** Indexes the stored roles and bindings, or the bootstrap policy if the RBAC kinds are not served. */
 function grantsOf(server: Server): Index {
@@ -105,10 +105,10 @@ function grantsOf(server: Server): Index {
   const index = build(
     areServed
       ? {
-          clusterRoles: all(clusterRoles) as readonly AnyRole[],
-          clusterRoleBindings: all(clusterRoleBindings) as unknown as readonly AnyBinding[],
-          roles: all(roles) as readonly AnyRole[],
-          roleBindings: all(roleBindings) as unknown as readonly AnyBinding[],
+          clusterRoles: listAll(clusterRoles) as readonly AnyRole[],
+          clusterRoleBindings: listAll(clusterRoleBindings) as unknown as readonly AnyBinding[],
+          roles: listAll(roles) as readonly AnyRole[],
+          roleBindings: listAll(roleBindings) as unknown as readonly AnyBinding[],
         }
       : bootstrapObjects(),
   );
@@ -123,7 +123,7 @@ function changesOf(sources: readonly WatchCache[]): number {
   return changes;
 }
 
-function all(cache: WatchCache): ReturnType<WatchCache['list']> {
+function listAll(cache: WatchCache): ReturnType<WatchCache['list']> {
   return cache.list({ namespace: '', name: '', labels: undefined, fields: undefined, view: undefined });
 }
 

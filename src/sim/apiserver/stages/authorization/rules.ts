@@ -37,7 +37,7 @@ export interface AnyBinding {
   readonly subjects?: readonly Subject[];
 }
 
-export interface ResourceQuestion {
+export interface ResourceRequest {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
@@ -46,7 +46,7 @@ export interface ResourceQuestion {
 }
 
 /** Models rbac.RuleAllows for resources. */
-export function ruleAllows(rule: PolicyRule, { verb, group, resource, subresource, name }: ResourceQuestion): boolean {
+export function ruleAllows(rule: PolicyRule, { verb, group, resource, subresource, name }: ResourceRequest): boolean {
   if (!matchesOne(rule.verbs, verb) || !matchesOne(rule.apiGroups, group)) return false;
   if (!resourceMatches(rule.resources ?? [], resource, subresource)) return false;
   return (rule.resourceNames ?? []).length === 0 || (rule.resourceNames ?? []).includes(name);
@@ -85,7 +85,7 @@ interface CompactBinding {
 
 const RBAC = 'rbac.authorization.k8s.io';
 const AGGREGATE = `${RBAC}/aggregate-to-`;
-const words = (text: string | undefined): string[] =>
+const splitWords = (text: string | undefined): string[] =>
   (text ?? '')
     .split(' ')
     .filter((word) => word !== '')
@@ -93,18 +93,18 @@ const words = (text: string | undefined): string[] =>
 
 function ruleOf(compact: readonly string[]): PolicyRule {
   const [verbs, groups, resources, names] = compact;
-  if (compact.length === 2) return { verbs: words(verbs), nonResourceURLs: words(groups) };
+  if (compact.length === 2) return { verbs: splitWords(verbs), nonResourceURLs: splitWords(groups) };
   return {
-    verbs: words(verbs),
-    apiGroups: words(groups),
-    resources: words(resources),
-    ...(names === undefined ? {} : { resourceNames: words(names) }),
+    verbs: splitWords(verbs),
+    apiGroups: splitWords(groups),
+    resources: splitWords(resources),
+    ...(names === undefined ? {} : { resourceNames: splitWords(names) }),
   };
 }
 
 function metadataOf({ name, namespace, aggregateTo }: CompactRole | (CompactBinding & { aggregateTo?: string })): ObjectMeta {
   const labels: Record<string, string> = { 'kubernetes.io/bootstrapping': 'rbac-defaults' };
-  for (const target of words(aggregateTo)) labels[AGGREGATE + target] = 'true';
+  for (const target of splitWords(aggregateTo)) labels[AGGREGATE + target] = 'true';
   return {
     name,
     ...(namespace === undefined ? {} : { namespace }),
@@ -123,7 +123,9 @@ function clusterRoleOf(role: CompactRole): AnyRole {
   if (role.aggregates === undefined) return { ...base, rules: rulesOf(role) };
   return {
     ...base,
-    aggregationRule: { clusterRoleSelectors: words(role.aggregates).map((target) => ({ matchLabels: { [AGGREGATE + target]: 'true' } })) },
+    aggregationRule: {
+      clusterRoleSelectors: splitWords(role.aggregates).map((target) => ({ matchLabels: { [AGGREGATE + target]: 'true' } })),
+    },
   };
 }
 

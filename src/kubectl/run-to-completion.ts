@@ -5,7 +5,7 @@ import { KUBECTL } from './messages.ts';
 import type { FileText, RunCommand, RunOutput } from './messages.ts';
 
 /** The overall time limit. One request may take 34 s, and a file with many documents needs many requests. */
-const PATIENCE_US = 600_000_000;
+const TIMEOUT_US = 600_000_000;
 const NO_ANSWER: RunOutput = {
   stdout: '',
   stderr: 'error: no answer from the API server in 10 minutes\n',
@@ -15,7 +15,7 @@ const NO_ANSWER: RunOutput = {
 };
 
 /** Commands run one at a time here, so nothing could connect to a listening port. */
-const NOBODY_COMES: RunOutput = {
+const CANNOT_LISTEN: RunOutput = {
   ...NO_ANSWER,
   stderr: 'error: unable to listen: a simulated cluster cannot open ports on your machine\n',
 };
@@ -24,13 +24,13 @@ const NOBODY_COMES: RunOutput = {
 export function runToEnd(kernel: Kernel, args: readonly string[], files: readonly FileText[]): RunOutput {
   const command: RunCommand = { type: 'kubectl-run', args, files };
   const messageId = kernel.input(KUBECTL, command);
-  const untilUs = kernel.nowUs + PATIENCE_US;
+  const untilUs = kernel.nowUs + TIMEOUT_US;
   while (kernel.nextTimeUs() <= untilUs) {
     kernel.step();
     const state = kernel.stateOf(KUBECTL) as KubectlState;
     const output = outputOf(state, messageId);
     if (output?.exitCode !== undefined) return output;
-    if (isListening(state, messageId)) return NOBODY_COMES;
+    if (isListening(state, messageId)) return CANNOT_LISTEN;
   }
   return NO_ANSWER;
 }

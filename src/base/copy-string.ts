@@ -2,6 +2,6 @@
 const PIECE_MAX = 1_000;
 
 /** Copies a string for long-term storage. Engines store a substring as a view, which keeps the whole parent string in memory. */
-export function ownText(text: string): string {
+export function copyString(text: string): string {
   return text.length > PIECE_MAX ? text : ` ${text}`.slice(1);
 }

@@ -11,7 +11,7 @@ import { isActive, isReady, isTerminating, readySinceUs } from '../pods.ts';
 import type { PodSet, PodSetKind } from './kind.ts';
 
 /** The counts of a set's pods, with the selector and template labels that they were computed for. Immutable. */
-export interface Tally {
+export interface ReplicaCounts {
   readonly selector: Selector;
   readonly templateLabels: Labels;
   readonly minReadySeconds: number;
@@ -32,13 +32,13 @@ const STRAY = 16;
 const NO_LABELS: Labels = {};
 
 /** The tallies of all sets of one kind, by uid. A set has one from its first sync until it is gone. */
-export class Tallies {
-  private tallies = new CowMap<Tally>();
+export class ReplicaCountCache {
+  private tallies = new CowMap<ReplicaCounts>();
   /** Ready pods that may not be available yet: set uid → pod key → ready since (µs since 1970). */
   private maturing = new CowMultiMap<number>();
 
   /** Returns a set's counts, recounting if there are none yet or its selection criteria have changed. */
-  of(set: PodSet, kind: PodSetKind, pods: Informer): Tally {
+  countsFor(set: PodSet, kind: PodSetKind, pods: Informer): ReplicaCounts {
     const uid = set.metadata.uid ?? '';
     const before = this.tallies.get(uid);
     const selector = kind.selector(set);
@@ -52,14 +52,23 @@ export class Tallies {
     )
       return before;
     for (const [key] of this.maturing.bucket(uid)?.clone() ?? []) this.maturing.delete(uid, key);
-    let tally: Tally = { selector, templateLabels, minReadySeconds, active: 0, fullyLabeled: 0, ready: 0, terminating: 0, strays: 0 };
+    let tally: ReplicaCounts = {
+      selector,
+      templateLabels,
+      minReadySeconds,
+      active: 0,
+      fullyLabeled: 0,
+      ready: 0,
+      terminating: 0,
+      strays: 0,
+    };
     for (const pod of pods.byIndex('controller', ownedIndexValue(set))) tally = this.change(uid, tally, undefined, pod as Pod);
     this.tallies.set(uid, tally);
     return tally;
   }
 
   /** Updates the counts for a pod change. `old` is undefined for an add, and `pod` for a delete. */
-  follow(old: Pod | undefined, pod: Pod | undefined): void {
+  onPodChange(old: Pod | undefined, pod: Pod | undefined): void {
     const before = old && controllerOf(old)?.uid;
     const after = pod && controllerOf(pod)?.uid;
     if (before !== undefined && before === after) this.apply(before, old, pod);
@@ -78,7 +87,7 @@ export class Tallies {
    * Returns how many ready pods have not yet reached minReadySeconds at `unixUs`, and when the next one will (Unix microseconds; 0 if none
    * will without another change).
    */
-  unripe(uid: string, minReadySeconds: number, unixUs: number): { readonly count: number; readonly nextUs: number } {
+  notYetAvailable(uid: string, minReadySeconds: number, unixUs: number): { readonly count: number; readonly nextUs: number } {
     const bucket = minReadySeconds > 0 ? this.maturing.bucket(uid) : undefined;
     if (!bucket) return { count: 0, nextUs: 0 };
     let count = 0;
@@ -94,8 +103,8 @@ export class Tallies {
     return { count, nextUs };
   }
 
-  clone(): Tallies {
-    const copy = new Tallies();
+  clone(): ReplicaCountCache {
+    const copy = new ReplicaCountCache();
     copy.tallies = this.tallies.clone();
     copy.maturing = this.maturing.clone();
     return copy;
@@ -109,33 +118,34 @@ export class Tallies {
   }
 
   /** Takes away what `old` contributed and adds what `pod` does. */
-  private change(uid: string, tally: Tally, old: Pod | undefined, pod: Pod | undefined): Tally {
+  private change(uid: string, tally: ReplicaCounts, old: Pod | undefined, pod: Pod | undefined): ReplicaCounts {
     const before = old ? contribution(tally, old) : 0;
     const after = pod ? contribution(tally, pod) : 0;
-    if (tally.minReadySeconds > 0) this.mature(uid, (before & READY) === 0 ? undefined : old, (after & READY) === 0 ? undefined : pod);
+    if (tally.minReadySeconds > 0)
+      this.updateReadyTimes(uid, (before & READY) === 0 ? undefined : old, (after & READY) === 0 ? undefined : pod);
     if (before === after) return tally;
-    const by = (bit: number): number => Number((after & bit) !== 0) - Number((before & bit) !== 0);
+    const deltaOf = (bit: number): number => Number((after & bit) !== 0) - Number((before & bit) !== 0);
     const { selector, templateLabels, minReadySeconds, active, fullyLabeled, ready, terminating, strays } = tally;
     return {
       selector,
       templateLabels,
       minReadySeconds,
-      active: active + by(ACTIVE),
-      fullyLabeled: fullyLabeled + by(LABELED),
-      ready: ready + by(READY),
-      terminating: terminating + by(TERMINATING),
-      strays: strays + by(STRAY),
+      active: active + deltaOf(ACTIVE),
+      fullyLabeled: fullyLabeled + deltaOf(LABELED),
+      ready: ready + deltaOf(READY),
+      terminating: terminating + deltaOf(TERMINATING),
+      strays: strays + deltaOf(STRAY),
     };
   }
 
-  private mature(uid: string, before: Pod | undefined, after: Pod | undefined): void {
+  private updateReadyTimes(uid: string, before: Pod | undefined, after: Pod | undefined): void {
     if (before && after && readySinceUs(before) === readySinceUs(after)) return;
     if (before) this.maturing.delete(uid, keyOf(before));
     if (after) this.maturing.set(uid, keyOf(after), readySinceUs(after));
   }
 }
 
-function contribution({ selector, templateLabels }: Tally, pod: Pod): number {
+function contribution({ selector, templateLabels }: ReplicaCounts, pod: Pod): number {
   const { labels } = pod.metadata;
   const matches = matchesSelector(selector, labels);
   if (!isActive(pod)) return matches && isTerminating(pod) ? TERMINATING : 0;

@@ -6,12 +6,12 @@ import type { StreamChunk } from '../../sim/wire/streams.ts';
 import { requestText, writeHttp } from '../../sim/net/http-text.ts';
 import { formatApiResponse, formatApiError, specOf, translateRequest } from '../../sim/node/network/api-calls.ts';
 import type { Command } from '../command.ts';
-import { KubectlError, isRefused, refusal, usageError } from '../errors.ts';
+import { KubectlError, isErrorResponse, serverError, usageError } from '../errors.ts';
 import { bool, flag } from '../flags.ts';
-import { objectNamed, podToTalkTo } from '../pods.ts';
-import type { Connection, Work } from '../program.ts';
+import { objectNamed, resolvePod } from '../pods.ts';
+import type { Connection, Task } from '../program.ts';
 import type { Shell } from '../shell.ts';
-import { podRequest } from '../talking.ts';
+import { podRequest } from '../pod-streams.ts';
 
 /** `8080:80`, or one port for both. */
 const portsIn = (text: string): readonly [local: string, remote: string] => {
@@ -58,17 +58,17 @@ function checkPorts(local: string, remote: number): void {
 const FREE_PORT = 40_001;
 const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
 
-interface Forwarded {
+interface PortMapping {
   readonly local: number;
   readonly remote: number;
 }
 
 /** Forwards connections until the pod is gone or the user presses Ctrl-C. */
-function* forward(shell: Shell, pod: Pod, ports: readonly Forwarded[]): Work {
+function* forward(shell: Shell, pod: Pod, ports: readonly PortMapping[]): Task {
   const bytes = shell.nextStream();
   yield { type: 'open', stream: bytes, request: podRequest(pod, 'portforward', {}), user: shell.user };
   const opened = yield { type: 'next', stream: bytes, withinUs: Infinity };
-  if (opened.type === 'response' && isRefused(opened.response)) throw refusal(opened.response);
+  if (opened.type === 'response' && isErrorResponse(opened.response)) throw serverError(opened.response);
   const listened = yield { type: 'listen', stream: shell.nextStream(), ports: ports.map(({ local }) => local) };
   if (listened.type === 'ended')
     throw new KubectlError(
@@ -86,17 +86,17 @@ function* forward(shell: Shell, pod: Pod, ports: readonly Forwarded[]): Work {
       open.set(count, { to: next.connection, text: '' });
       yield { type: 'send', stream: bytes, sent: { connection: count++, port: remote, text: asked ? requestText(asked) : '', end: true } };
     } else if (next.type !== 'chunk' || next.chunk.done) throw new KubectlError('lost connection to pod');
-    else yield* hear(shell, next.chunk, open, ports);
+    else yield* onPodData(shell, next.chunk, open, ports);
   }
 }
 
 /** Handles data from the pod on one connection. */
-function* hear(
+function* onPodData(
   shell: Shell,
   { connection, text, to: side, closes }: StreamChunk,
   open: Map<number, { readonly to: Connection; readonly text: string }>,
-  ports: readonly Forwarded[],
-): Work {
+  ports: readonly PortMapping[],
+): Task {
   const { to, text: before } = open.get(connection) ?? {};
   if (!to) return;
   open.set(connection, { to, text: before + text });
@@ -105,7 +105,7 @@ function* hear(
   yield { type: 'reply', to, text: side === 'err' ? '' : before + text };
   if (side !== 'err') return;
   const remote = ports.find(({ local }) => local === to.port)?.remote ?? 0;
-  shell.note(`an error occurred forwarding ${to.port} -> ${remote}: ${text.trim()}`);
+  shell.printStderr(`an error occurred forwarding ${to.port} -> ${remote}: ${text.trim()}`);
   throw new KubectlError('lost connection to pod');
 }
 
@@ -117,7 +117,7 @@ export const portForward: Command = {
     const [name = '', ...ports] = shell.words;
     if (ports.length === 0) throw usageError('port-forward', 'TYPE/NAME and list of ports are required for port-forward');
     const found = yield* objectNamed(shell, [name]);
-    const pod = yield* podToTalkTo(shell, [name]);
+    const pod = yield* resolvePod(shell, [name]);
     const forwarded = ports.map(portsIn).map(([local, remote]) => {
       if (remote === '') throw new KubectlError('remote port cannot be empty');
       return {
@@ -156,7 +156,7 @@ export const proxy: Command = {
     flag('keepalive', 'duration'),
     bool('append-server-path'),
   ],
-  *run(shell): Work {
+  *run(shell): Task {
     const { flags } = shell;
     if (flags.text('port') !== '8001' && flags.text('unix-socket') !== '')
       throw new KubectlError('cannot set --unix-socket and --port at the same time');
@@ -174,7 +174,7 @@ export const proxy: Command = {
 };
 
 /** Proxies a request to the API server with the credentials of the user who runs the proxy. */
-function* answerOfApi(shell: Shell, { asked }: Connection): Work<string> {
+function* answerOfApi(shell: Shell, { asked }: Connection): Task<string> {
   if (!asked) return '';
   const api = translateRequest(asked);
   if (!api.ok) return formatApiError(api, asked, shell.unixUs);

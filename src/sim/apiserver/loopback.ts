@@ -2,9 +2,9 @@
 import type { Context } from '../kernel/actor.ts';
 import { newCall } from './call.ts';
 import type { ApiRequest, Credentials } from '../wire/api.ts';
-import type { DefinitionPending, UpkeepPending } from './pending.ts';
+import type { DefinitionPending, HousekeepingPending } from './pending.ts';
 import type { Resource } from './scheme.ts';
-import { expectAnswer, guard } from './server.ts';
+import { registerPending, guard } from './server.ts';
 import type { Server } from './server.ts';
 import { authentication } from './stages/authentication.ts';
 import { removeCollection } from './storage/collection.ts';
@@ -14,14 +14,15 @@ import { update } from './storage/update.ts';
 
 const LOOPBACK: Credentials = { user: 'system:apiserver', groups: ['system:masters'] };
 
-type Own = Pick<ApiRequest, 'verb'> & Partial<Pick<ApiRequest, 'subresource' | 'namespace' | 'name' | 'options' | 'patchType' | 'body'>>;
+type LoopbackRequest = Pick<ApiRequest, 'verb'> &
+  Partial<Pick<ApiRequest, 'subresource' | 'namespace' | 'name' | 'options' | 'patchType' | 'body'>>;
 
 /** Sends a loopback request; `pending` receives the response. */
-export function askOneself(
+export function sendLoopback(
   server: Server,
   resource: Resource,
-  own: Own,
-  pending: DefinitionPending | UpkeepPending | { readonly step: 'bootstrap' },
+  own: LoopbackRequest,
+  pending: DefinitionPending | HousekeepingPending | { readonly step: 'bootstrap' },
   ctx: Context,
 ): void {
   const request: ApiRequest = {
@@ -40,7 +41,7 @@ export function askOneself(
     userAgent: 'kube-apiserver',
     ...own,
   };
-  const call = { ...newCall(request, '', ctx.nowUs), parent: expectAnswer(server, pending, ctx), resource };
+  const call = { ...newCall(request, '', ctx.nowUs), parent: registerPending(server, pending, ctx), resource };
   authentication(server, call, ctx);
   guard(server, call, ctx, () => {
     switch (own.verb) {

@@ -6,27 +6,27 @@ import { schemaOf } from '../sim/api/schema.ts';
 import type { Schema } from '../sim/api/schema.ts';
 import { KubectlError } from './errors.ts';
 import order from './field-order.json';
-import { ownMapping } from './mapping.ts';
+import { builtInMapping } from './mapping.ts';
 
 const ORDERS = order.types as Readonly<Record<string, string | undefined>>;
 
-export function typed(object: JsonObject): JsonObject {
-  const schemaName = ownMapping(object)?.schema;
+export function inGoFieldOrder(object: JsonObject): JsonObject {
+  const schemaName = builtInMapping(object)?.schema;
   if (schemaName === undefined) return object;
   const schema = schemaOf(schemaName);
   const decoded = decodeValue(object, schema, false);
   if (!decoded.ok) throw new KubectlError(decoded.message);
-  return inOrder(decoded.value, schema) as JsonObject;
+  return orderBySchema(decoded.value, schema) as JsonObject;
 }
 
-function inOrder(value: Json | undefined, schema: Schema | undefined): Json {
-  if (Array.isArray(value)) return (value as readonly Json[]).map((each) => inOrder(each, schema?.items));
+function orderBySchema(value: Json | undefined, schema: Schema | undefined): Json {
+  if (Array.isArray(value)) return (value as readonly Json[]).map((each) => orderBySchema(each, schema?.items));
   if (typeof value !== 'object' || value === null) return value ?? null;
   const object = value as JsonObject;
   const names = ORDERS[schema?.name ?? '']?.split(' ') ?? Object.keys(object).sort();
   return Object.fromEntries(
     names
       .filter((name) => object[name] !== undefined)
-      .map((name) => [name, inOrder(object[name], schema?.fields.get(name)?.schema ?? schema?.items)]),
+      .map((name) => [name, orderBySchema(object[name], schema?.fields.get(name)?.schema ?? schema?.items)]),
   );
 }

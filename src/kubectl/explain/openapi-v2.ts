@@ -2,20 +2,20 @@
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
 import { KubectlError } from '../errors.ts';
-import { fieldsOf, referred, valuesOf } from './schema.ts';
+import { fieldsOf, resolveRef, valuesOf } from './schema.ts';
 import type { GroupVersionKind, Schema } from './schema.ts';
 
 const WIDTH = 80;
 
 /** The inner schema: a reference's target, an array's items or a map's values. */
 const innerOf = (document: JsonObject, schema: Schema): Schema | undefined =>
-  schema.$ref === undefined ? (schema.items ?? (schema.properties ? undefined : valuesOf(schema))) : referred(document, schema);
+  schema.$ref === undefined ? (schema.items ?? (schema.properties ? undefined : valuesOf(schema))) : resolveRef(document, schema);
 
 export function explainVersionTwo(document: JsonObject, kind: GroupVersionKind, path: readonly string[], isRecursive: boolean): string {
   const definitions = document['definitions'] as unknown as Readonly<Record<string, Schema>>;
-  const isWanted = ({ group, version, kind: name }: GroupVersionKind): boolean =>
+  const matchesKind = ({ group, version, kind: name }: GroupVersionKind): boolean =>
     name === kind.kind && group === kind.group && version === kind.version;
-  const root = Object.values(definitions).find((each) => each['x-kubernetes-group-version-kind']?.some(isWanted));
+  const root = Object.values(definitions).find((each) => each['x-kubernetes-group-version-kind']?.some(matchesKind));
   if (!root) throw new KubectlError(`couldn't find resource for "${apiVersionOf(kind.group, kind.version)}, Kind=${kind.kind}"`);
   const start = schemaAt(document, root, path);
   const descriptions: string[] = [];
@@ -27,7 +27,7 @@ export function explainVersionTwo(document: JsonObject, kind: GroupVersionKind, 
   const own = schema.description ?? '';
   // A free-form map's description is printed twice: for the map and for its values.
   const all = [...descriptions, own, ...(schema.type === 'object' && !schema.properties ? [own] : [])];
-  const texts = all.flatMap((text, i) => (text === '' ? [] : [...(i === 0 ? [] : ['']), ...lines(text, 5)]));
+  const texts = all.flatMap((text, i) => (text === '' ? [] : [...(i === 0 ? [] : ['']), ...wrapParagraphs(text, 5)]));
   const name = path.at(-1);
   const isLeaf = schema.type !== undefined && schema.type !== 'object';
   return [
@@ -67,7 +67,7 @@ function schemaAt(document: JsonObject, root: Schema, path: readonly string[]): 
 
 function typeOf(document: JsonObject, schema: Schema): string {
   const { $ref, items, properties, type } = schema;
-  const target = referred(document, schema);
+  const target = resolveRef(document, schema);
   if ($ref !== undefined) return target ? typeOf(document, target) : '';
   if (items) return `[]${typeOf(document, items)}`;
   if (properties) return 'Object';
@@ -78,7 +78,7 @@ function typeOf(document: JsonObject, schema: Schema): string {
 function fields(document: JsonObject, schema: Schema): readonly string[] {
   return fieldsOf(schema).flatMap(([name, field]) => [
     `   ${name}\t<${typeOf(document, field)}>${schema.required?.includes(name) ? ' -required-' : ''}`,
-    ...lines(field.description ?? '', 5),
+    ...wrapParagraphs(field.description ?? '', 5),
     '',
   ]);
 }
@@ -95,7 +95,7 @@ function deepFields(document: JsonObject, schema: Schema, indent: number, seen: 
 }
 
 /** Rewraps paragraphs. Lines that look like lists, headings or code are kept as they are. */
-function lines(text: string, indent: number): readonly string[] {
+function wrapParagraphs(text: string, indent: number): readonly string[] {
   const width = WIDTH - indent;
   const out: string[] = [];
   let words: string[] = [];

@@ -64,7 +64,7 @@ function widenHas(call: Call): void {
 }
 
 /** Makes the operator report its first error. `decisive` on either side decides the result, even if the other side fails. */
-function tellFirstFailure(logical: Logical, decisive: boolean): void {
+function reportFirstError(logical: Logical, decisive: boolean): void {
   const ordinary = logical.evaluate.bind(logical);
   const [left, right] = logical.args as readonly [Node, Node];
   logical.evaluate = (evaluator, node, context) => {
@@ -83,6 +83,6 @@ export function adjust(root: unknown): void {
   if (!isNode(root)) return;
   adjust(root.args);
   if (root.op === 'call') widenHas(root as Call);
-  else if (root.op === '||' || root.op === '&&') tellFirstFailure(root as Logical, root.op === '||');
+  else if (root.op === '||' || root.op === '&&') reportFirstError(root as Logical, root.op === '||');
   else if (root.op === 'rcall' && Array.isArray(root.args) && root.args[0] === 'matches') root.args[0] = matchMethod;
 }

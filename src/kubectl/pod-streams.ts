@@ -4,8 +4,8 @@ import type { RequestOptions } from '../sim/wire/api.ts';
 import type { StreamChunk } from '../sim/wire/streams.ts';
 import { getRequest } from '../sim/client/requests.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
-import { KubectlError, isRefused, refusal } from './errors.ts';
-import type { Work } from './program.ts';
+import { KubectlError, isErrorResponse, serverError } from './errors.ts';
+import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
 
 const PODS = { group: '', version: 'v1', resource: 'pods' };
@@ -18,12 +18,12 @@ export const podRequest = (
 ): RequestSpec => ({ ...getRequest(PODS, namespace, name), subresource, options });
 
 /** Opens a stream and passes on its chunks until it ends. `input` is sent once it opens, then stdin is closed. Returns the exit code. */
-export function* talk(shell: Shell, request: RequestSpec, hear: (chunk: StreamChunk) => void, input?: string): Work<number> {
+export function* runStream(shell: Shell, request: RequestSpec, hear: (chunk: StreamChunk) => void, input?: string): Task<number> {
   const stream = shell.nextStream();
   yield { type: 'open', stream, request, user: shell.user };
   for (let isFirst = true; ; isFirst = false) {
     const next = yield { type: 'next', stream, withinUs: Infinity };
-    if (next.type === 'response' && isRefused(next.response)) throw notUpgraded(refusal(next.response));
+    if (next.type === 'response' && isErrorResponse(next.response)) throw upgradeError(serverError(next.response));
     if (next.type !== 'chunk') return 0;
     if (isFirst && input !== undefined) yield { type: 'send', stream, sent: { connection: 0, port: 0, text: input, end: true } };
     hear(next.chunk);
@@ -32,12 +32,12 @@ export function* talk(shell: Shell, request: RequestSpec, hear: (chunk: StreamCh
 }
 
 /** For a failed upgrade, kubectl only has the error text. Errors from beyond the API server arrive through the stream. */
-function notUpgraded({ message, status }: KubectlError): KubectlError {
+function upgradeError({ message, status }: KubectlError): KubectlError {
   return new KubectlError(status?.reason === 'InternalError' ? message : `unable to upgrade connection: ${message}`);
 }
 
 /** Writes a chunk of process output to stdout or stderr. */
-export function show(shell: Shell, { text, to }: StreamChunk): void {
+export function writeChunk(shell: Shell, { text, to }: StreamChunk): void {
   shell[to === 'err' ? 'stderr' : 'stdout'] += text;
 }
 
@@ -48,16 +48,16 @@ export function* session(
   container: Pick<Container, 'name'>,
   isTerminal: boolean,
   command: readonly string[] | undefined,
-): Work {
+): Task {
   const { flags } = shell;
   const stdin = flags.on('stdin');
   const piped = pipedInput(shell);
   const options = { container: container.name, streams: { stdin, tty: isTerminal }, ...(command && { command }) };
-  const exitCode = yield* talk(
+  const exitCode = yield* runStream(
     shell,
     podRequest(pod, command ? 'exec' : 'attach', options),
     (chunk) => {
-      show(shell, chunk);
+      writeChunk(shell, chunk);
     },
     stdin ? piped : undefined,
   );
@@ -69,18 +69,18 @@ export function* session(
 export const pipedInput = ({ files }: Shell): string | undefined => files.find(({ name }) => name === '-')?.text;
 
 /** Prints the notice before a session, unless --quiet is set. */
-export function announce(shell: Shell): void {
+export function printSessionNotice(shell: Shell): void {
   if (shell.flags.on('quiet')) return;
-  shell.note(
+  shell.printStderr(
     'All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.',
   );
-  shell.note("If you don't see a command prompt, try pressing enter.");
+  shell.printStderr("If you don't see a command prompt, try pressing enter.");
 }
 
 /** Whether a TTY was requested and can be used. */
-export function canBeTerminal(shell: Shell): boolean {
+export function canUseTty(shell: Shell): boolean {
   if (!shell.flags.on('stdin') || !shell.flags.on('tty')) return false;
   if (pipedInput(shell) === undefined) return true;
-  if (!shell.flags.on('quiet')) shell.note('Unable to use a TTY - input is not a terminal or the right kind of file');
+  if (!shell.flags.on('quiet')) shell.printStderr('Unable to use a TTY - input is not a terminal or the right kind of file');
   return false;
 }

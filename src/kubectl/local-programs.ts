@@ -2,12 +2,12 @@
 import { isStream } from '../sim/rest/query-options.ts';
 import { writeHttp } from '../sim/net/http-text.ts';
 import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from '../sim/node/network/api-calls.ts';
-import type { Dial, Dialled } from '../sim/wire/network.ts';
+import type { Dial, DialResult } from '../sim/wire/network.ts';
 import { runCommand } from '../sim/node/shell/shell.ts';
 import type { DialRecord } from '../sim/node/shell/history.ts';
 import { KubectlError } from './errors.ts';
 import type { RunCommand } from './messages.ts';
-import type { Work } from './program.ts';
+import type { Task } from './program.ts';
 import type { Shell } from './shell.ts';
 
 const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl get --watch\n';
@@ -15,25 +15,32 @@ const NO_STREAMS = 'Wheelhouse does not simulate watches with curl: use kubectl 
 const isApiServer = ({ config }: Shell, { host, port }: Dial): boolean =>
   Object.values(config.clusters).some(({ server }) => server === `https://${host}:${port}`);
 
-function* connect(dial: Dial): Work<Dialled | undefined> {
+function* connect(dial: Dial): Task<DialResult | undefined> {
   const answer = yield { type: 'dial', dial };
   return answer.type === 'dialled' ? answer.dialled : undefined;
 }
 
 /** Sends an HTTP request to the API server, authenticated by its bearer token. */
-function* askApi({ unixUs }: Shell, { host, asked, secure }: Dial): Work<Dialled> {
-  const said = (text: string): Dialled => ({ outcome: 'answered', name: host, addresses: [], missing: '', secure: secure === true, text });
-  if (!asked) return said('');
-  if (!secure) return said(plainHttpError(asked, unixUs));
+function* requestApi({ unixUs }: Shell, { host, asked, secure }: Dial): Task<DialResult> {
+  const answeredWith = (text: string): DialResult => ({
+    outcome: 'answered',
+    name: host,
+    addresses: [],
+    missing: '',
+    secure: secure === true,
+    text,
+  });
+  if (!asked) return answeredWith('');
+  if (!secure) return answeredWith(plainHttpError(asked, unixUs));
   const api = translateRequest(asked);
-  if (!api.ok) return said(formatApiError(api, asked, unixUs));
-  if (isStream(api.request)) return said(writeHttp({ status: 501, type: 'text/plain', body: NO_STREAMS }, asked, '', unixUs));
+  if (!api.ok) return answeredWith(formatApiError(api, asked, unixUs));
+  if (isStream(api.request)) return answeredWith(writeHttp({ status: 501, type: 'text/plain', body: NO_STREAMS }, asked, '', unixUs));
   const answer = yield { type: 'request', request: specOf(api), user: identityOf(asked).credentials };
-  return said(answer.type === 'response' ? formatApiResponse(answer.response, api.presentation, asked, unixUs) : '');
+  return answeredWith(answer.type === 'response' ? formatApiResponse(answer.response, api.presentation, asked, unixUs) : '');
 }
 
 /** Runs a program by replaying it from the start after each response, as the nodes' container runtimes do. */
-export function* runBeside(program: NonNullable<RunCommand['program']>, args: readonly string[], shell: Shell): Work {
+export function* runLocalProgram(program: NonNullable<RunCommand['program']>, args: readonly string[], shell: Shell): Task {
   const startedUnixUs = shell.unixUs;
   const heard = new Map<number, DialRecord>();
   for (;;) {
@@ -54,7 +61,7 @@ export function* runBeside(program: NonNullable<RunCommand['program']>, args: re
     }
     const { index, atUs, dial } = run.wanted;
     const askedUnixUs = shell.unixUs;
-    const dialled = isApiServer(shell, dial) ? yield* askApi(shell, dial) : yield* connect(dial);
+    const dialled = isApiServer(shell, dial) ? yield* requestApi(shell, dial) : yield* connect(dial);
     if (dialled) heard.set(index, { ...dialled, atUs: atUs + shell.unixUs - askedUnixUs });
   }
 }
