@@ -26,3 +26,8 @@ export function workloadOf({ metadata }: WithOwners): string {
 export function isSystemNamespace(namespace: string): boolean {
   return namespace === 'kube-system' || namespace === 'kube-public' || namespace === 'kube-node-lease';
 }
+
+const BUILT_IN = /^kube-system\/(?:kube-proxy|coredns)(?:-|$)/;
+
+/** Whether a workload or a pod (`namespace/name`) is one that new clusters start with. Overviews leave these out. */
+export const isBuiltInWorkload = (name: string): boolean => BUILT_IN.test(name);

@@ -13,7 +13,7 @@ export interface WorldConfig {
   /** Component flags under their Kubernetes names: {'controller-manager.node-monitor-grace-period': '6s'}. */
   readonly options: Readonly<Record<string, string>>;
   /** The installed add-ons. Sessions saved before this field existed have none. */
-  readonly addons?: readonly ('metrics-server' | 'cloud-controller-manager')[];
+  readonly addons?: readonly ('metrics-server' | 'cloud-controller-manager' | 'kube-proxy' | 'coredns')[];
 }
 
 /** A user action. A session stores these inputs, not their effects. */

@@ -38,7 +38,7 @@ export interface NodeSummary {
   /** Whether the machine is powered on. A stopped node may still be reported as Ready for a while. */
   readonly up: boolean;
   /** The services that have been stopped on the node. */
-  readonly stopped: readonly ('kubelet' | 'container-runtime')[];
+  readonly stopped: readonly ('kubelet' | 'container-runtime' | 'kube-proxy')[];
   readonly unschedulable: boolean;
   readonly taints: readonly string[];
   readonly zone: string;
@@ -101,7 +101,7 @@ export interface ComponentFacts {
   readonly components: readonly ComponentSummary[];
   /** The kinds of actor that every node runs, such as `kubelet`. */
   readonly nodeComponents: readonly string[];
-  /** The parts of the control plane that can be stopped. */
+  /** The components that can be stopped: the control plane's, and each node's kube-proxy. */
   readonly parts: readonly { readonly id: string; readonly stopped: boolean }[];
   readonly etcd: {
     readonly revision: number;

@@ -1,4 +1,5 @@
 // Read-only questions about the cluster at the playhead, and their answers.
+import type { ProxyMode as KubeProxyMode } from '../sim/wire/proxy.ts';
 import type { CommandLine, FileText, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
@@ -22,7 +23,7 @@ export type Query =
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
   /** A node's kube-proxy rules for a Service (`namespace/name`). Undefined selects the newest Service, and '' all of them. */
-  | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode }
+  | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode | undefined }
   /** The user's objects and the links between them. */
   | { readonly type: 'apps'; readonly showSystem: boolean }
   /** A Deployment's pods by revision over time. */
@@ -102,7 +103,7 @@ export interface NodeAnswer {
   readonly node: string;
   readonly inspection: NodeInspection;
 }
-export type ProxyMode = 'iptables' | 'nftables' | 'ipvs';
+export type ProxyMode = KubeProxyMode;
 /** A chain of rules; a map or a set with its elements; or a virtual server with its endpoints. */
 export interface ProxyChain {
   readonly table: string;
@@ -111,6 +112,10 @@ export interface ProxyChain {
 }
 export interface ProxyRulesAnswer {
   readonly type: 'proxyRules';
+  /** The mode of the listed rules; by default, the node's. */
+  readonly mode: ProxyMode;
+  /** The mode of the rules that are on the node. Undefined in a cluster without kube-proxy. */
+  readonly activeMode: ProxyMode | undefined;
   /** All Services, newest first. */
   readonly services: readonly string[];
   readonly service: string;

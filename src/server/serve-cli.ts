@@ -26,7 +26,7 @@ import { WorldServer } from './world-server.ts';
 
 const OWN_COMPONENTS: readonly Component[] = ['apiserver', 'controller-manager', 'scheduler', 'nodes'];
 const DEFAULT_COMPONENTS: readonly Component[] = [...OWN_COMPONENTS, 'coredns'];
-const COMPONENTS: readonly Component[] = [...DEFAULT_COMPONENTS, 'metrics-server', 'cloud-controller-manager'];
+const COMPONENTS: readonly Component[] = [...DEFAULT_COMPONENTS, 'kube-proxy', 'metrics-server', 'cloud-controller-manager'];
 
 const USAGE = `${commandName('serve')} [OPTIONS]
 
@@ -34,7 +34,7 @@ const USAGE = `${commandName('serve')} [OPTIONS]
   --host 127.0.0.1                address to listen on; local only by default
   --components ${DEFAULT_COMPONENTS.join(',')}
                                   components to run; coredns runs in pods, and with
-                                  --state only if listed; also available: metrics-server and
+                                  --state only if listed; also available: kube-proxy, metrics-server and
                                   cloud-controller-manager, which provides load balancers
   --nodes 3                       number of nodes
   --state FILE                    start with the objects in a JSON file

@@ -1,5 +1,4 @@
-import { parseAllDocuments } from 'yaml';
-import { COREDNS_MANIFEST } from '../base/manifests/coredns.ts';
+import { withSystemPods } from '../worker/system-pods.ts';
 import type { Kind } from '../sim/api/kind.ts';
 import { byResource } from '../sim/api/kinds/index.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
@@ -12,14 +11,13 @@ import { snapshotEntries } from '../sim/apiserver/snapshot.ts';
 import { watcherKey } from '../sim/apiserver/watch-cache.ts';
 import { allKinds } from '../sim/api/kinds/index.ts';
 import { API_SERVER, CLUSTER, METRICS_SERVER } from '../sim/wire/actors.ts';
-import type { Boot, Component } from '../sim/cluster.ts';
+import type { Component } from '../sim/cluster.ts';
 import type { MachineSpec } from '../sim/wire/machine.ts';
 import type { EtcdState } from '../sim/etcd/state.ts';
 import { membersIn } from '../sim/etcd/members.ts';
 import type { Actor, Body } from '../sim/kernel/actor.ts';
 import { hashWorld } from '../sim/kernel/hash.ts';
 import type { Kernel } from '../sim/kernel/kernel.ts';
-import { clusterDnsOf } from '../sim/node/args.ts';
 import { createWorld } from '../sim/world.ts';
 import { kubectlActor } from '../kubectl/actor.ts';
 import { backendActor } from './backend-actor.ts';
@@ -61,12 +59,6 @@ const RESPONSE_TIMEOUT_US = 70_000_000;
 const STREAM_SLICE_US = 100_000;
 const WATCH_RETRY_MS = 1000;
 const BUDGET = 20_000_000;
-
-/** CoreDNS, at the cluster DNS address that kubelets give their pods. */
-function coreDns(options: Boot['options']): readonly ApiObject[] {
-  const text = COREDNS_MANIFEST.text.replace(/(clusterIP: )\S+/, `$1${clusterDnsOf(options)}`);
-  return parseAllDocuments(text).map((document) => document.toJS() as ApiObject);
-}
 
 /** The longest that a response is held while a CRD change takes effect. */
 const DEFINITION_SETTLES_US = 100_000;
@@ -127,8 +119,7 @@ export class WorldServer {
     this.kernel = createWorld({ seed, extraActors, traceLimit: TRACE_LIMIT, ...(unixUs !== undefined && { epochUs: unixUs - START_US }) });
     // A served cluster cannot rewind to recompute a scheduling table, so tables are recorded up front for small clusters.
     this.kernel.detail = components.includes('scheduler') && nodes.length <= TABLE_NODES_MAX;
-    const boot: Boot = { type: 'boot', components, nodes, options, ...(components.includes('coredns') && { addons: coreDns(options) }) };
-    this.kernel.input(CLUSTER, boot);
+    this.kernel.input(CLUSTER, withSystemPods({ type: 'boot', components, nodes, options }));
     this.kernel.runUntil(ETCD_UP_US);
     if (state) this.load(state.items);
     this.kernel.runUntil(START_US, BUDGET);

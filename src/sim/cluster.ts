@@ -4,6 +4,7 @@ import {
   CLOUD_CONTROLLER_MANAGER,
   CLUSTER,
   ETCD,
+  KUBE_PROXY,
   LOAD_BALANCER,
   METRICS_SERVER,
   cniId,
@@ -34,6 +35,7 @@ export type Component =
   | 'scheduler'
   | 'nodes'
   | 'coredns'
+  | 'kube-proxy'
   | 'metrics-server'
   | 'cloud-controller-manager';
 
@@ -64,7 +66,7 @@ export type ClusterInput =
   /** `image` is a full name, such as `docker.io/library/nginx:latest`. */
   | { readonly type: 'image-remove' | 'image-restore'; readonly image: string }
   | { readonly type: 'link-restore'; readonly a: ActorId; readonly b: ActorId }
-  /** Stops or starts a component listed by `partsOfPlane`. */
+  /** Stops or starts a component listed by `partsOfPlane`, or a node's kube-proxy. */
   | { readonly type: 'component-stop' | 'component-start'; readonly component: ActorId };
 
 interface BootStep {
@@ -238,6 +240,7 @@ function switchComponent(
 ): void {
   const { options = {} } = state.boot ?? {};
   const stops = type === 'component-stop';
+  if (kindOf(component) === KUBE_PROXY) return send(ctx, component, { type: 'proxy-suspend', isSuspended: stops });
   if (kindOf(component) === ETCD) {
     send(ctx, component, { type: stops ? 'etcd-crash' : 'start' });
     return wakeMembers(membersOf(options), ctx);

@@ -11,6 +11,7 @@ import { csiNode } from './node/csi-node.ts';
 import { storageActors } from './addons/csi-controller/index.ts';
 import { cloudControllerManager } from './controllers/cloud/index.ts';
 import { coreDns } from './addons/coredns/index.ts';
+import { kubeProxy } from './addons/kube-proxy/index.ts';
 import { exampleDriver } from './addons/dra-example-driver/index.ts';
 import { ingressController } from './addons/ingress-nginx/index.ts';
 import { ingressProxy } from './addons/ingress-nginx/nginx.ts';
@@ -39,6 +40,7 @@ const ACTORS = [
   ingressController,
   gatewayController,
   coreDns,
+  kubeProxy,
   exampleDriver,
   metricsServer,
 ] as readonly Actor[];

@@ -33,7 +33,7 @@ export function configOf(nodes: number, seed = 1): WorldConfig {
     seed,
     nodes: Array.from({ length: count }, (_, i) => named(i)),
     options: STAND_IN_OPTIONS,
-    addons: ['metrics-server', 'cloud-controller-manager'],
+    addons: ['metrics-server', 'cloud-controller-manager', 'kube-proxy', 'coredns'],
   };
 }
 

@@ -1,5 +1,7 @@
 // Gives each workload one of the identity colours in tokens.css, the same in every view, chart and caption.
 
+import { isBuiltInWorkload } from '../base/workload.ts';
+
 const COLOURS = 6;
 const assigned = new Map<string, number>();
 
@@ -9,6 +11,8 @@ const assigned = new Map<string, number>();
  * @param workload `namespace/name`, from `workloadOf`
  */
 export function identityOf(workload: string): number {
+  // The cluster's own workloads must not use up the first colours.
+  if (isBuiltInWorkload(workload)) return COLOURS - 1;
   const colour = assigned.get(workload) ?? assigned.size % COLOURS;
   assigned.set(workload, colour);
   return colour;

@@ -1,3 +1,4 @@
+import type { CommandLine } from '../kubectl/messages.ts';
 import type { Answer, Query, Reply, UserInput, WorldConfig } from '../protocol/index.ts';
 import { DEFAULT_CONFIG } from '../state/config.ts';
 import { WorldHost } from '../worker/host.ts';
@@ -25,6 +26,14 @@ export class PageCluster {
     this.play(seconds);
   }
 
+  /** Runs kubectl or another program of the terminal as an input, lets the cluster run, and returns all that it has printed. */
+  run(args: readonly string[], seconds = 2, program?: CommandLine['program']): string {
+    this.input({ type: 'kubectl', args, files: [], ...(program && { program }) });
+    const reply = this.play(seconds);
+    const output = reply.type === 'update' ? reply.outputs.at(-1) : undefined;
+    return output ? output.stdout + output.stderr : '';
+  }
+
   query<T extends Answer['type']>(query: Query & { readonly type: T }): Extract<Answer, { readonly type: T }> {
     return this.host.handle({ type: 'query', query }) as Extract<Answer, { readonly type: T }>;
   }
@@ -46,6 +55,7 @@ export function pod(name: string, container: object, spec: object = {}): object 
   };
 }
 
-export function service(name: string, app: string, targetPort: number | string): object {
-  return { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { selector: { app }, ports: [{ port: 80, targetPort }] } };
+export function service(name: string, app: string, targetPort: number | string): object & { readonly spec: object } {
+  const header = { apiVersion: 'v1', kind: 'Service', metadata: { name } };
+  return { ...header, spec: { selector: { app }, ports: [{ port: 80, targetPort }] } };
 }

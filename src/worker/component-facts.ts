@@ -1,5 +1,7 @@
 import { instanceOf, kindOf } from '../base/actor-id.ts';
 import { by, byKey } from '../base/order.ts';
+import type { KubeProxyState } from '../sim/addons/kube-proxy/index.ts';
+import { KUBE_PROXY_OPTION } from '../sim/wire/proxy.ts';
 import type { LoadBalancerState } from '../sim/addons/load-balancer.ts';
 import type { MetricsServerState } from '../sim/addons/metrics-server/index.ts';
 import { nodeMetrics } from '../sim/addons/metrics-server/usage.ts';
@@ -10,7 +12,17 @@ import type { ControllerManagerState } from '../sim/controllers/controller-manag
 import type { EtcdState } from '../sim/etcd/state.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
 import { partsOfPlane } from '../sim/cluster.ts';
-import { API_SERVER, CLOUD_CONTROLLER_MANAGER, CLUSTER, ETCD, LOAD_BALANCER, METRICS_SERVER, runtimeId } from '../sim/wire/actors.ts';
+import {
+  API_SERVER,
+  CLOUD_CONTROLLER_MANAGER,
+  CLUSTER,
+  ETCD,
+  KUBE_PROXY,
+  LOAD_BALANCER,
+  METRICS_SERVER,
+  kubeProxyId,
+  runtimeId,
+} from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import { snapshotOf } from '../sim/etcd/snapshot.ts';
 import type { ActorId } from '../sim/kernel/actor.ts';
@@ -37,7 +49,7 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
   const scheduler = kernel.stateOf('kube-scheduler') as SchedulerState | undefined;
   return {
     ...listComponents(kernel.actorIds()),
-    parts: partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot).map((id) => ({ id, stopped: isStopped(kernel, id) })),
+    parts: stoppableComponents(kernel).map((id) => ({ id, stopped: isStopped(kernel, id) })),
     etcd: { ...etcdFacts(etcdIn(kernel)), members: memberFacts(kernel) },
     scheduler: scheduler ? queueFacts(scheduler) : NO_QUEUE,
     controllers: [...(manager?.runs.values() ?? [])].map(({ controller, queue }) => ({
@@ -56,22 +68,35 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
   };
 }
 
+/** Lists the components that a fault can stop and start. */
+export function stoppableComponents(kernel: Kernel): readonly ActorId[] {
+  const proxies = kernel.actorIds().filter((id) => kindOf(id) === KUBE_PROXY && kernel.isRunning(id));
+  return [...partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot), ...proxies];
+}
+
 /** Whether the process has been stopped. False before the cluster has started. */
 function isStopped(kernel: Kernel, id: ActorId): boolean {
   if (!kernel.actorIds().includes(id)) return false;
   const state = kernel.stateOf(id);
+  if (kindOf(id) === KUBE_PROXY) return (state as KubeProxyState).isSuspended;
   if (id === API_SERVER) return (state as Server).phase === 'stopped';
   return kindOf(id) === ETCD ? !(state as EtcdState).up : state === undefined;
 }
 
+const NODE_SERVICES = ['kubelet', 'container-runtime', 'kube-proxy'] as const;
 const NONE: NodeSummary['stopped'] = [];
 
 /** Lists the services that have been stopped on a powered-on machine. */
 export function stoppedServices(kernel: Kernel, node: string): NodeSummary['stopped'] {
   const state = kernel.stateOf(runtimeId(node)) as RuntimeState | undefined;
-  if (!state?.on || (state.services.kubelet.isActive && state.services.containerd.isActive)) return NONE;
-  const { kubelet, containerd } = state.services;
-  return [...(kubelet.isActive ? [] : ['kubelet' as const]), ...(containerd.isActive ? [] : ['container-runtime' as const])];
+  if (!state?.on) return NONE;
+  const proxy = kernel.stateOf(kubeProxyId(node)) as KubeProxyState | undefined;
+  const isActive = {
+    kubelet: state.services.kubelet.isActive,
+    'container-runtime': state.services.containerd.isActive,
+    'kube-proxy': proxy ? !proxy.isSuspended : state.args.options[KUBE_PROXY_OPTION] !== 'true',
+  };
+  return NODE_SERVICES.filter((name) => !isActive[name]);
 }
 
 function etcdFacts(state: EtcdState | undefined): Omit<ComponentFacts['etcd'], 'members'> {

@@ -16,7 +16,7 @@ const ROLES = new Map<string, ComponentRole>([
 ]);
 
 /** The kinds of actor that run once on every node, in the order in which they are drawn. */
-const NODE_KINDS: readonly string[] = ['kubelet', 'container-runtime', 'cni', 'csi-node'];
+const NODE_KINDS: readonly string[] = ['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy'];
 
 /** Selects the actors that have a place in the scene. */
 export function listComponents(actorIds: readonly string[]): Pick<ComponentFacts, 'components' | 'nodeComponents'> {

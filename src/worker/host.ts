@@ -25,6 +25,7 @@ import { Replay, momentOf } from './replay.ts';
 import { runsStandIn } from './stand-ins.ts';
 import { advance, describePlayhead, lastShown, stepBack, stepForward } from './stepper.ts';
 import type { Moved } from './stepper.ts';
+import { withSystemPods } from './system-pods.ts';
 import { LiveStory } from './story/live-story.ts';
 import { IN_THE_PAST, Terminal, requestOnCopy, errorResponse, translateHttp } from './terminal.ts';
 import { PROTOCOL_VERSION, isQuiet } from '../protocol/index.ts';
@@ -190,7 +191,7 @@ export class WorldHost {
       nodes: this.config.nodes,
       options: this.config.options,
     };
-    session.input(CLUSTER, boot);
+    session.input(CLUSTER, withSystemPods(boot, true));
     stepForward(session, 'quiet', false, BOOT_QUIET_US);
     if (this.config.addons?.includes('metrics-server')) session.runUntil(session.kernel.nowUs + METRICS_WARMUP_US);
     return session;

@@ -1,6 +1,5 @@
 import { fullName } from '../catalog/images/reference.ts';
 import type { Pod } from '../sim/api/generated/types.ts';
-import { partsOfPlane } from '../sim/cluster.ts';
 import { CLUSTER } from '../sim/wire/actors.ts';
 import type { ClusterState } from '../sim/cluster.ts';
 import { etcdIn } from '../sim/etcd/members.ts';
@@ -9,6 +8,7 @@ import type { Session } from '../sim/session.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { TERMINAL } from '../kubectl/terminal.ts';
 import type { TerminalStop } from '../kubectl/terminal.ts';
+import { stoppableComponents } from './component-facts.ts';
 import { terminalRequest } from './terminal.ts';
 import type { Configure } from '../sim/scheduler/actor.ts';
 import { NAME as SCHEDULER } from '../sim/scheduler/state.ts';
@@ -48,7 +48,7 @@ export function translate(input: UserInput, session: Session, given: readonly Me
         : { problem: 'nodeExists' };
     case 'componentStop':
     case 'componentStart':
-      return partsOfPlane((session.kernel.stateOf(CLUSTER) as ClusterState).boot).includes(input.component)
+      return stoppableComponents(session.kernel).includes(input.component)
         ? inputTo(CLUSTER, { type: input.type === 'componentStop' ? 'component-stop' : 'component-start', component: input.component })
         : { problem: 'noSuchComponent' };
     case 'containerKill':

@@ -38,7 +38,10 @@ export interface CatalogueImage {
   /** Its entrypoint, if the simulated shell implements that program. */
   readonly program?: string;
   /** The actor that runs in its containers. With `listens`, the actor reports its own ports. */
-  readonly actor?: { readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'nginx-gateway'; readonly listens?: boolean };
+  readonly actor?: {
+    readonly kind: 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway';
+    readonly listens?: boolean;
+  };
   /** The program ends with 1 unless one of these variables is set. */
   readonly requiresEnv?: readonly string[];
 }
@@ -218,6 +221,11 @@ export const CATALOGUE: readonly CatalogueImage[] = [
     bare: true,
     actor: { kind: 'coredns', listens: true },
     stop: { exitCode: 0, afterMs: 5_050 },
+  }),
+  server('registry.k8s.io/kube-proxy', tags('arm'), 28, [10_256, 10_249], 300, 15, {
+    entrypoint: true,
+    bare: true,
+    actor: { kind: 'kube-proxy', listens: true },
   }),
   server('registry.k8s.io/dra-example-driver/dra-example-driver', tags('arm'), 45, [], 300, 20, { actor: { kind: 'dra-example-driver' } }),
   server('gcr.io/google-samples/hello-app', tags('alpine'), 12, [8080], 60, 6, { portVariable: 'PORT' }),

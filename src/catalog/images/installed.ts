@@ -114,7 +114,7 @@ export const INSTALLED: Readonly<Record<string, Names>> = {
     ...withSameSpec('e2e-test-images/echoserver e2e-test-images/resource-consumer', 40, 100, 6, 8080),
     ...withSameSpec('fluentd-gcp fluentd-elasticsearch', 150, 2000, 70, 24_231),
     // ---- Kubernetes components ----
-    ...withSameSpec('kube-apiserver kube-controller-manager kube-scheduler kube-proxy cloud-controller-manager', 28, 1500, 50),
+    ...withSameSpec('kube-apiserver kube-controller-manager kube-scheduler cloud-controller-manager', 28, 1500, 50),
     ...withSameSpec('kas-network-proxy/proxy-agent kas-network-proxy/proxy-server', 12, 200, 15),
     'kube-state-metrics/kube-state-metrics': [15, 400, 15, 8080, 8081],
     'metrics-server/metrics-server': [25, 1500, 20, 10_250],

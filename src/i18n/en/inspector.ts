@@ -346,6 +346,8 @@ export default {
     nameUnknown: 'No Service or pod is named {{host}}',
     nameDenied: 'NetworkPolicy {{policy}} blocks the query to DNS server {{address}}',
     endpointChosen: 'Service {{service}}: one of its {{count}} ready endpoints is chosen',
+    ruleMissing: 'kube-proxy on {{node}} has written no rule for Service {{service}}: the packets are lost',
+    proxyStopped: 'kube-proxy on {{node}} is not running, and in userspace mode it carries the traffic of Service {{service}} itself',
     endpointMissing: 'Service {{service}} has no ready endpoint: refuse the connection',
     endpointElsewhere: 'Service {{service}} routes only to node-local endpoints, and this node has none',
     sourceDenied: 'Service {{service}} allows only certain source ranges, and {{address}} is in none of them',

@@ -50,6 +50,7 @@ export default {
     kubelet: 'the kubelet on {{node}}',
     'container-runtime': 'the container runtime on {{node}}',
     cni: 'the network plugin on {{node}}',
+    'kube-proxy': 'kube-proxy on {{node}}',
     'csi-node': 'the storage plugin on {{node}}',
   },
   says: {
@@ -198,6 +199,7 @@ export default {
     delete_load_balancer: 'The service-controller asks the cloud to delete load balancer {{name}}.',
     delete_load_balancer_done: 'The load balancer is deleted and its IP address {{address}} is released.',
     cloud_failed: 'The cloud rejects the request: {{message}}.',
+    proxySync: 'kube-proxy on {{node}} writes the Services and their endpoints as {{mode}} rules.',
     configureNginx: '{{from}} reconfigures nginx: which hosts and paths route to which pods.',
     dns_wanted: 'A process in pod {{pod}} looks up {{host}}: the network plugin on {{node}} carries the query to the DNS server.',
     dns_asked: 'The query for {{question}} reaches the DNS server at {{address}} on {{node}}.',

@@ -1,6 +1,9 @@
 export default {
   intro:
     'The rules that kube-proxy would write on {{node}}. In this cluster the network plugin does that job, and connections reach the same endpoints.',
+  written: 'The rules that kube-proxy has written on {{node}}. Connections from this node follow them.',
+  otherMode: 'The rules that kube-proxy would write on {{node}} in this mode. It runs in {{mode}} mode.',
+  userspace: 'userspace (removed in 1.26)',
   service: 'Service',
   node: 'Node',
   mode: 'Mode',
@@ -30,6 +33,7 @@ export default {
     healthCheck: 'Load balancers probe this port to check whether the node has an endpoint.',
     map: 'A map: address and port lead straight to the right chain, however many Services there are.',
     server: 'A virtual server in the kernel. It distributes connections to its endpoints in turn (rr: round robin).',
+    diverted: 'Diverts the connection to a port of the kube-proxy process, which connects to the endpoints in turn.',
     sets: 'A few fixed iptables rules match against these sets, however many Services there are.',
   },
   chances:

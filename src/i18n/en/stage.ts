@@ -144,6 +144,7 @@ export default {
     kubelet: 'kubelet: runs the pods that are bound to this node.',
     'container-runtime': 'Container runtime: sandboxes, images, containers (CRI).',
     cni: 'Network plugin: gives each sandbox an IP address (CNI) and routes traffic to Services and other pods.',
+    'kube-proxy': 'kube-proxy: turns Services into the packet rules of this node.',
     'csi-node': 'Storage plugin: mounts volumes on this node (CSI).',
   },
   dots: { label: '{{count}} nodes; each square fills with its pods', noZone: 'no zone', tip: '{{node}}: {{count}} pods' },

@@ -173,6 +173,7 @@ export default {
     cronPending: 'CronJob {{name}} is stored and waits for its schedule.',
     quorumHolds: '{{part}} is stopped, but the other members are a quorum, so writes still work.',
     noQuorum: 'etcd has no quorum ({{needed}} of {{members}}), so nothing can be written. Existing pods keep running.',
+    proxyStopped: 'The rules on {{node}} stay as they are. They will not follow changes to Services or pods.',
     partStopped: 'The cluster is idle. {{part}} is stopped; you can start it under Faults.',
     noScheduler_one: 'Stuck: {{count}} pod stays Pending, because the scheduler is stopped.',
     noScheduler_other: 'Stuck: {{count}} pods stay Pending, because the scheduler is stopped.',

@@ -293,6 +293,8 @@ export default {
     nameUnknown: '没有名为 {{host}} 的 Service 或 Pod',
     nameDenied: 'NetworkPolicy {{policy}} 拦截了发往 DNS 服务器 {{address}} 的查询',
     endpointChosen: 'Service {{service}}：从 {{count}} 个就绪端点中选一个',
+    ruleMissing: '{{node}} 上的 kube-proxy 还没有为 Service {{service}} 写入规则：数据包丢失',
+    proxyStopped: '{{node}} 上的 kube-proxy 没有运行，而在 userspace 模式下 Service {{service}} 的流量要由它亲自转发',
     endpointMissing: 'Service {{service}} 没有就绪端点：拒绝连接',
     endpointElsewhere: 'Service {{service}} 只把流量转给本节点的端点，而本节点没有端点',
     sourceDenied: 'Service {{service}} 只放行指定的地址段，{{address}} 不在其中',

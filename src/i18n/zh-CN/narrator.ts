@@ -44,6 +44,7 @@ export default {
     kubelet: '{{node}} 的 kubelet',
     'container-runtime': '{{node}} 的容器运行时',
     cni: '{{node}} 的网络插件',
+    'kube-proxy': '{{node}} 上的 kube-proxy',
     'csi-node': '{{node}} 的存储插件',
   },
   says: {
@@ -189,6 +190,7 @@ export default {
     delete_load_balancer: 'service-controller 要求云删除负载均衡器 {{name}}。',
     delete_load_balancer_done: '负载均衡器已删除，地址 {{address}} 也已收回。',
     cloud_failed: '云拒绝了请求：{{message}}。',
+    proxySync: '{{node}} 上的 kube-proxy 把 Service 及其端点写成 {{mode}} 规则。',
     configureNginx: '{{from}} 给 nginx 换上新规则：哪些域名和路径通往哪些 Pod。',
     dns_wanted: 'Pod {{pod}} 中的进程要解析 {{host}}：{{node}} 的网络插件把查询送往 DNS 服务器。',
     dns_asked: '对 {{question}} 的查询到达 {{node}} 上的 DNS 服务器 {{address}}。',

@@ -1,5 +1,8 @@
 export default {
   intro: 'kube-proxy 会在 {{node}} 上写下的规则。在这个集群里，它的工作由网络插件完成，连接会到达同样的端点。',
+  written: 'kube-proxy 已在 {{node}} 上写下的规则。从这个节点发出的连接都按它们转发。',
+  otherMode: '如果改用这种模式，kube-proxy 会在 {{node}} 上写下这些规则。它现在使用 {{mode}} 模式。',
+  userspace: 'userspace（已在 1.26 移除）',
   service: 'Service',
   node: '节点',
   mode: '模式',
@@ -28,6 +31,7 @@ export default {
     healthCheck: '负载均衡器通过这个端口询问本节点上是否有端点。',
     map: '一张映射表：无论有多少 Service，地址和端口都直接指向对应的链。',
     server: '内核里的一台虚拟服务器。它把连接轮流交给各个端点（rr：轮询）。',
+    diverted: '把连接转到 kube-proxy 进程的一个端口，再由它轮流连接各个端点。',
     sets: '无论有多少 Service，都只有少数几条固定的 iptables 规则查询这些集合。',
   },
   chances: '第一条规则接收 1/{{count}} 的连接，后面每一条接收剩余连接中更大的一份，最后一条接收其余全部：这样每个端点得到的份额相等。',

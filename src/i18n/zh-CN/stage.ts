@@ -134,6 +134,7 @@ export default {
     kubelet: 'kubelet：运行绑定到本节点的 Pod。',
     'container-runtime': '容器运行时：沙箱、镜像、容器（CRI）。',
     cni: '网络插件：给每个沙箱分配地址（CNI），并为访问 Service 和其他 Pod 的连接选路。',
+    'kube-proxy': 'kube-proxy：把 Service 变成本节点的数据包转发规则。',
     'csi-node': '存储插件：在本节点挂载卷（CSI）。',
   },
   dots: { label: '{{count}} 个节点，方块随 Pod 数量填满', noZone: '无可用区', tip: '{{node}}：{{count}} 个 Pod' },

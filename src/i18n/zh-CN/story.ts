@@ -143,6 +143,7 @@ export default {
     cronPending: 'CronJob {{name}} 已保存，等待计划时间到来。',
     quorumHolds: '{{part}} 已停止，但其余成员仍构成法定人数（quorum），写入不受影响。',
     noQuorum: 'etcd 不足法定人数（quorum，{{members}} 个中需 {{needed}} 个），无法写入。现有 Pod 继续运行。',
+    proxyStopped: '{{node}} 上的规则保持原样，不再跟随 Service 或 Pod 的变化。',
     partStopped: '集群已静止。{{part}} 已停止，可在“故障”菜单中启动。',
     noScheduler_other: '卡住了：调度器已停止，{{count}} 个 Pod 一直 Pending。',
     noControllers: '卡住了：对象已保存，但 controller manager 已停止，没人处理它。',

@@ -1,5 +1,6 @@
 // Spawn arguments for a node's four actors, and the addresses derived from the machine's index.
 import { DEFAULT_SERVICE_RANGE, addressAt, serviceRange } from '../net/service-range.ts';
+import type { ProxyNode } from './kube-proxy/service-ports.ts';
 import type { MachineSpec } from '../wire/machine.ts';
 
 const DNS_OFFSET = 10;
@@ -41,4 +42,10 @@ export function podCidrOf(index: number): string {
 /** Returns the kubelet's --cluster-dns. Installers give the DNS Service the tenth address of the Service range. */
 export function clusterDnsOf(options: NodeArgs['options']): string {
   return addressAt(serviceRange(options['apiserver.service-cluster-ip-range'] ?? DEFAULT_SERVICE_RANGE), DNS_OFFSET);
+}
+
+/** Returns the facts about a machine that kube-proxy's rules depend on. */
+export function proxyNodeOf({ machine, index, options }: NodeArgs): ProxyNode {
+  const serviceCidr = options['apiserver.service-cluster-ip-range'] ?? DEFAULT_SERVICE_RANGE;
+  return { family: 'IPv4', node: machine.name, zone: machine.zone, address: internalIpOf(index), podCidr: POD_RANGE, serviceCidr };
 }

@@ -5,7 +5,7 @@ import { LazyMap } from '../../base/lazy-map.ts';
 import type { Actor, Context, StartMessage } from '../kernel/actor.ts';
 import { formatAddress, parseAddress, rangeOf } from '../net/addresses.ts';
 import type { Range } from '../net/addresses.ts';
-import { clusterDnsOf } from './args.ts';
+import { NO_MACHINE } from './args.ts';
 import type { NodeArgs } from './args.ts';
 import { runtimeId } from '../wire/actors.ts';
 import type { CniAddRequest, CniAddResponse, CniDelRequest, CniRequest, CniResponse, CniResult } from '../wire/cni.ts';
@@ -29,7 +29,7 @@ export interface CniState {
   readonly results: LazyMap<string, CniResult>;
   /** Address → sandbox. */
   readonly reserved: LazyMap<number, string>;
-  readonly clusterDns: string;
+  readonly args: NodeArgs;
   /** Routes connections. Created on the first one. */
   agent: NetworkAgent | undefined;
 }
@@ -119,7 +119,7 @@ function receive(state: CniState, message: CniRequest | NetworkMessage | StartMe
     case 'start':
       return;
     default:
-      (state.agent ??= new NetworkAgent(state.nodeName, state.clusterDns)).receive(message, ctx);
+      (state.agent ??= new NetworkAgent(state.nodeName, state.args)).receive(message, ctx);
   }
 }
 
@@ -127,7 +127,7 @@ export const cni: Actor<CniState, CniRequest | NetworkMessage | StartMessage> = 
   kind: 'cni',
   init: (id, args) => ({
     nodeName: instanceOf(id),
-    clusterDns: clusterDnsOf((args as NodeArgs | undefined)?.options ?? {}),
+    args: (args as NodeArgs | undefined) ?? NO_MACHINE,
     range: undefined,
     lastReserved: 0,
     results: new LazyMap(),

@@ -18,6 +18,8 @@ export const STORAGE_BACKEND: ActorId = 'storage-backend';
 
 export const COREDNS = 'coredns';
 
+export const KUBE_PROXY = 'kube-proxy';
+
 export const INGRESS_NGINX = 'ingress-nginx';
 
 export const NGINX_GATEWAY = 'nginx-gateway';
@@ -26,6 +28,7 @@ export const NGINX_GATEWAY = 'nginx-gateway';
 export const kubeletId = (node: string): string => `kubelet/${node}`;
 export const runtimeId = (node: string): string => `container-runtime/${node}`;
 export const cniId = (node: string): string => `cni/${node}`;
+export const kubeProxyId = (node: string): string => `${KUBE_PROXY}/${node}`;
 export const csiNodeId = (node: string): string => `csi-node/${node}`;
 
 export const SINGLE_ETCD_MEMBER: readonly ActorId[] = [ETCD];

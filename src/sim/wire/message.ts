@@ -12,6 +12,7 @@ import type { DiskLow, MachineMessage, ManifestsFound, MemoryLow, RuntimeLost, S
 import type { DnsQuery, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from './network.ts';
 import type { ConfigureNginx } from './nginx.ts';
 import type { FileRead, FromProgram } from './programs.ts';
+import type { ProxySuspend, ProxySync } from './proxy.ts';
 import type {
   KubeletServerRequest,
   KubeletStream,
@@ -31,7 +32,7 @@ type PluginMessage = CniRequest | CniResponse | CsiMessage | DraRequest | DraRes
 type StorageMessage = VolumeMessage | VolumeWritten | ReadStorage | StorageContent | WriteStorage | StorageWritten;
 type NodeMessage = MachineMessage | MemoryLow | DiskLow | StorageUsed | ManifestsFound | RuntimeLost;
 type StreamMessage = KubeletServerRequest | KubeletStream | ResourceMetrics | StreamRequest | StreamPart | StreamChunk | LoginMessage;
-type NetworkMessage = NetDial | NetDialResponse | NetConnect | NetConnectResponse | DnsQuery;
+type NetworkMessage = NetDial | NetDialResponse | NetConnect | NetConnectResponse | DnsQuery | ProxySync | ProxySuspend;
 type CloudMessage = CloudRequest | CloudResponse | HealthCheck | HealthCheckResponse;
 type ProgramMessage = FromProgram | FileRead | ConfigureNginx;
 

@@ -110,8 +110,12 @@ export type NodeCommand =
   | { readonly to: 'journald'; readonly afterUnixUs: number }
   /** Reads a container's log file, which containerd writes. */
   | { readonly to: 'logs'; readonly containerId: string; readonly options: LogOptions }
+  /** Lists the node's Service rules. Refused if the cluster has no kube-proxy. */
+  | { readonly to: 'netfilter'; readonly listing: RulesListing }
   /** The runtime assigns the request id. */
   | { readonly to: 'containerd'; readonly request: StopContainerRequest | RemoveContainerRequest | PullImageRequest };
+
+export type RulesListing = 'iptables' | 'ipvs' | 'nftables';
 
 export interface Resolver {
   readonly servers: readonly string[];

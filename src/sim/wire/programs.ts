@@ -3,7 +3,7 @@ import type { ActorId } from '../kernel/actor.ts';
 import type { Variable } from './cri.ts';
 
 /** The kinds of actor that run as the program of an image. */
-export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'nginx-gateway';
+export type ProgramKind = 'coredns' | 'dra-example-driver' | 'ingress-nginx' | 'kube-proxy' | 'nginx-gateway';
 
 /** The arguments that a program actor is spawned with. */
 export interface ProgramArgs {
@@ -21,7 +21,9 @@ export interface ProgramArgs {
   readonly startUs: number;
 }
 
-export const programId = (kind: ProgramKind, node: string, containerId: string): ActorId => `${kind}/${node}/${containerId.slice(0, 12)}`;
+/** A node has one kube-proxy, so its id names no container. */
+export const programId = (kind: ProgramKind, node: string, containerId: string): ActorId =>
+  kind === 'kube-proxy' ? `${kind}/${node}` : `${kind}/${node}/${containerId.slice(0, 12)}`;
 
 interface ProgramRef {
   readonly containerId: string;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { instanceOf } from '../../base/actor-id.ts';
+import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import { Button } from '../shared/Button.tsx';
 import { useLive } from '../shared/live.ts';
 import { Menu, MenuHeading, MenuItem, MenuLine, SubMenu } from '../shared/Menu.tsx';
@@ -126,7 +126,7 @@ function NodeItems({
   );
 }
 
-/** The parts of the control plane. */
+/** The control plane's components, and each node's kube-proxy. */
 function ComponentItems({
   parts,
   onPick,
@@ -138,7 +138,7 @@ function ComponentItems({
   const itemsFor = (kind: 'stopComponent' | 'startComponent'): readonly TargetItem[] =>
     parts
       .filter(({ stopped }) => stopped === (kind === 'startComponent'))
-      .map(({ id }) => ({ key: id, words: instanceOf(id) || id, fault: { kind, name: id } }));
+      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? instanceOf(id) || id : id, fault: { kind, name: id } }));
   return (
     <>
       <Targets

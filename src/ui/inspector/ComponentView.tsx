@@ -35,6 +35,7 @@ const ABOUT = {
   'container-runtime': 'part.container-runtime',
   cni: 'part.cni',
   'csi-node': 'part.csi-node',
+  'kube-proxy': 'part.kube-proxy',
 } as const;
 const isKnown = (kind: string): kind is keyof typeof ABOUT => kind in ABOUT;
 

@@ -11,7 +11,7 @@ import styles from './RulesTab.module.css';
 
 i18next.addResourceBundle('en', 'rules', en);
 
-const MODES: readonly ProxyMode[] = ['iptables', 'nftables', 'ipvs'];
+const MODES: readonly ProxyMode[] = ['iptables', 'nftables', 'ipvs', 'userspace'];
 /** Longer lists are truncated. */
 const SHOWN_MAX = 40;
 
@@ -22,14 +22,16 @@ export function RulesTab({ objectKey }: { readonly objectKey: string }): React.J
   const own = objectKey.startsWith('nodes//')
     ? { node: objectKey.slice('nodes//'.length) }
     : { service: objectKey.slice('services/'.length) };
-  const [mode, setMode] = useState<ProxyMode>('iptables');
+  const [mode, setMode] = useState<ProxyMode>();
   const [node = [...nodes.keys()][0] ?? '', setNode] = useState(own.node);
   const [service, setService] = useState(own.service);
   const answer = useAnswer({ type: 'proxyRules', node, service, mode }, true);
   if (!answer) return <p className={shared['quiet']}>{t('loading', { ns: 'inspector' })}</p>;
   return (
     <>
-      <p className={shared['about']}>{t('intro', { node })}</p>
+      <p className={shared['about']}>
+        {t(answer.activeMode ? (answer.mode === answer.activeMode ? 'written' : 'otherMode') : 'intro', { node, mode: answer.activeMode })}
+      </p>
       <div className={styles['choices']}>
         {own.node === undefined ? (
           <Choice
@@ -51,8 +53,8 @@ export function RulesTab({ objectKey }: { readonly objectKey: string }): React.J
         <Choice
           name={t('mode')}
           testId="rules-mode"
-          value={mode}
-          options={MODES.map((each) => [each, each])}
+          value={answer.mode}
+          options={MODES.map((each) => [each, each === 'userspace' ? t('userspace') : each])}
           onChange={(value) => setMode(value as ProxyMode)}
         />
       </div>
@@ -207,6 +209,7 @@ const CHAIN_KINDS: readonly (readonly [RegExp, ChainKind])[] = [
   [/KUBE-MARK-MASQ/, 'marking'],
   [/^filter KUBE-NODEPORTS/, 'healthCheck'],
   [/^filter KUBE-PROXY-FIREWALL/, 'barred'],
+  [/^nat KUBE-(?:PORTALS|NODEPORT)-CONTAINER/, 'diverted'],
   [/^ ipset$/, 'sets'],
   [/^ \d/, 'server'],
 ];

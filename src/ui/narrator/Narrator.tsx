@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hasFinishedLessons, useLesson } from '../../lessons/state.ts';
+import { isBuiltInWorkload } from '../../base/workload.ts';
 import { useWorld, world } from '../../state/store.ts';
 import type { WorldState } from '../../state/store.ts';
 import type { Narration, StoryFrame } from '../../protocol/index.ts';
@@ -139,10 +140,10 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, hasLesson: boolea
   const { members } = model.facts.etcd;
   if (members.length > 0 && !members.some(({ role }) => role === 'leader')) return { text: 'noLeader' };
   // One stopped etcd member out of several does not affect the cluster.
-  const part = model.facts.parts.find(({ id, stopped }) => stopped && !members.some((member) => member.id === id));
+  const part = model.facts.parts.find(({ id, stopped }) => stopped && !id.startsWith('kube-proxy/') && !members.some((member) => member.id === id));
   if (part && !hasLesson) return { text: 'partStopped', part: part.id };
-  if (model.pods.size === 0) return undefined;
-  const pods = [...model.pods.values()];
+  const pods = [...model.pods.values()].filter(({ workload }) => !isBuiltInWorkload(workload));
+  if (pods.length === 0) return undefined;
   const phases = pods.map(({ phase }) => phase);
   const leaving = phases.filter((phase) => phase === 'Terminating').length;
   const stuck = phases.filter((phase) => phase !== 'Running' && phase !== 'Succeeded').length - leaving;

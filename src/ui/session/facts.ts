@@ -1,4 +1,5 @@
 // Derives the values that the page's frame shows from the model. Each is recomputed only when its inputs change.
+import { isBuiltInWorkload } from '../../base/workload.ts';
 import { instanceOf, kindOf } from '../../base/actor-id.ts';
 import type { Model } from '../../view/model.ts';
 import type { WorldState } from '../../state/store.ts';
@@ -22,10 +23,10 @@ const count = <T>(items: Iterable<T>, holds: (item: T) => boolean): number => {
 
 /** A completed pod counts as healthy, like a running one. */
 const HEALTHY_PHASES: ReadonlySet<PodPhase> = new Set(['Running', 'NotReady', 'Succeeded']);
-const podCounts = memoized((pods: Model['pods']) => ({
-  pods: pods.size,
-  podsRunning: count(pods.values(), (pod) => HEALTHY_PHASES.has(pod.phase)),
-}));
+const podCounts = memoized((all: Model['pods']) => {
+  const pods = [...all.values()].filter(({ workload }) => !isBuiltInWorkload(workload));
+  return { pods: pods.length, podsRunning: count(pods, (pod) => HEALTHY_PHASES.has(pod.phase)) };
+});
 const nodeCounts = memoized((nodes: Model['nodes']) => ({
   nodes: nodes.size,
   nodesReady: count(nodes.values(), (node) => node.ready === 'True'),
@@ -122,6 +123,7 @@ const nodeTargets = memoized((nodes: Model['nodes']): FaultTargets['nodes'] =>
 );
 const podTargets = memoized((pods: Model['pods']): FaultTargets['pods'] => {
   const running = [...pods.values()].filter((pod) => pod.phase === 'Running' || pod.phase === 'NotReady');
+  running.sort((a, b) => Number(isBuiltInWorkload(a.workload)) - Number(isBuiltInWorkload(b.workload)));
   return running.map(({ namespace, name }) => ({ namespace, name }));
 });
 const targets = memoized(

@@ -22,7 +22,12 @@ const INLINE_FROM_WIDTH = 272;
 const LOWEST = 52;
 const PART_NAMES: Readonly<Record<string, string>> = { 'container-runtime': 'runtime', cni: 'CNI', 'csi-node': 'CSI' };
 
-export const partName = (kind: string): string => PART_NAMES[kind] ?? kind;
+const KUBE_PROXY_FROM_WIDTH = 72;
+
+/** Returns the label for a component's chip of the given width. */
+export function partName(kind: string, width = 0): string {
+  return kind === 'kube-proxy' && width < KUBE_PROXY_FROM_WIDTH ? 'proxy' : (PART_NAMES[kind] ?? kind);
+}
 
 function styleFor(width: number, height: number): TileLayout['style'] {
   if (width >= STACKED_FROM.width && height >= STACKED_FROM.height) return 'stacked';
@@ -60,7 +65,7 @@ export function tileLayoutFor(width: number, height: number, kinds: readonly str
 /** Shares a row among components by the length of their names. */
 function partsIn(row: Box, kinds: readonly string[]): TileLayout['parts'] {
   const gap = row.width < 240 ? 3 : 6;
-  const weightOf = (kind: string): number => partName(kind).length + 2.5;
+  const weightOf = (kind: string): number => partName(kind, row.width / 4).length + (kinds.length > 4 && row.width < 240 ? 1.5 : 2.5);
   const unit = (row.width - gap * (kinds.length - 1)) / kinds.reduce((sum, kind) => sum + weightOf(kind), 0);
   let { x } = row;
   return kinds.map((kind) => {

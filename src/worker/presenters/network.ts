@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import { CLUSTER, LOAD_BALANCER } from '../../sim/wire/actors.ts';
 import type { Dial, NameAnswer, NetConnect, NetDial, NetDialResponse } from '../../sim/wire/network.ts';
 import { findCausingRequest } from '../causing-request.ts';
-import { backgroundCall, call, responseTo, scalarFields } from './calls.ts';
+import { backgroundCall, call, internal, responseTo, scalarFields } from './calls.ts';
 import { receiverKind, senderKind } from './presenter.ts';
 import type { Caption, Presenters } from './presenter.ts';
 import { networkFindings } from '../story/message-milestones.ts';
@@ -52,6 +52,13 @@ export const NETWORK_PRESENTERS = {
       return [`net_connect_${outcome}`, { ...scalarFields(findCausingRequest(kernel, entry, 'net-connect')?.body ?? response), host: '' }];
     },
   },
+  'proxy-sync': {
+    kind: 'node',
+    label: ({ rules }) => `${rules.mode} rules`,
+    foreground: true,
+    caption: ({ rules }) => ['proxySync', { mode: rules.mode }],
+  },
+  'proxy-suspend': internal('proxy-suspend'),
   // Repeats the net-connect that has just reached the same machine.
   'dns-query': {
     kind: 'node',

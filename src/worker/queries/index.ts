@@ -61,7 +61,7 @@ export function answer(session: Session, picture: Picture, query: Exclude<Query,
     case 'node':
       return { type: 'node', node: query.node, inspection: inspectionOf(session.kernel, query.node) };
     case 'proxyRules':
-      return proxyRulesAnswer(etcd, query);
+      return proxyRulesAnswer(session.kernel, query);
     case 'apps':
       return appsAnswer(session.kernel, picture, query.showSystem);
     case 'rollout':

@@ -1,7 +1,11 @@
-// Generates the rules that kube-proxy would write on a node, formatted as the Linux tools print them, and traces a connection to one
+// Lists the rules that kube-proxy has written or would write on a node, formatted as the Linux tools print them, and traces a connection to one
 // Service through them.
 import type { EndpointSlice, Node, Service, ServiceCIDR } from '../../sim/api/generated/types.ts';
-import type { EtcdState } from '../../sim/etcd/state.ts';
+import { etcdIn } from '../../sim/etcd/members.ts';
+import type { Kernel } from '../../sim/kernel/kernel.ts';
+import type { CniState } from '../../sim/node/cni.ts';
+import { userspaceRules } from '../../sim/node/kube-proxy/userspace.ts';
+import { cniId } from '../../sim/wire/actors.ts';
 import type { KeyValue } from '../../sim/wire/etcd.ts';
 import { POD_RANGE } from '../../sim/node/args.ts';
 import { iptablesRules } from '../../sim/node/kube-proxy/iptables.ts';
@@ -14,22 +18,34 @@ import type { ProxyChain, ProxyMode, ProxyRulesAnswer, Query } from '../../proto
 
 type ProxyRulesQuery = Extract<Query, { readonly type: 'proxyRules' }>;
 
-export function proxyRulesAnswer(etcd: EtcdState | undefined, { node, service, mode }: ProxyRulesQuery): ProxyRulesAnswer {
+export function proxyRulesAnswer(kernel: Kernel, { node, service, mode: wanted }: ProxyRulesQuery): ProxyRulesAnswer {
+  const etcd = etcdIn(kernel);
+  const written = (kernel.stateOf(cniId(node)) as CniState | undefined)?.agent?.table?.rules;
+  const mode = wanted ?? written?.mode ?? 'iptables';
   const stored = (prefix: string): readonly KeyValue[] => etcd?.store.range(prefix, `${prefix.slice(0, -1)}0`, 0, 0).kvs ?? [];
   const all = stored('/registry/services/specs/')
     .toSorted((a, b) => b.createRevision - a.createRevision)
     .map(({ value }) => value as Service);
-  const services = all.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  const keyOf = ({ metadata }: Service): string => `${metadata.namespace}/${metadata.name}`;
+  const services = all.map(keyOf);
   const chosen = service ?? services[0] ?? '';
-  const slices = stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
+  const slices = written?.slices ?? stored('/registry/endpointslices/').map(({ value }) => value as EndpointSlice);
   const ranges = stored('/registry/servicecidrs/').flatMap(({ value }) => (value as ServiceCIDR).spec?.cidrs ?? []);
   const place = proxyNodeOf(etcd?.store.get(`/registry/minions/${node}`)?.value as Node | undefined, ranges);
   const text = formatRules(
     mode,
-    proxyPorts({ services: chosen === '' ? all : all.filter((_, i) => services[i] === chosen), slices }, place),
+    proxyPorts({ services: (written?.services ?? all).filter((each) => chosen === '' || keyOf(each) === chosen), slices }, place),
     place,
   );
-  return { type: 'proxyRules', services, service: chosen, text, chains: chosen === '' ? [] : chainsOf(text, mode) };
+  return {
+    type: 'proxyRules',
+    mode,
+    activeMode: written?.mode,
+    services,
+    service: chosen,
+    text,
+    chains: chosen === '' ? [] : chainsOf(text, mode),
+  };
 }
 
 function proxyNodeOf(node: Node | undefined, ranges: readonly string[]): ProxyNode {
@@ -52,6 +68,8 @@ function formatRules(mode: ProxyMode, ports: readonly ProxyPort[], place: ProxyN
     }
     case 'nftables':
       return String(nftablesRules(ports, place));
+    case 'userspace':
+      return userspaceRules(ports, place);
     case 'ipvs':
       return ipvsText(ipvsRules(ports, place));
   }
@@ -84,6 +102,7 @@ const ENTRY_CHAINS: Readonly<Record<ProxyMode, readonly string[]>> = {
   ],
   nftables: [' firewall-check', ' services', ' service-endpoints-check', ' nodeport-endpoints-check'],
   ipvs: [],
+  userspace: ['nat KUBE-PORTALS-CONTAINER', 'nat KUBE-NODEPORT-CONTAINER'],
 };
 const DECLARED = /^(?::|add (?:chain|set|map) ip kube-proxy )(\S+)/;
 const RULE = /^(?:-[Aa] (?:(?:-t|-u|--sctp-service) )?|add (?:rule|element) ip kube-proxy )(\S+) (.*)$/;

@@ -1,4 +1,5 @@
 // Queries about scheduling attempts: listing them, recomputing one in full, and recomputing one with what-if edits.
+import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { Json, Node, Pod } from '../../sim/api/generated/types.ts';
 import { documentOf } from '../../go/json.ts';
 import { decodeBody } from '../../sim/api/decode-body.ts';
@@ -41,13 +42,10 @@ export function attemptsAnswer(session: Session, pod: string, limit: number): At
   const { trace } = session.kernel;
   // The trace also holds attempts that the story has only looked ahead to.
   const endUs = trace.get(trace.idAt(session.endPosition))?.deliverUs ?? Infinity;
+  const isListed = (key: string): boolean => (pod === '' ? !isBuiltInWorkload(key) : key === pod);
   trace.eachExplained((id, explanations) => {
     for (const each of explanations) {
-      if (
-        each.about === 'attempt' &&
-        (pod === '' || (each as AttemptExplanation).attempt.pod === pod) &&
-        (trace.get(id)?.deliverUs ?? 0) <= endUs
-      )
+      if (each.about === 'attempt' && isListed((each as AttemptExplanation).attempt.pod) && (trace.get(id)?.deliverUs ?? 0) <= endUs)
         found.push({ id, explanation: each as AttemptExplanation });
     }
   });

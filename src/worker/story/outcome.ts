@@ -113,6 +113,7 @@ function stoppedComponent(facts: ComponentFacts, milestones: readonly Milestone[
   }
   if (first.params['type'] !== 'component-stop') return undefined;
   const part = String(first.params['component']);
+  if (part.startsWith('kube-proxy/')) return stuck('proxyStopped', { node: part.slice('kube-proxy/'.length) });
   return facts.etcd.members.some(({ id }) => id === part) ? done('quorumHolds', { part }) : stuck('partStopped', { part });
 }
 

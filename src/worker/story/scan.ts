@@ -1,5 +1,6 @@
 // Reads the trace from a position until the cluster is idle, running the simulation past the end of the trace.
 import { kindOf } from '../../base/actor-id.ts';
+import { isBuiltInWorkload } from '../../base/workload.ts';
 import type { Kernel } from '../../sim/kernel/kernel.ts';
 import type { TraceEntry } from '../../sim/kernel/trace.ts';
 import type { Session } from '../../sim/session.ts';
@@ -37,6 +38,7 @@ export interface Scan {
   readonly lastKubectlPosition: number;
 }
 
+const DNS_SERVICE = 'kube-system/kube-dns';
 const BURST_GAP_US = 50_000;
 const FIRST_MESSAGES = 8;
 /** Keeps one scan well inside the part of the trace that is retained. */
@@ -131,6 +133,14 @@ class Scanner {
   }
 }
 
+/** Leaves out what happens to kube-proxy and CoreDNS, unless the user acted on them. */
+function withoutBuiltInWorkloads(milestones: readonly Milestone[]): readonly Milestone[] {
+  const isBuiltIn = ({ workload, key }: Milestone): boolean =>
+    workload === DNS_SERVICE || isBuiltInWorkload(workload) || isBuiltInWorkload(key.replace(/^pods\//, ''));
+  const isSubject = milestones.some((each) => each.type === 'store' && isBuiltIn(each));
+  return isSubject ? milestones : milestones.filter((each) => !isBuiltIn(each));
+}
+
 /** Scans one episode. The session must stand at the end of its trace, inside `lookAhead`. */
 export function scan(session: Session, limits: ScanLimits): Scan {
   const { trace } = session.kernel;
@@ -142,7 +152,7 @@ export function scan(session: Session, limits: ScanLimits): Scan {
     toPosition: position,
     toUs: nowUs,
     ending,
-    milestones: scanner.milestones,
+    milestones: withoutBuiltInWorkloads(scanner.milestones),
     firstMessages: scanner.firstMessages,
     lastMessagePosition: scanner.burst.lastPosition,
     lastKubectlPosition: scanner.lastKubectlPosition,

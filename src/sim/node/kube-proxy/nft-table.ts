@@ -56,6 +56,26 @@ export class NftTable {
     }
   }
 
+  /** Formats the table as `nft list` does. */
+  list(): string {
+    const block = (title: string, lines: readonly string[]): string =>
+      `\t${title} {\n${lines.map((line) => `\t\t${line}\n`).join('')}\t}\n`;
+    const containers = [...this.containers].sort(byName).map(([name, { kind, about, elements }]) => {
+      const items = [...elements].map(
+        ([key, { comment, value }]) => `${key}${comment && ` comment "${comment}"`}${value && ` : ${value}`}`,
+      );
+      return block(`${kind} ${name}`, [
+        ...about.split(' ; '),
+        ...(items.length > 0 ? [`elements = { ${items.join(',\n\t\t\t     ')} }`] : []),
+      ]);
+    });
+    const chains = [...this.chains].map(([name, { about, rules }]) => {
+      const heading = about.startsWith('type ') ? `${about}; policy accept;` : about;
+      return block(`chain ${name}`, heading === '' ? rules : [heading, ...rules]);
+    });
+    return `table ${this.family} kube-proxy {\n\tcomment "rules for kube-proxy"\n${[...containers, ...chains].join('\n')}}\n`;
+  }
+
   toString(): string {
     const add = (what: string, name: string, ...more: readonly string[]): string =>
       ['add', what, this.family, 'kube-proxy', name, ...more.filter((part) => part !== '')].join(' ');

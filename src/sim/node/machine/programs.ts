@@ -2,11 +2,16 @@
 import type { ProgramProcess } from '../shell/process.ts';
 import { crictl } from './crictl.ts';
 import { journalctl } from './journalctl.ts';
+import { iptables, iptablesSave, ipvsadm, nft } from './netfilter.ts';
 import { systemctl } from './systemctl.ts';
 
 /** By name; each returns its exit code. */
 export const MACHINE_PROGRAMS: ReadonlyMap<string, (args: readonly string[], process: ProgramProcess) => number> = new Map([
   ['crictl', crictl],
+  ['iptables', iptables],
+  ['iptables-save', iptablesSave],
+  ['ipvsadm', ipvsadm],
   ['journalctl', journalctl],
+  ['nft', nft],
   ['systemctl', systemctl],
 ]);

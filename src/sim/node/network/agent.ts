@@ -1,12 +1,12 @@
-// The part of a node's network plugin that routes connections. It handles names, Services and NetworkPolicies, like Cilium's kube-proxy
-// replacement. It starts watching the cluster at the node's first outgoing connection.
+// The part of a node's network stack that routes connections. It follows kube-proxy's rules if the cluster has kube-proxy, and otherwise
+// resolves Services itself. It starts watching the cluster at the node's first outgoing connection.
 import { LazyMap } from '../../../base/lazy-map.ts';
 import type { EndpointSlice, Namespace, NetworkPolicy, Node, Pod, Service } from '../../api/generated/types.ts';
 import type { ApiObject } from '../../api/meta.ts';
 import { NAMESPACES, NETWORK_POLICIES, NODES, PODS, SERVICES } from '../../api/resources.ts';
 import type { HealthCheck, HealthCheckResponse } from '../../wire/cloud.ts';
 import type { Presentation } from '../../rest/request.ts';
-import { API_SERVER, kubeletId, runtimeId } from '../../wire/actors.ts';
+import { API_SERVER, kubeProxyId, kubeletId, runtimeId } from '../../wire/actors.ts';
 import type { ApiResponse } from '../../wire/api.ts';
 import { ApiClient } from '../../client/client.ts';
 import type { ClientMessage, Identity } from '../../client/client.ts';
@@ -15,19 +15,36 @@ import { SLICES_BY_SERVICE, slicesFrom } from '../../client/service-slices.ts';
 import type { ActorId, Context, Explanation, MessageId, TimerId } from '../../kernel/actor.ts';
 import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from './api-calls.ts';
-import type { Dial, DialResult, NameAnswer, NetConnect, NetConnectResponse, NetDial, NetDialResponse } from '../../wire/network.ts';
-import { readyNodes } from '../../net/endpoints.ts';
+import type {
+  Dial,
+  Dialled,
+  NameAnswer,
+  NetConnect,
+  NetConnectResponse,
+  NetDial,
+  NetDialResponse,
+  RulesListing,
+} from '../../wire/network.ts';
+import { KUBE_PROXY_OPTION } from '../../wire/proxy.ts';
+import type { ProxySuspend, ProxySync } from '../../wire/proxy.ts';
+import { clusterDnsOf, proxyNodeOf } from '../args.ts';
+import type { NodeArgs } from '../args.ts';
+import { listRules } from '../kube-proxy/listings.ts';
+import { NO_RULES, ServiceTable, hasNodePort, servedAddresses } from './service-table.ts';
+import { joinHostPort, readyNodes } from '../../net/endpoints.ts';
 import { healthText } from './health.ts';
 import { ATTEMPT_US, afterAnswer, afterTimeout, externalDnsAnswer, beginLookup, unresolvedRoute } from './lookups.ts';
 import type { Lookup } from './lookups.ts';
 import { LOOPBACK } from './reach.ts';
 import { DNS_PORT } from '../../net/resolver.ts';
 import { routeOf } from './routes.ts';
-import type { Destination, DnsResult, NetworkSource, Origin, Route, Step, RouteOutcome } from './routes.ts';
+import type { Destination, DnsResult, NetworkSource, NodeProxy, Origin, Route, Step, RouteOutcome } from './routes.ts';
 import { isStandInServicePort } from './service-ports.ts';
 import { pageOf, siteAt } from '../../net/sites.ts';
 
 const RESOLVE_US = 300;
+/** How often the userspace proxy tries another endpoint after one refuses. */
+const USERSPACE_RETRIES = 3;
 /** Round trip to the internet. */
 const INTERNET_RTT_US = 30_000;
 const RESOLV_TIMEOUT_US = 10_000_000;
@@ -52,12 +69,6 @@ const INFORMERS: readonly InformerSpec[] = [
   { name: 'pods', gvr: PODS, indexers: { address: (object) => addressesOf(object as Pod) } },
 ];
 
-/** Returns a Service's addresses. A load balancer IP counts only if packets still carry it when they reach a node. */
-function servedAddresses({ spec, status }: Service): readonly string[] {
-  const balanced = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) => (ip === undefined || ipMode === 'Proxy' ? [] : [ip]));
-  return [...(spec?.clusterIPs ?? []), ...(spec?.externalIPs ?? []), ...balanced];
-}
-
 /** hostNetwork pods have no IP of their own, and terminated pods have released theirs. */
 function addressesOf({ spec, status }: Pod): readonly string[] {
   return spec?.hostNetwork === true || status?.podIP === undefined || status.phase === 'Succeeded' || status.phase === 'Failed'
@@ -70,7 +81,7 @@ interface DialTimeout {
   readonly type: 'net-timeout';
   readonly id: number;
 }
-export type NetworkMessage = NetDial | NetConnectResponse | DialTimeout | HealthCheck | ClientMessage;
+export type NetworkMessage = NetDial | NetConnectResponse | DialTimeout | HealthCheck | ProxySync | ProxySuspend | ClientMessage;
 
 /** The route that a connection took, or why it failed. */
 export interface RouteExplanation extends Explanation {
@@ -89,6 +100,8 @@ interface OpenConnection {
   readonly lookup?: Lookup | undefined;
   readonly known?: DnsResult;
   readonly presentation?: Presentation;
+  /** The endpoints that have refused the connection so far. */
+  readonly refusals?: number;
 }
 
 /** Details of a finished connection other than its outcome. */
@@ -116,23 +129,29 @@ const dnsTimeoutOutcome = ({ protocol }: Dial): DialResult['outcome'] => (protoc
 
 export class NetworkAgent {
   private readonly node: string;
+  private readonly args: NodeArgs;
   private readonly dns: string;
+  /** The rules that kube-proxy has written. Undefined in a cluster without kube-proxy. */
+  table: ServiceTable | undefined;
   readonly client: ApiClient<number>;
   private readonly open: LazyMap<number, OpenConnection>;
   /** Pending load balancer health checks, which ask which nodes have endpoints. */
   private checks: (HealthCheck & { readonly from: ActorId })[] = [];
   private nextId = 1;
 
-  constructor(node: string, dns: string, client = new ApiClient<number>(IDENTITY), open = new LazyMap<number, OpenConnection>()) {
+  constructor(node: string, args: NodeArgs, client = new ApiClient<number>(IDENTITY), open = new LazyMap<number, OpenConnection>()) {
     this.node = node;
-    this.dns = dns;
+    this.args = args;
+    this.dns = clusterDnsOf(args.options);
+    this.table = args.options[KUBE_PROXY_OPTION] === 'true' ? new ServiceTable(NO_RULES) : undefined;
     this.client = client;
     this.open = open;
   }
 
   clone(): NetworkAgent {
-    const copy = new NetworkAgent(this.node, this.dns, this.client.clone(), this.open.clone());
+    const copy = new NetworkAgent(this.node, this.args, this.client.clone(), this.open.clone());
     copy.nextId = this.nextId;
+    copy.table = this.table?.clone();
     copy.checks = [...this.checks];
     return copy;
   }
@@ -140,7 +159,14 @@ export class NetworkAgent {
   receive(message: NetworkMessage, ctx: Context): void {
     switch (message.type) {
       case 'net-dial':
-        this.dial(message, ctx);
+        if (message.dial.order?.to === 'netfilter') this.listRules(message.requestId, message.dial.order.listing, ctx);
+        else this.dial(message, ctx);
+        return;
+      case 'proxy-sync':
+        (this.table ??= new ServiceTable(NO_RULES)).write(message.rules, ctx.nowUs);
+        return;
+      case 'proxy-suspend':
+        if (this.table) this.table.isProxySuspended = message.isSuspended;
         return;
       case 'net-timeout':
         this.onTimeout(message.id, ctx);
@@ -156,6 +182,21 @@ export class NetworkAgent {
         for (const event of this.client.receive(ctx, message)) if (event.kind === 'response') this.onApi(event.tag, event.response, ctx);
         this.resumePending(ctx);
     }
+  }
+
+  private listRules(requestId: number, listing: RulesListing, ctx: Context): void {
+    const text = this.table ? listRules(listing, this.table, proxyNodeOf(this.args), ctx.nowUs) : '';
+    const outcome = this.table ? 'answered' : 'refused';
+    ctx.send(ctx.from, {
+      type: 'net-dial-response',
+      requestId,
+      outcome,
+      text,
+      name: '',
+      addresses: NO_ADDRESSES,
+      missing: '',
+      secure: false,
+    });
   }
 
   /** Resumes the connections and health checks that were waiting for the informers to sync. */
@@ -187,7 +228,7 @@ export class NetworkAgent {
     if (!open) return;
     ctx.cause = open.cause;
     const { dial } = open.request;
-    const source = this.source();
+    const source = this.source(ctx);
     const lookup = open.known ? undefined : beginLookup(open.request, source);
     if (lookup) return this.queryDns(id, lookup, ctx);
     const route = routeOf(dial, originOf(open.request), source, (count) => ctx.random.below(count), open.known);
@@ -232,7 +273,7 @@ export class NetworkAgent {
     ctx: Context,
   ): void {
     const isTyped = this.open.get(id)?.request.isTyped ?? false;
-    const pod = this.source().end(address).name;
+    const pod = this.source(ctx).end(address).name;
     const [target] = this.client.informer('pods').byIndex('address', address) as readonly Pod[];
     const isServicePort = isStandInServicePort(target, port, () => this.client.informer('services').objects.values() as Iterable<Service>);
     const message: NetConnect = {
@@ -258,8 +299,14 @@ export class NetworkAgent {
   }
 
   private onConnected({ requestId: id, outcome, text, secure, answer }: NetConnectResponse, ctx: Context): void {
-    const lookup = this.open.get(id)?.lookup;
-    if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure });
+    const open = this.open.get(id);
+    const lookup = open?.lookup;
+    const refusals = open?.refusals ?? 0;
+    const isProxied = open?.route?.steps.some(({ params }) => params['mode'] === 'userspace') === true;
+    if (open && isProxied && outcome === 'refused' && refusals < USERSPACE_RETRIES) {
+      this.open.set(id, { ...open, refusals: refusals + 1 });
+      this.route(id, ctx);
+    } else if (!lookup && !answer) this.end(id, outcome, text, ctx, { secure });
     // A refused DNS query still waits for its timeout, because another server may come up behind the address.
     else if (answer && lookup?.names[0] === answer.question) this.onDnsResponse(id, lookup, answer, ctx);
   }
@@ -286,7 +333,7 @@ export class NetworkAgent {
       return this.end(id, 'unresolved', server, ctx, { rcode: lookup.rcode });
     }
     const aim: Destination = { host: server, port: DNS_PORT, protocol: 'UDP' };
-    const route = routeOf(aim, originOf(request), this.source(), (count) => ctx.random.below(count));
+    const route = routeOf(aim, originOf(request), this.source(ctx), (count) => ctx.random.below(count));
     const asking: Lookup = { ...lookup, way: [{ code: 'nameAsked', params: { server, name } }, ...route.steps] };
     ctx.cancel(timer);
     const timeout: DialTimeout = { type: 'net-timeout', id };
@@ -360,17 +407,29 @@ export class NetworkAgent {
     ctx.sendApart(outside ?? runtimeId(this.node), response, afterUs);
   }
 
-  private source(): NetworkSource {
+  private nodeProxy(table: ServiceTable, ctx: Context): NodeProxy {
+    const isOpenTo = (endpoint: string, { route }: OpenConnection): boolean =>
+      route?.way.to === 'process' && joinHostPort(route.way) === endpoint;
+    return {
+      table,
+      isRunning: !table.isProxySuspended && ctx.exists(kubeProxyId(this.node)),
+      nowUs: ctx.nowUs,
+      activeConnections: (endpoint) => [...this.open.values()].filter((open) => isOpenTo(endpoint, open)).length,
+    };
+  }
+
+  private source(ctx: Context): NetworkSource {
     const { client } = this;
     const all = <T extends ApiObject>(informer: string): readonly T[] => [...client.informer(informer).objects.values()] as T[];
     return {
       node: this.node,
       dns: this.dns,
+      proxy: this.table && this.nodeProxy(this.table, ctx),
       service: (namespace, name) => client.informer('services').get(`${namespace}/${name}`) as Service | undefined,
       slices: slicesFrom(client),
       nodes: () => all<Node>('nodes'),
       servicesAt: (address) => client.informer('services').byIndex('address', address) as Service[],
-      nodePorts: () => all<Service>('services').filter(({ spec }) => spec?.ports?.some(({ nodePort }) => nodePort !== undefined)),
+      nodePorts: () => all<Service>('services').filter(hasNodePort),
       policies: () => all<NetworkPolicy>('networkpolicies'),
       end: (address, key = '') => {
         const named = client.informer('pods').get(key) as Pod | undefined;

@@ -1,15 +1,22 @@
 // Routes a connection to its destination (models the rules of kube-proxy and the routes between nodes).
 import type { NetworkPolicy, Node, Service, ServicePort } from '../../api/generated/types.ts';
 import { containsAddress, parseAddress } from '../../net/addresses.ts';
-import { usableEndpoints } from '../../net/endpoints.ts';
+import { joinHostPort, usableEndpoints } from '../../net/endpoints.ts';
 import type { TrafficOrigin, Target } from '../../net/endpoints.ts';
 import type { Dial } from '../../wire/network.ts';
 import { lookUp } from '../../net/names.ts';
 import type { ResolvedName, NameSource } from '../../net/names.ts';
 import { deniedBy } from './policies.ts';
 import type { ConnectionTarget, ConnectionEnd } from './policies.ts';
+import type { BalanceContext, ServiceTable } from './service-table.ts';
 import { LOOPBACK } from './reach.ts';
 import { NO_INTERNET, externalHostHint, siteAt, siteNamed } from '../../net/sites.ts';
+
+/** A node's kube-proxy, and the rules that it has written. */
+export interface NodeProxy extends Omit<BalanceContext, 'random'> {
+  readonly table: ServiceTable;
+  readonly isRunning: boolean;
+}
 
 /** The network plugin's view of the cluster. */
 export interface NetworkSource extends NameSource {
@@ -17,6 +24,8 @@ export interface NetworkSource extends NameSource {
   readonly node: string;
   /** The cluster DNS address. */
   readonly dns: string;
+  /** If present, Services are routed by its rules, which may be stale, instead of by the current objects. */
+  readonly proxy?: NodeProxy | undefined;
   nodes(): readonly Node[];
   nodePorts(): readonly Service[];
   policies(): readonly NetworkPolicy[];
@@ -83,6 +92,7 @@ function resolveSite(host: string): Pick<ResolvedName, 'name' | 'addresses'> | u
 class RouteFinder {
   private readonly steps: Step[];
   private readonly source: NetworkSource;
+  private readonly services: Pick<NetworkSource, 'nodePorts' | 'servicesAt' | 'slices'>;
   private readonly pick: (count: number) => number;
   private readonly origin: Origin;
   private readonly known: DnsResult | undefined;
@@ -93,6 +103,7 @@ class RouteFinder {
     this.steps = [...(known?.steps ?? [])];
     this.known = known;
     this.source = source;
+    this.services = source.proxy?.table ?? source;
     this.pick = pick;
     this.origin = origin;
     this.from = source.end(origin.address, `${origin.namespace}/${origin.pod}`);
@@ -158,13 +169,18 @@ class RouteFinder {
   /** Resolves an address to a Service endpoint or to the address's owner. A `node` of '' is determined later. */
   private routeToAddress(address: string, port: number, protocol: string): Target | 'refused' | 'lost' {
     const node = this.nodeAt(address);
-    const services = node ? this.source.nodePorts() : this.source.servicesAt(address);
+    const services = node ? this.services.nodePorts() : this.services.servicesAt(address);
     for (const service of services) {
       const found = service.spec?.ports?.find(
         (each) => (node ? each.nodePort : each.port) === port && (each.protocol ?? 'TCP') === protocol,
       );
       if (found)
         return this.isSourceAllowed(service, address) ? this.endpointOf(service, found, service.spec?.clusterIP === address) : 'lost';
+    }
+    const [unwritten] = node || services[0] ? [] : this.source.servicesAt(address);
+    if (unwritten) {
+      this.addStep('ruleMissing', { service: unwritten.metadata.name ?? '', node: this.source.node });
+      return 'lost';
     }
     if (node || !services[0]) return { address, port, node: '' };
     this.addStep('servicePortUnknown', { service: services[0].metadata.name ?? '', port });
@@ -205,9 +221,34 @@ class RouteFinder {
   /** With traffic policy Local, external clients reach only this node's endpoints. Otherwise they are masqueraded to the node's address. */
   private fromOutside({ spec }: Service, cluster: readonly Target[], local: readonly Target[]): readonly Target[] {
     if (spec?.externalTrafficPolicy === 'Local') return local;
+    this.masquerade();
+    return cluster;
+  }
+
+  /** Replaces the source address with the node's. */
+  private masquerade(): void {
     const own = this.source.nodes().find(({ metadata }) => metadata.name === this.source.node)?.status?.addresses?.[0]?.address;
     if (own !== undefined) this.from = { ...this.from, address: own };
-    return cluster;
+  }
+
+  /** Chooses an endpoint as the node's rules do. In userspace mode the proxy process accepts the connection and opens another. */
+  private balance(proxy: NodeProxy, { metadata, spec }: Service, port: ServicePort, targets: readonly Target[]): Target | 'refused' {
+    const { mode, scheduler } = proxy.table.rules;
+    const service = metadata.name ?? '';
+    if (mode === 'userspace' && !proxy.isRunning) {
+      this.addStep('proxyStopped', { service, node: this.source.node });
+      return 'refused';
+    }
+    const servicePort = `${metadata.namespace}/${service}${port.name ? `:${port.name}` : ''}`;
+    const affinitySeconds = spec?.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 0) : 0;
+    const request = { servicePort, targets, client: this.origin.address, affinityUs: affinitySeconds * 1_000_000 };
+    const { target, isSticky } = proxy.table.choose(request, { ...proxy, random: this.pick });
+    if (!target) return 'refused';
+    if (mode === 'userspace') this.masquerade();
+    const method = isSticky ? 'affinity' : mode === 'ipvs' || mode === 'userspace' ? scheduler : 'random';
+    const choice = { servicePort, mode, method, endpoint: joinHostPort(target), index: targets.indexOf(target) };
+    this.addStep('endpointChosen', { service, port: port.port, count: targets.length, ...choice });
+    return target;
   }
 
   /** From a pod, node ports and external IPs reach endpoints on all nodes, regardless of externalTrafficPolicy. */
@@ -216,12 +257,13 @@ class RouteFinder {
       metadata: { namespace = '', name: serviceName = '' },
       spec,
     } = service;
-    const { cluster, local, exists } = usableEndpoints(this.source.slices(namespace, serviceName), port, topologyOf(this.source));
+    const { cluster, local, exists } = usableEndpoints(this.services.slices(namespace, serviceName), port, topologyOf(this.source));
     const targets = this.origin.isOutside
       ? this.fromOutside(service, cluster, local)
       : spec?.internalTrafficPolicy === 'Local' && isClusterIp
         ? local
         : cluster;
+    if (this.source.proxy && targets.length > 0) return this.balance(this.source.proxy, service, port, targets);
     const chosen =
       spec?.sessionAffinity === 'ClientIP' ? targets[parseAddress(this.origin.address) % targets.length] : this.pickOne(targets);
     this.addStep(chosen ? 'endpointChosen' : exists ? 'endpointElsewhere' : 'endpointMissing', {

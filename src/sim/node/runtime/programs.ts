@@ -33,6 +33,8 @@ export function startProgram(
     startUs: processingUs + record.plan.listensFromUs,
   };
   const program = programId(actor.kind, state.nodeName, id);
+  // A second kube-proxy on the node finds its ports taken.
+  if (ctx.exists(program)) return scheduleExit(state, id, 1, processingUs, ctx);
   state.containers.set(id, { ...record, program, ...(actor.listens && { answers: {} }) });
   ctx.spawn(program, args);
 }

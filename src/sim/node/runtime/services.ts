@@ -6,7 +6,7 @@ import { SERVICES } from '../machine/services.ts';
 import type { ServiceState, ServiceStates } from '../shell/process.ts';
 import type { NodeCommand } from '../../wire/network.ts';
 import type { RuntimeLost, ServiceName, SwitchService } from '../../wire/machine.ts';
-import { kubeletId } from '../../wire/actors.ts';
+import { cniId, kubeletId } from '../../wire/actors.ts';
 import type { CriRequest } from '../../wire/cri.ts';
 import { writeJournal } from './journal.ts';
 import { filteredLog } from './logs.ts';
@@ -98,6 +98,18 @@ export function executeServiceRequest(state: RuntimeState, requestId: number, or
     case 'logs': {
       const record = state.containers.get(order.containerId);
       return reply(requestId, record ? filteredLog(state, record, order.options, ctx).text : '', ctx);
+    }
+    case 'netfilter': {
+      const dial = { host: order.to, protocol: 'TCP', port: 0, asked: undefined, order, timeoutUs: Infinity } as const;
+      return void ctx.send(cniId(state.nodeName), {
+        type: 'net-dial',
+        requestId,
+        dial,
+        pod: '',
+        namespace: '',
+        client: '',
+        isTyped: false,
+      });
     }
     case 'containerd':
       return call(order.request, requestId, ctx);

@@ -29,20 +29,21 @@ export const SERVER_PROGRAMS = new Set([
   'whoami',
   'pause',
   'coredns',
+  'kube-proxy',
   'dra-example-kubeletplugin',
   'prometheus',
   'grafana',
   'podinfo',
 ]);
 
-const RULES = '; select a node or a Service on the page to see the rules kube-proxy would write';
+const ON_THE_MACHINE = '; log in to the machine instead: ssh NODE';
 /** Suggested alternatives to programs that are not simulated. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
-  chroot: '; log in to the machine instead: ssh NODE',
-  'iptables-save': RULES,
-  iptables: RULES,
-  nft: RULES,
-  ipvsadm: RULES,
+  chroot: ON_THE_MACHINE,
+  'iptables-save': ON_THE_MACHINE,
+  iptables: ON_THE_MACHINE,
+  nft: ON_THE_MACHINE,
+  ipvsadm: ON_THE_MACHINE,
 };
 
 const NOT_FOUND = 127;

@@ -132,7 +132,7 @@ function Bars({ summary, width }: { readonly summary: NodeSummary; readonly widt
   );
 }
 
-const EXPLAINED = ['kubelet', 'container-runtime', 'cni', 'csi-node'] as const;
+const EXPLAINED = ['kubelet', 'container-runtime', 'cni', 'csi-node', 'kube-proxy'] as const;
 
 interface PartProps {
   readonly kind: string;
@@ -155,12 +155,12 @@ function Part({ kind, node, box, isStopped }: PartProps): React.JSX.Element {
       aria-current={inspected || undefined}
       data-standing={standing}
       data-stopped={isStopped || undefined}
-      aria-label={[partName(kind), node, ...(isStopped ? [t('node.stopped')] : [])].join(' ')}
+      aria-label={[partName(kind, Infinity), node, ...(isStopped ? [t('node.stopped')] : [])].join(' ')}
       title={explained ? t(`part.${explained}`) : kind}
       data-testid={`part-${actor}`}
       onClick={() => inspectComponent(actor)}
     >
-      {partName(kind)}
+      {partName(kind, box.width)}
     </button>
   );
 }

@@ -2,6 +2,7 @@
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import { instanceOf, kindOf } from '../../../base/actor-id.ts';
+import { isBuiltInWorkload } from '../../../base/workload.ts';
 import type { PodSummary } from '../../../protocol/index.ts';
 import { useSelection } from '../../../state/selection.ts';
 import { useWorld } from '../../../state/store.ts';
@@ -110,7 +111,7 @@ function newlyBound(model: Model, before: Model): readonly PodSummary[] {
     const pod = model.pods.get(key);
     const old = before.pods.get(key);
     const isBound = old ? old.node === '' : pod?.phase === 'Creating';
-    return pod && pod.node !== '' && isBound ? [pod] : [];
+    return pod && pod.node !== '' && isBound && !isBuiltInWorkload(pod.workload) ? [pod] : [];
   });
 }
 
