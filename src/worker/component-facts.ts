@@ -71,7 +71,7 @@ export function componentFacts(kernel: Kernel): ComponentFacts {
 /** Lists the components that a fault can stop and start. */
 export function stoppableComponents(kernel: Kernel): readonly ActorId[] {
   const proxies = kernel.actorIds().filter((id) => kindOf(id) === KUBE_PROXY && kernel.isRunning(id));
-  return [...partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot), ...proxies];
+  return [...partsOfPlane((kernel.stateOf(CLUSTER) as ClusterState | undefined)?.boot), ...proxies.sort()];
 }
 
 /** Whether the process has been stopped. False before the cluster has started. */

@@ -27,7 +27,7 @@ function changeSimulator(): void {
   vi.spyOn(clusterActor, 'receive').mockImplementation((state, message, ctx) => {
     if (message.type === 'boot') {
       ctx.spawn(EXTRA_COMPONENT);
-      return receive(state, { ...message, addons: ['one', 'two', 'three'].map(configMap) }, ctx);
+      return receive(state, { ...message, addons: [...(message.addons ?? []), ...['one', 'two', 'three'].map(configMap)] }, ctx);
     }
     if (message.type !== 'start' || ctx.self !== EXTRA_COMPONENT) return receive(state, message, ctx);
     ctx.after(WRITE_EVERY_US, message);

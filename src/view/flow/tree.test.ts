@@ -39,7 +39,7 @@ describe('the tree of objects in etcd', () => {
 
   it('marks the pods of an older revision during a rollout', () => {
     kubectl('set image deployment/web nginx=nginx:no-such-tag');
-    const pods = [...model.pods.values()];
+    const pods = [...model.pods.values()].filter(({ namespace }) => namespace === 'default');
     expect(pods.filter((pod) => isOlderPod(pod, model.objects)).map(({ version }) => version)).toEqual(['1.27', '1.27', '1.27']);
     expect(pods.map((pod) => shortName(pod).stem)).toEqual(['web-', 'web-', 'web-', 'web-']);
     expect(outline(5)).toEqual(['Deployment', '-ReplicaSet', '--Pod', '-ReplicaSet (older)', '--Pod ×3 (older)']);

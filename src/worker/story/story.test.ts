@@ -15,7 +15,8 @@ const waits = (frames: readonly StoryFrame[]) =>
   frames.flatMap(({ step: { wait } }) => (wait ? [[wait.reason, Math.round((wait.untilUs - wait.fromUs) / 1e6)]] : []));
 const stages = (frame: StoryFrame, state: string) => RAIL_STAGES.filter((_, index) => frame.rail.states[index] === state);
 const last = (frames: readonly StoryFrame[]) => frames.at(-1) as StoryFrame;
-const running = ({ pods }: Model) => [...pods.values()].filter(({ phase }) => phase === 'Running');
+const ownPods = ({ pods }: Model) => [...pods.values()].filter(({ namespace }) => namespace === 'default');
+const running = (model: Model) => ownPods(model).filter(({ phase }) => phase === 'Running');
 const sample = (id: string) => apply(SAMPLES.find((each) => each.id === id)?.manifest ?? '');
 
 function withWeb(replicas: number) {
@@ -175,7 +176,7 @@ describe('moving by steps', () => {
     const frames = player.playToOutcome(sample('firstDeployment'));
     const back = frames.slice(1).map(() => player.move('back', false));
     expect(back.toReversed()).toEqual(frames.slice(0, -1));
-    expect(player.model.pods.size).toBe(0);
+    expect(ownPods(player.model)).toEqual([]);
     expect(player.move('result', false)).toEqual(last(frames));
   });
 
