@@ -16,7 +16,14 @@ it('every control plane component can be inspected while it is stopped', () => {
   const host = new WorldHost(configOf(2));
   const settle = (): Update => host.handle({ type: 'step', granularity: 'quiet', background: false, horizonUs: 60_000_000 }) as Update;
   const { facts } = settle();
-  expect(facts.parts.map(({ id }) => id)).toEqual(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd', 'kube-proxy/node-1', 'kube-proxy/node-2']);
+  expect(facts.parts.map(({ id }) => id)).toEqual([
+    'kube-apiserver',
+    'kube-controller-manager',
+    'kube-scheduler',
+    'etcd',
+    'kube-proxy/node-1',
+    'kube-proxy/node-2',
+  ]);
   for (const { id: component } of facts.parts) {
     host.handle({ type: 'input', input: { type: 'componentStop', component } });
     expect(settle().facts.parts.filter(({ stopped }) => stopped)).toEqual([{ id: component, stopped: true }]);

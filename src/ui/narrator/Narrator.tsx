@@ -140,7 +140,9 @@ function idleOutcomeOf({ model, flight, playing }: WorldState, hasLesson: boolea
   const { members } = model.facts.etcd;
   if (members.length > 0 && !members.some(({ role }) => role === 'leader')) return { text: 'noLeader' };
   // One stopped etcd member out of several does not affect the cluster.
-  const part = model.facts.parts.find(({ id, stopped }) => stopped && !id.startsWith('kube-proxy/') && !members.some((member) => member.id === id));
+  const part = model.facts.parts.find(
+    ({ id, stopped }) => stopped && !id.startsWith('kube-proxy/') && !members.some((member) => member.id === id),
+  );
   if (part && !hasLesson) return { text: 'partStopped', part: part.id };
   const pods = [...model.pods.values()].filter(({ workload }) => !isBuiltInWorkload(workload));
   if (pods.length === 0) return undefined;

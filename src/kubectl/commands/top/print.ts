@@ -18,7 +18,11 @@ const UNKNOWN = '<unknown>';
 
 const resourcesOf = ({ flags }: Shell): readonly Resource[] => ['cpu', 'memory', ...(flags.on('show-swap') ? ['swap' as const] : [])];
 
-const parseUsage = (usage: Usage): ResourceUsage => ({ cpu: milliValue(usage.cpu), memory: value(usage.memory), swap: value(usage.swap ?? 0) });
+const parseUsage = (usage: Usage): ResourceUsage => ({
+  cpu: milliValue(usage.cpu),
+  memory: value(usage.memory),
+  swap: value(usage.swap ?? 0),
+});
 const sumOf = (all: readonly ResourceUsage[]): ResourceUsage =>
   all.reduce((sum, { cpu, memory, swap }) => ({ cpu: sum.cpu + cpu, memory: sum.memory + memory, swap: sum.swap + swap }), {
     cpu: 0,
@@ -27,7 +31,8 @@ const sumOf = (all: readonly ResourceUsage[]): ResourceUsage =>
   });
 const podUsage = ({ containers }: PodMetrics): ResourceUsage => sumOf(containers.map(({ usage }) => parseUsage(usage)));
 
-const cell = (resource: Resource, used: ResourceUsage): string => (resource === 'cpu' ? `${used.cpu}m` : `${Math.floor(used[resource] / MIB)}Mi`);
+const cell = (resource: Resource, used: ResourceUsage): string =>
+  resource === 'cpu' ? `${used.cpu}m` : `${Math.floor(used[resource] / MIB)}Mi`;
 
 interface Row {
   readonly used: ResourceUsage;
@@ -91,7 +96,11 @@ export function printPods(shell: Shell, metrics: readonly PodMetrics[]): void {
     ...(resources.includes('swap') ? ['SWAP(bytes)'] : []),
   ];
   const pods = sortRows(
-    metrics.map((pod) => ({ pod, used: podUsage(pod), key: `${withNamespace ? `${pod.metadata.namespace}\u0000` : ''}${pod.metadata.name}` })),
+    metrics.map((pod) => ({
+      pod,
+      used: podUsage(pod),
+      key: `${withNamespace ? `${pod.metadata.namespace}\u0000` : ''}${pod.metadata.name}`,
+    })),
     by,
   );
   const rows = pods.flatMap(

@@ -207,7 +207,12 @@ export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   warnings: ({ metadata, spec = emptySpec }) => [
     ...(metadata.annotations?.[CLASS_ANNOTATION] === undefined
       ? []
-      : [metadataPath.child('annotations').key(CLASS_ANNOTATION).warning('deprecated since v1.8; use "storageClassName" attribute instead')]),
+      : [
+          metadataPath
+            .child('annotations')
+            .key(CLASS_ANNOTATION)
+            .warning('deprecated since v1.8; use "storageClassName" attribute instead'),
+        ]),
     ...claimWarnings(spec, specPath),
   ],
   row: ({ metadata, spec = emptySpec, status }, nowMs) => [

@@ -111,21 +111,33 @@ function rulesOf(rules: HPAScalingRules | undefined, windowSeconds: number): Rul
 }
 
 /** Returns the replica limit that the scaling policies allow. `direction` is 1 for up and -1 for down. */
-function rateLimit({ selectPolicy, policies }: Rules, direction: 1 | -1, current: number, { ups, downs }: ScaleHistory, nowUs: number): number {
+function rateLimit(
+  { selectPolicy, policies }: Rules,
+  direction: 1 | -1,
+  current: number,
+  { ups, downs }: ScaleHistory,
+  nowUs: number,
+): number {
   if (selectPolicy === 'Disabled') return current;
   const limits = policies.map(({ type, value, periodSeconds }) => {
     const changed = (events: readonly ScaleEvent[]): number =>
       events.filter(({ atUs }) => atUs > nowUs - periodSeconds * SECOND_US).reduce((sum, { change }) => sum + change, 0);
     const start = current - changed(ups) + changed(downs);
     if (type === 'Pods') return start + direction * value;
-    const recordScaleEvent = start * (1 + (direction * value) / 100);
+    const scaled = start * (1 + (direction * value) / 100);
     return direction > 0 ? Math.ceil(scaled) : Math.trunc(scaled);
   });
   return (selectPolicy === 'Min') === direction > 0 ? Math.min(...limits) : Math.max(...limits);
 }
 
 /** Records a scaling event. */
-export function recordScaleEvent(spec: HorizontalPodAutoscaler['spec'], memory: ScaleHistory, from: number, to: number, nowUs: number): ScaleHistory {
+export function recordScaleEvent(
+  spec: HorizontalPodAutoscaler['spec'],
+  memory: ScaleHistory,
+  from: number,
+  to: number,
+  nowUs: number,
+): ScaleHistory {
   if (!spec.behavior) return memory;
   const isUp = to > from;
   const { policies } = rulesOf(isUp ? spec.behavior.scaleUp : spec.behavior.scaleDown, 0);

@@ -60,7 +60,7 @@ export class NftTable {
   list(): string {
     const block = (title: string, lines: readonly string[]): string =>
       `\t${title} {\n${lines.map((line) => `\t\t${line}\n`).join('')}\t}\n`;
-    const containers = [...this.containers].sort(byName).map(([name, { kind, about, elements }]) => {
+    const containers = [...this.containers].sort(byKey).map(([name, { kind, about, elements }]) => {
       const items = [...elements].map(
         ([key, { comment, value }]) => `${key}${comment && ` comment "${comment}"`}${value && ` : ${value}`}`,
       );

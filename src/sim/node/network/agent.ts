@@ -17,7 +17,7 @@ import { HEALTH_PORT, KUBELET_PORT } from '../../wire/ports.ts';
 import { formatApiResponse, identityOf, plainHttpError, formatApiError, specOf, translateRequest } from './api-calls.ts';
 import type {
   Dial,
-  Dialled,
+  DialResult,
   NameAnswer,
   NetConnect,
   NetConnectResponse,

@@ -6,7 +6,7 @@ import { countReadyOnNode } from '../../net/endpoints.ts';
 import type { NetworkSource } from './routes.ts';
 
 /** Returns this node's response, or undefined if the port is not a health check node port. */
-export function healthText(port: number, asked: HttpAsked | undefined, source: NetworkSource, unixUs: number): string | undefined {
+export function healthText(port: number, asked: RawHttpRequest | undefined, source: NetworkSource, unixUs: number): string | undefined {
   const service = asked && (source.proxy?.table ?? source).nodePorts().find(({ spec }) => spec?.healthCheckNodePort === port);
   if (!service) return undefined;
   const { namespace = '', name = '' } = service.metadata;
