@@ -127,6 +127,7 @@ export type CaptionCode =
   | 'quorumHolds'
   | 'noQuorum'
   | 'partStopped'
+  | 'proxyStopped'
   | 'noScheduler'
   | 'noControllers'
   | 'failed'
