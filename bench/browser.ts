@@ -13,6 +13,7 @@ export const VIEWPORT = { width: 1440, height: 900 };
 const VISITS = 5;
 const FRAMES_MS = 10_000;
 export const TIMEOUT_MS = 240_000;
+const LATE_REQUESTS_MS = 3_000;
 const FLAGS = [
   '--disable-gpu',
   '--disable-quic',
@@ -90,6 +91,32 @@ export function pageScriptKiB(): Promise<number> {
     for (const size of sizes.values()) bytes += await size;
     if (bytes === 0) throw new Error('the page asked for no script');
     return bytes / 1024;
+  });
+}
+
+/** Returns the bytes of the editor that an embed has downloaded by the time `ready` is on screen and for a while after. */
+async function editorBytes(browser: Browser, url: string, ready: string): Promise<number> {
+  const page = await browser.newPage({ viewport: VIEWPORT });
+  const bodies: Promise<Buffer>[] = [];
+  page.on('response', (response) => {
+    if (EDITOR.test(response.url())) bodies.push(response.body());
+  });
+  await page.goto(url);
+  await page.locator(ready).first().waitFor({ timeout: TIMEOUT_MS });
+  // The editor starts to load once the cluster is up and the browser is idle.
+  await page.evaluate(() => new Promise((resolve) => void requestIdleCallback(resolve)));
+  await page.waitForTimeout(LATE_REQUESTS_MS);
+  const bytes = (await Promise.all(bodies)).reduce((sum, body) => sum + body.length, 0);
+  await page.close();
+  return bytes;
+}
+
+/** Compares the editor's download in an embed that shows the terminal with that in one that shows the editor. */
+export function embedEditorShare(): Promise<number> {
+  return withBrowser(async (browser, url) => {
+    const shown = await editorBytes(browser, `${url}?embed=1&panels=editor`, '[data-testid=monaco-editor]');
+    if (shown === 0) throw new Error('the embed with the editor did not load it');
+    return (await editorBytes(browser, `${url}?embed=1&panels=tabs,terminal`, '[data-state=ready]')) / shown;
   });
 }
 

@@ -17,6 +17,13 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./browser.ts')).pageScriptKiB(),
   },
   {
+    name: 'page: editor scripts of an embed, as a share of one with the editor',
+    unit: '×',
+    limit: 0,
+    better: 'lower',
+    run: async () => (await import('./browser.ts')).embedEditorShare(),
+  },
+  {
     name: 'page: p95 frame, default scene playing',
     unit: 'ms',
     limit: 20,

@@ -5,6 +5,7 @@ export default {
     also: 'Also show',
     panel: { tabs: 'Other views', editor: 'Editor', terminal: 'Terminal' },
     snippet: 'HTML snippet',
+    copy: 'Copy the HTML',
     frameTitle: 'A Kubernetes cluster in Wheelhouse',
   },
   export: {
@@ -13,6 +14,7 @@ export default {
     video: 'Save as video',
     chapter: 'Chapter',
     noChapters: 'A video shows one chapter. Apply a file or run a command first.',
+    working: 'Working',
     recording: 'Recording step {{step}}. Keep this tab in front.',
     cancel: 'Stop recording',
     saved: 'Saved {{name}}',

@@ -10,7 +10,7 @@ export default {
   },
   tree: {
     label: 'Your objects in etcd',
-    empty: 'None of yours yet. Apply a file with Ctrl+Enter.',
+    empty: 'None of yours yet. Apply a file.',
     ready: '{{ready}} of {{desired}} ready',
     noNode: 'no node yet',
   },

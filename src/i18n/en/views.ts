@@ -7,5 +7,7 @@ export default {
     scheduling: 'How the scheduler chooses a node',
   },
   bestSeenHere: 'The current step is best seen here',
+  showSystemItem: 'Show system namespaces',
+  hideSystemItem: 'Hide system namespaces',
   showSystem: 'System namespaces',
 } as const;

@@ -5,6 +5,7 @@ export default {
     also: '同时显示',
     panel: { tabs: '其他视图', editor: '编辑器', terminal: '终端' },
     snippet: 'HTML 代码',
+    copy: '复制 HTML',
     frameTitle: 'Wheelhouse 中的 Kubernetes 集群',
   },
   export: {
@@ -13,6 +14,7 @@ export default {
     video: '存为视频',
     chapter: '章节',
     noChapters: '一段视频对应一个章节。请先应用一个文件或运行一条命令。',
+    working: '正在处理',
     recording: '正在录制第 {{step}} 步，请不要切换标签页。',
     cancel: '停止录制',
     saved: '已保存 {{name}}',

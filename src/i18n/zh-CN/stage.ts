@@ -10,7 +10,7 @@ export default {
   },
   tree: {
     label: 'etcd 中属于你的对象',
-    empty: '还没有你的对象。按 Ctrl+Enter 应用一个文件。',
+    empty: '还没有你的对象。请应用一个文件。',
     ready: '{{ready}}/{{desired}} 就绪',
     noNode: '尚未分配节点',
   },

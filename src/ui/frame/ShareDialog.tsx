@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { EmbedSection } from '../export/EmbedSection.tsx';
 import { download } from '../files/actions.ts';
 import { Button } from '../shared/Button.tsx';
 import { CopyButton } from '../shared/CopyButton.tsx';
@@ -14,8 +15,7 @@ const LONG_ADDRESS = 8_000;
 type Link = { readonly address: string } | { readonly problem: string } | undefined;
 
 /** Creates the link on mount, so that it captures the moment on screen. */
-function LinkLine({ port }: { readonly port: FramePort }): React.JSX.Element {
-  const { t } = useTranslation('shell');
+function useLink(port: FramePort): Link {
   const [link, setLink] = useState<Link>();
   useEffect(() => {
     let current = true;
@@ -31,6 +31,11 @@ function LinkLine({ port }: { readonly port: FramePort }): React.JSX.Element {
       current = false;
     };
   }, [port]);
+  return link;
+}
+
+function LinkLine({ link }: { readonly link: Link }): React.JSX.Element {
+  const { t } = useTranslation('shell');
   if (link === undefined) return <p className={styles['note']}>{t('share.preparing')}</p>;
   if ('problem' in link)
     return (
@@ -56,18 +61,20 @@ function LinkLine({ port }: { readonly port: FramePort }): React.JSX.Element {
   );
 }
 
-/** A link to this session at this moment. */
+/** This session at this moment as a link, a file, an embed or a picture, and a chapter as a video. */
 export function ShareDialog({ port, onClose }: { readonly port: FramePort; readonly onClose: () => void }): React.JSX.Element {
   const { t } = useTranslation(['shell', 'work']);
+  const link = useLink(port);
   return (
     <Dialog open onClose={onClose} title={t('share.title')} explain={t('share.explain')} testId="share-dialog">
-      <LinkLine port={port} />
+      <LinkLine link={link} />
       <div className={styles['file']}>
         <p className={styles['note']}>{t('work:files.sessionHint')}</p>
         <Button look="outlined" icon="download" data-testid="share-download" onClick={() => download((files) => files.downloadSession())}>
           {t('work:files.downloadSession')}
         </Button>
       </div>
+      {link && 'address' in link && <EmbedSection link={link.address} />}
     </Dialog>
   );
 }

@@ -4,6 +4,7 @@ import { Button, IconButton } from '../shared/Button.tsx';
 import type { IconName } from '../shared/Icon.tsx';
 import { lazyComponent } from '../shared/lazy.tsx';
 import { useLesson } from '../../lessons/state.ts';
+import { showSystemNamespaces, useViews } from '../../state/views.ts';
 import { constant, useLive } from '../shared/live.ts';
 import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../shared/Menu.tsx';
 import { Notices } from '../shared/Notices.tsx';
@@ -50,6 +51,17 @@ function ThemeChoices(): React.JSX.Element {
   const theme = usePreferences((state) => state.theme);
   const options = (['system', 'light', 'dark'] as const).map((value) => ({ value, label: t(`theme.${value}`), icon: THEME_ICONS[value] }));
   return <MenuChoices value={theme} options={options} onChoose={(value) => setPreference('theme', value)} />;
+}
+
+/** A phone has no room for this switch beside the tabs of the views. */
+function SystemNamespacesItem(): React.JSX.Element {
+  const { t } = useTranslation('views');
+  const isShown = useViews((state) => state.showSystem);
+  return (
+    <MenuItem testId="toggle-system" onSelect={() => showSystemNamespaces(!isShown)}>
+      {t(isShown ? 'hideSystemItem' : 'showSystemItem')}
+    </MenuItem>
+  );
 }
 
 function useLanguageSwitch(): () => void {
@@ -133,6 +145,7 @@ function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): Re
           {t('reset.label')}
         </MenuItem>
         <MenuLine />
+        {isPhone && <SystemNamespacesItem />}
         <MenuItem testId="language" onSelect={switchLanguage}>
           {t('language.switchTo')}
         </MenuItem>

@@ -11,10 +11,13 @@ export function CopyButton({
   text,
   main,
   small,
+  label,
 }: {
   readonly text: string;
   readonly main?: boolean;
   readonly small?: boolean;
+  /** Names the icon, where "Copy" would not say what is copied. */
+  readonly label?: string;
 }): React.JSX.Element {
   const { t } = useTranslation('shell');
   const [copied, setCopied] = useState(false);
@@ -38,5 +41,5 @@ export function CopyButton({
         {t('copy')}
       </Button>
     );
-  return <IconButton {...common} label={t('copy')} hint={copied ? t('copied') : t('copy')} />;
+  return <IconButton {...common} label={label ?? t('copy')} hint={copied ? t('copied') : (label ?? t('copy'))} />;
 }

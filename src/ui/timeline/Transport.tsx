@@ -5,6 +5,7 @@ import { BEAT_SPEEDS, GRANULARITIES, REALTIME_SPEEDS, paceOf } from '../../state
 import { useWorld, world } from '../../state/store.ts';
 import type { Granularity } from '../../protocol/index.ts';
 import { usePreferences, useUiScale } from '../shared/preferences.ts';
+import { useTouch } from '../shared/screen.ts';
 import { useSize } from '../shared/useSize.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { foldTimeline, useLayout } from '../frame/layout.ts';
@@ -39,13 +40,15 @@ function useRoom(bar: RefObject<HTMLDivElement | null>): Room {
   const presenter = usePreferences((state) => state.presenter);
   const { width } = useSize(bar);
   const scale = useUiScale();
+  // Buttons for fingers are wider.
+  const fingers = useTouch() ? 1.3 : 1;
   // Before the first measurement, assume the wide layout that most users get.
   const isWider = (px: number): boolean => width === 0 || width >= px;
   return {
-    tight: !isWider(BARE_PX * scale),
+    tight: !isWider(BARE_PX * scale * fingers),
     told: isWider(CLOCK_PX * scale),
-    roomy: !presenter && isWider(FIELDS_FROM_PX),
-    levels: isWider(LEVELS_FROM_PX * scale),
+    roomy: !presenter && isWider(FIELDS_FROM_PX * fingers),
+    levels: isWider(LEVELS_FROM_PX * scale * fingers),
   };
 }
 

@@ -6,7 +6,9 @@ import { type Box, bottomOf, rightOf } from './geometry.ts';
 import { type Scene, sceneOf } from './scene.ts';
 
 const DESKTOP = { width: 998, height: 660 };
+const PHONE = { width: 390, height: 520, isPortrait: true, isTouch: true };
 const VIEWPORTS = [
+  PHONE,
   DESKTOP,
   { width: 800, height: 250 },
   { width: 590, height: 310 },
@@ -53,6 +55,12 @@ describe('a cluster with every kind', () => {
     });
     expect(keys.toSorted()).toEqual(graph.objects.map(({ key }) => key).toSorted());
     expect(width).toBe(DESKTOP.width);
+  });
+
+  test('fits the width of a phone, with cards tall enough for a finger', () => {
+    const { cards, width } = sceneOf(graph, PHONE, format);
+    expect(width).toBe(PHONE.width);
+    expect(cards.filter(({ shape, box }) => shape !== 'partition' && box.height < 44)).toEqual([]);
   });
 
   test('groups many pods into one grid with one link to their owner', () => {

@@ -50,11 +50,12 @@ const SMALLEST_ZOOM = 0.75;
 
 /** The least space of the stacked layout, and the width from which the zones fit side by side. */
 const STACKED = { width: 350, height: 366, below: 590 } as const;
+const TABLET = { width: 640, height: 450 } as const;
 
 /** Fills a portrait space. A phone stacks the zones, and a tablet enlarges the narrow variant. */
 export function portraitFrameFor(width: number, height: number): Frame {
   const isStacked = width < STACKED.below;
-  const least = isStacked ? STACKED : VARIANTS[1];
+  const least = isStacked ? STACKED : TABLET;
   const zoom = clamp(Math.min(width / least.width, height / least.height), SMALLEST_ZOOM, isStacked ? 1 : LARGEST.zoom);
   return {
     variant: isStacked ? 'low' : 'narrow',
@@ -171,15 +172,15 @@ function lowLayout({ width, height }: Frame): Layout {
 
 /** The API server is at the bottom of the control plane, next to the workers. Its routes to them run down the left edge. */
 function stackedLayout({ width, height }: Frame): Layout {
-  const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 20, 56];
+  const [edge, padding, titleHeight, lane, clientWidth] = [4, 5, 21, 20, 62];
   const workersHeight = Math.max(190, Math.round(height * 0.5));
-  const left = edge + clientWidth + 12;
+  const left = edge + clientWidth + 8;
   const controlPlane = { x: left, y: edge, width: width - edge - left, height: height - workersHeight - lane - 2 * edge };
   const workers = { x: 22, y: height - edge - workersHeight, width: width - edge - 22, height: workersHeight };
   const inner = inside(controlPlane, padding, titleHeight);
   const api = { ...inner, y: inner.y + inner.height - 48, height: 48 };
   const row = { y: inner.y, height: inner.height - api.height - (height < 440 ? 16 : 24) };
-  const controlWidth = Math.max(160, Math.round(inner.width * 0.53));
+  const controlWidth = Math.max(160, Math.round(inner.width * 0.55));
   const chip = { y: workers.y - lane + 2, height: 17 };
   const right = inner.x + inner.width;
   return {

@@ -1,0 +1,110 @@
+/** `npm run e2e:firefox`: the main journey on the production build in Firefox, over WebDriver BiDi. `$FIREFOX_PATH` names the browser. */
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { launch, type Page } from 'puppeteer-core';
+import { preview } from 'vite';
+
+/** A limit for what hangs, not for what is slow. */
+const TIMEOUT_MS = 120_000;
+const SCREENSHOT = 'test-results/firefox.png';
+
+function findFirefox(): string {
+  const folders = process.env['PATH']?.split(delimiter) ?? [];
+  const candidates = ['firefox-esr', 'firefox'].flatMap((name) => folders.map((folder) => join(folder, name)));
+  const found = process.env['FIREFOX_PATH'] ?? candidates.find((path) => existsSync(path));
+  if (found === undefined) throw new Error('Firefox was not found. Install firefox-esr, or set FIREFOX_PATH.');
+  return found;
+}
+
+const byId = (testId: string): string => `[data-testid="${testId}"]`;
+const RUNNING = `${byId('stage')} [data-testid^="pod-"][data-phase="Running"]`;
+
+const click = (page: Page, testId: string): Promise<void> => page.locator(`${byId(testId)}:not([aria-disabled="true"])`).click();
+
+async function expectCount(page: Page, selector: string, count: number): Promise<void> {
+  await page.waitForFunction((all, wanted) => document.querySelectorAll(all).length === wanted, { polling: 100 }, selector, count);
+}
+
+async function expectText(page: Page, testId: string, text: string): Promise<void> {
+  await page.waitForFunction(
+    (one, wanted) => document.querySelector(one)?.textContent.includes(wanted),
+    { polling: 100 },
+    byId(testId),
+    text,
+  );
+}
+
+const STEPS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
+  'the cluster starts and the editor loads': async (page) => {
+    await expectCount(page, '[data-testid^="node-node-"][data-state="ready"]', 3);
+    await expectText(page, 'monaco-editor', 'Deployment');
+  },
+  'the applied Deployment runs three pods': async (page) => {
+    await page.select(byId('speed'), 'beats 256');
+    await click(page, 'apply');
+    await expectCount(page, RUNNING, 3);
+    await page.waitForSelector(`${byId('narrator')}[data-result="done"]`);
+  },
+  'a typed command scales it': async (page) => {
+    await click(page, 'terminal-toggle');
+    await click(page, 'terminal-input');
+    await page.keyboard.type('kubectl scale deployment web --replicas=4');
+    await page.keyboard.press('Enter');
+    await expectText(page, 'terminal-log', 'deployment.apps/web scaled');
+    await expectCount(page, RUNNING, 4);
+    await page.waitForSelector(`${byId('narrator')}[data-result="done"]`);
+  },
+  'the Apps view and the inspector show it': async (page) => {
+    await click(page, 'view-tab-apps');
+    await expectCount(page, '[data-testid^="object-Pod-"]', 4);
+    await page.locator(`${byId('object-Deployment-web')} > button`).click();
+    await expectText(page, 'inspector', 'Deployment');
+    await page.keyboard.press('Escape');
+    await click(page, 'view-tab-flow');
+  },
+  'its link opens the same cluster, which a reload keeps': async (page) => {
+    await click(page, 'share');
+    await page.waitForSelector(byId('share-address'));
+    const link = await page.$eval('input[data-testid=share-address]', (field) => field.value);
+    await page.goto('about:blank');
+    await page.goto(link);
+    await expectCount(page, RUNNING, 4);
+    await page.reload();
+    await expectCount(page, RUNNING, 4);
+  },
+};
+
+async function runJourney(page: Page, url: string): Promise<void> {
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(`${url}?lang=en`);
+  for (const [title, step] of Object.entries(STEPS)) {
+    try {
+      await step(page);
+      assert.deepEqual(errors, [], 'uncaught errors of the page');
+    } catch (error) {
+      console.error(`✗ ${title}; see ${SCREENSHOT}`, errors);
+      mkdirSync('test-results', { recursive: true });
+      await page.screenshot({ path: SCREENSHOT });
+      throw error;
+    }
+    console.log(`✓ ${title}`);
+  }
+}
+
+if (!existsSync('dist/index.html')) throw new Error('There is no build. Run `npm run build` first.');
+const executablePath = findFirefox();
+const server = await preview({ logLevel: 'error', preview: { host: '127.0.0.1', port: 0 } });
+try {
+  const browser = await launch({ browser: 'firefox', executablePath, defaultViewport: { width: 1440, height: 900 }, timeout: TIMEOUT_MS });
+  try {
+    console.log(`The main journey in ${await browser.version()}`);
+    await runJourney(await browser.newPage(), server.resolvedUrls?.local[0] ?? '');
+  } finally {
+    await browser.close();
+  }
+} finally {
+  await server.close();
+}

@@ -1,0 +1,104 @@
+import type { Page } from '@playwright/test';
+import { expect, expectAccessible, openPage, settled, test } from './support.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+/** Lists what scrolls sideways, and the targets that are off the screen or under 44 px. Runs in the page. */
+function findTouchProblems(): readonly string[] {
+  const TARGETS = 'button, a[href], select, summary, textarea, [role^=menuitem]';
+  const shown = [...document.querySelectorAll('html, body *')].filter(
+    (element) => !element.closest('[inert]') && element.checkVisibility({ visibilityProperty: true }),
+  );
+  return shown.flatMap((element) => {
+    const { overflowX, pointerEvents } = getComputedStyle(element);
+    const { width, height, left, right, bottom } = element.getBoundingClientRect();
+    const name = element.outerHTML.slice(0, 120);
+    const canScroll = /auto|scroll/.test(overflowX) || element === document.documentElement;
+    if (canScroll && element.scrollWidth > element.clientWidth + 1) return [`scrolls sideways: ${name}`];
+    // The skip link is above the screen until it has the focus.
+    if (!element.matches(TARGETS) || pointerEvents === 'none' || bottom <= 0) return [];
+    // A pseudo-element may enlarge a target.
+    const extended = Number.parseFloat(getComputedStyle(element, '::after').height) || 0;
+    if (Math.min(width, Math.max(height, extended)) < 43.5) return [`${width}×${height}: ${name}`];
+    return left < -1 || right > innerWidth + 1 ? [`off the screen: ${name}`] : [];
+  });
+}
+
+async function expectFitsFingers(page: Page): Promise<void> {
+  await settled(page);
+  expect(await page.evaluate(findTouchProblems)).toEqual([]);
+}
+
+async function typeCommand(page: Page, command: string): Promise<void> {
+  await page.getByTestId('panel-tab-terminal').tap();
+  await page.getByTestId('terminal-input').tap();
+  await page.keyboard.insertText(command);
+  await page.getByTestId('key-run').tap();
+}
+
+test('the first lesson is finished on a phone by touch', async ({ page }) => {
+  const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();
+  await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
+  await openPage(page);
+  await tap('first-lesson');
+  await expect(page.getByTestId('lesson')).toContainText('Task 1 of 4');
+  await expect(page.getByTestId('tour-next')).toBeVisible();
+
+  await test.step('the file is edited and applied, which brings up the view', async () => {
+    await tap('panel-tab-editor');
+    const editor = page.getByTestId('plain-editor');
+    // Below the last line.
+    await editor.tap({ position: { x: 300, y: 260 } });
+    await tap('key-indent');
+    await page.keyboard.insertText('restartPolicy');
+    await tap('key-colon');
+    await page.keyboard.insertText(' Always');
+    await expect(editor).toHaveValue(/\n {2}restartPolicy: Always$/);
+    await expectFitsFingers(page);
+    await tap('apply');
+    await expect(page.getByTestId('pod-hello')).toHaveAttribute('data-phase', 'Running');
+    await expect(page.getByTestId('pod-hello')).toBeVisible();
+    await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
+    await expectFitsFingers(page);
+    await expectAccessible(page);
+    await tap('lesson-next');
+  });
+
+  await test.step('the pod is seen in the Apps view and the inspector', async () => {
+    await tap('view-tab-apps');
+    await expect(page.getByTestId('object-Pod-hello')).toBeVisible();
+    await expectFitsFingers(page);
+    await tap('object-Pod-hello');
+    await expect(page.getByTestId('inspector')).toContainText('nginx');
+    await expectFitsFingers(page);
+    await tap('inspector-close');
+  });
+
+  await test.step('a command in the task opens the terminal, and others are typed', async () => {
+    await page.getByTestId('lesson').getByRole('button', { name: 'kubectl describe pod hello' }).tap();
+    await expect(page.getByTestId('terminal-log')).toContainText('Started');
+    await expect(page.getByTestId('terminal-log')).toBeVisible();
+    await expectFitsFingers(page);
+    await expectAccessible(page);
+    await tap('lesson-option-2');
+    await tap('lesson-next');
+    await typeCommand(page, 'kubectl exec hello -- curl -s http://hello');
+    await tap('lesson-next');
+    await typeCommand(page, 'kubectl delete pod hello');
+    await tap('lesson-next');
+    await expect(page.getByTestId('lesson-following')).toBeVisible();
+    await expectFitsFingers(page);
+  });
+
+  await test.step('on a tablet in portrait the picture fills the view', async () => {
+    await tap('panel-tab-view');
+    await tap('view-tab-flow');
+    await page.setViewportSize({ width: 820, height: 1180 });
+    const gaps = async (): Promise<number> => {
+      const [stage, workers] = [await page.getByTestId('stage').boundingBox(), await page.getByTestId('zone-workers').boundingBox()];
+      if (!stage || !workers) return Infinity;
+      return Math.max(Math.abs(820 - workers.x - workers.width), Math.abs(stage.y + stage.height - workers.y - workers.height));
+    };
+    await expect.poll(gaps).toBeLessThan(16);
+  });
+});
