@@ -45,6 +45,49 @@ export interface SavedSession {
   readonly savedAt?: SessionMoment;
   /** External clients already have responses that lie after the playhead and are still to be shown. */
   readonly ahead?: true;
+  /** Written and read by the page. It has no effect on the replay. */
+  readonly demo?: SavedDemo | undefined;
+}
+
+/** A teacher writes in one language; the ready demos have both. Always shown as plain text. */
+export type DemoText = string | { readonly en: string; readonly 'zh-CN': string };
+
+/** What the page shows during a chapter. */
+export interface ChapterScene {
+  /** A view's id. One that this release does not have is ignored. */
+  readonly view?: string | undefined;
+  /** For the Scheduling view: `namespace/name`. */
+  readonly pod?: string | undefined;
+  readonly selection?:
+    | { readonly type: 'object'; readonly key: string }
+    | { readonly type: 'component'; readonly actor: string }
+    | undefined;
+  readonly emphasis?: 'spotlight' | 'inspector' | undefined;
+}
+
+/** What a teacher has attached to an action's chapter, or a chapter that they added. */
+export interface ChapterMark extends ChapterScene {
+  /** The index of the action among the inputs that change something; -1 before the first. */
+  readonly action: number;
+  /** Describes the action, so that the mark does not pass to a different one after an undo. */
+  readonly actionKey: string;
+  /** For an added chapter: how long after the action it starts. `deliveries` applies only while the action's position is `from`. */
+  readonly offset?: { readonly from: number; readonly deliveries: number; readonly us: number } | undefined;
+  readonly name?: DemoText | undefined;
+  readonly note?: DemoText | undefined;
+  readonly question?: DemoText | undefined;
+  readonly answer?: DemoText | undefined;
+}
+
+export interface SavedDemo {
+  readonly title?: DemoText | undefined;
+  readonly marks: readonly ChapterMark[];
+  /** The id of the ready demo that this is, until it is edited. */
+  readonly readyId?: string | undefined;
+  /** It has been presented since it was last edited, so a further command is a detour. */
+  readonly locked?: true | undefined;
+  /** During a detour: the session to return to. */
+  readonly prepared?: SavedSession | undefined;
 }
 
 /** A replay differed from the session as it was saved. */

@@ -44,15 +44,41 @@ async function playStoryStep(): Promise<StepResult> {
   return { quiet: update.quiet, beats };
 }
 
+/** Where `playUntil` stops. */
+let goal: { readonly isReached: () => boolean; readonly settle: (isReached: boolean) => void } | undefined;
+/** At higher speeds the player takes several steps at once, and would pass the goal. */
+const MAX_GOAL_SPEED = 64;
+
+/** Cancels `playUntil` without pausing. */
+export function dropGoal(): void {
+  goal?.settle(false);
+  goal = undefined;
+}
+
+/** Pauses at the goal, and plays on through any rest before it. */
+function checkGoal(result: StepResult): StepResult {
+  if (!goal) return result;
+  if (goal.isReached()) {
+    goal.settle(true);
+    pauseForInteraction();
+  }
+  return { ...result, quiet: false };
+}
+
+function currentPace(): Pace {
+  const { pace } = useWorld.getState();
+  return goal ? { mode: 'beats', speed: pace.mode === 'beats' ? Math.min(pace.speed, MAX_GOAL_SPEED) : 1 } : pace;
+}
+
 export const player = new Player(
   {
     async step(horizonUs) {
-      if (isStory()) return playStoryStep();
+      if (isStory()) return checkGoal(await playStoryStep());
       const granularity = useWorld.getState().level === 'requests' ? 'call' : 'message';
       const update = await worker().update({ type: 'step', granularity, background: false, horizonUs });
-      return showMessageUpdate(update, update.narration && captionPacer.weigh(update.narration));
+      return checkGoal(showMessageUpdate(update, update.narration && captionPacer.weigh(update.narration)));
     },
-    advance: async (us, maxMessages) => showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages })),
+    advance: async (us, maxMessages) => checkGoal(showMessageUpdate(await worker().update({ type: 'advance', us, maxMessages }))),
     schedule(callback, ms) {
       if (ms > 0) {
         const timer = setTimeout(callback, ms);
@@ -69,6 +95,7 @@ export const player = new Player(
     },
     onPlaying(playing, stopped) {
       if (playing) return useWorld.setState({ playing, held: false });
+      dropGoal();
       // When playback stops, caption the message at the playhead and freeze any countdown.
       useWorld.setState(({ passing, flight, model, story }) => ({
         playing,
@@ -81,7 +108,7 @@ export const player = new Player(
       if (stopped === 'quiet' ? !useWorld.getState().frame : stopped === 'asked' && isStory()) describePlayhead();
     },
   },
-  () => useWorld.getState().pace,
+  currentPace,
 );
 
 /** A message is seen travelling for most of its beat; in a blur of beats only marks and counts change. */
@@ -199,6 +226,18 @@ export const playback = {
   play(): void {
     skipping = undefined;
     player.play();
+  },
+  /** Plays until a condition holds after a step. Resolves with false if playback stops or the user acts before then. */
+  playUntil(isReached: () => boolean): Promise<boolean> {
+    dropGoal();
+    return new Promise((settle) => {
+      goal = { isReached, settle };
+      playback.play();
+    });
+  },
+  /** At the Story level, goes to the end of the step that the playhead is in. */
+  async snapToStep(): Promise<void> {
+    if (isStory()) await moveStory('snap');
   },
   /** Plays as fast as it goes until all is at rest. */
   hurry(): void {

@@ -1,5 +1,6 @@
 import { isObject } from '../base/is-object.ts';
 import type { SavedSession } from '../protocol/index.ts';
+import { checkDemo } from './saved-demo.ts';
 
 const NEWEST_FORMAT = 2;
 
@@ -17,7 +18,9 @@ export function checkSession(value: unknown): SavedSession | 'broken' | 'version
     inputs.every(isInput) &&
     isCount(position) &&
     isCount(nowUs);
-  return fits && (savedAt === undefined || isMoment(savedAt)) ? (value as SavedSession) : 'broken';
+  if (!fits || (savedAt !== undefined && !isMoment(savedAt))) return 'broken';
+  const session = value as SavedSession;
+  return session.demo === undefined ? session : { ...session, demo: checkDemo(session.demo, checkSession) };
 }
 
 const isCount = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0;

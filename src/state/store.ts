@@ -3,7 +3,8 @@ import { isQuiet } from '../protocol/index.ts';
 import type { HttpRequest, ClientData, SavedSession, TerminalAnswer, UserInput, WorldConfig } from '../protocol/index.ts';
 import { createCluster, currentCluster, isReplaying, restartCluster, saveCluster, undoDuringReplay } from './clusters/open.ts';
 import { DEFAULT_CONFIG, withCurrentDefaults } from './config.ts';
-import { pauseForInteraction, playback, player, captionPacer } from './playback.ts';
+import { protectDemo, withDemo } from './demo.ts';
+import { dropGoal, pauseForInteraction, playback, player, captionPacer } from './playback.ts';
 import type { WorldClient } from './worker-client.ts';
 import { hooks, run, commitUpdate, useWorld, worker } from './world.ts';
 
@@ -37,6 +38,8 @@ export const world = {
   },
   async input(input: UserInput, thenPlay = true): Promise<boolean> {
     if (!isQuiet(input)) captionPacer.restart();
+    protectDemo(isQuiet(input) ? 'read' : 'write');
+    dropGoal();
     const ok = await run(() => worker().input(input));
     if (ok) await saveCluster(isQuiet(input) ? 'content' : 'work');
     if (ok && thenPlay) player.play();
@@ -48,6 +51,7 @@ export const world = {
    */
   async request(connection: string, http: HttpRequest): Promise<boolean> {
     const { model, held } = useWorld.getState();
+    if (model.position === model.endPosition && !isQuiet({ type: 'request', http })) protectDemo('write');
     commitUpdate(await worker().update({ type: 'request', connection, http }), 0);
     const isGiven = useWorld.getState().model.inputs.length > model.inputs.length;
     if (isGiven && !isQuiet({ type: 'request', http })) void saveCluster('work');
@@ -69,10 +73,12 @@ export const world = {
   async undo(): Promise<void> {
     if (isReplaying()) return undoDuringReplay();
     pauseForInteraction();
+    protectDemo('undo');
     if (await run(() => worker().update({ type: 'undo' }))) await saveCluster('work');
   },
   async fork(): Promise<void> {
     player.pause();
+    protectDemo('write');
     if (await run(() => worker().update({ type: 'fork' }))) await saveCluster('work');
   },
   dismissFailure(): void {
@@ -81,7 +87,7 @@ export const world = {
   /** Returns the session as it is now, for a link or a file. */
   async save(): Promise<SavedSession> {
     const saved = isReplaying() || useWorld.getState().status === 'dead' ? currentCluster()?.session : undefined;
-    return saved ?? worker().save();
+    return saved ?? withDemo(await worker().save());
   },
   query: ((query) => worker().query(query)) as WorldClient['query'],
 };

@@ -1,6 +1,7 @@
 // Areas of texts whose English comes with the part of the page that shows it. The page itself imports only their types.
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
+export { default as demos } from './demos.ts';
 export { default as game } from './game.ts';
 export { default as inspector } from './inspector.ts';
 export { default as lessons } from './lessons.ts';

@@ -1,6 +1,6 @@
 export default {
   title: 'Keyboard shortcuts',
-  groups: { page: 'Page', editor: 'Editor', playback: 'Playback', decision: 'A scheduling decision' },
+  groups: { page: 'Page', editor: 'Editor', playback: 'Playback', demo: 'Presenting', decision: 'A scheduling decision' },
   help: 'Show this list',
   stage: 'Back to the stage',
   search: 'Find an object',
@@ -29,6 +29,10 @@ export default {
   backToQuiet: 'Back to the last quiet moment',
   start: 'To the beginning',
   end: 'To the latest moment',
+  nextStop: 'Play to the next stop',
+  previousStop: 'Back to the previous stop',
+  returnToDemo: 'Return to the prepared demo',
+  spotlight: 'Spotlight on the selection',
   walk: 'Next or previous step',
   walkNode: 'Next or previous node',
   walkStation: 'Next or previous extension point',

@@ -257,6 +257,7 @@ export default {
   level: { story: 'Story', requests: 'Requests', messages: 'Messages' },
   levelHint: { story: 'A few steps for each action', requests: 'Each API request and each call on a node', messages: 'Every message' },
   chapter: {
+    added: 'New chapter',
     apply: 'Apply {{name}}',
     nodeStop: 'Power off {{name}}',
     nodeStart: 'Power on {{name}}',
@@ -282,6 +283,8 @@ export default {
   rail: 'The steps of a deployment',
   levels: 'Level of detail',
   chapters: 'Chapters',
+  editChapters: 'Edit chapters',
+  demos: 'Demos',
   noChapters: 'Your actions appear here',
   everyMessage: 'Every message',
   everyMessageHint: 'Open this step at the Messages level',

@@ -1,6 +1,7 @@
 // Every area of texts: one line here, one in ../en/index.ts.
 export { default as advice } from './advice.ts';
 export { default as apps } from './apps.ts';
+export { default as demos } from './demos.ts';
 export { default as editor } from './editor.ts';
 export { default as errors } from './errors.ts';
 export { default as faults } from './faults.ts';

@@ -1,6 +1,6 @@
 export default {
   title: '键盘快捷键',
-  groups: { page: '页面', editor: '编辑器', playback: '播放', decision: '调度决策' },
+  groups: { page: '页面', editor: '编辑器', playback: '播放', demo: '演示', decision: '调度决策' },
   help: '打开本表',
   stage: '回到舞台',
   search: '查找对象',
@@ -29,6 +29,10 @@ export default {
   backToQuiet: '后退到上一次静止',
   start: '回到开头',
   end: '到最新时刻',
+  nextStop: '播放到下一个停顿点',
+  previousStop: '回到上一个停顿点',
+  returnToDemo: '回到备好的演示',
+  spotlight: '用聚光灯放大所选部分',
   walk: '前进或后退一步',
   walkNode: '前进或后退一个节点',
   walkStation: '前进或后退一个扩展点',

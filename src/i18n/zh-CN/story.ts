@@ -223,6 +223,7 @@ export default {
   level: { story: '故事', requests: '请求', messages: '消息' },
   levelHint: { story: '每个操作只讲几步', requests: '每个 API 请求和节点上的每次调用', messages: '每一条消息' },
   chapter: {
+    added: '新章节',
     apply: '应用 {{name}}',
     nodeStop: '关闭 {{name}}',
     nodeStart: '启动 {{name}}',
@@ -248,6 +249,8 @@ export default {
   rail: '部署的各个步骤',
   levels: '详细程度',
   chapters: '章节',
+  editChapters: '编辑章节',
+  demos: '演示',
   noChapters: '你的操作会显示在这里',
   everyMessage: '每条消息',
   everyMessageHint: '在“消息”级别打开这一步',

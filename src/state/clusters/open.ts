@@ -2,6 +2,7 @@
 import { isQuiet } from '../../protocol/index.ts';
 import type { SavedSession, WorldConfig } from '../../protocol/index.ts';
 import { DEFAULT_CONFIG, configFromAddress, isSameShape } from '../config.ts';
+import { loadDemo, withDemo } from '../demo.ts';
 import { resetIdentities } from '../identity.ts';
 import { player } from '../playback.ts';
 import { useSaveStatus } from '../save-status.ts';
@@ -53,9 +54,12 @@ export async function saveCluster(change: Change): Promise<void> {
   const session = await worker()
     .save()
     .catch(() => undefined);
-  if (!session) return;
+  if (!session || (cluster === current && isReplaying())) return;
   if (change === 'work' && cluster.info.lesson?.task !== PREPARING) requestPersistentStorage();
-  void library.update(cluster, change, { session, workloads });
+  void library.update(cluster, change, {
+    session: cluster === current ? withDemo(session) : { ...session, demo: cluster.session?.demo },
+    workloads,
+  });
 }
 
 /** Records the current task of the open cluster's lesson. */
@@ -99,6 +103,7 @@ function replay(cluster: Cluster, needsNewWorker: boolean): Promise<boolean> {
   }));
   useWorld.setState({ status: 'opening', restored: inputs.length > 0, failure: undefined, flight: undefined, story: undefined });
   select(cluster);
+  loadDemo(session?.demo);
   const timer = session && setTimeout(() => progress({ isLong: true }), LONG_REPLAY_MS);
   return run(async () => {
     try {
@@ -176,6 +181,15 @@ export async function createCluster(config: WorldConfig, about: NewCluster = { o
 /** Replays the open cluster, as it was last saved, in a new worker. */
 export function restartCluster(): Promise<OpenOutcome> {
   return switchTo(() => current ?? emptyCluster(), { needsNewWorker: true });
+}
+
+/** Gives the open cluster another history, and replays it. */
+export function replaceSession(session: SavedSession): Promise<OpenOutcome> {
+  const cluster = current ?? emptyCluster(session.config);
+  return switchTo(() => {
+    void library.update(cluster, 'work', { session });
+    return cluster;
+  });
 }
 
 /** Stops a replay and opens an empty cluster. The session stays in the library. */

@@ -7,6 +7,7 @@ import { foldEditor } from '../frame/layout.ts';
 import { notify, notifyUntilRead } from '../shared/notices.ts';
 import { filesInFolders } from './folders.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type PickedFile, type ReadFiles, readFiles } from './read-files.ts';
+import { startDemo } from '../demos/present.ts';
 import type { SessionFile } from './session-file.ts';
 
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
@@ -31,7 +32,8 @@ async function openClusters([first, ...others]: SessionFile['clusters']): Promis
   if (!first) return;
   for (const { session, ...about } of others) library.add(session, { ...about, origin: 'file' });
   const { session, ...about } = first;
-  await importCluster(session, { ...about, origin: 'file' });
+  const outcome = await importCluster(session, { ...about, origin: 'file' });
+  if (outcome === 'opened' && session.demo?.marks.length && !session.demo.prepared) await startDemo();
 }
 
 function describe({ files, sessions, refused, skipped }: ReadFiles): string {

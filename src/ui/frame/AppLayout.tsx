@@ -15,6 +15,7 @@ import { closeInspector, focusStage, PANEL_IDS, showHelp, showSearch, useLayout 
 import type { LayoutProps } from './panel-slots.ts';
 import { Region } from './Regions.tsx';
 import { SessionBanner } from './SessionBanner.tsx';
+import { DemoLayer } from '../demos/DemoLayer.tsx';
 import { TopBar } from './TopBar.tsx';
 import './touch.css';
 import { useGlobalKeys } from './useGlobalKeys.ts';
@@ -74,6 +75,7 @@ export function AppLayout({ places, editor }: LayoutProps): React.JSX.Element {
         {t('panels.skipToStage')}
       </a>
       {isEmbedded ? <EmbedBar /> : <TopBar />}
+      <DemoLayer />
       {port !== undefined && <SessionBanner port={port} />}
       {inLesson && (
         <section

@@ -12,6 +12,7 @@ import { notify, reasonOf } from '../shared/notices.ts';
 import { setPreference, type Theme, usePreferences } from '../shared/preferences.ts';
 import { PHONE } from '../shared/screen.ts';
 import { SMALL, useMediaQuery } from '../shared/useMediaQuery.ts';
+import { showDemoDialog } from '../demos/panels.ts';
 import { DropZone } from '../files/DropZone.tsx';
 import { usePorts } from '../ports.ts';
 import type { FramePort } from './contract.ts';
@@ -120,7 +121,7 @@ function PresenterButton(): React.JSX.Element {
 }
 
 function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work']);
+  const { t } = useTranslation(['shell', 'work', 'story']);
   const switchLanguage = useLanguageSwitch();
   const isPhone = useMediaQuery(PHONE);
   return (
@@ -138,6 +139,9 @@ function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): Re
         <MenuItem icon="clusters" disabled={!ready} testId="clusters" onSelect={onClusters}>
           {t('work:clusters.title')}
         </MenuItem>
+        <MenuItem icon="demo" disabled={!ready} testId="demos" onSelect={() => showDemoDialog('demos')}>
+          {t('story:demos')}
+        </MenuItem>
         <MenuItem icon="help" testId="help" onSelect={() => showHelp(true)}>
           {t('help.label')}
         </MenuItem>
@@ -154,6 +158,15 @@ function NarrowActions({ ready, onShare, onReset, onClusters }: ActionProps): Re
         <ThemeChoices />
       </Menu>
     </>
+  );
+}
+
+function DemosButton({ ready }: { readonly ready: boolean }): React.JSX.Element {
+  const { t } = useTranslation('story');
+  return (
+    <Button icon="demo" unavailable={!ready} data-testid="demos" onClick={() => showDemoDialog('demos')}>
+      {t('demos')}
+    </Button>
   );
 }
 
@@ -199,6 +212,7 @@ export function TopBar(): React.JSX.Element {
       <header id={TOP_BAR_ID} className={styles['bar']} aria-label={t('product')} tabIndex={-1}>
         <Wordmark name={t('product')} />
         <Lessons ready={port !== undefined} iconOnly={narrow} />
+        {!narrow && <DemosButton ready={port !== undefined} />}
         <span className={styles['divider']} />
         {port === undefined ? <p className={styles['starting']}>{t('facts.starting')}</p> : <Facts facts={port.facts} />}
         <Notices />

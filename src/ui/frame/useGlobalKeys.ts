@@ -1,6 +1,8 @@
 // Shortcuts that work anywhere on the page. A panel overrides one by calling preventDefault first.
 import { useEffect } from 'react';
 import { closeScheduling } from '../../state/scheduling.ts';
+import { handleDemoKey } from '../demos/keys.ts';
+import { showSpotlight } from '../demos/panels.ts';
 import { setPreference, usePreferences } from '../shared/preferences.ts';
 import { isImeKey } from '../shared/ime.ts';
 import { isTyping, listShortcuts } from '../shared/shortcuts.ts';
@@ -52,6 +54,7 @@ function handle(event: KeyboardEvent): boolean {
   const mod = event.ctrlKey || event.metaKey;
   if (event.key === 'Escape') {
     closeInspector();
+    showSpotlight(false);
     makeRoomBeside(false);
     closeScheduling();
     focusStage();
@@ -91,6 +94,7 @@ export function useGlobalKeys(): void {
     let claimedByTooltip = false;
     const before = (event: KeyboardEvent): void => {
       claimedByTooltip = event.key === 'Escape' && onlyTooltipOpen();
+      handleDemoKey(event);
       // Handle Mod+K before the editor treats it as the start of a chord.
       if ((event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey && event.key.toLowerCase() === 'k') {
         showSearch(true);

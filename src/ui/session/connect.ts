@@ -1,15 +1,16 @@
 // Opens the first cluster, and connects the page's frame and the editor to whichever cluster is open.
 import i18next from 'i18next';
 import { useCluster } from '../../state/clusters/current.ts';
-import { library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
+import { type OpenOutcome, library, resumeCluster, saveCluster } from '../../state/clusters/open.ts';
 import { LEASE_RENEW_MS } from '../../state/clusters/lease.ts';
 import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers } from '../../state/config.ts';
 import type { EtcdMembers } from '../../state/config.ts';
+import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
-import type { SessionInput, UserInput } from '../../protocol/index.ts';
+import type { SavedSession, SessionInput, UserInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
 import { connectPorts, usePorts } from '../ports.ts';
 import { addStepParameters } from '../frame/useViewAddress.ts';
@@ -67,7 +68,7 @@ async function containersOf(namespace: string, pod: string): Promise<readonly st
 }
 
 async function share(): Promise<string> {
-  const address = await linkTo(await world.save(), useCluster.getState().info?.lesson);
+  const address = await linkTo(withoutDetour(await world.save()), useCluster.getState().info?.lesson);
   addStepParameters(address);
   return address.href;
 }
@@ -153,11 +154,18 @@ function followClusters(shown: Promise<void>): void {
   });
 }
 
+/** A demo opens at its start, and any other session at the moment when it was shared. */
+async function openSharedSession(session: SavedSession): Promise<OpenOutcome> {
+  const outcome = await openLink(session);
+  if (outcome === 'opened' && session.demo?.marks.length) await (await import('../demos/present.ts')).startDemo();
+  return outcome;
+}
+
 /** Handles a link that is pasted into this tab: if only the fragment differs, the browser does not load the page again. */
 async function openPastedLink(): Promise<void> {
   const link = await takeLinkFromAddress();
   if (typeof link === 'string') reportBadLink(link);
-  else if (link) await openLink(link);
+  else if (link) await openSharedSession(link);
 }
 
 function saveOnLeaving(): void {
@@ -192,11 +200,12 @@ function whenOpened(): Promise<void> {
 export async function connectSession(shown: Promise<void>): Promise<void> {
   const lesson = lessonInAddress(new URL(globalThis.location.href));
   const scenario = new URLSearchParams(globalThis.location.search).get('scenario');
+  const demo = new URLSearchParams(globalThis.location.search).get('demo');
   followClusters(shown);
   saveOnLeaving();
   const link = await takeLinkFromAddress();
   globalThis.addEventListener('hashchange', () => void openPastedLink());
-  const opening = typeof link === 'object' ? openLink(link) : resumeCluster(configFromAddress());
+  const opening = typeof link === 'object' ? openSharedSession(link) : resumeCluster(configFromAddress());
   await shown;
   reportProblems();
   if (typeof link === 'string') reportBadLink(link);
@@ -204,6 +213,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   await whenOpened();
   connectPorts({ shell: framePort, editor: editorPort });
   if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
+  else if (demo !== null && !link && outcome !== 'superseded') await (await import('../demos/open.ts')).openAddressedDemo(demo);
   else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
   const hot = import.meta.hot;
   if (hot && !isEmbedded) void import('./bridge.ts').then(({ connectBridge }) => connectBridge(hot));

@@ -1,21 +1,82 @@
-// Each user action that changes something is a chapter.
+// Each user action that changes something is a chapter. A teacher's marks describe these chapters and add others.
 import { isQuiet } from '../../protocol/index.ts';
-import type { SessionInput, UserInput } from '../../protocol/index.ts';
+import type { ChapterMark, DemoText, SessionInput, UserInput } from '../../protocol/index.ts';
+import type { Language } from '../../i18n/index.ts';
 import type en from '../../i18n/en/story.ts';
 
 /** Either text as the user typed it, or a key below `chapter` in the story texts. */
 export type ChapterTitle = string | { readonly key: keyof typeof en.chapter; readonly name: string };
 
+/** A place for the playhead. A time stands in for a position that a replay may have shifted. */
+export type Moment = { readonly position: number } | { readonly timeUs: number };
+
 export interface Chapter {
+  /** The action that begins the chapter or, if the chapter was added, the last one before it; -1 if there is none. */
   readonly inputIndex: number;
-  readonly position: number;
+  readonly start: Moment;
   readonly title: ChapterTitle;
+  /** Holds only the chapter's anchor until the teacher attaches something. */
+  readonly mark: ChapterMark;
 }
 
-export function chaptersOf(inputs: readonly SessionInput[]): readonly Chapter[] {
-  return inputs.flatMap(({ input, position, skipped }, inputIndex) =>
-    isQuiet(input) || skipped ? [] : [{ inputIndex, position, title: titleOf(input) }],
-  );
+interface Action {
+  readonly given: SessionInput;
+  readonly inputIndex: number;
+  readonly title: ChapterTitle;
+  readonly key: string;
+}
+
+const MAX_KEY_LENGTH = 200;
+const ADDED: ChapterTitle = { key: 'added', name: '' };
+
+export const textIn = (text: DemoText | undefined, language: Language): string =>
+  typeof text === 'object' ? text[language] : (text ?? '');
+
+function actionsOf(inputs: readonly SessionInput[]): readonly Action[] {
+  return inputs.flatMap((given, inputIndex) => {
+    if (isQuiet(given.input)) return [];
+    const title = titleOf(given.input);
+    const key = (typeof title === 'string' ? title : `${title.key} ${title.name}`).slice(0, MAX_KEY_LENGTH);
+    return [{ given, inputIndex, title, key }];
+  });
+}
+
+/** Returns where an added chapter starts: after its action, and no later than the next one. */
+function startOf(offset: NonNullable<ChapterMark['offset']>, action: SessionInput | undefined, next: SessionInput | undefined): Moment {
+  if (action?.position === offset.from) return { position: Math.min(offset.from + offset.deliveries, next?.position ?? Infinity) };
+  const timeUs = (action?.atUs ?? 0) + offset.us;
+  return next && timeUs >= next.atUs ? { position: next.position } : { timeUs };
+}
+
+export function chaptersOf(inputs: readonly SessionInput[], marks: readonly ChapterMark[] = []): readonly Chapter[] {
+  const actions = actionsOf(inputs);
+  return [undefined, ...actions].flatMap((action, index) => {
+    const anchor = { action: index - 1, actionKey: action?.key ?? '' };
+    const own = marks.filter((mark) => mark.action === anchor.action && mark.actionKey === anchor.actionKey);
+    const inputIndex = action?.inputIndex ?? -1;
+    const added = own
+      .flatMap((mark) => (mark.offset ? [{ mark, offset: mark.offset }] : []))
+      .toSorted((a, b) => a.offset.us - b.offset.us || a.offset.deliveries - b.offset.deliveries)
+      .map(({ mark, offset }) => ({ inputIndex, mark, title: ADDED, start: startOf(offset, action?.given, actions[index]?.given) }));
+    if (!action || action.given.skipped) return added;
+    const mark = own.find(({ offset }) => !offset) ?? anchor;
+    return [{ inputIndex, mark, title: action.title, start: { position: action.given.position } }, ...added];
+  });
+}
+
+/** Returns the mark of a new chapter that starts at the playhead. */
+export function markAt(inputs: readonly SessionInput[], playhead: { readonly position: number; readonly nowUs: number }): ChapterMark {
+  const actions = actionsOf(inputs);
+  const action = actions.findLastIndex(({ given }) => given.position < playhead.position);
+  const { position = 0, atUs = 0 } = actions[action]?.given ?? {};
+  const offset = { from: position, deliveries: playhead.position - position, us: playhead.nowUs - atUs };
+  return { action, actionKey: actions[action]?.key ?? '', offset };
+}
+
+/** Returns the marks whose action was undone or replaced. They apply again if the same action is repeated in the same place. */
+export function detachedMarks(chapters: readonly Chapter[], marks: readonly ChapterMark[]): readonly ChapterMark[] {
+  const attached = new Set(chapters.map(({ mark }) => mark));
+  return marks.filter((mark) => !attached.has(mark));
 }
 
 function titleOf(input: UserInput): ChapterTitle {

@@ -1,0 +1,131 @@
+import type { Page } from '@playwright/test';
+import { test } from './journey.ts';
+import { expect, expectAccessible, expectStored } from './support.ts';
+import { openWorld, pods, setSpeed } from './world.ts';
+
+const MARKUP = '<img src=x onerror=alert(1)> stays text';
+
+async function run(page: Page, line: string): Promise<void> {
+  await page.getByTestId('terminal-input').fill(line);
+  await page.getByTestId('terminal-input').press('Enter');
+}
+
+async function expectStop(page: Page, chapter: number, phase = 'done'): Promise<void> {
+  await expect(page.locator(`[data-testid=demo-strip][data-chapter="${chapter}"][data-phase=${phase}]`)).toBeVisible({ timeout: 60_000 });
+}
+
+async function expectOutcome(page: Page, running: number): Promise<void> {
+  await expect(pods(page, 'Running')).toHaveCount(running, { timeout: 60_000 });
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done', { timeout: 60_000 });
+}
+
+/** Makes two chapters from actions, adds a third, and returns the link. */
+async function prepare(page: Page): Promise<string> {
+  await openWorld(page);
+  await setSpeed(page, 'beats 64');
+  await page.getByTestId('apply').click();
+  await expectOutcome(page, 3);
+  await page.getByTestId('terminal-toggle').click();
+  await run(page, 'kubectl scale deployment web --replicas=5');
+  await expectOutcome(page, 5);
+  await page.getByTestId('edit-chapters').click();
+  await page.getByTestId('chapter-name').fill('Scale up');
+  await page.getByTestId('chapter-question').fill('How many pods are created?');
+  await page.getByTestId('chapter-answer').fill('Two');
+  await page.getByTestId('chapter-item').first().click();
+  await page.getByTestId('chapter-name').fill('Deploy');
+  await page.getByTestId('chapter-note').fill(MARKUP);
+  await page.getByTestId('chapter-view').selectOption('flow');
+  await page.getByTestId('chapters-done').click();
+  await page.getByTestId('view-tab-apps').click();
+  await page.getByTestId('object-Deployment-web').getByRole('button').first().click();
+  await page.getByTestId('inspector-close').click();
+  await page.getByTestId('edit-chapters').click();
+  await page.getByTestId('chapter-add').click();
+  await page.getByTestId('chapter-name').fill('Summary');
+  await page.getByTestId('chapter-view').selectOption('apps');
+  await page.getByTestId('chapter-selection').click();
+  await expectAccessible(page, '[data-testid=chapters-dialog]');
+  await page.getByTestId('chapters-done').click();
+  await expectStored(page, '"name":"Summary"');
+  await page.getByTestId('share').click();
+  return page.getByTestId('share-address').inputValue();
+}
+
+async function drive(page: Page): Promise<void> {
+  await expectStop(page, 0);
+  await expect(page.getByTestId('chapter')).toHaveText(['Deploy', 'Scale up', 'Summary']);
+  await expect(pods(page, 'Running')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await expectStop(page, 1);
+  await expectOutcome(page, 3);
+  await expect(page.getByTestId('demo-note')).toHaveText(MARKUP);
+  await page.keyboard.press('PageDown');
+  await expectStop(page, 2, 'question');
+  await expect(page.getByTestId('demo-question')).toHaveText('How many pods are created?');
+  await page.keyboard.press('PageDown');
+  await expectStop(page, 2);
+  await expectOutcome(page, 5);
+  await expect(page.getByTestId('demo-answer')).toHaveText('Two');
+  await page.keyboard.press('PageDown');
+  await expectStop(page, 3);
+  await expect(page.getByTestId('object-Deployment-web')).toHaveAttribute('data-selected');
+  await expect(page.getByTestId('spotlight')).toBeVisible();
+  await expectAccessible(page, '[data-testid=demo-strip]');
+}
+
+async function useNotesWindow(page: Page): Promise<void> {
+  const [notes] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('demo-notes').click()]);
+  await expect(notes.getByRole('heading', { level: 1 })).toContainText('Summary');
+  for (let presses = 0; presses < 3; presses++) await notes.keyboard.press('PageUp');
+  await expectStop(page, 1);
+  await expect(notes.getByTestId('notes-text')).toHaveText(MARKUP);
+  await expect(notes.getByTestId('notes-next')).toContainText('How many pods are created?');
+  await notes.keyboard.press('PageDown');
+  await expectStop(page, 2, 'question');
+  await notes.close();
+}
+
+async function takeDetour(page: Page): Promise<void> {
+  await page.getByTestId('terminal-toggle').click();
+  await run(page, 'kubectl scale deployment web --replicas=1');
+  await expect(page.getByTestId('demo-detour')).toBeVisible();
+  await expectOutcome(page, 1);
+  await page.getByTestId('presenter').click();
+  await page.getByTestId('terminal-input').press('PageDown');
+  await expectStop(page, 2, 'question');
+  await expect(pods(page, 'Running')).toHaveCount(3);
+  await expect(page.getByTestId('chapter')).toHaveText(['Deploy', 'Scale up', 'Summary']);
+  await page.getByTestId('terminal-input').press('PageDown');
+  await expectOutcome(page, 5);
+}
+
+test('a teacher prepares a demo, shares it, and drives it in a new profile with PageDown', async ({ page, browser }) => {
+  test.slow();
+  const link = await test.step('prepare and share', () => prepare(page));
+  await page.goto('about:blank');
+  const profile = await browser.newContext({ viewport: { width: 1920, height: 1080 }, locale: 'en-GB', serviceWorkers: 'block' });
+  const room = await profile.newPage();
+  const errors: Error[] = [];
+  room.on('pageerror', (error) => errors.push(error));
+  await room.goto(link);
+  await setSpeed(room, 'beats 64');
+  await test.step('PageDown alone', () => drive(room));
+  await test.step('the notes window', () => useNotesWindow(room));
+  await test.step('a detour, and one key back from the terminal', () => takeDetour(room));
+  await profile.close();
+  expect(errors).toEqual([]);
+});
+
+test('a ready demo opens from the address, and offers its short link as a QR code', async ({ page }) => {
+  await page.goto('./?demo=flow&lang=zh-CN');
+  await expectStop(page, 0);
+  await expect(page.getByTestId('demo-name')).toHaveText('部署流程');
+  await page.getByTestId('chapter').nth(2).click();
+  await expectStop(page, 3);
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-step', 'createReplicaSet');
+  await page.getByTestId('demos').click();
+  await page.getByTestId('demos-qr').click();
+  await expect(page.getByTestId('qr-address')).toHaveValue(/\/\?demo=flow$/);
+  await expect(page.getByTestId('qr-code')).toBeVisible();
+});

@@ -1,0 +1,94 @@
+import { type DemoScript, SERVICE, apply, deployment, kubectl, text } from './script.ts';
+
+const AUTOSCALER = `apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata:
+  name: web
+spec:
+  scaleTargetRef:
+    apiVersion: apps/v1
+    kind: Deployment
+    name: web
+  minReplicas: 1
+  maxReplicas: 8
+  metrics:
+    - type: Resource
+      resource:
+        name: cpu
+        target:
+          type: Utilization
+          averageUtilization: 50
+`;
+
+const LOAD = `apiVersion: v1
+kind: Pod
+metadata:
+  name: load
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: load
+      image: busybox:1.36
+      command: [sh, -c, 'while sleep 0.5; do wget -qO- http://web > /dev/null; done']
+`;
+
+export const autoscaling: DemoScript = {
+  id: 'autoscaling',
+  title: text('Autoscaling', '自动扩缩容'),
+  about: text('More pods under load, and fewer once it has passed.', '负载升高时增加 Pod，负载过去后再减少。'),
+  chapters: [
+    {
+      input: apply('web.yaml', deployment(1, 'registry.k8s.io/hpa-example', '60m'), SERVICE),
+      view: 'apps',
+      name: text('One server', '一个服务器'),
+      note: text(
+        'This server does some computing for every request. We run one replica behind a Service. Point out its CPU request of 60 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.',
+        '这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。注意它的 CPU requests 是 60m：自动扩缩器以这个数为基准计算使用率，没有它就无法工作。',
+      ),
+    },
+    {
+      input: apply('autoscaler.yaml', AUTOSCALER),
+      name: text('Set a target', '设定目标'),
+      note: text(
+        'The HorizontalPodAutoscaler aims for an average of 50% of the request, with between one and eight replicas. metrics-server collects usage from the kubelets, and the autoscaler checks it every 15 seconds. The server is idle, so we stay at the minimum of one.',
+        'HorizontalPodAutoscaler 的目标是平均使用率为 requests 的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以保持最少的一个副本。',
+      ),
+    },
+    {
+      input: apply('load.yaml', LOAD),
+      name: text('The load arrives', '负载到来'),
+      question: text('A client starts sending requests. Do we get more pods at once?', '客户端开始持续发送请求。Pod 会立刻增加吗？'),
+      answer: text('No. The load must be measured first.', '不会。负载要先被测量到。'),
+      note: text(
+        'The pod called load sends requests to the Service in a loop. Our single server takes all of them, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.',
+        '名为 load 的 Pod 不停地向 Service 发送请求，全部落在唯一的服务器上。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。',
+      ),
+    },
+    {
+      after: 'start',
+      name: text('Scale up', '扩容'),
+      note: text(
+        'The rule is simple: replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest. As more pods share the requests, the average falls to about the target or below, and growth stops short of the maximum.',
+        '规则很简单：副本数乘以当前使用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。分担请求的 Pod 多了，平均使用率降到目标值附近或以下，还没到上限就不再增加。',
+      ),
+    },
+    {
+      input: kubectl('delete pod load'),
+      name: text('The load stops', '负载消失'),
+      question: text('The client is gone. Are the extra pods removed right away?', '客户端停止了。多出来的 Pod 会马上被删除吗？'),
+      answer: text('No. They stay for about five minutes.', '不会。它们还会保留大约五分钟。'),
+      note: text(
+        'The requests have stopped, but every server is still there. Ask why a cluster would keep pods that have nothing to do.',
+        '请求已经停止，但所有服务器都还在。可以问问学生：集群为什么要留着无事可做的 Pod？',
+      ),
+    },
+    {
+      after: 'gone',
+      name: text('Scale down, slowly', '缓慢缩容'),
+      note: text(
+        'The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.',
+        '自动扩缩器采用最近五分钟内最高的建议值，以免短暂的低谷删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。',
+      ),
+    },
+  ],
+};

@@ -1,0 +1,8 @@
+import { autoscaling } from './autoscaling.ts';
+import { flow } from './flow.ts';
+import { rollingUpdate } from './rolling-update.ts';
+import { scheduling } from './scheduling.ts';
+import type { DemoScript } from './script.ts';
+import { selfHealing } from './self-healing.ts';
+
+export const READY_DEMOS: readonly DemoScript[] = [flow, scheduling, rollingUpdate, selfHealing, autoscaling];

@@ -1,0 +1,36 @@
+// Runs a script in a simulated cluster, as a teacher would, and returns the session with its chapters.
+import type { CaptionCode, ChapterMark, SavedSession, StoryFrame, Update } from '../../protocol/index.ts';
+import { DEFAULT_CONFIG } from '../../state/config.ts';
+import type { WorldClient } from '../../state/worker-client.ts';
+import { EMPTY_MODEL, applyUpdate } from '../../view/model.ts';
+import { chaptersOf, markAt } from '../../view/story/chapters.ts';
+import type { DemoScript } from './script.ts';
+
+const MAX_STEPS = 100;
+
+export async function recordDemo(script: DemoScript, cluster: Pick<WorldClient, 'open' | 'update' | 'save'>): Promise<SavedSession> {
+  let model = EMPTY_MODEL;
+  let frame: StoryFrame | undefined;
+  const take = (update: Update): void => {
+    model = applyUpdate(model, update);
+    frame = update.story;
+  };
+  const playTo = async (code: CaptionCode | undefined): Promise<void> => {
+    for (let step = 0; step < MAX_STEPS && model.inputs.length > 0 && !frame?.result; step++) {
+      take(await cluster.update({ type: 'story', move: 'next', playing: false }));
+      if (code && frame?.caption.code === code) return;
+    }
+    if (code) throw new Error(`the story of the demo ${script.id} has no step ${code}`);
+  };
+  take(await cluster.open(DEFAULT_CONFIG, undefined));
+  const marks: ChapterMark[] = [];
+  for (const { input, after, ...content } of script.chapters) {
+    await playTo(after);
+    if (input) take(await cluster.update({ type: 'input', input: typeof input === 'function' ? input(model) : input }));
+    const anchor = input ? chaptersOf(model.inputs).at(-1)?.mark : markAt(model.inputs, model);
+    if (anchor) marks.push({ ...anchor, ...content });
+  }
+  // Saved at its start, the demo does not show its ending while it opens.
+  await cluster.update({ type: 'seek', to: { position: model.inputs[0]?.position ?? 0 } });
+  return { ...(await cluster.save()), demo: { title: script.title, readyId: script.id, locked: true, marks } };
+}

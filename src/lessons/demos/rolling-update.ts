@@ -1,0 +1,56 @@
+import { type DemoScript, SERVICE, apply, deployment, kubectl, text } from './script.ts';
+
+export const rollingUpdate: DemoScript = {
+  id: 'rolling-update',
+  title: text('A rolling update', '滚动更新'),
+  about: text('Release a new version without downtime, then survive a bad one.', '不停机发布新版本，再从一次错误发布中恢复。'),
+  chapters: [
+    {
+      input: apply('web.yaml', deployment(3), SERVICE),
+      view: 'apps',
+      name: text('Version one', '第一个版本'),
+      note: text(
+        'We start three pods of nginx 1.27 behind a Service. The Deployment owns a ReplicaSet, and the ReplicaSet owns the pods. The Service sends traffic to every ready pod with the label app: web, whatever its version. Our goal is to replace all three pods without ever having fewer than three ready.',
+        '先在 Service 后面启动三个 nginx 1.27 的 Pod。Deployment 拥有 ReplicaSet，ReplicaSet 拥有 Pod。Service 把流量发给所有带 app: web 标签的就绪 Pod，不区分版本。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。',
+      ),
+    },
+    {
+      input: kubectl('set image deployment/web web=nginx:1.28'),
+      name: text('One more pod first', '先多启动一个'),
+      question: text('What comes first: stopping an old pod, or starting a new one?', '先停旧 Pod，还是先启动新 Pod？'),
+      answer: text('Starting a new one.', '先启动新的。'),
+      note: text(
+        'A new pod template gets a new ReplicaSet. By default a rollout may have 25% more pods, rounded up, and 25% fewer available, rounded down. With three replicas, that means one extra pod and none missing. So there are four pods now: three old and one new.',
+        '新的 Pod 模板对应一个新的 ReplicaSet。默认情况下，更新期间最多可以多出 25% 的 Pod（向上取整），最多 25% 不可用（向下取整）。三个副本就意味着可以多一个，但一个也不能少。所以现在有四个 Pod：三旧一新。',
+      ),
+    },
+    {
+      after: 'place',
+      name: text('Replace them one by one', '逐个替换'),
+      note: text(
+        'An old pod may go only when a new one is ready. Watch one ReplicaSet grow while the other shrinks. For a moment both versions serve traffic, so they must be compatible. At the end all three pods run 1.28, and the old ReplicaSet stays, scaled to zero, as history.',
+        '只有新 Pod 就绪后，才能停掉一个旧 Pod。注意看一个 ReplicaSet 扩大，另一个缩小。有一段时间两个版本同时接收流量，所以它们必须兼容。最后三个 Pod 都运行 1.28，旧的 ReplicaSet 缩到零，作为历史保留。',
+      ),
+    },
+    {
+      input: kubectl('set image deployment/web web=ngnix:1.28'),
+      name: text('A release with a typo', '一次拼错镜像名的发布'),
+      question: text('This image name is misspelt. Will our users notice?', '这次镜像名拼错了。用户会察觉吗？'),
+      answer: text('No. The three old pods keep serving.', '不会。三个旧 Pod 仍在提供服务。'),
+      note: text(
+        'The API server cannot know that the image does not exist, so the rollout begins. The new pod fails to pull it and never becomes ready. The same rule now protects us: no old pod is stopped. The rollout is stuck, and Kubernetes does not roll it back by itself.',
+        'API server 无从知道镜像不存在，所以更新照常开始。新 Pod 拉不到镜像，始终无法就绪。同一条规则此时保护了我们：没有任何旧 Pod 被停掉。更新卡住了，而 Kubernetes 不会自动回滚。',
+      ),
+    },
+    {
+      input: kubectl('rollout undo deployment/web'),
+      name: text('Roll back', '回滚'),
+      question: text('How many pods must be started to roll back?', '回滚需要启动几个 Pod？'),
+      answer: text('None. Only the broken pod is deleted.', '一个也不用，只需删掉出错的那个。'),
+      note: text(
+        'Undo copies the previous template back into the Deployment. Its ReplicaSet still has three ready pods, so the controller only scales the broken one to zero. Remind the class that a real application needs a readiness probe: without one, a container counts as ready as soon as it starts.',
+        '回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。提醒学生：真实应用需要 readiness probe，否则容器一启动就被当作就绪。',
+      ),
+    },
+  ],
+};

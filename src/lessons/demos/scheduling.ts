@@ -1,0 +1,110 @@
+import type { UserInput } from '../../protocol/index.ts';
+import { type DemoScript, apply, text } from './script.ts';
+
+const pod = (name: string, cpu: string): UserInput =>
+  apply(
+    `${name}.yaml`,
+    `apiVersion: v1
+kind: Pod
+metadata:
+  name: ${name}
+spec:
+  containers:
+    - name: app
+      image: nginx:1.27
+      resources:
+        requests:
+          cpu: ${cpu}
+`,
+  );
+
+export const scheduling: DemoScript = {
+  id: 'scheduling',
+  title: text('Scheduling', '调度'),
+  about: text('Filters, scores, and a pod that fits nowhere.', '过滤、打分，以及一个哪里都放不下的 Pod。'),
+  chapters: [
+    {
+      input: pod('big', '3'),
+      view: 'flow',
+      name: text('A big pod', '一个大 Pod'),
+      note: text(
+        'We have three nodes with 4 CPUs each. The pod big requests 3 CPUs, so any node could take it. A request is a reservation: the scheduler counts it in full, even though this nginx is idle.',
+        '集群有三个节点，各有 4 个 CPU。Pod big 请求 3 个 CPU，任何节点都放得下。requests 是一种预留：即使这个 nginx 很空闲，scheduler 也按全额计算。',
+      ),
+    },
+    {
+      input: pod('medium', '2'),
+      name: text('A second pod', '第二个 Pod'),
+      question: text('medium requests 2 CPUs. Can it share a node with big?', 'medium 请求 2 个 CPU。它能和 big 放在同一个节点上吗？'),
+      answer: text('No: 3 + 2 is more than 4.', '不能：3 + 2 大于 4。'),
+      note: text(
+        'Watch where it lands. The scheduler adds up requests and does not measure what the pods really use.',
+        '注意它落在哪里。scheduler 累加的是 requests，并不测量 Pod 的实际用量。',
+      ),
+    },
+    {
+      view: 'scheduling',
+      pod: 'default/medium',
+      name: text('First, filter', '第一步：过滤'),
+      note: text(
+        'This is the decision that we just saw. Filters answer yes or no for each node. The node that holds big is rejected for insufficient CPU, and the other two remain. Taints, node selectors and affinity rules are filters too.',
+        '这就是刚才的那次决策。过滤对每个节点只回答“行”或“不行”。big 所在的节点因 CPU 不足被排除，剩下两个。taint、nodeSelector 和亲和性规则也都属于过滤。',
+      ),
+    },
+    {
+      input: pod('small', '500m'),
+      view: 'flow',
+      name: text('A small pod', '一个小 Pod'),
+      question: text(
+        'small requests half a CPU and fits everywhere. Which node gets it?',
+        'small 只请求半个 CPU，哪里都放得下。它会去哪个节点？',
+      ),
+      answer: text('The emptiest one.', '最空闲的那个。'),
+      note: text(
+        'Take a vote before you play this chapter. No filter can decide this time.',
+        '播放前可以先请学生举手表决。这一次，光靠过滤决定不了。',
+      ),
+    },
+    {
+      view: 'scheduling',
+      pod: 'default/small',
+      name: text('Then, score', '第二步：打分'),
+      note: text(
+        'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total.',
+        '三个节点都通过了过滤，于是由分数决定。默认情况下，scheduler 偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高。',
+      ),
+    },
+    {
+      input: pod('huge', '6'),
+      view: 'flow',
+      name: text('A pod that fits nowhere', '哪里都放不下的 Pod'),
+      question: text(
+        'huge requests 6 CPUs, and the cluster has more than that left. Will it run?',
+        'huge 请求 6 个 CPU，集群剩余的总量比这还多。它能运行吗？',
+      ),
+      answer: text('No. A pod must fit on one node.', '不能。Pod 必须完整地放进一个节点。'),
+      note: text(
+        'The API server accepts the pod, because the manifest is valid. Only the scheduler finds the problem, and the pod stays Pending.',
+        '清单本身合法，所以 API server 接受了它。问题要到 scheduler 才会发现，Pod 一直处于 Pending。',
+      ),
+    },
+    {
+      view: 'scheduling',
+      pod: 'default/huge',
+      name: text('A reason for every node', '每个节点都有原因'),
+      note: text(
+        'All three nodes are rejected for insufficient CPU. On a real cluster, kubectl describe pod shows the same reason in a FailedScheduling event. The pod is not lost: it waits in the queue until the cluster changes.',
+        '三个节点都因 CPU 不足被排除。在真实集群中，kubectl describe pod 会在 FailedScheduling 事件里给出同样的原因。Pod 并没有丢，它在队列里等待集群发生变化。',
+      ),
+    },
+    {
+      input: { type: 'nodeAdd', node: { name: 'node-4', cpu: '8', memory: '16Gi', pods: 110, zone: 'zone-a' } },
+      view: 'flow',
+      name: text('Add a larger node', '添加一个更大的节点'),
+      note: text(
+        'A node with 8 CPUs joins. The scheduler tries again by itself, and huge starts on node-4. The other pods stay where they are, because the scheduler never moves a running pod.',
+        '一个有 8 个 CPU 的节点加入。scheduler 自动重试，huge 在 node-4 上启动。其他 Pod 留在原处，因为 scheduler 从不移动正在运行的 Pod。',
+      ),
+    },
+  ],
+};

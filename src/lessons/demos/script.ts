@@ -1,0 +1,63 @@
+// The form of a ready demo. A script names inputs and story steps, never positions, and is recorded afresh when it is opened.
+import type { CaptionCode, ChapterScene, DemoText, UserInput } from '../../protocol/index.ts';
+import type { Model } from '../../view/model.ts';
+
+type Text = Exclude<DemoText, string>;
+
+/** A chapter begins with its `input`, or `after` a step of the running story. With neither, it begins at the story's outcome. */
+export interface ScriptChapter extends ChapterScene {
+  readonly input?: UserInput | ((model: Model) => UserInput);
+  readonly after?: CaptionCode;
+  readonly name: Text;
+  readonly note: Text;
+  readonly question?: Text;
+  readonly answer?: Text;
+}
+
+export interface DemoScript {
+  readonly id: string;
+  readonly title: Text;
+  readonly about: Text;
+  readonly chapters: readonly ScriptChapter[];
+}
+
+export const text = (en: string, chinese: string): Text => ({ en, 'zh-CN': chinese });
+export const kubectl = (line: string): UserInput => ({ type: 'kubectl', args: line.split(' '), files: [] });
+export const apply = (name: string, ...documents: readonly string[]): UserInput => ({
+  type: 'kubectl',
+  args: ['apply', '-f', name],
+  files: [{ name, text: documents.join('---\n') }],
+});
+
+export const deployment = (replicas: number, image = 'nginx:1.27', cpu = '100m'): string => `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: ${replicas}
+  selector:
+    matchLabels:
+      app: web
+  template:
+    metadata:
+      labels:
+        app: web
+    spec:
+      containers:
+        - name: web
+          image: ${image}
+          resources:
+            requests:
+              cpu: ${cpu}
+`;
+
+export const SERVICE = `apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector:
+    app: web
+  ports:
+    - port: 80
+`;

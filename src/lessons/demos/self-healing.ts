@@ -1,0 +1,76 @@
+import type { PodSummary } from '../../protocol/index.ts';
+import type { Model } from '../../view/model.ts';
+import { type DemoScript, apply, deployment, kubectl, text } from './script.ts';
+
+const NODE = 'node-2';
+
+function podOnNode({ podsByNode }: Model): PodSummary {
+  const pod = podsByNode.get(NODE)?.find(({ workload }) => workload === 'default/web');
+  if (!pod) throw new Error(`no pod of web runs on ${NODE}`);
+  return pod;
+}
+
+export const selfHealing: DemoScript = {
+  id: 'self-healing',
+  title: text('Self-healing', '自愈'),
+  about: text('Kill a container, delete a pod, power off a node: who repairs each?', '杀掉容器、删除 Pod、关掉节点：分别由谁来修复？'),
+  chapters: [
+    {
+      input: apply('web.yaml', deployment(3)),
+      view: 'flow',
+      name: text('Three replicas', '三个副本'),
+      note: text(
+        'We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.',
+        '我们申请三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。',
+      ),
+    },
+    {
+      input: (model) => ({ type: 'containerKill', namespace: 'default', pod: podOnNode(model).name, container: 'web' }),
+      selection: { type: 'object', key: `nodes//${NODE}` },
+      emphasis: 'spotlight',
+      name: text('A container dies', '容器崩溃'),
+      question: text('A container is killed. Do we get a new pod?', '容器被杀掉后，会得到一个新的 Pod 吗？'),
+      answer: text('No. The kubelet restarts it in the same pod.', '不会。kubelet 在原来的 Pod 里重启它。'),
+      note: text(
+        'The node repairs this alone, without a controller or the scheduler. The pod keeps its name and its IP address, and its restart count goes up to one.',
+        '这种故障由节点自己修复，不需要控制器或 scheduler。Pod 的名字和 IP 都不变，只是重启次数变成了 1。',
+      ),
+    },
+    {
+      input: (model) => kubectl(`delete pod ${podOnNode(model).name}`),
+      name: text('A pod is deleted', 'Pod 被删除'),
+      note: text(
+        'A deleted pod never comes back. The ReplicaSet controller counts two where three are wanted, and creates another. It has a new name and a new IP address, which is why clients use a Service instead of pod addresses.',
+        '被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个、实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。',
+      ),
+    },
+    {
+      input: { type: 'nodeStop', node: NODE },
+      name: text('A node loses power', '节点断电'),
+      question: text('node-2 loses power. How long until its pod is replaced?', 'node-2 断电后，它上面的 Pod 多久才会被替换？'),
+      answer: text('Almost six minutes. This was only the first.', '将近六分钟，现在才过了第一分钟。'),
+      note: text(
+        'A dead node cannot report its own failure. Its heartbeats just stop. After about 50 seconds the node controller marks it NotReady and taints it. No replacement exists yet, because the control plane cannot tell a dead machine from a broken cable.',
+        '宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把它标为 NotReady 并加上 taint。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。',
+      ),
+    },
+    {
+      after: 'nodeLost',
+      name: text('Five more minutes', '再等五分钟'),
+      note: text(
+        'By default a pod tolerates an unreachable node for five minutes, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.',
+        '默认情况下，Pod 能容忍节点失联五分钟，这期间由另外两个副本承担负载。之后它被驱逐，替代者在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。',
+      ),
+    },
+    {
+      input: { type: 'nodeStart', node: NODE },
+      name: text('The node returns', '节点恢复'),
+      question: text('Will a pod move back to node-2?', '会有 Pod 搬回 node-2 吗？'),
+      answer: text('No. Running pods are not rebalanced.', '不会。运行中的 Pod 不会被重新分配。'),
+      note: text(
+        'The kubelet confirms the deletion, and the old pod disappears. Three replicas are running, so nothing else has to change. To sum up: the kubelet heals containers, the ReplicaSet heals pods, and eviction handles lost nodes.',
+        'kubelet 确认删除后，旧 Pod 消失。三个副本都在运行，所以不需要再做什么。总结：容器由 kubelet 修复，Pod 由 ReplicaSet 补齐，节点失联则靠驱逐来处理。',
+      ),
+    },
+  ],
+};

@@ -1,0 +1,48 @@
+// The notes window is a blank window that this page renders into, so it needs no server and cannot fall out of step.
+import i18next from 'i18next';
+import { notify } from '../shared/notices.ts';
+import { useDemoPanels } from './panels.ts';
+import './texts.ts';
+
+export function openNotesWindow(): void {
+  const open = useDemoPanels.getState().notesWindow;
+  if (open && !open.closed) return open.focus();
+  const popup = globalThis.open('', '_blank', 'popup,width=720,height=640');
+  if (popup) useDemoPanels.setState({ notesWindow: popup });
+  else notify(i18next.t('notes.blocked', { ns: 'demos' }), { kind: 'problem' });
+}
+
+function rulesOf(sheet: CSSStyleSheet): readonly CSSRule[] {
+  try {
+    return [...sheet.cssRules];
+  } catch {
+    // A browser extension's sheet cannot be read.
+    return [];
+  }
+}
+
+/** Copies the page's styles, theme and language to the window, and returns a function that removes the styles. */
+export function copyAppearance({ document: target }: Window): () => void {
+  const style = target.createElement('style');
+  // A font's address is relative to its style sheet, so the window uses the system's fonts.
+  const rules = [...document.styleSheets].flatMap(rulesOf).filter((rule) => !(rule instanceof CSSFontFaceRule));
+  style.textContent = rules.map(({ cssText }) => cssText).join('\n');
+  target.head.append(style);
+  target.documentElement.lang = i18next.language;
+  target.documentElement.dataset['theme'] = document.documentElement.dataset['theme'];
+  target.title = i18next.t('notes.title', { ns: 'demos' });
+  return () => style.remove();
+}
+
+/** Forgets the window when it is closed or reloaded, and closes it with the page. Returns a function that stops watching. */
+export function watchWindow(popup: Window): () => void {
+  const close = (): void => {
+    useDemoPanels.setState({ notesWindow: undefined });
+    popup.close();
+  };
+  const watching = new AbortController();
+  popup.addEventListener('pagehide', close, watching);
+  globalThis.addEventListener('pagehide', close, watching);
+  if (popup.closed) close();
+  return () => watching.abort();
+}

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import type { ChapterMark, SessionInput } from '../../protocol/index.ts';
+import { DEFAULT_CONFIG } from '../../state/config.ts';
+import { DEMO_LIMITS } from '../../state/saved-demo.ts';
+import { checkSession } from '../../state/saved-session.ts';
+import { chaptersOf, detachedMarks, markAt } from './chapters.ts';
+import { type Cursor, START, stopAfter, stopBefore } from './stops.ts';
+
+const given = (line: string, position: number, looks = false): SessionInput => ({
+  input: { type: 'kubectl', args: line.split(' '), files: [], looks },
+  position,
+  atUs: position * 10,
+});
+const INPUTS = [given('run a', 100), given('get pods', 150, true), given('run b', 200)];
+const NOTE: ChapterMark = { action: 1, actionKey: 'run b', note: 'Say this', question: 'Why?' };
+
+test('a note is detached by undo, and returns only to the same action', () => {
+  const undone = INPUTS.slice(0, 2);
+  expect(chaptersOf(INPUTS, [NOTE]).map(({ mark }) => mark.note)).toEqual([undefined, 'Say this']);
+  expect(detachedMarks(chaptersOf(undone, [NOTE]), [NOTE])).toEqual([NOTE]);
+  expect(detachedMarks(chaptersOf([...undone, given('run c', 300)], [NOTE]), [NOTE])).toEqual([NOTE]);
+  expect(chaptersOf([...undone, given('run b', 300)], [NOTE])[1]?.mark).toBe(NOTE);
+});
+
+test('an added chapter starts at its position, or at its time if the replay has shifted the positions', () => {
+  const mark = markAt(INPUTS, { position: 120, nowUs: 1_200 });
+  expect(chaptersOf(INPUTS, [mark]).map(({ start }) => start)).toEqual([{ position: 100 }, { position: 120 }, { position: 200 }]);
+  const shifted = INPUTS.map((each) => ({ ...each, position: each.position + 7 }));
+  expect(chaptersOf(shifted, [mark])[1]?.start).toEqual({ timeUs: 1_200 });
+});
+
+test('a question is a stop of its own, in both directions', () => {
+  const chapters = chaptersOf(INPUTS, [NOTE]);
+  const stops: Cursor[] = [];
+  for (let stop: Cursor | undefined = START; stop; stop = stopAfter(chapters, stop)) stops.push(stop);
+  expect(stops.map(({ index, phase }) => `${index} ${phase}`)).toEqual(['-1 done', '0 done', '1 question', '1 done']);
+  expect(stops.slice(1).map((stop) => stopBefore(chapters, stop))).toEqual(stops.slice(0, -1));
+});
+
+test('a session with a damaged demo opens with what is valid', () => {
+  const session = { version: 2, config: DEFAULT_CONFIG, inputs: INPUTS, position: 0, nowUs: 0 };
+  const damaged = { ...NOTE, name: { en: 1 }, note: 'x'.repeat(10_000), view: [], selection: { type: 'object', key: '"] *' } };
+  const marks = [null, { action: 'first' }, { ...NOTE, offset: { us: -1 } }, damaged];
+  expect(checkSession({ ...session, demo: 7 })).toEqual(session);
+  expect(checkSession({ ...session, demo: { marks, title: 3, prepared: {} } })).toEqual({
+    ...session,
+    demo: { marks: [{ ...NOTE, note: 'x'.repeat(DEMO_LIMITS.note) }] },
+  });
+});
