@@ -9,6 +9,7 @@ import { benchmarks as apiLoad } from './api-load.ts';
 import { benchmarks as cluster, derived as clusterDerived } from './cluster.ts';
 import { benchmarks as endToEnd } from './end-to-end.ts';
 import { benchmarks as kernel } from './kernel.ts';
+import { benchmarks as kubeProxy } from './kube-proxy.ts';
 import { deriveRow, formatTable, measureInProcess, measureInChild, rowsOf } from './lib.ts';
 import type { Benchmark, Derived, Result } from './lib.ts';
 import { benchmarks as page } from './page.ts';
@@ -21,6 +22,7 @@ const BENCHMARKS: readonly Benchmark[] = [
   ...cluster,
   ...endToEnd,
   ...story,
+  ...kubeProxy,
   ...page,
   ...peer,
   ...kernel,
