@@ -20,11 +20,21 @@ const CANNOT_LISTEN: RunOutput = {
   stderr: 'error: unable to listen: a simulated cluster cannot open ports on your machine\n',
 };
 
+export interface RunOptions {
+  readonly program?: RunCommand['program'];
+  readonly patienceUs?: number;
+}
+
 /** Submits a command line and runs the simulation until the command ends. */
-export function runToEnd(kernel: Kernel, args: readonly string[], files: readonly FileText[]): RunOutput {
-  const command: RunCommand = { type: 'kubectl-run', args, files };
+export function runToEnd(
+  kernel: Kernel,
+  args: readonly string[],
+  files: readonly FileText[],
+  { program, patienceUs = TIMEOUT_US }: RunOptions = {},
+): RunOutput {
+  const command: RunCommand = { type: 'kubectl-run', args, files, ...(program && { program }) };
   const messageId = kernel.input(KUBECTL, command);
-  const untilUs = kernel.nowUs + TIMEOUT_US;
+  const untilUs = kernel.nowUs + patienceUs;
   while (kernel.nextTimeUs() <= untilUs) {
     kernel.step();
     const state = kernel.stateOf(KUBECTL) as KubectlState;

@@ -1,74 +1,108 @@
-// The lesson format: plain data with both languages side by side. A test runs every lesson's solution.
+// A parsed lesson. format/ reads it from YAML, as docs/lesson-format.md describes.
 import type { Language } from '../i18n/index.ts';
-import type { EtcdMembers } from '../state/config.ts';
-import type { FileText, UserInput, ViewId } from '../protocol/index.ts';
+import type { FileText, UserInput, ViewId, WorldConfig } from '../protocol/index.ts';
+import type { LessonProgress } from '../state/clusters/cluster.ts';
+import type { Level } from '../state/level.ts';
+import type { InspectorTab } from '../state/selection.ts';
+import { commandLineOf } from './format/command.ts';
+import type { Goal } from './goals/goal.ts';
 
-/** A text in every language. Backticks mark code, and a kubectl, curl or ssh command in them can be run from the text. */
+/** Markdown in every language. A kubectl, curl or ssh command in backticks can be run from the text. */
 export type Text = Readonly<Record<Language, string>>;
 
-/** An action on the cluster. Commands are split at spaces and need no quotes. ` < FILE` reads one of the lesson's files. */
+/** An action on the cluster. Each one becomes exactly one input of the session. */
 export type Act =
-  | { readonly command: string }
-  /** Applies one of the lesson's files after making the replacements in `changes`. */
-  | { readonly apply: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
+  /** `files` are given to the command in addition to the lesson's. */
+  | { readonly command: string; readonly files?: readonly FileText[] }
+  /** Applies one of the lesson's files, after replacing its text with `text` and making the replacements in `changes`. */
+  | { readonly apply: string; readonly text?: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
   | { readonly input: UserInput };
 
-/** Met as soon as a kubectl command's output matches. The command runs on a copy of the cluster, so it changes nothing. */
-export interface Goal {
-  readonly command: string;
-  readonly prints: RegExp;
+export interface LessonView {
+  readonly name: ViewId;
+  /** An object's key, such as `pods/default/web`, or a component's id, such as `kube-scheduler`. */
+  readonly select?: string;
+  readonly tab?: InspectorTab;
+  readonly level?: Level;
+  /** Whether the system namespaces are shown. */
+  readonly system?: boolean;
 }
 
-/** A task to carry out in the cluster. `learned` is shown once it is done. */
-export interface Deed {
-  readonly kind: 'deed';
+export const CONTROLS = ['editor', 'terminal', 'faults', 'views', 'solution'] as const;
+export type Control = (typeof CONTROLS)[number];
+
+export interface Hint {
+  readonly text: Text;
+  /** The hint is offered only while this holds. */
+  readonly when?: Goal;
+}
+
+export interface Option {
+  readonly text: Text;
+  /** Why the option is right or wrong. */
+  readonly because?: Text;
+  readonly right?: boolean;
+}
+
+/** A question that is asked just before a story step is shown. */
+export interface Prediction {
+  /** A step's number, a stage of the rail, or a caption code. */
+  readonly before: number | string;
   readonly ask: Text;
-  readonly hint?: Text;
+  readonly options: readonly Option[];
+}
+
+interface TaskBase {
+  readonly ask: Text;
+  readonly view?: LessonView;
+  readonly hints: readonly Hint[];
+  /** Shown once the task is done. */
+  readonly learned?: Text;
+}
+
+/** A task to carry out in the cluster. */
+export interface Deed extends TaskBase {
+  readonly kind: 'deed';
   readonly goal: Goal;
-  /** One way to reach the goal, for learners who are stuck and for the test. Absent if waiting is enough. */
-  readonly solution?: Act;
-  readonly learned: Text;
+  readonly predictions: readonly Prediction[];
+  /** One way to reach the goal, for learners who are stuck and for checking the lesson. Empty if waiting is enough. */
+  readonly solution: readonly Act[];
 }
 
 /** A task to inspect something on the page: an earlier moment, a scheduling decision, or why a message was sent. */
-export interface Look {
+export interface Look extends TaskBase {
   readonly kind: 'look';
-  readonly ask: Text;
-  readonly hint?: Text;
   readonly at: 'past' | 'decision' | 'reason';
-  readonly learned: Text;
 }
 
-/** A multiple-choice question with one correct option. Each option explains why it is right or wrong. */
-export interface Question {
+/** A multiple-choice question. */
+export interface Question extends TaskBase {
   readonly kind: 'question';
-  readonly ask: Text;
-  readonly options: readonly { readonly text: Text; readonly because: Text; readonly right?: true }[];
+  readonly options: readonly Option[];
 }
 
 export type Task = Deed | Look | Question;
 
 export interface Lesson {
-  /** Used in URLs: `?lesson=first-deployment`. */
+  /** Used in URLs: `?lesson=first-deployment`. Unless the lesson is built in, a dot and a hash of its source follow the declared id. */
   readonly id: string;
+  /** The YAML that it was parsed from. */
+  readonly source: string;
+  readonly builtIn: boolean;
   readonly title: Text;
   /** One sentence on what the lesson teaches. */
   readonly about: Text;
-  readonly nodes: number;
-  /** The view that shows its topic. It opens with the lesson. */
-  readonly view: ViewId;
-  /**
-   * For a beginner's first lesson: the editor shows only the lesson's files, and the caption introduces the components until playback
-   * starts.
-   */
-  readonly introductory?: true;
-  /** The number of etcd members. Defaults to one. */
-  readonly etcdMembers?: EtcdMembers;
+  readonly config: WorldConfig;
+  readonly view: LessonView;
+  readonly hide: readonly Control[];
+  /** The editor shows only the lesson's files, and the caption introduces the components until playback starts. */
+  readonly introductory: boolean;
   /** The files opened in the editor at the start. The first is active. */
   readonly files: readonly FileText[];
-  /** Setup actions. The lesson starts once the cluster is idle after them. */
+  /** Set-up actions. The lesson starts once the cluster is idle after them. */
   readonly before: readonly Act[];
   readonly tasks: readonly Task[];
+  readonly debrief?: Text;
 }
 
 export interface Chapter {
@@ -76,44 +110,37 @@ export interface Chapter {
   readonly lessons: readonly Lesson[];
 }
 
-const words = (command: string): readonly string[] => command.split(' ').slice(1);
-
-/** Applies text replacements to a lesson file. Each text to replace must be present. */
-function changed(text: string, changes: readonly (readonly [from: string, to: string])[]): string {
-  return changes.reduce((before, [from, to]) => {
-    if (!before.includes(from)) throw new Error(`the file does not say "${from}"`);
-    return before.replace(from, to);
-  }, text);
+/** Returns a lesson's progress at a task, with what is needed to find the lesson again. */
+export function progressAt({ id, builtIn, source }: Lesson, task: number): LessonProgress {
+  return { id, task, ...(!builtIn && { source }) };
 }
 
 /** Returns the file that an action applies, with its changes made. */
 export function appliedFile(act: Act, files: readonly FileText[]): FileText | undefined {
   if (!('apply' in act)) return undefined;
-  const file = files.find(({ name }) => name === act.apply);
-  if (!file) throw new Error(`there is no file ${act.apply}`);
-  return { name: file.name, text: changed(file.text, act.changes ?? []) };
+  const original = act.text ?? files.find(({ name }) => name === act.apply)?.text;
+  if (original === undefined) throw new Error(`there is no file ${act.apply}`);
+  return { name: act.apply, text: (act.changes ?? []).reduce((text, [from, to]) => text.replace(from, () => to), original) };
+}
+
+/** Returns the files after an action has changed one of them. */
+export function filesAfter(files: readonly FileText[], act: Act): readonly FileText[] {
+  const file = appliedFile(act, files);
+  return file ? files.map((each) => (each.name === file.name ? file : each)) : files;
 }
 
 /** Returns the lesson's files at the start of task `at`, assuming that earlier tasks were done with their given solutions. */
 export function filesBefore({ files, tasks }: Pick<Lesson, 'files' | 'tasks'>, at: number): readonly FileText[] {
-  return tasks.slice(0, at).reduce((current, task) => {
-    const file = task.kind === 'deed' && task.solution ? appliedFile(task.solution, current) : undefined;
-    return file ? current.map((each) => (each.name === file.name ? file : each)) : current;
-  }, files);
+  return tasks
+    .slice(0, Math.max(at, 0))
+    .flatMap((task) => (task.kind === 'deed' ? task.solution : []))
+    .reduce(filesAfter, files);
 }
 
 /** Converts an action to a user input. */
 export function inputOf(act: Act, files: readonly FileText[]): UserInput {
   if ('input' in act) return act.input;
-  if ('command' in act) {
-    const [line = '', read] = act.command.split(' < ');
-    const program = (['curl', 'ssh'] as const).find((name) => line.startsWith(`${name} `));
-    const given = files.filter(({ name }) => name === read).map(({ text }) => ({ name: '-', text }));
-    return { type: 'kubectl', args: words(line), files: given, ...(program && { program }) };
-  }
+  if ('command' in act) return { type: 'kubectl', ...commandLineOf(act.command, files, act.files) };
   const file = appliedFile(act, files);
   return { type: 'kubectl', args: ['apply', '-f', act.apply], files: file ? [file] : [] };
 }
-
-/** Returns the arguments of the command that checks a goal. */
-export const askedBy = ({ command }: Goal): readonly string[] => words(command);

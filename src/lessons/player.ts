@@ -1,17 +1,19 @@
 // Takes the user through a lesson: prepares its cluster, detects finished tasks, and saves the progress with the cluster.
-import { type ClusterInfo, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
+import { type ClusterInfo, type Moment, PREPARING, lastChanged } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '../state/clusters/open.ts';
-import { configOf, withEtcdMembers } from '../state/config.ts';
 import { openScheduling, useScheduling } from '../state/scheduling.ts';
 import { useSelection } from '../state/selection.ts';
 import { readStored, writeStored } from '../state/storage.ts';
 import { useWorld, world } from '../state/store.ts';
-import { LESSONS } from './content/index.ts';
-import { type Lesson, type Look, type Task, askedBy, inputOf } from './lesson.ts';
-import { FINISHED, type LessonState, setLessonInAddress, useLesson } from './state.ts';
+import { checkGoal } from './goals/check.ts';
+import { hasCondition } from './goals/goal.ts';
+import { type Hint, type Lesson, type Look, type Task, inputOf, progressAt } from './lesson.ts';
+import { lessonFor } from './lookup.ts';
+import { stopForPrediction } from './predictions.ts';
+import { currentContext, currentRecord, record } from './progress.ts';
+import { FINISHED, type LessonState, TASK_START, setLessonInAddress, useLesson } from './state.ts';
 
-export const lessonOf = (id: string | undefined): Lesson | undefined => LESSONS.find((lesson) => lesson.id === id);
 export const finishedLessons = (): ReadonlySet<string> => new Set(readStored(FINISHED)?.split(' '));
 
 const taskOf = ({ lesson, at }: LessonState): Task | undefined => lesson?.tasks[at];
@@ -19,18 +21,20 @@ const taskOf = ({ lesson, at }: LessonState): Task | undefined => lesson?.tasks[
 /** Shows the lesson and task of the open cluster, or none, on the page and in the address. */
 export function showClusterLesson(): void {
   const progress = useCluster.getState().info?.lesson;
-  const lesson = lessonOf(progress?.id);
+  const lesson = lessonFor(progress);
   const at = Math.min(progress?.task ?? 0, lesson?.tasks.length ?? 0);
   reachedUs = Infinity;
-  useLesson.setState({ lesson, at, hinted: false, solved: false, chosen: undefined });
+  seenHints.clear();
+  const task = lesson?.tasks[at];
+  useLesson.setState({ lesson, at, ...TASK_START, countsCommands: task?.kind === 'deed' && hasCondition(task.goal, 'ran') });
   const address = new URL(globalThis.location.href);
   setLessonInAddress(address, lesson && { id: lesson.id, task: at });
   if (address.href !== globalThis.location.href) globalThis.history.replaceState(globalThis.history.state, '', address);
   checkSoon();
 }
 
-function goToTask({ id }: Lesson, task: number): void {
-  saveLessonProgress({ id, task }, 'work');
+function goToTask(lesson: Lesson, task: number): void {
+  saveLessonProgress({ ...useCluster.getState().info?.lesson, ...progressAt(lesson, task) }, 'work');
   showClusterLesson();
 }
 
@@ -40,20 +44,23 @@ export function unfinishedCluster(lesson: Lesson, clusters: readonly ClusterInfo
   return last?.lesson && last.lesson.task < lesson.tasks.length ? last : undefined;
 }
 
-/** Starts a lesson in a new cluster and runs its setup. */
-export async function begin(lesson: Lesson): Promise<void> {
-  const config = withEtcdMembers(configOf(lesson.nodes), lesson.etcdMembers ?? 1);
-  if ((await createCluster(config, { origin: 'lesson', lesson: { id: lesson.id, task: PREPARING } })) !== 'opened') return;
+/** Starts a lesson in a new cluster and runs its set-up. Returns false if the cluster or an action of the set-up failed. */
+export async function begin(lesson: Lesson): Promise<boolean> {
+  const outcome = await createCluster(lesson.config, { origin: 'lesson', lesson: progressAt(lesson, PREPARING) });
+  if (outcome !== 'opened') return outcome === 'superseded';
   const { generation } = useCluster.getState();
   const isOpen = (): boolean => useCluster.getState().generation === generation;
-  for (const act of lesson.before) {
+  for (const [index, act] of lesson.before.entries()) {
     if (isOpen()) await world.input(inputOf(act, lesson.files), false);
     if (isOpen()) await world.step('quiet');
+    // The input is missing if it was refused, or if the user stopped a set-up that took too long.
+    if (isOpen() && useWorld.getState().model.inputs.length <= index) return false;
   }
   if (isOpen()) await saveCluster('playhead');
   // Forgets the attempt that the view showed in another cluster.
-  if (isOpen() && lesson.view === 'scheduling') openScheduling();
+  if (isOpen() && lesson.view.name === 'scheduling') openScheduling();
   if (isOpen()) goToTask(lesson, 0);
+  return true;
 }
 
 export function next(): void {
@@ -66,12 +73,42 @@ export function next(): void {
   goToTask(lesson, at + 1);
 }
 
-export const askHint = (): void => useLesson.setState({ hinted: true });
+const seenHints = new Set<Hint>();
+
+/** Shows the first new hint that fits the cluster's state, or else the last one that does. */
+export async function askHint(): Promise<void> {
+  const { lesson } = useLesson.getState();
+  const task = taskOf(useLesson.getState());
+  if (!lesson || !task) return;
+  const fitting: Hint[] = [];
+  for (const hint of task.hints) if (!hint.when || (await checkGoal(hint.when, world, currentContext(lesson))).holds) fitting.push(hint);
+  if (taskOf(useLesson.getState()) !== task) return;
+  const unseen = fitting.find((hint) => !seenHints.has(hint));
+  if (unseen) {
+    seenHints.add(unseen);
+    record({ hints: Math.max(currentRecord().hints ?? 0, seenHints.size) });
+  }
+  const hasMoreHints = task.hints.some((hint) => !seenHints.has(hint));
+  useLesson.setState({ hinted: true, hint: (unseen ?? fitting.at(-1))?.text, hasMoreHints });
+}
+
+const CHOICES_MAX = 50;
 
 /** Answers a question. A wrong answer can be changed. */
 export function choose(option: number): void {
   const task = taskOf(useLesson.getState());
-  if (task?.kind === 'question') useLesson.setState({ chosen: option, solved: task.options[option]?.right === true });
+  if (task?.kind !== 'question') return;
+  record({ choices: [...(currentRecord().choices ?? []).slice(0, CHOICES_MAX), option] });
+  useLesson.setState({ chosen: option, solved: task.options[option]?.right === true });
+}
+
+/** Gives the answer that a task's goal asks for. */
+export async function giveAnswer(answer: string): Promise<void> {
+  const task = taskOf(useLesson.getState());
+  record({ answer });
+  useLesson.setState({ wrongAnswer: undefined });
+  await check({ wait: false });
+  if (taskOf(useLesson.getState()) === task && !useLesson.getState().solved) useLesson.setState({ wrongAnswer: answer });
 }
 
 function isSeen(at: Look['at']): boolean {
@@ -90,42 +127,53 @@ function isSeen(at: Look['at']): boolean {
 /** When the goal was met in the copy of the cluster that checks it. The task is done once playback has got that far. */
 let reachedUs = Infinity;
 
-async function isDone(task: Task): Promise<boolean> {
-  if (task.kind !== 'deed') return task.kind === 'look' && isSeen(task.at);
-  const { stdout, endUs } = await world.query({ type: 'tryOut', args: askedBy(task.goal), files: [] });
-  reachedUs = task.goal.prints.test(stdout.trim()) ? Math.min(reachedUs, endUs) : Infinity;
+/** Returns the moment at which the task is done, if it is. `wait` lets playback catch up with the check. */
+async function doneAt(lesson: Lesson, task: Task, wait: boolean): Promise<Moment | undefined> {
+  const { position, nowUs } = useWorld.getState().model;
+  if (task.kind !== 'deed') return task.kind === 'look' && isSeen(task.at) ? { position, atUs: nowUs } : undefined;
+  const { holds, at, seenUs } = await checkGoal(task.goal, world, currentContext(lesson));
+  reachedUs = holds ? Math.min(reachedUs, seenUs) : Infinity;
   const { playing, model } = useWorld.getState();
-  return reachedUs < Infinity && (model.nowUs >= reachedUs || !playing);
+  return holds && (model.nowUs >= reachedUs || !playing || !wait) ? at : undefined;
+}
+
+async function check({ wait = true } = {}): Promise<void> {
+  const { lesson, at, solved } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  const solvedAt = lesson && task && !solved ? await doneAt(lesson, task, wait) : undefined;
+  if (!solvedAt || taskOf(useLesson.getState()) !== task || useLesson.getState().prediction) return;
+  record({ solvedAt });
+  useLesson.setState({ solved: true });
+  // The Scheduling view finds the first task's decision by itself and then stays on it.
+  if (at > 0 && lesson?.view.name === 'scheduling' && useScheduling.getState().open) openScheduling();
 }
 
 /** The cluster changes with every message, so checks are throttled. */
 const CHECK_MS = 400;
 let checking: ReturnType<typeof setTimeout> | undefined;
-
-async function check(): Promise<void> {
-  const before = useLesson.getState();
-  const task = taskOf(before);
-  if (!task || before.solved || !(await isDone(task))) return;
-  if (taskOf(useLesson.getState()) !== task) return;
-  useLesson.setState({ solved: true });
-  // The Scheduling view finds the first task's decision by itself and then stays on it.
-  if (before.at > 0 && before.lesson?.view === 'scheduling' && useScheduling.getState().open) openScheduling();
-}
+/** Something changed after the running check had looked. */
+let isStale = false;
 
 function checkSoon(): void {
   if (!taskOf(useLesson.getState())) return;
+  isStale = true;
   checking ??= setTimeout(() => {
+    isStale = false;
     // The query fails while a cluster opens, or after the worker has died.
     check()
       .catch(() => undefined)
       .finally(() => {
         checking = undefined;
+        if (isStale) checkSoon();
       });
   }, CHECK_MS);
 }
 
 useWorld.subscribe((state, before) => {
+  if (state.frame && state.frame !== before.frame && state.model.position > before.model.position) stopForPrediction(state.frame);
   if (state.model.position !== before.model.position || state.playing !== before.playing) checkSoon();
+  if (state.playing && !before.playing && useLesson.getState().prediction?.chosen !== undefined)
+    useLesson.setState({ prediction: undefined });
 });
 useScheduling.subscribe(checkSoon);
 useSelection.subscribe(checkSoon);

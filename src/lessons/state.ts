@@ -2,21 +2,46 @@
 import { create } from 'zustand';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
-import type { Lesson } from './lesson.ts';
+import type { Control, Lesson, Text } from './lesson.ts';
 
 export interface LessonState {
   readonly lesson: Lesson | undefined;
   /** The task's index. It is below the first while the cluster is being prepared, and past the last once the lesson is finished. */
   readonly at: number;
-  /** The visitor has asked for the hint. */
+  /** The task's goal depends on what is typed, so even read-only commands must enter the session. */
+  readonly countsCommands: boolean;
+  /** The student has asked for a hint. */
   readonly hinted: boolean;
+  /** The hint on screen; undefined if none fitted the cluster's state. */
+  readonly hint: Text | undefined;
+  readonly hasMoreHints: boolean;
   /** The task is done, and its explanation is on screen. */
   readonly solved: boolean;
-  /** The answer that was given to a question, right or not. */
+  /** The option that was chosen in a question, right or not. */
   readonly chosen: number | undefined;
+  /** The last text that was entered as the answer, if it did not solve the task. */
+  readonly wrongAnswer: string | undefined;
+  /** The prediction on screen, by its index in the task. */
+  readonly prediction: { readonly index: number; readonly chosen: number | undefined } | undefined;
 }
 
-export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, hinted: false, solved: false, chosen: undefined }));
+export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
+  countsCommands: false,
+  hinted: false,
+  hint: undefined,
+  hasMoreHints: false,
+  solved: false,
+  chosen: undefined,
+  wrongAnswer: undefined,
+  prediction: undefined,
+};
+
+export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, ...TASK_START }));
+
+/** Whether the open lesson hides a control. All come back after its last task. */
+export function useIsHidden(control: Control): boolean {
+  return useLesson(({ lesson, at }) => lesson !== undefined && at < lesson.tasks.length && lesson.hide.includes(control));
+}
 
 /** The storage key for the space-separated ids of finished lessons. */
 export const FINISHED = 'lessons.finished';

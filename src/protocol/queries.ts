@@ -1,12 +1,13 @@
 // Read-only questions about the cluster at the playhead, and their answers.
 import type { ProxyMode as KubeProxyMode } from '../sim/wire/proxy.ts';
-import type { CommandLine, FileText, RunOutput } from '../kubectl/messages.ts';
+import type { CommandLine, RunOutput } from '../kubectl/messages.ts';
 import type { ApiObject } from '../sim/api/meta.ts';
 import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
+import type { UserInput } from './inputs.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
 
@@ -19,6 +20,7 @@ export type Query =
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
   | DiagnosisQuery
   | GameQuery
+  | ObserveQuery
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
@@ -30,7 +32,7 @@ export type Query =
   | { readonly type: 'rollout'; readonly key: string }
   | { readonly type: 'find'; readonly text: string; readonly limit: number }
   /** Runs a kubectl command in a copy of the world from this moment (diff, dry run): the session does not notice. */
-  | { readonly type: 'tryOut'; readonly args: readonly string[]; readonly files: readonly FileText[] }
+  | ({ readonly type: 'tryOut'; readonly patienceUs?: number } & CommandLine)
   /** The same of a command that only reads; one that would write, or follow what happens, is left off there. */
   | ({ readonly type: 'look' } & CommandLine)
   /** Scheduling attempts of a pod (`namespace/name`), or of all pods when empty, newest first. */
@@ -145,6 +147,33 @@ export interface ReadOnlyAnswer {
   readonly ahead?: true;
 }
 
+export type ObservedQuery = Exclude<Query, { readonly type: 'observe' | 'look' | 'storyStep' }>;
+
+/** One look at the cluster for checking a lesson's goal: several queries and the user's inputs, all at the same moment. */
+export interface ObserveQuery {
+  readonly type: 'observe';
+  readonly queries: readonly ObservedQuery[];
+  /** Inputs are reported from this index and this position on, up to the playhead. */
+  readonly fromInput: number;
+  readonly fromPosition: number;
+  /** Whether the output of commands is reported. */
+  readonly outputs: boolean;
+}
+
+export interface ObservedInput {
+  readonly input: UserInput;
+  /** For a line typed into an interactive command, everything that the command has printed. */
+  readonly output?: RunOutput;
+}
+
+export interface ObserveAnswer {
+  readonly type: 'observe';
+  readonly position: number;
+  readonly atUs: number;
+  readonly answers: readonly Answer[];
+  readonly inputs: readonly ObservedInput[];
+}
+
 export type Answer =
   | StoryStepAnswer
   | ObjectAnswer
@@ -165,4 +194,5 @@ export type Answer =
   | NodeObjectAnswer
   | WhatIfAnswer
   | GameAnswer
+  | ObserveAnswer
   | ConfigurationAnswer;

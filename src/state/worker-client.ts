@@ -107,11 +107,16 @@ export class WorldClient {
   }
 
   restart(): void {
+    this.close();
+    this.worker = this.start();
+  }
+
+  /** Ends the worker and rejects the pending commands. */
+  close(): void {
     this.watching.abort();
     this.worker.onmessage = null;
     this.worker.terminate();
     this.abandon(new CommandAbandonedError());
-    this.worker = this.start();
   }
 
   private start(): WorkerLike {

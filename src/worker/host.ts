@@ -12,6 +12,7 @@ import { kubectlActor, outputOf } from '../kubectl/actor.ts';
 import type { KubectlState } from '../kubectl/actor.ts';
 import { KUBECTL } from '../kubectl/messages.ts';
 import { answer } from './queries/index.ts';
+import { observeAnswer } from './queries/observe.ts';
 import { componentFacts, stoppedServices } from './component-facts.ts';
 import { FailedCommands } from './failed-commands.ts';
 import { referencesOf, resolveReferences } from './input-references.ts';
@@ -138,6 +139,8 @@ export class WorldHost {
       case 'query':
         if (command.query.type === 'storyStep') return this.story.describe();
         if (command.query.type === 'look') return this.story.runReadOnly(command.query);
+        if (command.query.type === 'observe')
+          return observeAnswer(this.session, this.picture, command.query, this.inputs, (index) => this.outputOf(index));
         return answer(this.session, this.picture, command.query);
     }
   }

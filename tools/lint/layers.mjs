@@ -4,6 +4,7 @@
  *     base ← go ← shell ← catalog ← sim ← kubectl ← protocol ← { worker ← server, view ← state ← lessons ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside view.
+ * The server also uses the parts of state and lessons that need no browser, to check lessons.
  * Tests and test support may import everything, and nothing else may import them.
  */
 const FOUNDATION = ['base', 'go', 'shell', 'catalog'];
@@ -19,7 +20,7 @@ const LAYERS = {
   kubectl: { values: [...FOUNDATION, 'sim'], types: [] },
   protocol: { values: FOUNDATION, types: SIMULATOR },
   worker: { values: [...FOUNDATION, ...SIMULATOR, 'protocol'], types: [] },
-  server: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'worker'], types: [] },
+  server: { values: [...FOUNDATION, ...SIMULATOR, 'protocol', 'worker', 'i18n', 'state', 'lessons'], types: [] },
   i18n: { values: FOUNDATION, types: [...SIMULATOR, 'protocol'] },
   view: { values: [...FOUNDATION, 'protocol', 'i18n'], types: SIMULATOR },
   state: { values: [...FOUNDATION, 'protocol', 'view', 'i18n'], types: SIMULATOR },

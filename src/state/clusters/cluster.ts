@@ -1,9 +1,32 @@
 import type { SavedSession } from '../../protocol/index.ts';
 
+export interface Moment {
+  readonly position: number;
+  readonly atUs: number;
+}
+
+/** What the student did in one task of a lesson. */
+export interface TaskRecord {
+  /** How many different hints were shown. */
+  readonly hints?: number;
+  readonly solutionShown?: true;
+  /** Every option that was clicked, in order. */
+  readonly choices?: readonly number[];
+  /** The last text that was entered as the answer. */
+  readonly answer?: string;
+  /** The option chosen in each prediction; -1 if it was not asked. */
+  readonly predictions?: readonly number[];
+  readonly solvedAt?: Moment;
+}
+
 export interface LessonProgress {
   readonly id: string;
   /** The index of the current task: `PREPARING` before the first, the number of tasks after the last. */
   readonly task: number;
+  /** The YAML of a lesson that is not built in. */
+  readonly source?: string;
+  /** By task. */
+  readonly records?: readonly TaskRecord[];
 }
 
 /** The task index while a lesson's cluster is being set up. */

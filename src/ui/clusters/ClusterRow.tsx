@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lessonOf } from '../../lessons/player.ts';
+import { lessonFor } from '../../lessons/lookup.ts';
 import type { ClusterInfo } from '../../state/clusters/cluster.ts';
 import { download } from '../files/actions.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
@@ -28,7 +28,7 @@ const ICONS: Readonly<Record<ClusterInfo['origin'], IconName>> = {
 function useDescription({ name, number, origin, lesson: progress, summary, savedAt }: ClusterInfo): { title: string; details: string } {
   const { t } = useTranslation('work');
   const language = usePreferences((state) => state.language);
-  const lesson = lessonOf(progress?.id);
+  const lesson = lessonFor(progress);
   const [task, tasks] = [Math.max(progress?.task ?? 0, 0) + 1, lesson?.tasks.length ?? 0];
   const details = [
     origin !== 'new' && (origin !== 'lesson' || !lesson) && t(`clusters.origin.${origin}`),

@@ -1,6 +1,7 @@
 // A session file: clusters with their history, and the editor's files. docs/saved-work.md describes the format.
 import { isObject } from '../../base/is-object.ts';
 import type { LessonProgress } from '../../state/clusters/cluster.ts';
+import { checkProgress } from '../../state/clusters/progress.ts';
 import { checkSession } from '../../state/saved-session.ts';
 import type { FileText, SavedSession } from '../../protocol/index.ts';
 
@@ -31,12 +32,6 @@ export function isSessionFile(name: string, text: string): boolean {
 const isFileText = (value: unknown): value is FileText =>
   isObject(value) && typeof value['name'] === 'string' && typeof value['text'] === 'string';
 
-function lessonOf(value: unknown): LessonProgress | undefined {
-  if (!isObject(value)) return undefined;
-  const { id, task } = value;
-  return typeof id === 'string' && typeof task === 'number' && Number.isSafeInteger(task) ? { id, task: Math.max(0, task) } : undefined;
-}
-
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -55,7 +50,7 @@ export function parseSessionFile(text: string): SessionFile | 'damaged' | 'newer
   const clusters: ExportedCluster[] = [];
   for (const entry of listed as readonly unknown[]) {
     if (!isObject(entry)) return 'damaged';
-    const [session, lesson, name] = [checkSession(entry['session']), lessonOf(entry['lesson']), entry['name']];
+    const [session, lesson, name] = [checkSession(entry['session']), checkProgress(entry['lesson']), entry['name']];
     if (typeof session === 'string') return session === 'version' ? 'newer' : 'damaged';
     clusters.push({ session, ...(lesson && { lesson }), ...(typeof name === 'string' && name !== '' && { name }) });
   }

@@ -1,17 +1,18 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LESSONS } from '../../lessons/content/index.ts';
-import type { Deed, Lesson, Look, Question } from '../../lessons/lesson.ts';
-import { askHint, choose } from '../../lessons/player.ts';
+import { builtInLesson } from '../../lessons/content/built-in.ts';
+import { LESSON_IDS } from '../../lessons/content/course.ts';
+import type { Lesson, Task } from '../../lessons/lesson.ts';
 import { useLesson } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
-import { showView } from '../../state/views.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
 import { makeRoomForLesson } from '../frame/layout.ts';
 import styles from './Lessons.module.css';
-import { goOn, leaveLesson, showSolution, startLesson } from './start.ts';
+import { goOn, leaveLesson, startLesson } from './start.ts';
+import { PredictionPanel, TaskControls } from './TaskPanels.tsx';
+import { showLessonView } from './view.ts';
 import { Words } from './Words.tsx';
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
@@ -21,8 +22,8 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
     <div className={styles['progress']}>
       <p>{t('progress', { task, count: lesson.tasks.length })}</p>
       <div className={styles['bars']} aria-hidden="true">
-        {lesson.tasks.map(({ ask }, index) => (
-          <span key={ask.en} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
+        {lesson.tasks.map((_task, index) => (
+          <span key={index} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
         ))}
       </div>
     </div>
@@ -30,68 +31,25 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
 }
 
 /** Shows a finished task's explanation and the button to continue. */
-function Learned({ children, onNext }: { readonly children: React.ReactNode; readonly onNext: () => void }): React.JSX.Element {
+function Learned({ task, chosen }: { readonly task: Task; readonly chosen: number | undefined }): React.JSX.Element {
   const { t } = useTranslation('lessons');
+  const option = task.kind === 'question' ? task.options[chosen ?? -1] : undefined;
   return (
     <div className={styles['learned']} data-testid="lesson-learned">
       <p>
         <Icon name="check" />
-        {children}
+        {option && (
+          <strong>
+            <Words text={option.text} label />
+            {t('afterAnswer')}
+          </strong>
+        )}
+        {option?.because && <Words text={option.because} />}
+        {task.learned ? <Words text={task.learned} /> : !option && t('done')}
       </p>
-      <Button look="primary" data-testid="lesson-next" onClick={onNext}>
+      <Button look="primary" data-testid="lesson-next" onClick={goOn}>
         {t('next')}
       </Button>
-    </div>
-  );
-}
-
-/** Offers help in two steps, so that learners can still work it out themselves. */
-function Help({ task, hinted }: { readonly task: Deed | Look; readonly hinted: boolean }): React.JSX.Element {
-  const { t } = useTranslation('lessons');
-  if (task.hint && !hinted)
-    return (
-      <div className={styles['help']}>
-        <Button look="outlined" data-testid="lesson-hint" onClick={askHint}>
-          {t('hint')}
-        </Button>
-      </div>
-    );
-  return (
-    <div className={styles['learned']}>
-      {task.hint && (
-        <p>
-          <Words text={task.hint} />
-        </p>
-      )}
-      {task.kind === 'deed' && task.solution && (
-        <Button look="outlined" data-testid="lesson-show" onClick={() => void showSolution()}>
-          {t('show')}
-        </Button>
-      )}
-    </div>
-  );
-}
-
-function Options({ task, chosen }: { readonly task: Question; readonly chosen: number | undefined }): React.JSX.Element {
-  const because = task.options[chosen ?? -1]?.because;
-  return (
-    <div className={styles['help']}>
-      {task.options.map(({ text }, index) => (
-        <Button
-          key={text.en}
-          look="outlined"
-          aria-pressed={index === chosen}
-          data-testid={`lesson-option-${index}`}
-          onClick={() => choose(index)}
-        >
-          <Words text={text} />
-        </Button>
-      ))}
-      {because && (
-        <p>
-          <Words text={because} />
-        </p>
-      )}
     </div>
   );
 }
@@ -99,10 +57,14 @@ function Options({ task, chosen }: { readonly task: Question; readonly chosen: n
 function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  const following = LESSONS[LESSONS.indexOf(lesson) + 1];
+  const index = LESSON_IDS.indexOf(lesson.id);
+  const following = index < 0 ? undefined : builtInLesson(LESSON_IDS[index + 1] ?? '');
   return (
     <>
-      <p>{following ? t('over', { title: lesson.title[language] }) : t('allDone')}</p>
+      <p data-testid="lesson-debrief">
+        <span className={styles['paragraph']}>{following || index < 0 ? t('over', { title: lesson.title[language] }) : t('allDone')}</span>
+        {lesson.debrief && <Words text={lesson.debrief} />}
+      </p>
       <div className={styles['help']}>
         {following && (
           <Button look="primary" data-testid="lesson-following" onClick={() => void startLesson(following)}>
@@ -117,52 +79,52 @@ function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   );
 }
 
+function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
+  const { solved, chosen, prediction: asked } = useLesson();
+  const prediction = asked && task.kind === 'deed' ? task.predictions[asked.index] : undefined;
+  if (prediction) return <PredictionPanel prediction={prediction} chosen={asked?.chosen} />;
+  return (
+    <>
+      <p className={solved ? styles['past'] : undefined}>
+        <Words text={task.ask} />
+      </p>
+      {solved ? <Learned task={task} chosen={chosen} /> : <TaskControls task={task} />}
+    </>
+  );
+}
+
 /** The lesson strip above the views: the task on the left, and help or the final explanation on the right. */
 export function LessonStrip(): React.JSX.Element | null {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
-  const { lesson, at, hinted, solved, chosen } = useLesson();
+  const { lesson, at, hinted, solved, prediction } = useLesson();
+  const task = lesson?.tasks[at];
   const place = useRef<HTMLDivElement>(null);
+  const isPrepared = at >= 0;
   useEffect(() => {
     makeRoomForLesson(true);
     return () => makeRoomForLesson(false);
   }, []);
   useEffect(() => {
+    if (!lesson || (!isPrepared && lesson.view.select !== undefined)) return;
     // A link to a scheduling decision keeps its view.
-    if (lesson && !useScheduling.getState().open) showView(lesson.view);
-  }, [lesson]);
+    if (!useScheduling.getState().open || lesson.view.select !== undefined) showLessonView(lesson.view);
+  }, [lesson, isPrepared]);
+  useEffect(() => {
+    if (task?.view) showLessonView(task.view);
+  }, [task]);
   useEffect(() => {
     // The button that had the focus is gone.
     if (document.activeElement === document.body) place.current?.focus();
-  }, [at, hinted, solved]);
+  }, [at, hinted, solved, prediction]);
   if (!lesson) return null;
-  const task = lesson.tasks[at];
-  const answer = task?.kind === 'question' ? task.options[chosen ?? -1] : undefined;
-  const said = task?.kind === 'question' ? answer?.because : task?.learned;
   return (
     <div className={styles['strip']} data-testid="lesson">
       <Progress lesson={lesson} at={at} />
-      <div
-        ref={place}
-        className={styles['task']}
-        data-solved={(solved && said !== undefined) || undefined}
-        tabIndex={-1}
-        aria-live="polite"
-      >
-        {task && (
-          <p className={solved ? styles['past'] : undefined}>
-            <Words text={task.ask} />
-          </p>
-        )}
+      <div ref={place} className={styles['task']} data-solved={solved || undefined} tabIndex={-1} aria-live="polite">
+        {task && <CurrentTask key={at} task={task} />}
         {at < 0 && <p>{t('preparing', { title: lesson.title[language] })}</p>}
         {at === lesson.tasks.length && <Over lesson={lesson} />}
-        {solved && said && (
-          <Learned onNext={goOn}>
-            {answer && <strong>{t('answer', { text: answer.text[language] })}</strong>}
-            <Words text={said} />
-          </Learned>
-        )}
-        {task && !solved && (task.kind === 'question' ? <Options task={task} chosen={chosen} /> : <Help task={task} hinted={hinted} />)}
       </div>
       <IconButton icon="close" label={t('leave')} data-testid="lesson-leave" onClick={() => void leaveLesson()} />
     </div>

@@ -1,30 +1,85 @@
+// Renders a lesson's Markdown. HTML stays text, and neither images nor links reach another site.
+import { Children, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import Markdown, { type Components } from 'react-markdown';
 import type { Text } from '../../lessons/lesson.ts';
+import { useIsHidden, useLesson } from '../../lessons/state.ts';
+import { showTerminal } from '../frame/layout.ts';
+import { Glossed } from '../glossary/Glossed.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
-import { showTerminal } from '../frame/layout.ts';
 import styles from './Lessons.module.css';
 
+/** A command from a lesson that is not built in sees only that lesson's files, and can change none. */
 async function runInTerminal(command: string): Promise<void> {
+  const { lesson } = useLesson.getState();
   showTerminal(true);
   const { start } = await import('../terminal/session.ts');
-  start(command);
+  start(command, lesson?.builtIn ? undefined : (lesson?.files.map(({ name }) => name) ?? []));
 }
 
-/** Renders a lesson text in the user's language, with runnable commands. */
-export function Words({ text }: { readonly text: Text }): React.JSX.Element {
+interface Parent {
+  readonly children?: ReactNode;
+}
+
+function Code({ children }: Parent): React.JSX.Element {
   const { t } = useTranslation('lessons');
-  const language = usePreferences((state) => state.language);
-  // Every second part is between backticks.
-  const parts = text[language].split('`').map((part, index) => {
-    if (index % 2 === 0) return part;
-    if (!/^(?:kubectl|curl|ssh) /.test(part)) return <code key={part}>{part}</code>;
-    return (
-      <button key={part} type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(part)}>
-        <Icon name="play" />
-        {part}
-      </button>
-    );
-  });
-  return <>{parts}</>;
+  const hasTerminal = !useIsHidden('terminal');
+  const text = typeof children === 'string' ? children.trimEnd() : '';
+  if (!hasTerminal || !/^(?:kubectl|curl|ssh) [^\n]*$/.test(text)) return <code>{text}</code>;
+  return (
+    <button type="button" className={styles['command']} title={t('run')} onClick={() => void runInTerminal(text)}>
+      <Icon name="play" />
+      {text}
+    </button>
+  );
+}
+
+const plain = (children: ReactNode): ReactNode =>
+  Children.map(children, (child) => (typeof child === 'string' ? <Glossed text={child} /> : child));
+
+/** A text is placed inside a paragraph or a button, so blocks are spans. */
+const block =
+  (className: string, role?: 'list' | 'listitem', render = plain) =>
+  ({ children }: Parent): React.JSX.Element => (
+    <span className={styles[className]} role={role}>
+      {render(children)}
+    </span>
+  );
+const unchanged = (children: ReactNode): ReactNode => children;
+const heading = block('heading');
+
+const COMPONENTS: Components = {
+  p: block('paragraph'),
+  blockquote: block('quote', undefined, unchanged),
+  pre: block('codeBlock', undefined, unchanged),
+  ul: block('bullets', 'list', unchanged),
+  ol: block('numbers', 'list', unchanged),
+  li: block('listItem', 'listitem'),
+  h1: heading,
+  h2: heading,
+  h3: heading,
+  h4: heading,
+  h5: heading,
+  h6: heading,
+  hr: () => null,
+  code: Code,
+  img: ({ alt }) => alt,
+  a: ({ children, href }) => (
+    <>
+      {children}
+      {href && href !== children && ` (${href})`}
+    </>
+  ),
+};
+
+/** Inside a button, nothing else may be interactive. */
+const LABEL_COMPONENTS: Components = { ...COMPONENTS, p: ({ children }) => children, li: ({ children }) => children, code: 'code' };
+
+/** Nesting that no lesson needs, and that could exhaust the parser's stack. */
+const DEEP_NESTING = /^(?:[ \t>*+-]|\d{1,9}[.)]){60}|[*_[]{40}/m;
+
+export function Words({ text, label = false }: { readonly text: Text; readonly label?: boolean }): React.JSX.Element {
+  const markdown = text[usePreferences((state) => state.language)];
+  return DEEP_NESTING.test(markdown) ? <>{markdown}</> : <Markdown components={label ? LABEL_COMPONENTS : COMPONENTS}>{markdown}</Markdown>;
 }

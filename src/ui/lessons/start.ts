@@ -1,14 +1,20 @@
 // Starts, continues and leaves lessons. A lesson adds its files to the editor and removes those that the user did not edit.
 import './texts.ts';
 import i18next from 'i18next';
-import { type Lesson, appliedFile, filesBefore, inputOf } from '../../lessons/lesson.ts';
-import { begin, lessonOf, next, showClusterLesson, unfinishedCluster } from '../../lessons/player.ts';
+import { builtInLesson } from '../../lessons/content/built-in.ts';
+import { LESSON_IDS } from '../../lessons/content/course.ts';
+import { rightAnswer } from '../../lessons/goals/check.ts';
+import { type Lesson, appliedFile, filesAfter, filesBefore, inputOf } from '../../lessons/lesson.ts';
+import { lessonFor } from '../../lessons/lookup.ts';
+import { begin, giveAnswer, next, showClusterLesson, unfinishedCluster } from '../../lessons/player.ts';
+import { record } from '../../lessons/progress.ts';
 import { useLesson } from '../../lessons/state.ts';
 import type { ClusterInfo, LessonProgress } from '../../state/clusters/cluster.ts';
 import { useCluster } from '../../state/clusters/current.ts';
 import { library, openOwnCluster, openSavedCluster, saveLessonProgress } from '../../state/clusters/open.ts';
 import { closeScheduling } from '../../state/scheduling.ts';
-import { world } from '../../state/store.ts';
+import { readStored, writeStored } from '../../state/storage.ts';
+import { useWorld, world } from '../../state/store.ts';
 import type { FileText } from '../../protocol/index.ts';
 import {
   activateFile,
@@ -24,11 +30,14 @@ import {
   useHiddenFiles,
 } from '../editor/files.ts';
 import { filesLoaded } from '../editor/persistence.ts';
-import { notify } from '../shared/notices.ts';
+import { failureText } from '../session/failures.ts';
+import { notify, notifyUntilRead } from '../shared/notices.ts';
 import { closeInspector, foldEditor } from '../frame/layout.ts';
 
-/** The original names of the user's files that were renamed to make room for a lesson's, by file id. */
-const displaced = new Map<string, string>();
+/** The storage key for the original names of the user's files that were renamed to make room for a lesson's, by file id. */
+const DISPLACED = 'lessons.displaced';
+const readDisplaced = (): URLSearchParams => new URLSearchParams(readStored(DISPLACED));
+const writeDisplaced = (names: URLSearchParams): void => void writeStored(DISPLACED, names.toString() || undefined);
 
 /** A lesson's files have fixed ids, so that it finds them again when it is continued. */
 const fileIdOf = (lesson: Lesson, name: string): string => `lesson-${lesson.id}-${name.replaceAll('/', '-')}`;
@@ -43,7 +52,9 @@ function isLessonText(lesson: Lesson, name: string, text: string): boolean {
 function freeUpName(name: string, id: string): void {
   const other = fileNamed(name);
   if (!other || other.id === id) return;
-  displaced.set(other.id, name);
+  const displaced = readDisplaced();
+  if (!displaced.has(other.id)) displaced.set(other.id, name);
+  writeDisplaced(displaced);
   renameFile(other.id, freeName(useFiles.getState().files, name));
 }
 
@@ -62,7 +73,7 @@ function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boo
     addFile(earlier.name, earlier.text);
   }
   const same = fileNamed(name);
-  if (same?.text === text) return activateFile(same.id);
+  if (same?.text === text && lesson.builtIn) return activateFile(same.id);
   freeUpName(name, id);
   addFile(name, text, id);
 }
@@ -84,11 +95,16 @@ function removeLessonFiles(lesson: Lesson): void {
     const file = fileWithId(fileIdOf(lesson, name));
     if (file?.name === name && isLessonText(lesson, name, file.text)) discardFile(file.id);
   }
-  for (const [id, name] of displaced) {
-    if (fileNamed(name)) continue;
+  const displaced = readDisplaced();
+  for (const [id, name] of readDisplaced()) {
+    const other = fileNamed(name);
+    if (other && other.id !== fileIdOf(lesson, name)) continue;
+    // The lesson's file was edited, so it stays, under another name.
+    if (other) renameFile(other.id, freeName(useFiles.getState().files, name));
     renameFile(id, name);
     displaced.delete(id);
   }
+  writeDisplaced(displaced);
 }
 
 /** Shows the lesson of the cluster that has just been opened, or ends the previous one. */
@@ -108,7 +124,7 @@ function hideOtherFiles(lesson: Lesson | undefined): void {
 async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): Promise<void> {
   await filesLoaded;
   const { lesson: previous } = useLesson.getState();
-  if (previous && previous !== lesson) removeLessonFiles(previous);
+  if (previous && previous.id !== lesson.id) removeLessonFiles(previous);
   closeInspector();
   closeScheduling();
   openLessonFiles(lesson, task, keepEdits);
@@ -117,12 +133,17 @@ async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): 
 /** Starts a lesson at its first task, in a new cluster. */
 export async function restartLesson(lesson: Lesson): Promise<void> {
   await prepareEditor(lesson, 0, false);
-  await begin(lesson);
+  if (await begin(lesson)) return;
+  const { failure } = useWorld.getState();
+  const reason = failure ? failureText(failure) : '';
+  world.dismissFailure();
+  await openOwnCluster();
+  notifyUntilRead({ kind: 'problem', text: i18next.t('setupFailed', { ns: 'lessons', reason }) });
 }
 
 /** Opens the files of a saved cluster's lesson, if it has one. */
 export async function restoreLessonFiles({ lesson: progress }: ClusterInfo): Promise<void> {
-  const lesson = lessonOf(progress?.id);
+  const lesson = lessonFor(progress);
   if (lesson && progress) await prepareEditor(lesson, progress.task, true);
 }
 
@@ -140,13 +161,18 @@ export async function startLesson(lesson: Lesson): Promise<void> {
     });
 }
 
+export async function startFirstLesson(): Promise<void> {
+  const lesson = builtInLesson(LESSON_IDS[0] ?? '');
+  if (lesson) await startLesson(lesson);
+}
+
 /** Goes to the next task and activates its file. */
 export function goOn(): void {
   next();
   const { lesson, at } = useLesson.getState();
   const task = lesson?.tasks[at];
-  const file = lesson && task?.kind === 'deed' && task.solution && appliedFile(task.solution, filesBefore(lesson, at));
-  const open = file && fileNamed(file.name);
+  const act = task?.kind === 'deed' ? task.solution.find((each) => 'apply' in each) : undefined;
+  const open = act && fileNamed(act.apply);
   if (open) activateFile(open.id);
 }
 
@@ -156,30 +182,44 @@ export async function leaveLesson(): Promise<void> {
   notify(hasOwn ? i18next.t('left', { ns: 'lessons' }) : i18next.t('lesson.leftToEmpty', { ns: 'work' }));
 }
 
+function showInEditor(lesson: Lesson, file: FileText): void {
+  flushEdits();
+  const open = fileNamed(file.name);
+  // In a lesson that came from a link, a file of this name may be the user's own.
+  const isLessons = open?.id === fileIdOf(lesson, file.name) || (open && lesson.builtIn && isLessonText(lesson, file.name, open.text));
+  if (open && isLessons) setText(open.id, file.text);
+  else openLessonFile(lesson, file, false);
+}
+
 /** Solves the current task in the editor and in the cluster. */
 export async function showSolution(): Promise<void> {
   const { lesson, at } = useLesson.getState();
   const task = lesson?.tasks[at];
-  if (!lesson || task?.kind !== 'deed' || !task.solution) return;
-  const files = filesBefore(lesson, at);
-  const file = appliedFile(task.solution, files);
-  flushEdits();
-  if (file) {
-    const open = fileNamed(file.name);
-    // In a lesson that came from a link, a file of this name may be the user's own.
-    if (open && (open.id === fileIdOf(lesson, file.name) || isLessonText(lesson, file.name, open.text))) setText(open.id, file.text);
-    else openLessonFile(lesson, file, false);
+  if (!lesson || task?.kind !== 'deed') return;
+  record({ solutionShown: true });
+  const { generation } = useCluster.getState();
+  let files = filesBefore(lesson, at);
+  for (const [index, act] of task.solution.entries()) {
+    if (index > 0) await world.step('quiet');
+    // The remaining actions must not reach a cluster that was opened meanwhile.
+    if (useCluster.getState().generation !== generation) return;
+    const file = appliedFile(act, files);
+    if (file) showInEditor(lesson, file);
+    await world.input(inputOf(act, files), index === task.solution.length - 1);
+    files = filesAfter(files, act);
   }
-  await world.input(inputOf(task.solution, files));
+  const answer = await rightAnswer(task.goal, world);
+  if (answer !== undefined) await giveAnswer(answer);
 }
 
 /** Opens the lesson that the address named when the page loaded. */
 export async function openAddressedLesson(asked: LessonProgress): Promise<void> {
-  const lesson = lessonOf(asked.id);
   const open = useCluster.getState().info?.lesson;
+  const saved = open?.id === asked.id ? open : (await library.list()).find(({ lesson }) => lesson?.id === asked.id)?.lesson;
+  const lesson = lessonFor(saved ?? asked);
   if (!lesson) notify(i18next.t('unknown', { ns: 'lessons', id: asked.id }), { kind: 'problem' });
   else if (open?.id !== lesson.id) return startLesson(lesson);
   // The address is ahead after a reload that came before the progress was stored.
-  else if (asked.task > open.task) saveLessonProgress(asked, 'content');
+  else if (asked.task > open.task) saveLessonProgress({ ...open, task: asked.task }, 'content');
   showClusterLesson();
 }

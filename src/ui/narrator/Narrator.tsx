@@ -113,8 +113,8 @@ function FirstLesson(): React.JSX.Element | null {
 }
 
 async function startCourse(): Promise<void> {
-  const [{ LESSONS }, { startLesson }] = await Promise.all([import('../../lessons/content/index.ts'), import('../lessons/start.ts')]);
-  if (LESSONS[0]) await startLesson(LESSONS[0]);
+  const { startFirstLesson } = await import('../lessons/start.ts');
+  await startFirstLesson();
 }
 
 /** Whether the cluster has booted and has no inputs yet, which is when the first-action hint is shown. */

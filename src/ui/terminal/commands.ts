@@ -144,7 +144,8 @@ export async function kubectl(
   const before = useWorld.getState();
   const input: Kubectl = { ...line, type: 'kubectl', ...(!changes && { looks: true }) };
   if (output) {
-    if (!isInThePast(before) && (!ahead || line.program)) void submitCommand(input, entry, false).catch(() => undefined);
+    if (!isInThePast(before) && (!ahead || line.program || useLesson.getState().countsCommands))
+      void submitCommand(input, entry, false).catch(() => undefined);
     return output;
   }
   if (follows && isInThePast(before)) throw new Error(i18next.t('past', { ns: 'terminal' }));

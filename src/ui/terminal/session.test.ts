@@ -159,7 +159,7 @@ it("hides a lesson's setup commands", async () => {
   const kubectl = (name: string): Promise<boolean> => world.input({ type: 'kubectl', args: ['create', 'namespace', name], files: [] });
   await kubectl('before');
   await untilEnded(1);
-  const lesson = { before: [{ command: 'kubectl create namespace before' }] } as unknown as Lesson;
+  const lesson = { hide: [], before: [{ command: 'kubectl create namespace before' }] } as unknown as Lesson;
   useLesson.setState({ lesson });
   await kubectl('after');
   await untilEnded(1);

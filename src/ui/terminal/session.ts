@@ -70,9 +70,17 @@ const withHint = (name: string, programOutput: ProgramOutput): ProgramOutput =>
 /** Commands that open ports which only this terminal can reach. */
 const LISTENERS = new Set(['port-forward', 'proxy']);
 
-function environmentOf(entry: number): TerminalEnvironment {
+/** The files as a command from someone else's lesson sees them: only those named, and none can be changed. */
+function readOnlyFiles(names: readonly string[]): TerminalEnvironment['files'] {
+  const refuse = (name: string): never => {
+    throw new Error(i18next.t('readOnly', { ns: 'lessons', name }));
+  };
+  return { ...files, all: () => files.all().filter(({ name }) => names.includes(name)), write: refuse, remove: refuse, open: refuse };
+}
+
+function environmentOf(entry: number, onlyFiles?: readonly string[]): TerminalEnvironment {
   return {
-    files,
+    files: onlyFiles ? readOnlyFiles(onlyFiles) : files,
     clear: () => clearLog(entry),
     help: () => t('help'),
     unknown: (name) => t(UNAVAILABLE_PROGRAMS.find(([programs]) => programs.test(name))?.[1] ?? 'unknown', { name }),
@@ -107,7 +115,7 @@ function messageOf(error: unknown): string {
 }
 
 /** Resolves when the next line may run: when this one ends, or as soon as it is only following output. */
-function run(entry: number, script: ShellNode): Promise<void> {
+function run(entry: number, script: ShellNode, onlyFiles?: readonly string[]): Promise<void> {
   const control = new AbortController();
   running.set(entry, control);
   changeEntry(entry, { state: 'running' });
@@ -118,7 +126,11 @@ function run(entry: number, script: ShellNode): Promise<void> {
       changeEntry(entry, { said: programOutput });
       if (programOutput.some(({ follows, exitCode }) => follows === true && exitCode === undefined)) free();
     };
-    runScript(script, { around: environmentOf(entry), state, signal: control.signal }, show)
+    runScript(
+      script,
+      { around: environmentOf(entry, onlyFiles), state: onlyFiles ? new ShellState() : state, signal: control.signal },
+      show,
+    )
       .catch((error: unknown) => changeEntry(entry, { said: [...last, { stdout: '', stderr: `${messageOf(error)}\n`, exitCode: 1 }] }))
       .finally(() => {
         running.delete(entry);
@@ -133,15 +145,18 @@ let lineQueue = Promise.resolve();
 /** Sends a line to a command that reads input, or else runs it. Returns false, and does nothing, if the line is incomplete. */
 export const submit = (text: string): boolean => typeInto(`${text}\n`) || start(text);
 
-/** Queues a line to run, even during an interactive session. Returns the same as `submit`. */
-export function start(text: string): boolean {
+/**
+ * Queues a line to run, even during an interactive session. Returns the same as `submit`. With `onlyFiles`, the line runs in a shell of
+ * its own, can read only those files, and can write none.
+ */
+export function start(text: string, onlyFiles?: readonly string[]): boolean {
   const parsed = parseLine(text);
   if (parsed.kind === 'unfinished') return false;
   addToHistory(text);
   if (parsed.kind === 'invalid') addEntry(text, 'ended', [{ stdout: '', stderr: `${t('syntax', { near: parsed.near })}\n`, exitCode: 2 }]);
   else {
     const entry = addEntry(text, 'waiting');
-    lineQueue = lineQueue.then(() => run(entry, parsed.script));
+    lineQueue = lineQueue.then(() => run(entry, parsed.script, onlyFiles));
   }
   return true;
 }

@@ -3,7 +3,7 @@ import type { KubectlState } from '../../kubectl/actor.ts';
 import { KUBECTL } from '../../kubectl/messages.ts';
 import type { CommandLine, FileText, RunCommand, RunOutput } from '../../kubectl/messages.ts';
 import { isInteractive } from '../../kubectl/ssh.ts';
-import { runToEnd } from '../../kubectl/run-to-completion.ts';
+import { type RunOptions, runToEnd } from '../../kubectl/run-to-completion.ts';
 import { API_SERVER } from '../../sim/wire/actors.ts';
 import type { ApiRequest } from '../../sim/wire/api.ts';
 import { isRead, isStream, opensStream } from '../../sim/rest/query-options.ts';
@@ -21,10 +21,15 @@ const NOT_SERVED: RunOutput = {
 };
 
 /** Runs a command to completion in a throwaway copy of the cluster. `endUs` in the result is when it finished. */
-export function dryRunCommand(kernel: Kernel, args: readonly string[], files: readonly FileText[]): Omit<DryRunAnswer, 'type'> {
+export function dryRunCommand(
+  kernel: Kernel,
+  args: readonly string[],
+  files: readonly FileText[],
+  options?: RunOptions,
+): Omit<DryRunAnswer, 'type'> {
   if (!isServed(kernel)) return { ...NOT_SERVED, endUs: kernel.nowUs };
   const copy = kernel.copy();
-  return { ...runToEnd(copy, args, files), endUs: copy.nowUs };
+  return { ...runToEnd(copy, args, files, options), endUs: copy.nowUs };
 }
 
 /** The longest that kubectl waits for a response. */

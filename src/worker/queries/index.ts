@@ -43,7 +43,11 @@ const EFFECTS_MAX = 50;
 const EFFECTS_WINDOW = 20_000;
 
 /** Answers a query about the cluster at the playhead. Only `explain` moves the playhead, temporarily, to recompute details. */
-export function answer(session: Session, picture: Picture, query: Exclude<Query, { readonly type: 'look' | 'storyStep' }>): Answer {
+export function answer(
+  session: Session,
+  picture: Picture,
+  query: Exclude<Query, { readonly type: 'look' | 'storyStep' | 'observe' }>,
+): Answer {
   const etcd = etcdIn(session.kernel);
   switch (query.type) {
     case 'object':
@@ -69,7 +73,7 @@ export function answer(session: Session, picture: Picture, query: Exclude<Query,
     case 'find':
       return find(picture, query.text, query.limit);
     case 'tryOut':
-      return { type: 'tryOut', ...dryRunCommand(session.kernel, query.args, query.files) };
+      return { type: 'tryOut', ...dryRunCommand(session.kernel, query.args, query.files, query) };
     case 'attempts':
       return attemptsAnswer(session, query.pod, query.limit);
     case 'attempt':

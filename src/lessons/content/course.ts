@@ -1,0 +1,40 @@
+// The course, in its order. A new lesson is a file ID.yaml in this folder and its id here; lessons.test.ts solves it.
+import type { Text } from '../lesson.ts';
+
+export const COURSE: readonly { readonly title: Text; readonly ids: readonly string[] }[] = [
+  {
+    title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
+    ids: ['first-pod', 'first-deployment', 'pods-come-back', 'a-request', 'room-on-a-node'],
+  },
+  {
+    title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
+    ids: ['a-name-for-many', 'from-outside', 'one-address-for-all', 'a-share-for-the-new'],
+  },
+  {
+    title: { en: 'Running an application', 'zh-CN': '运行应用' },
+    ids: ['rolling-update', 'settings', 'data-that-stays', 'work-that-ends', 'more-under-load'],
+  },
+  {
+    title: { en: 'Scheduling', 'zh-CN': '调度' },
+    ids: ['bin-packing', 'node-affinity', 'pod-affinity', 'anti-affinity', 'topology-spread', 'priority'],
+  },
+  {
+    title: { en: 'Operating a cluster', 'zh-CN': '运维集群' },
+    ids: [
+      'keep-a-node-free',
+      'a-node-dies',
+      'behind-a-node',
+      'a-full-disk',
+      'maintenance',
+      'who-may-what',
+      'who-is-missed',
+      'two-of-three',
+    ],
+  },
+  {
+    title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
+    ids: ['detective', 'no-pods-at-all', 'a-reason-per-node', 'starts-and-dies', 'out-of-reach', 'a-lost-name', 'a-silent-part'],
+  },
+];
+
+export const LESSON_IDS = COURSE.flatMap(({ ids }) => ids);

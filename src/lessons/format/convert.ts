@@ -1,0 +1,80 @@
+// Converts a valid document to a Lesson: fills in defaults and the missing language.
+import type { FileText, WorldConfig } from '../../protocol/index.ts';
+import { configOf, withEtcdMembers } from '../../state/config.ts';
+import type { Act, Hint, Lesson, LessonView, Option, Task, Text } from '../lesson.ts';
+import { INCLUDES } from './includes.ts';
+import type { ValidDocument } from './schema.ts';
+
+type Written<Key extends keyof ValidDocument> = NonNullable<ValidDocument[Key]>;
+type WrittenTask = Written<'tasks'>[number];
+type WrittenMachine = Exclude<NonNullable<Written<'cluster'>['nodes']>, number>[number];
+type Machine = WorldConfig['nodes'][number];
+
+function textOf(text: Written<'title'> | number): Text {
+  if (typeof text !== 'object') return { en: String(text), 'zh-CN': String(text) };
+  return { en: text.en ?? text['zh-CN'] ?? '', 'zh-CN': text['zh-CN'] ?? text.en ?? '' };
+}
+
+const optionalText = (text: Written<'title'> | undefined): Text | undefined => (text === undefined ? undefined : textOf(text));
+
+/** `index` chooses the default zone. */
+function machineOf({ cpu, memory, ...rest }: WrittenMachine, index: number): Machine {
+  const standard = configOf(index + 1).nodes[index] as Machine;
+  return { ...standard, ...rest, cpu: String(cpu ?? standard.cpu), memory: String(memory ?? standard.memory) };
+}
+
+function clusterOf({ nodes = 3, etcdMembers = 1, seed, options = {}, addons }: Written<'cluster'> = {}): WorldConfig {
+  const standard = withEtcdMembers(configOf(typeof nodes === 'number' ? nodes : 0, seed), etcdMembers);
+  return {
+    ...standard,
+    nodes: typeof nodes === 'number' ? standard.nodes : nodes.map(machineOf),
+    options: { ...standard.options, ...Object.fromEntries(Object.entries(options).map(([name, value]) => [name, String(value)])) },
+    addons: addons ?? standard.addons,
+  };
+}
+
+const viewOf = (view: Written<'view'>): LessonView => (typeof view === 'string' ? { name: view } : view);
+
+function fileOf({ name, text, include }: Written<'files'>[number]): FileText {
+  return { name: name ?? include ?? '', text: text ?? INCLUDES.find((file) => file.name === include)?.text ?? '' };
+}
+
+function actOf({ run, files, apply = '', text, replace, fault }: Written<'setup'>[number]): Act {
+  if (run !== undefined) return { command: run, files };
+  if (fault) return { input: fault.type === 'nodeAdd' ? { ...fault, node: machineOf(fault.node, 0) } : fault };
+  return { apply, text, changes: replace?.map(({ from, to }) => [from, to]) };
+}
+
+function optionsOf(options: WrittenTask['options'] = []): readonly Option[] {
+  return options.map(({ text, because, right }) => ({ text: textOf(text), because: optionalText(because), right }));
+}
+
+function taskOf({ ask, view, goal, options, look, hint, hints = [], predict = [], solution = [], learned }: WrittenTask): Task {
+  const all = hint === undefined ? hints : [...hints, { text: hint, when: undefined }];
+  const common = {
+    ask: textOf(ask),
+    view: view && viewOf(view),
+    hints: all.map(({ text, when }): Hint => ({ text: textOf(text), when })),
+    learned: optionalText(learned),
+  };
+  if (look) return { ...common, kind: 'look', at: look };
+  if (!goal) return { ...common, kind: 'question', options: optionsOf(options) };
+  const predictions = predict.map((each) => ({ before: each.before, ask: textOf(each.ask), options: optionsOf(each.options) }));
+  return { ...common, kind: 'deed', goal, predictions, solution: [solution].flat().map(actOf) };
+}
+
+export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 'source' | 'builtIn'>): Lesson {
+  return {
+    ...identity,
+    title: textOf(document.title),
+    about: textOf(document.about ?? ''),
+    config: clusterOf(document.cluster),
+    view: viewOf(document.view ?? 'flow'),
+    hide: document.hide ?? [],
+    introductory: document.introductory ?? false,
+    files: (document.files ?? []).map(fileOf),
+    before: (document.setup ?? []).map(actOf),
+    tasks: document.tasks.map(taskOf),
+    debrief: optionalText(document.debrief),
+  };
+}

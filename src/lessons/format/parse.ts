@@ -1,0 +1,100 @@
+// Reads a lesson from YAML. The text may come from anyone, so its size, depth and patterns are limited (docs/lesson-format.md).
+import { type Document, LineCounter, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import { isObject } from '../../base/is-object.ts';
+import { sha256Hex } from '../../base/sha256.ts';
+import type { Lesson } from '../lesson.ts';
+import { lessonOf } from './convert.ts';
+import { fieldIssuesOf } from './issues.ts';
+import { type FieldIssue, LessonError, type LessonProblem } from './problems.ts';
+import { referenceIssues } from './references.ts';
+import { lessonSchema } from './schema.ts';
+
+export const SOURCE_MAX = 256 * 1024;
+const DEPTH_MAX = 24;
+const VALUES_MAX = 5_000;
+const PROBLEMS_MAX = 20;
+const HASH_LENGTH = 10;
+
+const failure = (code: LessonProblem['code'], line = 1, params: LessonProblem['params'] = {}): LessonError =>
+  new LessonError([{ line, field: '', code, params }]);
+
+/** Whether a value is small enough once its aliases are expanded. One that contains itself is not. */
+function isWithinLimits(root: unknown): boolean {
+  let [values, characters] = [0, 0];
+  const fits = (value: unknown, depth: number): boolean => {
+    if (typeof value === 'string') characters += value.length;
+    if (++values > VALUES_MAX || depth > DEPTH_MAX || characters > 2 * SOURCE_MAX) return false;
+    return typeof value !== 'object' || value === null || Object.values(value).every((child) => fits(child, depth + 1));
+  };
+  return fits(root, 0);
+}
+
+/** The parser's own check takes quadratic time. */
+function refuseDuplicateKeys(document: Document, lines: LineCounter): void {
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<unknown>();
+      for (const { key } of items) {
+        if (!isScalar(key)) continue;
+        if (seen.has(key.value)) throw failure('duplicate', lines.linePos(key.range?.[0] ?? 0).line, { name: String(key.value) });
+        seen.add(key.value);
+      }
+    },
+  });
+}
+
+function readYaml(source: string, lines: LineCounter): { readonly document: Document; readonly value: unknown } {
+  try {
+    const document = parseDocument(source, { lineCounter: lines, prettyErrors: false, uniqueKeys: false, logLevel: 'error' });
+    const [error] = document.errors;
+    if (error?.code === 'MULTIPLE_DOCS') throw failure('notALesson', lines.linePos(error.pos[0]).line);
+    if (error) throw failure('syntax', lines.linePos(error.pos[0]).line, { reason: error.message });
+    refuseDuplicateKeys(document, lines);
+    return { document, value: document.toJS() };
+  } catch (error) {
+    // The parser throws on unknown or excessive aliases, and runs out of stack on deep nesting.
+    throw error instanceof LessonError ? error : failure('syntax', 1, { reason: error instanceof Error ? error.message : '' });
+  }
+}
+
+/** Returns the offset of a field, or of the nearest field around it that exists. */
+function offsetOf(document: Document, path: FieldIssue['path']): number {
+  let node: unknown = document.contents;
+  let offset = document.contents?.range?.[0] ?? 0;
+  for (const step of path) {
+    const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && String(key.value) === String(step)) : undefined;
+    node = pair ? pair.value : isSeq(node) ? node.items[Number(step)] : undefined;
+    const start = pair ? pair.key : node;
+    if (isNode(start)) offset = start.range?.[0] ?? offset;
+  }
+  return offset;
+}
+
+const fieldOf = (path: FieldIssue['path']): string =>
+  path.map((step, index) => (typeof step === 'number' ? `[${step}]` : `${index > 0 ? '.' : ''}${String(step)}`)).join('');
+
+/** Parses and validates a lesson. Throws LessonError. */
+export function parseLesson(written: string, { builtIn = false } = {}): Lesson {
+  if (written.length > SOURCE_MAX) throw failure('tooLarge', 1, { max: SOURCE_MAX / 1024 });
+  // The same lesson must get the same id, whichever editor saved it.
+  const source = written.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+  const lines = new LineCounter();
+  const { document, value } = readYaml(source, lines);
+  if (!isObject(value) || 'apiVersion' in value) throw failure('notALesson');
+  if (!isWithinLimits(value)) throw failure('tooComplex');
+  const errorOf = (issues: readonly FieldIssue[]): LessonError =>
+    new LessonError(
+      issues
+        .slice(0, PROBLEMS_MAX)
+        .map(({ path, code, params = {} }) => ({ line: lines.linePos(offsetOf(document, path)).line, field: fieldOf(path), code, params }))
+        .toSorted((a, b) => a.line - b.line),
+    );
+  const result = lessonSchema.safeParse(value, { reportInput: true });
+  if (!result.success) throw errorOf(fieldIssuesOf(result.error.issues));
+  const { data } = result;
+  const id = builtIn ? data.id : `${data.id}.${sha256Hex(source).slice(0, HASH_LENGTH)}`;
+  const lesson = lessonOf(data, { id, source, builtIn });
+  const issues = referenceIssues(lesson, (task) => Array.isArray(data.tasks[task]?.solution));
+  if (issues.length > 0) throw errorOf(issues);
+  return lesson;
+}

@@ -1,0 +1,48 @@
+// Checks what the schema cannot: that actions refer to files and texts that exist at that point of the lesson.
+import type { FileText } from '../../protocol/index.ts';
+import { type Act, type Lesson, filesAfter } from '../lesson.ts';
+import { splitCommand } from './command.ts';
+import type { FieldIssue } from './problems.ts';
+
+function actIssue(act: Act, files: readonly FileText[], path: FieldIssue['path']): FieldIssue | undefined {
+  if ('input' in act) return undefined;
+  if ('command' in act) {
+    const split = splitCommand(act.command);
+    const name = typeof split === 'string' ? undefined : split.stdin;
+    const exists = name === undefined || [...files, ...(act.files ?? [])].some((file) => file.name === name);
+    return exists ? undefined : { path: [...path, 'run'], code: 'noFile', params: { name } };
+  }
+  const original = files.find(({ name }) => name === act.apply)?.text;
+  if (original === undefined) return { path: [...path, 'apply'], code: 'noFile', params: { name: act.apply } };
+  let text = act.text ?? original;
+  for (const [index, [from, to]] of (act.changes ?? []).entries()) {
+    if (!text.includes(from)) return { path: [...path, 'replace', index, 'from'], code: 'noText', params: { name: act.apply } };
+    text = text.replace(from, () => to);
+  }
+  return undefined;
+}
+
+function duplicates(names: readonly string[], path: FieldIssue['path']): readonly FieldIssue[] {
+  return names.flatMap((name, index) =>
+    names.indexOf(name) < index ? [{ path: [...path, index], code: 'duplicate', params: { name } }] : [],
+  );
+}
+
+/** `isList` says whether a task's solution was written as a list. */
+export function referenceIssues(lesson: Lesson, isList: (task: number) => boolean): readonly FieldIssue[] {
+  const namesOf = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
+  const issues = [
+    ...duplicates(namesOf(lesson.files), ['files']),
+    ...duplicates(namesOf(lesson.config.nodes), ['cluster', 'nodes']),
+    ...lesson.before.flatMap((act, index) => actIssue(act, lesson.files, ['setup', index]) ?? []),
+  ];
+  let { files } = lesson;
+  for (const [at, task] of lesson.tasks.entries()) {
+    for (const [index, act] of (task.kind === 'deed' ? task.solution : []).entries()) {
+      const issue = actIssue(act, files, ['tasks', at, 'solution', ...(isList(at) ? [index] : [])]);
+      if (issue) issues.push(issue);
+      else files = filesAfter(files, act);
+    }
+  }
+  return issues;
+}

@@ -1,0 +1,139 @@
+// The lesson file. This schema validates it and is published as JSON Schema.
+import * as z from 'zod';
+import story from '../../i18n/en/story.ts';
+import { RAIL_STAGES, VIEW_NAMES } from '../../protocol/index.ts';
+import { DEFAULT_CONFIG } from '../../state/config.ts';
+import { LEVELS } from '../../state/level.ts';
+import { goalSchema } from '../goals/goal.ts';
+import { CONTROLS } from '../lesson.ts';
+import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
+import { INCLUDES } from './includes.ts';
+
+export const NODES_MAX = 100;
+
+const markdown = z.string().min(1).max(3_000);
+const text = z
+  .union([markdown, z.strictObject({ en: markdown.optional(), 'zh-CN': markdown.optional() }).superRefine(someOf('en', 'zh-CN'))])
+  .meta({ id: 'text', description: 'Markdown without HTML: one text, or one for each language.' });
+
+/** The text of an option may be a number, which YAML does not quote. */
+const label = z.union([z.number(), text]);
+
+const cluster = z.strictObject({
+  nodes: z.union([z.int().min(0).max(NODES_MAX), z.array(machine).max(NODES_MAX)]).optional(),
+  etcdMembers: z.literal([1, 3]).optional(),
+  seed: z.int().min(0).optional(),
+  options: z.record(word, scalar).optional().describe('Component flags, such as controller-manager.node-monitor-grace-period.'),
+  addons: z
+    .array(z.enum([...(DEFAULT_CONFIG.addons ?? [])]))
+    .optional()
+    .describe('Replaces the default list.'),
+});
+
+const view = z
+  .union([
+    z.enum(VIEW_NAMES),
+    z.strictObject({
+      name: z.enum(VIEW_NAMES),
+      select: word.optional().describe('An object, such as pods/default/web, or a component, such as kube-scheduler.'),
+      tab: z.enum(['what', 'logs', 'why', 'history', 'yaml', 'events', 'rules']).optional(),
+      level: z.enum(LEVELS).optional(),
+      system: z.boolean().optional().describe('Shows the system namespaces.'),
+    }),
+  ])
+  .meta({ id: 'view' });
+
+const fileName = z.string().regex(/^[^\s"*:<>?\\|]([^"*:<>?\\|\n\r\t]{0,198}[^\s"*:<>?\\|])?$/, 'fileName');
+
+const file = z
+  .strictObject({ name: fileName.optional(), text: z.string().optional(), include: z.enum(INCLUDES.map(({ name }) => name)).optional() })
+  .superRefine(oneOf('text', 'include'))
+  .superRefine(onlyWith('name', 'text'));
+
+const action = z
+  .strictObject({
+    run: command.optional(),
+    files: z
+      .array(z.strictObject({ name: word, text: z.string() }))
+      .optional()
+      .describe('Files that only this command reads.'),
+    apply: fileName.optional().describe('The name of one of the files.'),
+    text: z.string().optional().describe('The new text of the applied file.'),
+    replace: z
+      .array(z.strictObject({ from: z.string().min(1), to: z.string() }))
+      .max(20)
+      .optional(),
+    fault: fault.optional(),
+  })
+  .superRefine(oneOf('run', 'apply', 'fault'))
+  .superRefine(onlyWith('run', 'files'))
+  .superRefine(onlyWith('apply', 'text', 'replace'))
+  .meta({ id: 'action' });
+
+const options = z
+  .array(z.strictObject({ text: label, because: text.optional(), right: z.boolean().optional() }))
+  .max(8)
+  .superRefine((list, context) => {
+    if (list.length < 2) report(context, { path: [], code: 'fewOptions' });
+    else if (!list.some(({ right }) => right)) report(context, { path: [], code: 'noRightOption' });
+  })
+  .meta({ id: 'options' });
+
+const STEP_NAMES: ReadonlySet<string> = new Set([...RAIL_STAGES, ...Object.keys(story.say).map((key) => key.split('_')[0] ?? '')]);
+
+const prediction = z.strictObject({
+  before: z
+    .union([z.int().min(1), word])
+    .superRefine((step, context) => {
+      if (typeof step === 'string' && !STEP_NAMES.has(step))
+        report(context, { path: [], code: 'step', params: { values: RAIL_STAGES.join(', ') } });
+    })
+    .describe(`A story step: its number, its caption code, or its stage (${RAIL_STAGES.join(', ')}).`),
+  ask: text,
+  options,
+});
+
+const task = z
+  .strictObject({
+    ask: text,
+    view: view.optional(),
+    goal: goalSchema.optional(),
+    options: options.optional(),
+    look: z.enum(['past', 'decision', 'reason']).optional(),
+    hint: text.optional(),
+    hints: z
+      .array(z.strictObject({ text, when: goalSchema.optional() }))
+      .max(10)
+      .optional(),
+    predict: z.array(prediction).max(10).optional(),
+    solution: z.union([action, z.array(action).max(30)]).optional(),
+    learned: text.optional().describe('Shown once the task is done.'),
+  })
+  .superRefine(oneOf('goal', 'options', 'look'))
+  .superRefine(onlyWith('goal', 'solution', 'predict'));
+
+export const lessonSchema = z
+  .strictObject({
+    $schema: z.string().optional(),
+    id: z.string().regex(/^[a-z][a-z0-9-]{0,62}$/, 'id'),
+    title: text,
+    about: text.optional(),
+    cluster: cluster.optional(),
+    view: view.optional(),
+    hide: z.array(z.enum(CONTROLS)).optional(),
+    introductory: z.boolean().optional(),
+    files: z.array(file).max(20).optional(),
+    setup: z.array(action).max(60).optional(),
+    tasks: z.array(task).min(1).max(50),
+    debrief: text.optional(),
+  })
+  .meta({ title: 'Wheelhouse lesson' });
+
+/** A lesson as it is written. */
+export type LessonDocument = z.input<typeof lessonSchema>;
+export type ActionDocument = z.input<typeof action>;
+/** A valid lesson, with defaults filled in. */
+export type ValidDocument = z.output<typeof lessonSchema>;
+
+export const lessonJsonSchema = (): string =>
+  `${JSON.stringify(z.toJSONSchema(lessonSchema, { io: 'input', target: 'draft-7' }), null, 2)}\n`;

@@ -1,0 +1,39 @@
+// Goals about commands: what one would print now, and what the student has typed.
+import * as z from 'zod';
+import type { ObservedInput } from '../../protocol/index.ts';
+import { command, matchFields, pattern, someOf } from '../format/fields.ts';
+import { defineGoal, outputIn, tryCommand } from './kind.ts';
+
+export const output = defineGoal({
+  schema: z
+    .strictObject({ of: command, ...matchFields, exitCode: z.int().optional() })
+    .superRefine(someOf('equals', 'contains', 'matches', 'exitCode'))
+    .describe('What a command prints in a throwaway copy of the cluster.'),
+  queries: ({ of }) => [tryCommand(of)],
+  holds({ exitCode, ...match }, { answers, matcher }) {
+    const result = outputIn(answers);
+    if (!result || (exitCode !== undefined && result.exitCode !== exitCode)) return false;
+    // A command that fails prints nothing either, as when the API server is down.
+    if (match.equals === '' && exitCode === undefined && result.exitCode !== 0) return false;
+    return matcher.satisfies(result.stdout.trim(), match);
+  },
+});
+
+/** Returns the text of a command, or of a line typed into an interactive one. */
+function typedLine({ input }: ObservedInput): string | undefined {
+  if (input.type === 'kubectl') return [input.program ?? 'kubectl', ...input.args].join(' ');
+  return input.type === 'kubectlType' ? input.sent.text.trim() : undefined;
+}
+
+export const ran = defineGoal({
+  schema: z
+    .strictObject({ command: pattern, output: z.strictObject(matchFields).optional(), exitCode: z.int().optional() })
+    .describe('The student has run a command during this task, in the terminal or in a shell on a node or in a container.'),
+  holds: (spec, { inputs, matcher }) =>
+    inputs.toReversed().some((observed) => {
+      const [line, result] = [typedLine(observed), observed.output];
+      if (line === undefined || !matcher.satisfies(line, { matches: spec.command })) return false;
+      if (spec.exitCode !== undefined && result?.exitCode !== spec.exitCode) return false;
+      return !spec.output || (result !== undefined && matcher.satisfies(`${result.stdout}${result.stderr}`.trim(), spec.output));
+    }),
+});

@@ -1,0 +1,32 @@
+import type * as z from 'zod';
+import type { Answer, ObservedInput, ObservedQuery, DryRunAnswer } from '../../protocol/index.ts';
+import { commandLineOf } from '../format/command.ts';
+import type { Matcher } from './matcher.ts';
+
+/** Everything that a goal is judged by, taken at one moment. */
+export interface Evidence {
+  /** The answers to the goal's queries, in their order. */
+  readonly answers: readonly Answer[];
+  /** The student's inputs during this task. */
+  readonly inputs: readonly ObservedInput[];
+  /** What the student entered in the answer box. */
+  readonly typedAnswer: string | undefined;
+  readonly matcher: Matcher;
+}
+
+export interface GoalKind<Spec> {
+  readonly schema: z.ZodType<Spec>;
+  /** The worker queries that the goal needs. */
+  queries?(spec: Spec): readonly ObservedQuery[];
+  holds(spec: Spec, evidence: Evidence): boolean;
+}
+
+export const defineGoal = <Spec>(kind: GoalKind<Spec>): GoalKind<Spec> => kind;
+
+/** Goals are checked often, so a command that follows or waits is given up after this much virtual time. */
+const PATIENCE_US = 60_000_000;
+
+/** Returns the query that runs a command in a throwaway copy of the cluster. */
+export const tryCommand = (command: string): ObservedQuery => ({ type: 'tryOut', ...commandLineOf(command), patienceUs: PATIENCE_US });
+
+export const outputIn = ([answer]: readonly Answer[]): DryRunAnswer | undefined => (answer?.type === 'tryOut' ? answer : undefined);

@@ -1,0 +1,98 @@
+// Goal: objects of a kind exist, in some number, with some field values.
+import * as z from 'zod';
+import { type PathStep, parseFieldPath } from '../../base/field-path.ts';
+import { isObject } from '../../base/is-object.ts';
+import { formatCommand } from '../format/command.ts';
+import { matchFields, scalar, someOf, word } from '../format/fields.ts';
+import { defineGoal, outputIn, tryCommand } from './kind.ts';
+import type { Matcher } from './matcher.ts';
+
+const range = { min: z.number().optional(), max: z.number().optional() };
+
+const condition = z.union([
+  scalar,
+  z
+    .strictObject({ ...matchFields, ...range, not: scalar.optional(), exists: z.boolean().optional() })
+    .superRefine(someOf('equals', 'contains', 'matches', 'min', 'max', 'not', 'exists')),
+]);
+
+const schema = z.strictObject({
+  kind: z
+    .string()
+    .regex(/^[A-Za-z][\w.,-]{0,200}$/, 'name')
+    .describe('As for kubectl get: pods, deployment, hpa.'),
+  name: word.optional(),
+  namespace: word.optional().describe('"default" unless given; "*" for all.'),
+  selector: word.optional().describe('A label selector, such as app=web.'),
+  where: z.record(word, condition).optional().describe('Conditions by field, such as status.conditions[type=Ready].status.'),
+  count: z
+    .union([z.int().min(0), z.strictObject(range).superRefine(someOf('min', 'max'))])
+    .optional()
+    .describe('How many objects satisfy the conditions; at least one unless given.'),
+  every: z.boolean().optional().describe('No selected object may fail the conditions.'),
+});
+
+export type ObjectsGoal = z.output<typeof schema>;
+
+function childrenAt(value: unknown, step: PathStep): readonly unknown[] {
+  const items: readonly unknown[] = Array.isArray(value) ? value : [];
+  switch (step.kind) {
+    case 'index':
+      return items.slice(step.index, step.index + 1);
+    case 'match':
+      return items.filter((item) => isObject(item) && Object.entries(step.fields).every(([key, text]) => textOf(item[key]) === text));
+    case 'key':
+      if (step.key === '*') return isObject(value) ? Object.values(value) : items;
+      return isObject(value) && Object.hasOwn(value, step.key) ? [value[step.key]] : [];
+  }
+}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
+
+export function valuesAt(object: unknown, path: string): readonly unknown[] {
+  return parseFieldPath(path).reduce<readonly unknown[]>((values, step) => values.flatMap((value) => childrenAt(value, step)), [object]);
+}
+
+const isWithin = (value: number, { min = -Infinity, max = Infinity }: { readonly min?: number; readonly max?: number }): boolean =>
+  value >= min && value <= max;
+
+/** A path with `[*]` gives several values, of which one must fit. Kubernetes omits zero and false, so a missing field counts as those. */
+function meets(values: readonly unknown[], written: z.output<typeof condition>, matcher: Matcher): boolean {
+  const { exists, not, ...rest } = typeof written === 'object' ? written : { equals: written, exists: undefined, not: undefined };
+  if (exists !== undefined && exists !== values.length > 0) return false;
+  const isRange = 'min' in rest || 'max' in rest;
+  const zero = typeof (rest.equals ?? not) === 'boolean' ? 'false' : isRange || typeof (rest.equals ?? not) === 'number' ? '0' : '';
+  const texts = values.length > 0 ? values.map(textOf) : [zero];
+  if (not !== undefined && texts.includes(String(not))) return false;
+  return texts.some((text) => matcher.satisfies(text, rest) && (!isRange || isWithin(Number(text), rest)));
+}
+
+/** Returns the items of the list that `kubectl get -o json` printed. */
+export function itemsIn(stdout: string): readonly unknown[] | undefined {
+  try {
+    const list: unknown = JSON.parse(stdout);
+    return isObject(list) && Array.isArray(list['items']) ? list['items'] : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export const objects = defineGoal({
+  schema,
+  queries({ kind, name, namespace = 'default', selector }) {
+    const args = ['get', kind, '--output=json', namespace === '*' ? '--all-namespaces' : `--namespace=${namespace}`];
+    if (name !== undefined) args.push(`--field-selector=metadata.name=${name}`);
+    if (selector !== undefined) args.push(`--selector=${selector}`);
+    return [tryCommand(formatCommand({ args, files: [] }))];
+  },
+  holds({ where = {}, count = { min: 1 }, every = false }, { answers, matcher }) {
+    const output = outputIn(answers);
+    const items = output?.exitCode === 0 ? itemsIn(output.stdout) : undefined;
+    if (!items) return false;
+    const fitting = items.filter((item) => Object.entries(where).every(([path, wanted]) => meets(valuesAt(item, path), wanted, matcher)));
+    return (
+      (!every || fitting.length === items.length) &&
+      isWithin(fitting.length, typeof count === 'number' ? { min: count, max: count } : count)
+    );
+  },
+});

@@ -1,0 +1,47 @@
+// Stops playback just before a story step, to ask what will happen in it.
+import { RAIL_STAGES, type StoryFrame } from '../protocol/index.ts';
+import { useWorld, world } from '../state/store.ts';
+import type { Prediction } from './lesson.ts';
+import { currentContext, currentRecord, record } from './progress.ts';
+import { useLesson } from './state.ts';
+
+const UNANSWERED = -1;
+
+export function isAbout({ before }: Prediction, { number, caption, rail }: StoryFrame): boolean {
+  const stage = RAIL_STAGES.findIndex((name) => name === before);
+  if (stage >= 0) return rail.states[stage] === 'active' || rail.failure?.stage === before;
+  return before === number || before === caption.code;
+}
+
+/** Goes back to the start of a step that is about to be shown, if a prediction about it is unanswered. */
+export function stopForPrediction(frame: StoryFrame): void {
+  const { lesson, at, solved } = useLesson.getState();
+  const task = lesson?.tasks[at];
+  if (!lesson || solved || task?.kind !== 'deed') return;
+  const { setupInputs, fromPosition } = currentContext(lesson);
+  const input = useWorld.getState().model.inputs[frame.inputIndex];
+  if (!input || frame.inputIndex < setupInputs || input.position < fromPosition) return;
+  const answered = currentRecord().predictions ?? [];
+  const index = task.predictions.findIndex((each, i) => (answered[i] ?? UNANSWERED) === UNANSWERED && isAbout(each, frame));
+  if (index < 0) return;
+  useLesson.setState({ prediction: { index, chosen: undefined } });
+  // Its caption would give the answer away while the worker goes back.
+  useWorld.setState({ frame: undefined, story: undefined });
+  void world.seek({ position: frame.step.fromPosition });
+}
+
+/** A prediction is made once, and a wrong one does not hold the student back. */
+export function predict(option: number): void {
+  const { prediction } = useLesson.getState();
+  if (!prediction || prediction.chosen !== undefined) return;
+  const earlier = currentRecord().predictions ?? [];
+  const all = Array.from({ length: Math.max(earlier.length, prediction.index + 1) }, (_, index) => earlier[index] ?? UNANSWERED);
+  record({ predictions: all.with(prediction.index, option) });
+  useLesson.setState({ prediction: { ...prediction, chosen: option } });
+}
+
+/** Plays on, to show what was predicted. */
+export function watchOutcome(): void {
+  useLesson.setState({ prediction: undefined });
+  world.play();
+}

@@ -1,0 +1,22 @@
+// What the student has done in each task. It is saved with the lesson's cluster.
+import type { TaskRecord } from '../state/clusters/cluster.ts';
+import { useCluster } from '../state/clusters/current.ts';
+import { saveLessonProgress } from '../state/clusters/open.ts';
+import { type TaskContext, contextOf } from './goals/check.ts';
+import type { Lesson } from './lesson.ts';
+import { useLesson } from './state.ts';
+
+const records = (): readonly TaskRecord[] => useCluster.getState().info?.lesson?.records ?? [];
+
+export const currentRecord = (): TaskRecord => records()[useLesson.getState().at] ?? {};
+
+export const currentContext = (lesson: Lesson): TaskContext => contextOf(lesson, records(), useLesson.getState().at);
+
+/** Changes the record of the current task. */
+export function record(change: TaskRecord): void {
+  const progress = useCluster.getState().info?.lesson;
+  const { at, lesson } = useLesson.getState();
+  if (!progress || progress.id !== lesson?.id || at < 0) return;
+  const all = Array.from({ length: Math.max(records().length, at + 1) }, (_, index) => records()[index] ?? {});
+  saveLessonProgress({ ...progress, records: all.with(at, { ...all[at], ...change }) }, 'content');
+}

@@ -1,0 +1,32 @@
+import { OptionError } from '../base/option-error.ts';
+import type { ClusterDriver } from '../lessons/run/driver.ts';
+import type { Command, Reply, Update } from '../protocol/index.ts';
+import { WorldFailure } from '../state/worker-client.ts';
+import { loadDocumentsFor } from '../worker/documents.ts';
+import { WorldHost } from '../worker/host.ts';
+
+/** Runs lessons on a simulator in this process. */
+export function hostDriver(): ClusterDriver {
+  let host: WorldHost | undefined;
+  async function send<R extends Reply>(command: Exclude<Command, { readonly type: 'open' }>): Promise<R> {
+    await loadDocumentsFor(command);
+    const reply = host?.handle(command) ?? { type: 'failure', what: 'notOpen', detail: '' };
+    if (reply.type === 'failure') throw new WorldFailure(reply);
+    return reply as R;
+  }
+  const open: ClusterDriver['open'] = async (config, session) => {
+    await loadDocumentsFor({ type: 'open', config, session });
+    try {
+      host = new WorldHost(config, session);
+    } catch (error) {
+      throw error instanceof OptionError ? new WorldFailure({ type: 'failure', what: 'crashed', detail: error.message }) : error;
+    }
+    return host.fullUpdate();
+  };
+  return {
+    open,
+    update: (command) => (command.type === 'open' ? open(command.config, command.session) : send<Update>(command)),
+    query: (query) => send({ type: 'query', query }),
+    save: async () => (await send<Extract<Reply, { readonly type: 'saved' }>>({ type: 'save' })).session,
+  };
+}

@@ -1,0 +1,33 @@
+// Validates lesson progress from a file or a link. Parts that do not fit are dropped.
+import { isObject } from '../../base/is-object.ts';
+import type { LessonProgress, TaskRecord } from './cluster.ts';
+
+const RECORDS_MAX = 100;
+const isCount = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value) && value >= 0;
+const isNumbers = (value: unknown): value is readonly number[] => Array.isArray(value) && value.every(Number.isInteger);
+
+function checkRecord(value: unknown): TaskRecord {
+  if (!isObject(value)) return {};
+  const { hints, solutionShown, choices, answer, predictions, solvedAt } = value;
+  const { position, atUs } = isObject(solvedAt) ? solvedAt : { position: undefined, atUs: undefined };
+  return {
+    ...(isCount(hints) && { hints }),
+    ...(solutionShown === true && { solutionShown }),
+    ...(isNumbers(choices) && { choices }),
+    ...(typeof answer === 'string' && { answer }),
+    ...(isNumbers(predictions) && { predictions }),
+    ...(isCount(position) && isCount(atUs) && { solvedAt: { position, atUs } }),
+  };
+}
+
+export function checkProgress(value: unknown): LessonProgress | undefined {
+  if (!isObject(value)) return undefined;
+  const { id, task, source, records } = value;
+  if (typeof id !== 'string' || typeof task !== 'number' || !Number.isSafeInteger(task)) return undefined;
+  return {
+    id,
+    task: Math.max(0, task),
+    ...(typeof source === 'string' && { source }),
+    ...(Array.isArray(records) && { records: records.slice(0, RECORDS_MAX).map(checkRecord) }),
+  };
+}

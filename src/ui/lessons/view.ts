@@ -1,0 +1,20 @@
+import type { LessonView } from '../../lessons/lesson.ts';
+import { openScheduling } from '../../state/scheduling.ts';
+import { select } from '../../state/selection.ts';
+import { useWorld, world } from '../../state/store.ts';
+import { showSystemNamespaces, showView } from '../../state/views.ts';
+import { openInspector } from '../frame/layout.ts';
+
+/** An object's key has three parts, as in `pods/default/web` and `nodes//node-1`; a component's id has at most two. */
+const isObjectKey = (id: string): boolean => id.split('/').length > 2;
+
+/** Opens a view with its selection. The inspector opens only if a tab is named. */
+export function showLessonView({ name, select: selected, tab, level, system }: LessonView): void {
+  showView(name);
+  if (level && level !== useWorld.getState().level) world.setLevel(level);
+  if (system !== undefined) showSystemNamespaces(system);
+  if (selected === undefined) return;
+  if (name === 'scheduling' && selected.startsWith('pods/')) openScheduling({ pod: selected.slice('pods/'.length) });
+  select(isObjectKey(selected) ? { type: 'object', key: selected } : { type: 'component', actor: selected }, tab);
+  if (tab) openInspector();
+}
