@@ -65,4 +65,11 @@ export const benchmarks: readonly Benchmark[] = [
     better: 'lower',
     run: async () => (await import('./decision.ts')).steppingFrameMs(),
   },
+  {
+    name: 'homework: marking 30 attempts, against their replays',
+    unit: '×',
+    limit: 1.5,
+    better: 'lower',
+    run: async () => (await import('./marking.ts')).markingCost(),
+  },
 ];

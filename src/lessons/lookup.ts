@@ -1,5 +1,6 @@
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { builtInLesson } from './content/built-in.ts';
+import { drillWithId } from './drills/drill.ts';
 import { parseLesson } from './format/parse.ts';
 import { LessonError } from './format/problems.ts';
 import type { Lesson } from './lesson.ts';
@@ -21,6 +22,6 @@ function fromSource(source: string): Lesson | undefined {
 /** Returns the lesson that some progress belongs to, if it is known and valid. */
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
-  const lesson = progress.source === undefined ? builtInLesson(progress.id) : fromSource(progress.source);
+  const lesson = progress.source === undefined ? (builtInLesson(progress.id) ?? drillWithId(progress.id)) : fromSource(progress.source);
   return lesson?.id === progress.id ? lesson : undefined;
 }

@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
+import { drillId } from './drills/seed.ts';
 import type { Control, Lesson, Text } from './lesson.ts';
 
 export interface LessonState {
@@ -50,16 +51,20 @@ export const hasFinishedLessons = (): boolean => readStored(FINISHED) !== undefi
 /** URL parameters: the lesson's id, and the number of its task counted from 1. */
 const LESSON = 'lesson';
 const TASK = 'task';
+/** `?drill=7` is short for `?lesson=drill-7`. */
+const DRILL = 'drill';
 
 /** Returns the lesson and task that an address names. */
 export function lessonInAddress({ searchParams }: URL): LessonProgress | undefined {
-  const id = searchParams.get(LESSON);
+  const seed = searchParams.get(DRILL);
+  const id = seed === null ? searchParams.get(LESSON) : drillId(seed);
   return id === null ? undefined : { id, task: Math.max(0, (Math.round(Number(searchParams.get(TASK) ?? 1)) || 1) - 1) };
 }
 
 export function setLessonInAddress({ searchParams }: URL, progress: LessonProgress | undefined): void {
   searchParams.delete(LESSON);
   searchParams.delete(TASK);
+  searchParams.delete(DRILL);
   if (progress) searchParams.set(LESSON, progress.id);
   if (progress && progress.task > 0) searchParams.set(TASK, String(progress.task + 1));
 }

@@ -6,6 +6,7 @@ import type { NodeInspection } from '../sim/node/inspect.ts';
 import type { AppsAnswer, RolloutAnswer } from './apps.ts';
 import type { ExplainAnswer } from './causes.ts';
 import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts';
+import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
@@ -19,6 +20,7 @@ export type Query =
   /** `detail`: what each admission plugin made of the object too, for which the message is received once more. */
   | { readonly type: 'explain'; readonly messageId: number; readonly detail?: boolean }
   | DiagnosisQuery
+  | DrillCausesQuery
   | GameQuery
   | ObserveQuery
   | { readonly type: 'component'; readonly actor: string }
@@ -179,6 +181,7 @@ export type Answer =
   | ObjectAnswer
   | HistoryAnswer
   | DiagnosisAnswer
+  | DrillCausesAnswer
   | LogsAnswer
   | ExplainAnswer
   | ComponentAnswer

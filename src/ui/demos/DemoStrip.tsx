@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { useDemo } from '../../state/demo.ts';
 import { useWorld } from '../../state/store.ts';
 import { stopAfter } from '../../view/story/stops.ts';
+import { Glossed } from '../glossary/Glossed.tsx';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { KeyHint } from '../shared/KeyHint.tsx';
 import { usePreferences } from '../shared/preferences.ts';
@@ -105,7 +106,11 @@ function Presentation(): React.JSX.Element | null {
             {demoText(question)} {phase === 'done' && answer && <strong data-testid="demo-answer">{demoText(answer)}</strong>}
           </p>
         )}
-        {showsNotes && note && phase !== 'question' && <p data-testid="demo-note">{demoText(note)}</p>}
+        {showsNotes && note && phase !== 'question' && (
+          <p data-testid="demo-note">
+            <Glossed text={demoText(note)} />
+          </p>
+        )}
       </div>
     </section>
   );

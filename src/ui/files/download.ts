@@ -26,6 +26,10 @@ function pathParts(name: string): readonly string[] {
   return parts.length > 0 ? parts.map((part) => part.replaceAll(/[<>:"|?*\p{Cc}]/gu, '_')) : ['file'];
 }
 
+export function downloadText(name: string, text: string): void {
+  save(pathParts(name).join('-'), text);
+}
+
 function editorFiles(): readonly EditorFile[] {
   flushEdits();
   return useFiles.getState().files;

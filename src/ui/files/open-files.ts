@@ -1,6 +1,8 @@
 // Puts picked or dropped files into the editor, and opens session files as new clusters.
 import i18next from 'i18next';
+import { isAttempt } from '../../lessons/homework/attempt.ts';
 import { importCluster, library } from '../../state/clusters/open.ts';
+import { useLessonMenu } from '../course/menu.ts';
 import { activateFile, flushEdits, showFile, useFiles } from '../editor/files.ts';
 import { filesLoaded } from '../editor/persistence.ts';
 import { foldEditor } from '../frame/layout.ts';
@@ -54,7 +56,15 @@ function describe({ files, sessions, refused, skipped }: ReadFiles): string {
     .join(' ');
 }
 
+/** Whether files are to be marked: the Homework tab is open, or one of them is an attempt. */
+async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
+  if (useLessonMenu.getState().tab === 'homework') return true;
+  for (const { path, blob } of picked) if (/\.json$/i.test(path) && (await isAttempt(blob))) return true;
+  return false;
+}
+
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
+  if (picked !== 'tooMany' && (await isHomework(picked))) return (await import('../homework/marking.ts')).markFiles(picked);
   const read = picked === 'tooMany' ? picked : await readFiles(picked);
   if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
   await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);

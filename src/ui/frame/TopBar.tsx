@@ -5,6 +5,7 @@ import type { IconName } from '../shared/Icon.tsx';
 import { lazyComponent } from '../shared/lazy.tsx';
 import { useLesson } from '../../lessons/state.ts';
 import { showSystemNamespaces, useViews } from '../../state/views.ts';
+import { closeLessonMenu, openLessonMenu, useLessonMenu } from '../course/menu.ts';
 import { constant, useLive } from '../shared/live.ts';
 import { Menu, MenuChoices, MenuHeading, MenuItem, MenuLine } from '../shared/Menu.tsx';
 import { Notices } from '../shared/Notices.tsx';
@@ -175,9 +176,9 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
   const { t } = useTranslation('shell');
   const lesson = useLesson((state) => state.lesson);
   const language = usePreferences((state) => state.language);
-  const [open, setOpen] = useState(false);
+  const open = useLessonMenu((state) => state.tab !== undefined);
   const title = lesson?.title[language];
-  const common = { icon: 'lesson', unavailable: !ready, onClick: () => setOpen(true), 'data-testid': 'lessons' } as const;
+  const common = { icon: 'lesson', unavailable: !ready, onClick: () => openLessonMenu(), 'data-testid': 'lessons' } as const;
   return (
     <>
       {iconOnly ? (
@@ -187,7 +188,7 @@ function Lessons({ ready, iconOnly }: { readonly ready: boolean; readonly iconOn
           <span>{title ?? t('lessons')}</span>
         </Button>
       )}
-      {open && <LessonList onClose={() => setOpen(false)} />}
+      {open && <LessonList onClose={closeLessonMenu} />}
     </>
   );
 }

@@ -54,7 +54,7 @@ export function ExplanationView({
 type ActionCode = keyof typeof en.action;
 const isAction = (code: string): code is ActionCode => code in en.action;
 
-function useActionText(): (code: string, params: Readonly<Record<string, string | number>>) => string {
+export function useActionText(): (code: string, params: Readonly<Record<string, string | number>>) => string {
   const { t } = useTranslation('inspector');
   return (code, params) => {
     const text = isAction(code) ? t(`action.${code}`, params) : code;

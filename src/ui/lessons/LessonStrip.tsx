@@ -2,18 +2,23 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { builtInLesson } from '../../lessons/content/built-in.ts';
 import { LESSON_IDS } from '../../lessons/content/course.ts';
+import { seedOf } from '../../lessons/drills/seed.ts';
 import type { Lesson, Task } from '../../lessons/lesson.ts';
 import { useLesson } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
+import { HandInButton } from '../homework/HandInButton.tsx';
+import { lazyComponent } from '../shared/lazy.tsx';
 import { Button, IconButton } from '../shared/Button.tsx';
 import { Icon } from '../shared/Icon.tsx';
 import { usePreferences } from '../shared/preferences.ts';
-import { makeRoomForLesson } from '../frame/layout.ts';
+import { makeRoomForLesson, showTerminalBeside } from '../frame/layout.ts';
 import styles from './Lessons.module.css';
 import { goOn, leaveLesson, startLesson } from './start.ts';
 import { PredictionPanel, TaskControls } from './TaskPanels.tsx';
 import { showLessonView } from './view.ts';
 import { Words } from './Words.tsx';
+
+const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
 
 function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -26,6 +31,7 @@ function Progress({ lesson, at }: { readonly lesson: Lesson; readonly at: number
           <span key={index} data-state={index < at ? 'done' : index === at ? 'now' : undefined} />
         ))}
       </div>
+      <HandInButton />
     </div>
   );
 }
@@ -57,6 +63,7 @@ function Learned({ task, chosen }: { readonly task: Task; readonly chosen: numbe
 function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
+  const seed = seedOf(lesson.id);
   const index = LESSON_IDS.indexOf(lesson.id);
   const following = index < 0 ? undefined : builtInLesson(LESSON_IDS[index + 1] ?? '');
   return (
@@ -66,6 +73,7 @@ function Over({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
         {lesson.debrief && <Words text={lesson.debrief} />}
       </p>
       <div className={styles['help']}>
+        {seed !== undefined && <DrillEnd key={seed} seed={seed} />}
         {following && (
           <Button look="primary" data-testid="lesson-following" onClick={() => void startLesson(following)}>
             {t('nextLesson', { title: following.title[language] })}
@@ -113,6 +121,10 @@ export function LessonStrip(): React.JSX.Element | null {
   useEffect(() => {
     if (task?.view) showLessonView(task.view);
   }, [task]);
+  useEffect(() => {
+    // A drill has no files, so the work is done in the terminal.
+    if (seedOf(lesson?.id) !== undefined) showTerminalBeside();
+  }, [lesson]);
   useEffect(() => {
     // The button that had the focus is gone.
     if (document.activeElement === document.body) place.current?.focus();

@@ -20,6 +20,7 @@ import { rolloutAnswer } from './apps-rollout.ts';
 import { appsAnswer } from './apps.ts';
 import { diagnosisAnswer } from './diagnosis/diagnosis.ts';
 import { logsAnswer } from './diagnosis/logs.ts';
+import { drillCausesAnswer } from './drill-causes.ts';
 import { gameAnswer } from './game.ts';
 import { proxyRulesAnswer } from './proxy-rules.ts';
 import { traceRequest, stagesOf } from './request-path.ts';
@@ -56,6 +57,8 @@ export function answer(
       return historyAnswer(session.kernel, etcd, picture, query.key);
     case 'diagnosis':
       return diagnosisAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '');
+    case 'drillCauses':
+      return drillCausesAnswer(session, query);
     case 'logs':
       return logsAnswer(session.kernel, picture.etcdKeyOf(query.key) ?? '', query);
     case 'explain':

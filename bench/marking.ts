@@ -1,0 +1,110 @@
+// Marks a class's attempts in the built page, and compares that with replaying the same sessions in one of its workers.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { parseLesson } from '../src/lessons/format/parse.ts';
+import { type Attempt, formatAttempt } from '../src/lessons/homework/attempt.ts';
+import { solveLesson } from '../src/lessons/run/solve.ts';
+import type { FromWorker, SavedSession } from '../src/protocol/index.ts';
+import { hostDriver } from '../src/server/host-driver.ts';
+import { withBrowser } from './browser.ts';
+import { type Reading, percentile } from './lib.ts';
+
+const ATTEMPTS = 30;
+const ROUNDS = 2;
+const PATIENCE_MS = 600_000;
+
+/** Every third student stopped before the last change and still claims every task. */
+async function makeAttempts(): Promise<readonly Attempt[]> {
+  const lesson = parseLesson(readFileSync('src/lessons/content/rolling-update.yaml', 'utf8'), { builtIn: true });
+  const { session, progress } = await solveLesson(lesson, hostDriver());
+  return Array.from({ length: ATTEMPTS }, (_, index) => ({
+    student: `Student ${index + 1}`,
+    progress,
+    session: index % 3 === 2 ? { ...session, inputs: session.inputs.slice(0, -1) } : session,
+  }));
+}
+
+/** Runs in the page. */
+async function replayMs({ script, sessions }: { readonly script: string; readonly sessions: readonly SavedSession[] }): Promise<number> {
+  const startMs = performance.now();
+  const worker = new Worker(script, { type: 'module', name: 'replays' });
+  for (const [id, session] of sessions.entries())
+    await new Promise<void>((resolve, reject) => {
+      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+        if (!('reply' in data)) return;
+        if (data.reply.type === 'update') resolve();
+        else reject(new Error('a replay failed'));
+      };
+      worker.postMessage({ id, command: { type: 'open', config: session.config, session } });
+    });
+  worker.terminate();
+  return performance.now() - startMs;
+}
+
+interface Watched {
+  readonly totalMs: number;
+  readonly frames: readonly number[];
+  /** How many different values the progress bar showed. */
+  readonly progressSteps: number;
+}
+
+/** Runs in the page, from the choice of the files until the table is complete. */
+function watchMarking(): Promise<Watched> {
+  return new Promise((resolve) => {
+    const [frames, values] = [[] as number[], new Set<number>()];
+    let [startMs, beforeMs] = [0, 0];
+    const onFrame = (): void => {
+      frames.push(performance.now() - beforeMs);
+      beforeMs = performance.now();
+      const bar = document.querySelector<HTMLProgressElement>('[data-testid=mark-progress][data-running=true] progress');
+      if (bar) values.add(bar.value);
+      if (bar || values.size === 0) requestAnimationFrame(onFrame);
+      else resolve({ totalMs: beforeMs - startMs, frames, progressSteps: values.size });
+    };
+    const start = (): void => {
+      startMs = beforeMs = performance.now();
+      requestAnimationFrame(onFrame);
+    };
+    document.addEventListener('change', start, { once: true, capture: true });
+  });
+}
+
+async function mark(page: Page, attempts: readonly Attempt[]): Promise<Watched> {
+  const files = attempts.map((attempt) => ({
+    name: `${attempt.student}.attempt.json`,
+    mimeType: 'application/json',
+    buffer: Buffer.from(formatAttempt(attempt)),
+  }));
+  const [watched] = await Promise.all([page.evaluate(watchMarking), page.getByTestId('mark-files').setInputFiles(files)]);
+  const marked = await page.locator('[data-result=marked]').count();
+  const failed = await page.locator('[data-result=marked]:has([data-mark=unconfirmed])').count();
+  if (marked !== ATTEMPTS || failed !== ATTEMPTS / 3) throw new Error(`${marked} attempts were marked, and ${failed} of them failed`);
+  if (watched.progressSteps < ATTEMPTS / 2) throw new Error(`the progress bar showed only ${watched.progressSteps} values`);
+  return watched;
+}
+
+/** Runs the two in turns and compares their best rounds. */
+export async function markingCost(): Promise<Reading> {
+  const attempts = await makeAttempts();
+  const frames: number[] = [];
+  const value = await withBrowser(async (browser, url) => {
+    const page = await browser.newPage({ serviceWorkers: 'block' });
+    page.setDefaultTimeout(PATIENCE_MS);
+    const [worker] = await Promise.all([page.waitForEvent('worker'), page.goto(url)]);
+    await page.getByTestId('lessons').click();
+    await page.getByTestId('lessons-tab-homework').click();
+    const best = { replays: Infinity, marking: Infinity };
+    for (let round = 0; round < ROUNDS; round++) {
+      const replays = await page.evaluate(replayMs, { script: worker.url(), sessions: attempts.map(({ session }) => session) });
+      const watched = await mark(page, attempts);
+      best.replays = Math.min(best.replays, replays);
+      best.marking = Math.min(best.marking, watched.totalMs);
+      frames.push(...watched.frames);
+    }
+    return best.marking / best.replays;
+  });
+  return {
+    value,
+    further: [{ name: 'homework: p95 frame while marking', unit: 'ms', limit: 33, better: 'lower', value: percentile(frames, 95) }],
+  };
+}

@@ -1,0 +1,20 @@
+export default {
+  tabs: { course: 'Course', drills: 'Drills', homework: 'Homework', glossary: 'Glossary' },
+  chapters: 'Chapters',
+  finishedCount: '{{done}} of {{total}} lessons finished',
+  next: 'Next: {{title}}',
+  continue: 'Continue: {{title}}',
+  findLesson: 'Find a lesson',
+  findTerm: 'Find a term',
+  nothingFound: 'Nothing matches “{{search}}”.',
+  glossaryHint: 'In lessons and captions, point at or tap a word with a dotted underline to see its meaning.',
+  export: 'Export progress',
+  import: 'Import progress',
+  transfer: {
+    imported: 'Progress imported. Newly finished: {{finished}}. Ready to continue: {{started}}.',
+    notProgress: '{{name}} is not a progress file. Choose the file that Export progress saved.',
+    damaged: '{{name}} is damaged or incomplete, so nothing was imported. Export it again.',
+    newer: '{{name}} comes from a newer version of Wheelhouse. Reload the page and try again.',
+    notStored: 'The browser did not let the page store your progress. Allow site data or free some space, then import again.',
+  },
+};

@@ -1,0 +1,20 @@
+export default {
+  tabs: { course: '课程', drills: '排障练习', homework: '作业', glossary: '术语表' },
+  chapters: '章节',
+  finishedCount: '已完成 {{done}} / {{total}} 课',
+  next: '下一课：{{title}}',
+  continue: '继续：{{title}}',
+  findLesson: '查找课程',
+  findTerm: '查找术语',
+  nothingFound: '没有与“{{search}}”匹配的内容。',
+  glossaryHint: '在课程和字幕里，指向或轻点带虚线下划线的词，就能看到它的含义。',
+  export: '导出进度',
+  import: '导入进度',
+  transfer: {
+    imported: '进度已导入。新增完成 {{finished}} 项，可继续 {{started}} 项。',
+    notProgress: '{{name}} 不是进度文件。请选择“导出进度”保存的文件。',
+    damaged: '{{name}} 已损坏或不完整，未导入任何内容。请重新导出。',
+    newer: '{{name}} 来自更新版本的 Wheelhouse。请刷新页面后重试。',
+    notStored: '浏览器不允许本页保存进度。请允许网站数据或腾出空间后再导入。',
+  },
+};

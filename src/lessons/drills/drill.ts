@@ -1,0 +1,75 @@
+// Turns a seed into a lesson. Nothing that the student sees before the debrief depends on the kind of fault.
+import { configOf } from '../../state/config.ts';
+import type { Act, Deed, Lesson } from '../lesson.ts';
+import { type Application, fetchCommand } from './application.ts';
+import type { Step } from './faults.ts';
+import { planDrill } from './plan.ts';
+import { drillId, seedOf } from './seed.ts';
+
+const NODES = 3;
+
+const actOf = (step: Step): Act => (typeof step === 'string' ? { command: step } : { input: step });
+
+function taskOf(app: Application, repair: readonly Step[]): Deed {
+  const { name, replicas } = app;
+  const visit = `kubectl exec customer -- ${fetchCommand(app)}`;
+  return {
+    kind: 'deed',
+    ask: {
+      en: `\`${name}\` worked a moment ago, but now \`${visit}\` fails. Find the cause and fix it, so that ${replicas} replicas serve again.`,
+      'zh-CN': `\`${name}\` 刚才还好好的，现在 \`${visit}\` 却失败了。找出原因并修复，让 ${replicas} 个副本恢复服务。`,
+    },
+    hints: [
+      {
+        text: {
+          en: 'Are the pods there, running and ready? Start with `kubectl get deployments,pods -o wide`',
+          'zh-CN': 'Pod 是否存在、在运行、已就绪？先看 `kubectl get deployments,pods -o wide`',
+        },
+      },
+      {
+        text: {
+          en: `If they are not, read \`kubectl events\`. If they are, follow the connection: \`kubectl describe service ${name}\``,
+          'zh-CN': `如果不是，读一读 \`kubectl events\`。如果是，就顺着连接查：\`kubectl describe service ${name}\``,
+        },
+      },
+    ],
+    predictions: [],
+    goal: [
+      { objects: { kind: 'deployments', name, where: { 'status.readyReplicas': { min: replicas } } } },
+      { output: { of: visit, exitCode: 0 } },
+    ],
+    solution: repair.map(actOf),
+    learned: {
+      en: 'The application serves its customer again. The debrief shows what had happened.',
+      'zh-CN': '应用恢复服务了。复盘会告诉你刚才发生了什么。',
+    },
+  };
+}
+
+/** The page compares lessons by identity. */
+const drills = new Map<number, Lesson>();
+
+export function drillOf(seed: number): Lesson {
+  const { app, setup, repair } = planDrill(seed);
+  const drill: Lesson = drills.get(seed) ?? {
+    id: drillId(seed),
+    source: '',
+    builtIn: true,
+    title: { en: `Drill ${seed}`, 'zh-CN': `排障练习 ${seed}` },
+    about: { en: 'Find and fix one fault in a working application.', 'zh-CN': '在原本正常的应用里找出并修复一个故障。' },
+    config: configOf(NODES),
+    view: { name: 'apps' },
+    hide: [],
+    introductory: false,
+    files: [],
+    before: setup.map(actOf),
+    tasks: [taskOf(app, repair)],
+  };
+  drills.set(seed, drill);
+  return drill;
+}
+
+export function drillWithId(id: string | undefined): Lesson | undefined {
+  const seed = seedOf(id);
+  return seed === undefined ? undefined : drillOf(seed);
+}

@@ -1,0 +1,38 @@
+// Derives a drill's application and fault from its seed.
+import { Prng } from '../../base/prng.ts';
+import type { DrillCausesQuery } from '../../protocol/drills.ts';
+import { APPLICATIONS, type Application, deployInput, fetchCommand } from './application.ts';
+import { FAULTS, type FaultKind, type Step } from './faults.ts';
+
+export interface DrillPlan {
+  readonly kind: FaultKind;
+  readonly app: Application;
+  /** Deploys the application, plants the fault, and makes one visit, which fails. */
+  readonly setup: readonly Step[];
+  readonly repair: readonly Step[];
+}
+
+/** Adding a kind or changing their order gives existing seeds another fault. */
+export const FAULT_KINDS = Object.keys(FAULTS) as readonly FaultKind[];
+
+/** Seeds 1 to 20 plant every kind once in a shuffled order, seeds 21 to 40 in another order, and so on. */
+function kindOf(seed: number): FaultKind {
+  const random = Prng.stream(Math.floor((seed - 1) / FAULT_KINDS.length), 'drill-order');
+  const shuffled = FAULT_KINDS.map((kind) => ({ kind, rank: random.uint32() })).toSorted((a, b) => a.rank - b.rank);
+  return shuffled[(seed - 1) % shuffled.length]?.kind as FaultKind;
+}
+
+export function planDrill(seed: number): DrillPlan {
+  const isFirst = Prng.stream(seed, 'drill').below(2) === 0;
+  const pick = <T>(first: T, second: T): T => (isFirst ? first : second);
+  const [kind, app] = [kindOf(seed), pick(...APPLICATIONS)];
+  const { plant, repair } = FAULTS[kind](app, pick);
+  // The student does not see the set-up, so the page must not report a failed command.
+  const visit = `kubectl exec customer -- sh -c '${fetchCommand(app)} || true'`;
+  return { kind, app, setup: [deployInput(app), ...plant, visit], repair };
+}
+
+/** Asks the worker what the fault caused. The first input of the set-up deploys the application, and the last is the visit. */
+export function causesQuery({ app, setup }: DrillPlan): DrillCausesQuery {
+  return { type: 'drillCauses', faultInput: 1, visitInput: setup.length - 1, name: app.name };
+}

@@ -1,0 +1,57 @@
+// The file that a student hands in. docs/formats.md describes it.
+import { isObject } from '../../base/is-object.ts';
+import type { SavedSession } from '../../protocol/index.ts';
+import type { LessonProgress } from '../../state/clusters/cluster.ts';
+import { checkProgress } from '../../state/clusters/progress.ts';
+import { checkSession } from '../../state/saved-session.ts';
+
+const FORMAT = 'wheelhouse-attempt';
+const VERSION = 1;
+export const ATTEMPT_EXTENSION = '.attempt.json';
+export const ATTEMPT_MAX_MB = 8;
+export const NAME_MAX = 100;
+/** The format is the file's first field. */
+const HEAD_BYTES = 100;
+
+export interface Attempt {
+  readonly student: string;
+  readonly progress: LessonProgress;
+  readonly session: SavedSession;
+}
+
+export type FileProblem = 'notAnAttempt' | 'damaged' | 'newer' | 'tooLarge' | 'unreadable';
+
+/** Leaves out the lesson's source, because marking uses the teacher's copy. */
+export function formatAttempt({ student, progress: { id, task, records }, session }: Attempt): string {
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, student, progress: { id, task, records }, session })}\n`;
+}
+
+/** Recognises an attempt by its first bytes, because course platforms rename uploaded files. */
+export async function isAttempt(blob: Blob): Promise<boolean> {
+  const head = await blob
+    .slice(0, HEAD_BYTES)
+    .text()
+    .catch(() => '');
+  return new RegExp(String.raw`^\s*\{\s*"format"\s*:\s*"${FORMAT}"`).test(head);
+}
+
+function parseAttempt(text: string): Attempt | FileProblem {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return text.includes(FORMAT) ? 'damaged' : 'notAnAttempt';
+  }
+  if (!isObject(value) || value['format'] !== FORMAT) return 'notAnAttempt';
+  const { version, student } = value;
+  const [session, progress] = [checkSession(value['session']), checkProgress(value['progress'])];
+  if (session === 'version' || (typeof version === 'number' && version > VERSION)) return 'newer';
+  if (session === 'broken' || !progress || typeof student !== 'string') return 'damaged';
+  const name = student.slice(0, NAME_MAX).replaceAll(/\p{Cc}/gu, ' ');
+  return { student: name.trim(), progress, session };
+}
+
+export async function readAttempt(blob: Blob): Promise<Attempt | FileProblem> {
+  if (blob.size > ATTEMPT_MAX_MB * 1024 * 1024) return 'tooLarge';
+  return blob.text().then(parseAttempt, () => 'unreadable' as const);
+}

@@ -1,0 +1,78 @@
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { hostDriver } from '../../server/host-driver.ts';
+import { parseLesson } from '../format/parse.ts';
+import { solveLesson } from '../run/solve.ts';
+import { type Attempt, formatAttempt, readAttempt } from './attempt.ts';
+import { type ClosableDriver, Marker, TIME_LIMIT_S } from './marker.ts';
+
+const lesson = parseLesson(`
+id: scale
+title: Scale
+cluster: {nodes: 1, addons: []}
+setup:
+  - run: kubectl create deployment web --image=nginx:1.27
+tasks:
+  - {ask: Look back., look: past}
+  - ask: Scale up.
+    goal: {objects: {kind: deployments, name: web, where: {status.readyReplicas: 3}}}
+    solution: {run: kubectl scale deployment web --replicas=3}
+  - ask: Scale down.
+    goal: {objects: {kind: deployments, name: web, where: {status.readyReplicas: 2}}}
+    solution: {run: kubectl scale deployment web --replicas=2}
+`);
+
+const newDriver = (): ClosableDriver => ({ ...hostDriver(), close: () => undefined });
+const marker = new Marker(lesson, newDriver);
+let honest: Attempt;
+
+beforeAll(async () => {
+  const { session, progress } = await solveLesson(lesson, hostDriver());
+  honest = { student: 'Ada', session, progress };
+});
+afterEach(() => void vi.useRealTimers());
+
+const withSession = (change: Partial<Attempt['session']>): Attempt => ({ ...honest, session: { ...honest.session, ...change } });
+
+test('confirms each goal at its own moment, and counts the help', async () => {
+  const records = honest.progress.records?.map((record) => ({ ...record, hints: 1 }));
+  const read = await readAttempt(new Blob([formatAttempt({ ...honest, progress: { ...honest.progress, records } })]));
+  expect(await marker.mark(read as Attempt)).toMatchObject({ tasks: ['unmarked', 'solved', 'solved'], solved: 2, hints: 3 });
+});
+
+test('an attempt that only claims success fails', async () => {
+  const claimed = withSession({ inputs: honest.session.inputs.slice(0, 1) });
+  expect(await marker.mark(claimed)).toMatchObject({ tasks: ['unmarked', 'unconfirmed', 'unconfirmed'], solved: 0 });
+});
+
+test('refuses another lesson, cluster or set-up', async () => {
+  const { config, inputs } = honest.session;
+  expect(await marker.mark({ ...honest, progress: { ...honest.progress, id: 'scale.0000000000' } })).toBe('otherLesson');
+  expect(await marker.mark(withSession({ config: { ...config, seed: 2 } }))).toBe('otherCluster');
+  expect(await marker.mark(withSession({ config: { ...config, nodes: [] } }))).toBe('otherCluster');
+  expect(await marker.mark(withSession({ inputs: inputs.slice(1) }))).toBe('otherCluster');
+  expect(await marker.mark(withSession({ inputs: inputs.map((input) => ({ ...input, atUs: 0 })) }))).toBe('otherCluster');
+});
+
+test('an endless or failing replay costs only its own attempt', async () => {
+  expect(await marker.mark(withSession({ nowUs: 1e18 }))).toBe('tooLong');
+  vi.useFakeTimers();
+  const close = vi.fn<() => void>();
+  const drivers: ClosableDriver[] = [
+    { ...newDriver(), open: () => new Promise(() => undefined), close },
+    { ...newDriver(), open: () => Promise.reject(new Error('the worker ended')), close },
+  ];
+  const unlucky = new Marker(lesson, () => drivers.shift() ?? newDriver());
+  const endless = unlucky.mark(honest);
+  await vi.advanceTimersByTimeAsync(TIME_LIMIT_S * 1000);
+  expect(await endless).toBe('tooLong');
+  expect(await unlucky.mark(honest)).toBe('notReplayed');
+  expect(close).toHaveBeenCalledTimes(2);
+  expect(await unlucky.mark(honest)).toMatchObject({ solved: 2 });
+});
+
+test('says why a file cannot be read', async () => {
+  const text = formatAttempt(honest);
+  const files = ['My essay', 'null', text.slice(0, 200), text.replace('"version":1', '"version":2'), text + ' '.repeat(9_000_000)];
+  const results = await Promise.all(files.map((each) => readAttempt(new Blob([each]))));
+  expect(results).toEqual(['notAnAttempt', 'notAnAttempt', 'damaged', 'newer', 'tooLarge']);
+});

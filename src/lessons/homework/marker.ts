@@ -1,0 +1,117 @@
+// Marks attempts against the teacher's copy of a lesson, on a simulator of its own.
+import { isObject } from '../../base/is-object.ts';
+import type { SavedSession } from '../../protocol/index.ts';
+import type { Lesson } from '../lesson.ts';
+import type { ClusterDriver } from '../run/driver.ts';
+import { markSession } from '../run/mark.ts';
+import { setUp } from '../run/solve.ts';
+import type { Attempt, FileProblem } from './attempt.ts';
+
+/** No replay that ends within the time limit gets this far, so such a file is refused at once. */
+const POSITION_MAX = 20_000_000;
+const CLOCK_MAX_US = 7 * 24 * 3_600_000_000;
+export const TIME_LIMIT_S = 60;
+
+export type MarkProblem = FileProblem | 'otherLesson' | 'otherCluster' | 'tooLong' | 'notReplayed' | 'stopped';
+
+/** `unconfirmed`: the attempt says that it was solved, and the replay does not agree. `unmarked`: it leaves no trace in a session. */
+export type TaskMark = 'solved' | 'unsolved' | 'unconfirmed' | 'unmarked';
+
+export interface Marks {
+  readonly tasks: readonly TaskMark[];
+  readonly solved: number;
+  /** A replay cannot confirm these three, so they are as the student's page recorded them. */
+  readonly hints: number;
+  readonly solutionsShown: number;
+  readonly wrongChoices: number;
+}
+
+export type ClosableDriver = ClusterDriver & { close(): void };
+
+export const markableTasks = ({ tasks }: Lesson): number => tasks.filter(({ kind }) => kind !== 'look').length;
+
+function isEqual(a: unknown, b: unknown): boolean {
+  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((each, index) => isEqual(each, b[index]));
+  if (!isObject(a) || !isObject(b)) return a === b;
+  return Object.keys({ ...a, ...b }).every((key) => isEqual(a[key], b[key]));
+}
+
+function isEndless({ inputs, position, nowUs, savedAt }: SavedSession): boolean {
+  const moments = [...inputs, { position, atUs: nowUs }, ...(savedAt ? [savedAt] : [])];
+  return moments.some((moment) => moment.position > POSITION_MAX || moment.atUs > CLOCK_MAX_US);
+}
+
+/** Set-up steps that come early would find the cluster in another state, and might fail. */
+function followsSetUp({ inputs }: SavedSession, reference: SavedSession): boolean {
+  return reference.inputs.every(({ atUs }, index) => (inputs[index]?.atUs ?? -1) >= atUs);
+}
+
+function marksOf({ tasks }: Lesson, { progress }: Attempt, solved: readonly boolean[]): Marks {
+  const records = progress.records?.slice(0, tasks.length) ?? [];
+  const marks = tasks.map(({ kind }, index): TaskMark => {
+    if (kind === 'look') return 'unmarked';
+    if (solved[index]) return 'solved';
+    return index < progress.task || records[index]?.solvedAt ? 'unconfirmed' : 'unsolved';
+  });
+  const wrong = tasks.flatMap((task, index) =>
+    task.kind === 'question' ? (records[index]?.choices ?? []).filter((choice) => !task.options[choice]?.right) : [],
+  );
+  return {
+    tasks: marks,
+    solved: marks.filter((mark) => mark === 'solved').length,
+    hints: records.reduce((sum, { hints = 0 }) => sum + Math.round(hints), 0),
+    solutionsShown: records.filter(({ solutionShown }) => solutionShown).length,
+    wrongChoices: wrong.length,
+  };
+}
+
+/** Marks one attempt at a time. A simulator that fails or takes too long is replaced, so the next attempt is not affected. */
+export class Marker {
+  private driver: ClosableDriver | undefined;
+  /** The session at the end of the lesson's set-up. */
+  private reference: SavedSession | undefined;
+  private readonly lesson: Lesson;
+  private readonly createDriver: () => ClosableDriver;
+
+  constructor(lesson: Lesson, createDriver: () => ClosableDriver) {
+    this.lesson = lesson;
+    this.createDriver = createDriver;
+  }
+
+  async mark(attempt: Attempt): Promise<Marks | MarkProblem> {
+    if (attempt.progress.id !== this.lesson.id) return 'otherLesson';
+    if (!isEqual(attempt.session.config, this.lesson.config)) return 'otherCluster';
+    if (isEndless(attempt.session)) return 'tooLong';
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const timeout = new Promise<'tooLong'>((resolve) => {
+      timer = setTimeout(() => resolve('tooLong'), TIME_LIMIT_S * 1000);
+    });
+    const result = await Promise.race([this.replay(attempt).catch(() => 'notReplayed' as const), timeout]);
+    clearTimeout(timer);
+    if (result === 'tooLong' || result === 'notReplayed') this.close();
+    return result;
+  }
+
+  close(): void {
+    this.driver?.close();
+    this.driver = undefined;
+  }
+
+  private async replay(attempt: Attempt): Promise<Marks | 'otherCluster'> {
+    const { lesson } = this;
+    const driver = (this.driver ??= this.createDriver());
+    if (!this.reference) await setUp(lesson, driver);
+    const reference = this.reference ?? (await driver.save());
+    this.reference = reference;
+    if (!followsSetUp(attempt.session, reference)) return 'otherCluster';
+    // Before the set-up has taken effect, a goal such as "every pod is ready" may hold without any work.
+    const { position, nowUs } = reference;
+    const endsEarly = Math.max(attempt.session.nowUs, attempt.session.inputs.at(-1)?.atUs ?? 0) < nowUs;
+    const session = endsEarly ? { ...attempt.session, position, nowUs } : attempt.session;
+    const records = attempt.progress.records?.map(({ solvedAt, ...record }) =>
+      solvedAt && solvedAt.atUs >= nowUs && solvedAt.position >= position ? { ...record, solvedAt } : record,
+    );
+    const { matchesLesson, solved } = await markSession(lesson, session, { ...attempt.progress, records }, driver);
+    return matchesLesson ? marksOf(lesson, attempt, solved) : 'otherCluster';
+  }
+}

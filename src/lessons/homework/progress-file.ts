@@ -1,0 +1,49 @@
+// A learner's progress as a file: the finished lessons and drills, and the clusters of those under way. See docs/formats.md.
+import { isObject } from '../../base/is-object.ts';
+import type { SavedSession } from '../../protocol/index.ts';
+import type { LessonProgress } from '../../state/clusters/cluster.ts';
+import { checkProgress } from '../../state/clusters/progress.ts';
+import { checkSession } from '../../state/saved-session.ts';
+
+const FORMAT = 'wheelhouse-progress';
+const VERSION = 1;
+const FINISHED_MAX = 10_000;
+const STARTED_MAX = 500;
+
+export interface StartedLesson {
+  readonly progress: LessonProgress;
+  readonly session: SavedSession;
+}
+
+export interface CourseProgress {
+  readonly finished: readonly string[];
+  readonly started: readonly StartedLesson[];
+}
+
+export function formatProgress({ finished, started }: CourseProgress): string {
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, finished, started })}\n`;
+}
+
+const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w.-]{1,100}$/.test(value);
+
+export function parseProgress(text: string): CourseProgress | 'notProgress' | 'damaged' | 'newer' {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return text.includes(FORMAT) ? 'damaged' : 'notProgress';
+  }
+  if (!isObject(value) || value['format'] !== FORMAT) return 'notProgress';
+  const { version, finished, started: listed } = value;
+  if (typeof version === 'number' && version > VERSION) return 'newer';
+  if (!Array.isArray(finished) || finished.length > FINISHED_MAX || !finished.every(isId)) return 'damaged';
+  if (!Array.isArray(listed) || listed.length > STARTED_MAX || !listed.every(isObject)) return 'damaged';
+  const started: StartedLesson[] = [];
+  for (const entry of listed) {
+    const [session, progress] = [checkSession(entry['session']), checkProgress(entry['progress'])];
+    if (session === 'version') return 'newer';
+    if (session === 'broken' || !progress) return 'damaged';
+    started.push({ progress, session });
+  }
+  return { finished, started };
+}

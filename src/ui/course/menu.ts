@@ -1,0 +1,10 @@
+// Which tab of the Lessons menu is open. The page's frame loads this file at once.
+import { create } from 'zustand';
+
+export const MENU_TABS = ['course', 'drills', 'homework', 'glossary'] as const;
+export type MenuTab = (typeof MENU_TABS)[number];
+
+export const useLessonMenu = create<{ readonly tab: MenuTab | undefined }>()(() => ({ tab: undefined }));
+
+export const openLessonMenu = (tab: MenuTab = 'course'): void => useLessonMenu.setState({ tab });
+export const closeLessonMenu = (): void => useLessonMenu.setState({ tab: undefined });

@@ -1,0 +1,17 @@
+import '../course/texts.ts';
+import { useTranslation } from 'react-i18next';
+import { isEmbedded } from '../../state/embed.ts';
+import { openLessonMenu } from '../course/menu.ts';
+import { Button } from '../shared/Button.tsx';
+import styles from './Homework.module.css';
+
+/** Leads from a lesson to the download of the attempt. An embed has no Lessons menu. */
+export function HandInButton(): React.JSX.Element | null {
+  const { t } = useTranslation('homework');
+  if (isEmbedded) return null;
+  return (
+    <Button small icon="download" className={styles['handIn']} data-testid="lesson-hand-in" onClick={() => openLessonMenu('homework')}>
+      {t('handIn')}
+    </Button>
+  );
+}
