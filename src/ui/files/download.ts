@@ -11,7 +11,7 @@ import { type ExportedCluster, SESSION_FILE_EXTENSION, formatSessionFile } from 
 /** Long enough for the browser to have started the download. */
 const REVOKE_MS = 60_000;
 
-function save(name: string, contents: BlobPart): void {
+export function save(name: string, contents: BlobPart): void {
   const link = document.createElement('a');
   // With a text type, some browsers append `.txt`.
   link.href = URL.createObjectURL(new Blob([contents], { type: 'application/octet-stream' }));

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EmbedSection } from '../export/EmbedSection.tsx';
+import { ExportSection } from '../export/ExportSection.tsx';
 import { download } from '../files/actions.ts';
 import { Button } from '../shared/Button.tsx';
 import { CopyButton } from '../shared/CopyButton.tsx';
@@ -75,6 +76,7 @@ export function ShareDialog({ port, onClose }: { readonly port: FramePort; reado
         </Button>
       </div>
       {link && 'address' in link && <EmbedSection link={link.address} />}
+      <ExportSection />
     </Dialog>
   );
 }

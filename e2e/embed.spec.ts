@@ -1,0 +1,114 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Browser, Page } from '@playwright/test';
+import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
+import { test } from './journey.ts';
+import { expect, expectAccessible } from './support.ts';
+import { applyAndRun, openWorld } from './world.ts';
+
+async function downloaded(page: Page, testId: string): Promise<Buffer> {
+  const [download] = await Promise.all([page.waitForEvent('download', { timeout: 180_000 }), page.getByTestId(testId).click()]);
+  return readFileSync(await download.path());
+}
+
+/** Returns the size of a picture and its number of colours. Runs in the page. */
+async function describePicture(base64: string): Promise<{ readonly width: number; readonly colours: number }> {
+  const bitmap = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (each) => each.charCodeAt(0))]));
+  const context = new OffscreenCanvas(bitmap.width, bitmap.height).getContext('2d');
+  context?.drawImage(bitmap, 0, 0);
+  // The upper half, which has no caption.
+  const pixels = context?.getImageData(0, 0, bitmap.width, Math.floor(bitmap.height / 2)).data.buffer;
+  return { width: bitmap.width, colours: new Set(new Uint32Array(pixels ?? new ArrayBuffer(0))).size };
+}
+
+/** Opens a course page with this HTML, on another origin and in a new profile. */
+async function visitCourse(
+  browser: Browser,
+  html: string,
+  work: (page: Page, requests: readonly string[]) => Promise<void>,
+): Promise<void> {
+  const server = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(`<!doctype html>${html}`));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  try {
+    const page = await context.newPage();
+    const requests: string[] = [];
+    page.on('request', (request) => requests.push(request.url()));
+    const errors: Error[] = [];
+    page.on('pageerror', (error) => errors.push(error));
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    await work(page, requests);
+    expect(errors).toEqual([]);
+  } finally {
+    await context.close();
+    server.close();
+  }
+}
+
+/** Lists everything that the origin has in the browser's storage. Runs in the frame. */
+async function listStorage(): Promise<readonly unknown[]> {
+  const others = await Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()]);
+  return [...Object.keys(localStorage), ...Object.keys(sessionStorage), ...others.flat()];
+}
+
+test('Share offers an embed for another site, a picture and a video', async ({ page, browser, baseURL }) => {
+  await openWorld(page);
+  await applyAndRun(page, 3);
+  await expect(page.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
+  await page.getByTestId('view-tab-apps').click();
+  await page.getByTestId('share').click();
+  const snippet = await page.getByTestId('embed-snippet').inputValue();
+  await page.getByTestId('embed-terminal').check();
+  await expect(page.getByTestId('embed-snippet')).toHaveValue(/embed=1&amp;panels=terminal#s=/);
+  await expectAccessible(page, '[data-testid=share-dialog]');
+
+  await test.step('the view is saved as a PNG', async () => {
+    const { width, colours } = await page.evaluate(describePicture, (await downloaded(page, 'save-png')).toString('base64'));
+    expect(width).toBe(2 * (await page.locator('#view-panel').evaluate((view) => view.clientWidth)));
+    expect(colours).toBeGreaterThan(100);
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a chapter is saved as a video, and the playhead returns', async () => {
+    await page.getByTestId('view-tab-flow').click();
+    await page.getByTestId('cordon-node-1').click();
+    await expect(page.getByTestId('node-node-1')).toHaveAttribute('data-state', 'cordoned');
+    await expect(page.getByTestId('play')).toContainText('Play');
+    const clock = await page.getByTestId('clock').innerText();
+    await page.getByTestId('share').click();
+    const video = new Input({ source: new BufferSource(await downloaded(page, 'save-video')), formats: ALL_FORMATS });
+    expect((await video.getPrimaryVideoTrack())?.codedWidth).toBe(1280);
+    expect(await video.computeDuration()).toBeGreaterThan(2.9);
+    await expect(page.getByTestId('clock')).toHaveText(clock);
+    await expect(page.getByTestId('node-node-1')).toHaveAttribute('data-state', 'cordoned');
+  });
+
+  await visitCourse(browser, `${snippet}<iframe id="full" src="${baseURL}"></iframe>`, async (course, requests) => {
+    const embed = course.locator('iframe').first().contentFrame();
+    await test.step('the embed shows the view, its caption and the transport, and plays', async () => {
+      await expect(embed.locator('[data-testid^=object-Pod-]')).toHaveCount(3);
+      await expect(embed.getByTestId('narrator')).toHaveAttribute('data-result', 'done');
+      for (const absent of ['panel-editor', 'panel-terminal', 'view-tab-flow', 'lessons'])
+        await expect(embed.getByTestId(absent)).toHaveCount(0);
+      await embed.getByTestId('speed').selectOption('beats 256');
+      await embed.getByTestId('scale-up').click();
+      await expect(embed.locator('[data-testid^=object-Pod-][data-phase=Running]')).toHaveCount(4);
+      await expect(embed.getByTestId('play')).toContainText('Play');
+    });
+    await test.step('it saves nothing and loads no editor, and the full page refuses to be framed', async () => {
+      expect(await embed.locator('body').evaluate(listStorage)).toEqual([]);
+      expect(requests.filter((url) => /Monaco|(editor|yaml)\.worker/i.test(url))).toEqual([]);
+      expect(course.frames().filter((frame) => frame.url().startsWith(baseURL ?? ''))).toHaveLength(1);
+    });
+    await test.step('"Open in Wheelhouse" continues in the full page', async () => {
+      const [full] = await Promise.all([
+        course.context().waitForEvent('page'),
+        embed.getByRole('link', { name: 'Open in Wheelhouse' }).click(),
+      ]);
+      await expect(full.locator('[data-testid^=object-Pod-]')).toHaveCount(4);
+      await expect(full.getByTestId('apply')).toBeVisible();
+    });
+  });
+});
