@@ -64,7 +64,10 @@ test('the first lesson is finished on a phone by touch', async ({ page }) => {
     await tap('lesson-next');
   });
 
-  await test.step('the pod is seen in the Apps view and the inspector', async () => {
+  await test.step('the pod is seen in the other views and the inspector', async () => {
+    await tap('view-tab-scheduling');
+    await expect(page.getByTestId('decision-pod')).toBeVisible();
+    await expectFitsFingers(page);
     await tap('view-tab-apps');
     await expect(page.getByTestId('object-Pod-hello')).toBeVisible();
     await expectFitsFingers(page);

@@ -145,7 +145,14 @@ function PaneButtons(): React.JSX.Element {
       >
         {t('picture.details')}
       </Button>
-      <IconButton icon="fit" label={t(roomy ? 'lessRoom' : 'room')} aria-pressed={roomy} data-testid="scheduling-room" onClick={room} />
+      <IconButton
+        icon="fit"
+        label={t(roomy ? 'lessRoom' : 'room')}
+        aria-pressed={roomy}
+        data-testid="scheduling-room"
+        data-panel-control
+        onClick={room}
+      />
       <IconButton
         icon={beside ? 'unfoldLeft' : 'foldLeft'}
         label={t(beside ? 'inPlace' : 'beside')}
@@ -153,6 +160,7 @@ function PaneButtons(): React.JSX.Element {
         unavailable={!possible}
         aria-pressed={beside && possible}
         data-testid="scheduling-beside"
+        data-panel-control
         onClick={toggle}
       />
       <IconButton icon="close" label={t('close')} data-testid="scheduling-close" onClick={close} />

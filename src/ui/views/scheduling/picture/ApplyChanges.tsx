@@ -7,7 +7,7 @@ import { manifestWithRequests, requestCommand, withWeights } from '../../../../v
 import { runningConfiguration } from '../../../../view/scheduling/configuration.ts';
 import { changesOf, commandOf } from '../../../../view/scheduling/scene-edits.ts';
 import { activeFile, flushEdits, showFile, useFiles } from '../../../editor/files.ts';
-import { showTerminal } from '../../../frame/layout.ts';
+import { showTerminalBeside } from '../../../frame/layout.ts';
 import { takeFailure } from '../../../session/failures.ts';
 import { Button } from '../../../shared/Button.tsx';
 import { notify, reasonOf } from '../../../shared/notices.ts';
@@ -51,7 +51,7 @@ async function apply(found: FoundAttempt, values: Values): Promise<void> {
     if (!(await world.input({ type: 'schedulerConfigure', yaml }))) throw new Error(takeFailure());
   }
   if (commands.length === 0) return;
-  showTerminal(true);
+  showTerminalBeside();
   (await import('../../../terminal/session.ts')).start(commands.join('; '));
 }
 
