@@ -93,8 +93,10 @@ export async function openCamera(scale: number): Promise<Camera> {
     async take(caption) {
       const picture = await domToCanvas(copier);
       const context = createCanvas(even(width), even(height + (caption === undefined ? 0 : captionHeight(width))));
-      context.drawImage(picture, 0, 0);
       context.scale(scale, scale);
+      context.fillStyle = token('--ground');
+      context.fillRect(0, 0, width + 1, height + 1);
+      context.drawImage(picture, 0, 0, picture.width / scale, picture.height / scale);
       if (caption !== undefined) drawCaption(context, caption, height, width);
       return context.canvas;
     },

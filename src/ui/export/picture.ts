@@ -1,14 +1,26 @@
+import i18next from 'i18next';
+import { useWorld } from '../../state/store.ts';
+import { captionParts } from '../../view/story/caption.ts';
 import { PANEL_IDS } from '../frame/layout.ts';
 import { openCamera } from './capture.ts';
 
 /** Sharp on a projector and in print. */
 const SCALE = 2;
 
+/** A story step's caption comes without the page's hint on what to click next. */
+function captionOnScreen(): string | undefined {
+  const sentence = document.getElementById(PANEL_IDS.narrator)?.querySelector('p');
+  const { frame } = useWorld.getState();
+  if (!frame || sentence?.dataset['step'] === undefined) return sentence?.textContent;
+  return captionParts(frame.caption, i18next)
+    .map(({ text }) => text)
+    .join('');
+}
+
 /** Returns the open view and its caption as a PNG. */
 export async function viewAsPng(): Promise<Blob> {
-  const caption = document.getElementById(PANEL_IDS.narrator)?.querySelector('p')?.textContent;
   const camera = await openCamera(SCALE);
-  const canvas = await camera.take(caption).finally(() => camera.close());
+  const canvas = await camera.take(captionOnScreen()).finally(() => camera.close());
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('the browser could not encode the picture'))), 'image/png');
   });

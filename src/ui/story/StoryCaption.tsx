@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useLesson } from '../../lessons/state.ts';
 import type { StoryFrame } from '../../protocol/index.ts';
+import { isEmbedded } from '../../state/embed.ts';
 import { identityOf } from '../../state/identity.ts';
 import { select } from '../../state/selection.ts';
 import { useWorld, world } from '../../state/store.ts';
@@ -28,7 +29,7 @@ export function CaptionText({ frame }: { readonly frame: StoryFrame }): React.JS
           </b>
         ),
       )}
-      {isFirst && !inLesson && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
+      {isFirst && !inLesson && !isEmbedded && frame.caption.code === 'doneRunning' && ` ${t('firstHint')}`}
     </>
   );
 }
