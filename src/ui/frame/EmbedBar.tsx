@@ -9,7 +9,7 @@ import { Notices } from '../shared/Notices.tsx';
 import styles from './EmbedBar.module.css';
 import { Wordmark } from './Wordmark.tsx';
 
-/** A link to the full page with the embed's session. It is made in advance, because browsers block a window that opens late. */
+/** A link to the full page with the embed's session. It is renewed whenever playback rests. */
 function useFullPageLink(): string {
   const [link, setLink] = useState(globalThis.location.href);
   const port = usePorts((ports) => ports.shell);
@@ -29,6 +29,20 @@ function useFullPageLink(): string {
   return withoutEmbed(new URL(link)).href;
 }
 
+/** Opens the session as it is at the click, which the link may lag behind. The tab opens first, because browsers block a late one. */
+function openFullPage(event: React.MouseEvent<HTMLAnchorElement>): void {
+  const port = usePorts.getState().shell;
+  const tab = port && globalThis.open('', '_blank');
+  if (!port || !tab) return;
+  event.preventDefault();
+  tab.opener = null;
+  const { href } = event.currentTarget;
+  void port
+    .share()
+    .catch(() => href)
+    .then((address) => tab.location.replace(withoutEmbed(new URL(address))));
+}
+
 /** Takes the place of the top bar in an embed. */
 export function EmbedBar(): React.JSX.Element {
   const { t } = useTranslation(['frame', 'shell']);
@@ -36,7 +50,14 @@ export function EmbedBar(): React.JSX.Element {
     <header className={styles['bar']}>
       <Wordmark name={t('shell:product')} />
       <Notices />
-      <a className={styles['open']} href={useFullPageLink()} target="_blank" rel="noopener noreferrer" data-testid="open-full-page">
+      <a
+        className={styles['open']}
+        href={useFullPageLink()}
+        target="_blank"
+        rel="noopener noreferrer"
+        data-testid="open-full-page"
+        onClick={openFullPage}
+      >
         <Icon name="share" />
         {t('frame:open')}
       </a>
