@@ -6,6 +6,7 @@ import { useLive } from '../shared/live.ts';
 import { Menu, MenuHeading, MenuItem, MenuLine, SubMenu } from '../shared/Menu.tsx';
 import type { Fault, FaultTargets, FramePort } from './contract.ts';
 import { useInject } from './useInject.ts';
+import { anotherNode, etcdDelay, linkFault } from './faults.ts';
 
 /** Longer lists are easier to browse on the stage. */
 const MAX_TARGETS = 12;
@@ -73,7 +74,7 @@ function PodContainers({
       {containers.map((container) => (
         <MenuItem
           key={container}
-          onSelect={() => onPick({ kind: 'killContainer', namespace, pod: name, container })}
+          onSelect={() => onPick({ type: 'containerKill', namespace, pod: name, container })}
         >{`${name} · ${container}`}</MenuItem>
       ))}
     </>
@@ -90,36 +91,36 @@ function NodeItems({
 }): React.JSX.Element {
   const { t } = useTranslation('faults');
   const node =
-    (kind: 'stopNode' | 'startNode' | 'stopKubelet' | 'startKubelet') =>
-    ({ name }: { name: string }): TargetItem => ({ key: name, words: name, fault: { kind, name } });
+    (type: 'nodeStop' | 'nodeStart' | 'kubeletStop' | 'kubeletStart') =>
+    ({ name }: { name: string }): TargetItem => ({ key: name, words: name, fault: { type, node: name } });
   return (
     <>
       <Targets
         label={t('stopNode')}
         empty={t('noNodes')}
         testId="fault-stop-node"
-        items={nodes.filter((n) => !n.stopped).map(node('stopNode'))}
+        items={nodes.filter((n) => !n.stopped).map(node('nodeStop'))}
         onPick={onPick}
       />
       <Targets
         label={t('startNode')}
         empty={t('noStopped')}
         testId="fault-start-node"
-        items={nodes.filter((n) => n.stopped).map(node('startNode'))}
+        items={nodes.filter((n) => n.stopped).map(node('nodeStart'))}
         onPick={onPick}
       />
       <Targets
         label={t('stopKubelet')}
         empty={t('noKubelets')}
         testId="fault-stop-kubelet"
-        items={nodes.filter((n) => !n.stopped && n.hasKubelet).map(node('stopKubelet'))}
+        items={nodes.filter((n) => !n.stopped && n.hasKubelet).map(node('kubeletStop'))}
         onPick={onPick}
       />
       <Targets
         label={t('startKubelet')}
         empty={t('noStoppedKubelet')}
         testId="fault-start-kubelet"
-        items={nodes.filter((n) => !n.stopped && !n.hasKubelet).map(node('startKubelet'))}
+        items={nodes.filter((n) => !n.stopped && !n.hasKubelet).map(node('kubeletStart'))}
         onPick={onPick}
       />
     </>
@@ -135,24 +136,24 @@ function ComponentItems({
   readonly onPick: (fault: Fault) => void;
 }): React.JSX.Element {
   const { t } = useTranslation('faults');
-  const itemsFor = (kind: 'stopComponent' | 'startComponent'): readonly TargetItem[] =>
+  const itemsFor = (type: 'componentStop' | 'componentStart'): readonly TargetItem[] =>
     parts
-      .filter(({ stopped }) => stopped === (kind === 'startComponent'))
-      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? instanceOf(id) || id : id, fault: { kind, name: id } }));
+      .filter(({ stopped }) => stopped === (type === 'componentStart'))
+      .map(({ id }) => ({ key: id, words: kindOf(id) === 'etcd' ? instanceOf(id) || id : id, fault: { type, component: id } }));
   return (
     <>
       <Targets
         label={t('stopComponent')}
         empty={t('noComponents')}
         testId="fault-stop-component"
-        items={itemsFor('stopComponent')}
+        items={itemsFor('componentStop')}
         onPick={onPick}
       />
       <Targets
         label={t('startComponent')}
         empty={t('noStoppedComponent')}
         testId="fault-start-component"
-        items={itemsFor('startComponent')}
+        items={itemsFor('componentStart')}
         onPick={onPick}
       />
     </>
@@ -165,11 +166,11 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
   const inject = useInject();
   const pick = (fault: Fault): void => inject?.(fault);
   const link =
-    (kind: 'cutLink' | 'mendLink') =>
+    (cut: boolean) =>
     ({ from, to }: { from: string; to: string }): TargetItem => ({
       key: `${from} ${to}`,
       words: t('link', { from, to }),
-      fault: { kind, from, to },
+      fault: linkFault(from, to, cut),
     });
   return (
     <>
@@ -186,28 +187,28 @@ function FaultItems({ port }: { readonly port: FramePort }): React.JSX.Element {
         label={t('cutLink')}
         empty={t('noLinks')}
         testId="fault-cut-link"
-        items={links.filter((l) => !l.cut).map(link('cutLink'))}
+        items={links.filter((l) => !l.cut).map(link(true))}
         onPick={pick}
       />
       <Targets
         label={t('mendLink')}
         empty={t('allLinksWhole')}
         testId="fault-mend-link"
-        items={links.filter((l) => l.cut).map(link('mendLink'))}
+        items={links.filter((l) => l.cut).map(link(false))}
         onPick={pick}
       />
       <SubMenu label={t('slowEtcd')} testId="fault-slow-etcd">
-        <MenuItem icon={etcdDelayMs === 0 ? 'check' : undefined} onSelect={() => pick({ kind: 'slowEtcd', delayMs: 0 })}>
+        <MenuItem icon={etcdDelayMs === 0 ? 'check' : undefined} onSelect={() => pick(etcdDelay(0))}>
           {t('etcdNormal')}
         </MenuItem>
         {ETCD_DELAYS_MS.map((delayMs) => (
-          <MenuItem key={delayMs} icon={etcdDelayMs === delayMs ? 'check' : undefined} onSelect={() => pick({ kind: 'slowEtcd', delayMs })}>
+          <MenuItem key={delayMs} icon={etcdDelayMs === delayMs ? 'check' : undefined} onSelect={() => pick(etcdDelay(delayMs))}>
             {t('slowEtcdBy', { ms: delayMs })}
           </MenuItem>
         ))}
       </SubMenu>
       <MenuLine />
-      <MenuItem icon="add" testId="fault-add-node" onSelect={() => pick({ kind: 'addNode' })}>
+      <MenuItem icon="add" testId="fault-add-node" onSelect={() => pick(anotherNode())}>
         {t('addNode')}
       </MenuItem>
     </>

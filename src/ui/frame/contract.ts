@@ -1,6 +1,7 @@
 // The interface between the page's frame and a session. The worker client implements it, so the frame does not depend on the worker.
 import type { EtcdMembers } from '../../state/config.ts';
 import type { Live } from '../shared/live.ts';
+import type { UserInput } from '../../protocol/index.ts';
 
 export type SessionStatus =
   | { readonly kind: 'starting' }
@@ -34,15 +35,8 @@ export interface FaultTargets {
   readonly etcdDelayMs: number;
 }
 
-export type Fault =
-  | { readonly kind: 'stopNode' | 'startNode' | 'stopKubelet' | 'startKubelet'; readonly name: string }
-  | { readonly kind: 'stopComponent' | 'startComponent'; readonly name: string }
-  | { readonly kind: 'removeImage' | 'restoreImage'; readonly name: string }
-  | { readonly kind: 'killContainer'; readonly namespace: string; readonly pod: string; readonly container: string }
-  | { readonly kind: 'cutLink' | 'mendLink'; readonly from: string; readonly to: string }
-  | { readonly kind: 'slowEtcd'; readonly delayMs: number }
-  /** Not a fault: adds a node like the existing ones. */
-  | { readonly kind: 'addNode' };
+/** The inputs that break, repair or extend the cluster's machines, components, links and images. */
+export type Fault = Exclude<UserInput, { readonly type: `kubectl${string}` | `request${string}` | 'schedulerConfigure' }>;
 
 export interface FramePort {
   readonly status: Live<SessionStatus>;

@@ -3,31 +3,18 @@ import { instanceOf } from '../../base/actor-id.ts';
 import { usePorts } from '../ports.ts';
 import { notify, reasonOf } from '../shared/notices.ts';
 import type { Fault } from './contract.ts';
+import { US_PER_MS } from './faults.ts';
 
-function useDoneText(): (fault: Fault) => string {
+function useDoneText(): (fault: Fault, restoresSpeed: boolean) => string {
   const { t } = useTranslation('faults');
-  return (fault) => {
-    switch (fault.kind) {
-      case 'addNode':
-        return t('done.addNode');
-      case 'stopNode':
-      case 'startNode':
-      case 'stopKubelet':
-      case 'startKubelet':
-      case 'removeImage':
-      case 'restoreImage':
-        return t(`done.${fault.kind}`, { name: fault.name });
-      case 'stopComponent':
-      case 'startComponent':
-        return t(`done.${fault.kind}`, { name: instanceOf(fault.name) || fault.name });
-      case 'killContainer':
-        return t('done.killContainer', { pod: fault.pod, container: fault.container });
-      case 'cutLink':
-      case 'mendLink':
-        return t(`done.${fault.kind}`, { from: fault.from, to: fault.to });
-      case 'slowEtcd':
-        return fault.delayMs === 0 ? t('done.normalEtcd') : t('done.slowEtcd', { ms: fault.delayMs });
-    }
+  return (fault, restoresSpeed) => {
+    if (fault.type === 'nodeAdd') return t('done.nodeAdd');
+    if (fault.type === 'containerKill') return t('done.containerKill', { pod: fault.pod, container: fault.container });
+    if (fault.type === 'link')
+      return fault.cut ? t('done.link', { from: fault.a, to: fault.b }) : t('done.slowEtcd', { ms: fault.extraUs / US_PER_MS });
+    if (fault.type === 'linkRestore') return restoresSpeed ? t('done.normalEtcd') : t('done.linkRestore', { from: fault.a, to: fault.b });
+    const name = 'node' in fault ? fault.node : 'image' in fault ? fault.image : instanceOf(fault.component) || fault.component;
+    return t(`done.${fault.type}`, { name });
   };
 }
 
@@ -37,8 +24,10 @@ export function useInject(): ((fault: Fault) => void) | undefined {
   const doneText = useDoneText();
   if (port === undefined) return undefined;
   return (fault) => {
+    const restoresSpeed =
+      fault.type === 'linkRestore' && fault.b === 'etcd' && !port.faults.get().links.some(({ to, cut }) => to === 'etcd' && cut);
     port.inject(fault).then(
-      () => notify(doneText(fault)),
+      () => notify(doneText(fault, restoresSpeed)),
       (error: unknown) => notify(reasonOf(error), { kind: 'problem' }),
     );
   };

@@ -4,6 +4,7 @@ import { useWorld } from '../../state/store.ts';
 import { Button } from '../shared/Button.tsx';
 import { useInject } from '../frame/useInject.ts';
 import styles from './Inspector.module.css';
+import { linkFault } from '../frame/faults.ts';
 
 const SERVER = 'kube-apiserver';
 /** The components whose link to the API server is instructive to cut. The others reach it through these. */
@@ -23,7 +24,7 @@ export function NodeFaults({ node }: { readonly node: string }): React.JSX.Eleme
         look="outlined"
         icon="fault"
         data-testid="node-power"
-        onClick={() => inject({ kind: up ? 'stopNode' : 'startNode', name: node })}
+        onClick={() => inject({ type: up ? 'nodeStop' : 'nodeStart', node })}
       >
         {up ? t('stopThis') : t('startThis')}
       </Button>
@@ -34,7 +35,7 @@ export function NodeFaults({ node }: { readonly node: string }): React.JSX.Eleme
           icon="fault"
           data-testid="kubelet-power"
           {...(hasKubelet && { hint: t('stopKubeletHint') })}
-          onClick={() => inject({ kind: hasKubelet ? 'stopKubelet' : 'startKubelet', name: node })}
+          onClick={() => inject({ type: hasKubelet ? 'kubeletStop' : 'kubeletStart', node })}
         >
           {hasKubelet ? t('stopThisKubelet') : t('startThisKubelet')}
         </Button>
@@ -69,7 +70,7 @@ function ComponentPower({ actor }: { readonly actor: string }): React.JSX.Elemen
       look="outlined"
       icon="fault"
       data-testid="component-power"
-      onClick={() => inject({ kind: stopped ? 'startComponent' : 'stopComponent', name: actor })}
+      onClick={() => inject({ type: stopped ? 'componentStart' : 'componentStop', component: actor })}
     >
       {stopped ? t('startThisComponent') : t('stopThisComponent')}
     </Button>
@@ -84,13 +85,7 @@ function LinkFault({ actor }: { readonly actor: string }): React.JSX.Element | n
   );
   if (!inject) return null;
   return (
-    <Button
-      small
-      look="outlined"
-      icon="fault"
-      data-testid="link-fault"
-      onClick={() => inject({ kind: cut ? 'mendLink' : 'cutLink', from: SERVER, to: actor })}
-    >
+    <Button small look="outlined" icon="fault" data-testid="link-fault" onClick={() => inject(linkFault(SERVER, actor, !cut))}>
       {cut ? t('mendThis') : t('cutThis')}
     </Button>
   );
@@ -115,7 +110,7 @@ export function KillContainer({
       icon="fault"
       data-testid={`kill-${container}`}
       hint={t('killThisHint')}
-      onClick={() => inject({ kind: 'killContainer', namespace, pod, container })}
+      onClick={() => inject({ type: 'containerKill', namespace, pod, container })}
     >
       {t('killThis')}
     </Button>

@@ -38,7 +38,7 @@ export function Images({ images }: { readonly images: readonly ImageUse[] }): Re
               checked={missing}
               aria-checked={missing}
               disabled={!inject}
-              onChange={() => inject?.({ kind: missing ? 'restoreImage' : 'removeImage', name: image })}
+              onChange={() => inject?.({ type: missing ? 'imageRestore' : 'imageRemove', image })}
             />
             {t('treatAsMissing')}
           </label>

@@ -8,13 +8,12 @@ import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { lessonInAddress, useLesson } from '../../lessons/state.ts';
-import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
-import type { SavedSession, SessionInput, UserInput } from '../../protocol/index.ts';
+import type { SavedSession, SessionInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
 import { connectPorts, usePorts } from '../ports.ts';
 import { addStepParameters } from '../frame/useViewAddress.ts';
-import type { Fault, FramePort } from '../frame/contract.ts';
+import type { FramePort } from '../frame/contract.ts';
 import { liveOf } from '../shared/live.ts';
 import { notify, notifyUntilRead } from '../shared/notices.ts';
 import { useLog } from '../terminal/log.ts';
@@ -23,42 +22,6 @@ import { clusterFacts, faultTargets, lastInput, statusOf } from './facts.ts';
 import { failureText, takeFailure } from './failures.ts';
 import { linkTo, openLink, reportBadLink, takeLinkFromAddress } from './links.ts';
 import { reportReplayProblems } from './replay-problems.ts';
-
-const SERVER = 'kube-apiserver';
-const US_PER_MS = 1_000;
-
-function inputOf(fault: Fault): UserInput {
-  switch (fault.kind) {
-    case 'stopNode':
-      return { type: 'nodeStop', node: fault.name };
-    case 'startNode':
-      return { type: 'nodeStart', node: fault.name };
-    case 'stopKubelet':
-      return { type: 'kubeletStop', node: fault.name };
-    case 'startKubelet':
-      return { type: 'kubeletStart', node: fault.name };
-    case 'stopComponent':
-      return { type: 'componentStop', component: fault.name };
-    case 'startComponent':
-      return { type: 'componentStart', component: fault.name };
-    case 'killContainer':
-      return { type: 'containerKill', namespace: fault.namespace, pod: fault.pod, container: fault.container };
-    case 'removeImage':
-      return { type: 'imageRemove', image: fault.name };
-    case 'restoreImage':
-      return { type: 'imageRestore', image: fault.name };
-    case 'cutLink':
-      return { type: 'link', a: fault.from, b: fault.to, cut: true, factor: 1, extraUs: 0 };
-    case 'mendLink':
-      return { type: 'linkRestore', a: fault.from, b: fault.to };
-    case 'addNode':
-      return { type: 'nodeAdd', node: nodeToAdd(useWorld.getState().model, undefined) };
-    case 'slowEtcd':
-      return fault.delayMs === 0
-        ? { type: 'linkRestore', a: SERVER, b: 'etcd' }
-        : { type: 'link', a: SERVER, b: 'etcd', cut: false, factor: 1, extraUs: fault.delayMs * US_PER_MS };
-  }
-}
 
 async function containersOf(namespace: string, pod: string): Promise<readonly string[]> {
   const answer = await world.query({ type: 'object', key: `pods/${namespace}/${pod}` });
@@ -102,7 +65,7 @@ const framePort: FramePort = {
   faults: liveOf(useWorld, faultTargets),
   containersOf,
   undo: () => rejectOnFailure(world.undo()),
-  inject: (fault) => rejectOnFailure(world.input(inputOf(fault))),
+  inject: (fault) => rejectOnFailure(world.input(fault)),
   share,
   reset: (etcdMembers) => rejectOnFailure(startOver(etcdMembers)),
   restore: () => rejectOnFailure(world.restart()),

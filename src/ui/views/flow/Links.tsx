@@ -54,7 +54,7 @@ function FaultTags({ scene }: { readonly scene: Scene }): React.JSX.Element {
             data-testid={`link-fault-${other}`}
             title={`${fault.a} – ${fault.b}\n${t('mendTag')}`}
             style={{ transform: `translate(${x}px, ${y}px) translate(-50%, -50%)` }}
-            onClick={() => inject?.({ kind: 'mendLink', from: fault.a, to: fault.b })}
+            onClick={() => inject?.({ type: 'linkRestore', a: fault.a, b: fault.b })}
           >
             {fault.cut ? t('cutTag') : t('slowTag', { ms: Math.round(fault.extraUs / 1000) })}
           </button>

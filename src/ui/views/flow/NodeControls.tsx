@@ -30,7 +30,7 @@ export function NodeControls({ node: { name, up, unschedulable } }: { readonly n
       id: 'power',
       isActive: !up,
       text: t(up ? 'node.powerOff' : 'node.powerOn', { node: name }),
-      run: () => inject?.({ kind: up ? 'stopNode' : 'startNode', name }),
+      run: () => inject?.({ type: up ? 'nodeStop' : 'nodeStart', node: name }),
     },
   ] as const;
   return (

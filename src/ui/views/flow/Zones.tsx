@@ -7,6 +7,7 @@ import { Countdown } from '../../story/Countdown.tsx';
 import { Chip } from './ComponentCard.tsx';
 import { useFocus, useWait } from './focus.ts';
 import styles from './Stage.module.css';
+import { anotherNode } from '../../frame/faults.ts';
 
 const placed = ({ x, y, width, height }: Box): React.CSSProperties => ({ left: x, top: y, width, height });
 
@@ -56,7 +57,7 @@ function NoNodes({ box }: { readonly box: Box }): React.JSX.Element | null {
     <div className={styles['noNodes']} style={placed(box)} data-testid="stage-no-nodes">
       <p>{t('noNodes')}</p>
       {inject && (
-        <button type="button" className={styles['link']} onClick={() => inject({ kind: 'addNode' })}>
+        <button type="button" className={styles['link']} onClick={() => inject(anotherNode())}>
           {tf('addNode')}
         </button>
       )}

@@ -1,0 +1,17 @@
+// Builds the fault inputs that need more than a name.
+import { useWorld } from '../../state/store.ts';
+import { nodeToAdd } from '../../view/scheduling/node-to-add.ts';
+import type { Fault } from './contract.ts';
+
+export const US_PER_MS = 1_000;
+
+export const linkFault = (a: string, b: string, cut: boolean): Fault =>
+  cut ? { type: 'link', a, b, cut, factor: 1, extraUs: 0 } : { type: 'linkRestore', a, b };
+
+export function etcdDelay(delayMs: number): Fault {
+  const ends = { a: 'kube-apiserver', b: 'etcd' };
+  return delayMs === 0 ? { type: 'linkRestore', ...ends } : { type: 'link', ...ends, cut: false, factor: 1, extraUs: delayMs * US_PER_MS };
+}
+
+/** Adds a node like the existing ones. */
+export const anotherNode = (): Fault => ({ type: 'nodeAdd', node: nodeToAdd(useWorld.getState().model, undefined) });
