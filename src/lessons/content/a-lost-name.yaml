@@ -7,6 +7,7 @@ about:
   zh-CN: DNS 坏了。从发出查询的 Pod 开始，一路排查到本该应答的服务器。
 cluster:
   nodes: 3
+  addons: [metrics-server, cloud-controller-manager, kube-proxy]
 view: apps
 
 files:

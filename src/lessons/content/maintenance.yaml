@@ -67,8 +67,8 @@ tasks:
       zh-CN: PodDisruptionBudget 防不了节点故障，也拦不住直接删除 Pod。它限制的是腾空节点这类主动驱逐：现在一个都不许驱逐。
 
   - ask:
-      en: 'Now try to drain the node: `kubectl drain node-1`'
-      zh-CN: 现在试着腾空节点：`kubectl drain node-1`
+      en: 'Now try to drain the node: `kubectl drain node-1 --ignore-daemonsets`'
+      zh-CN: 现在试着腾空节点：`kubectl drain node-1 --ignore-daemonsets`
     goal:
       objects:
         kind: node
@@ -76,7 +76,7 @@ tasks:
         where:
           spec.unschedulable: true
     solution:
-      run: kubectl drain node-1
+      run: kubectl drain node-1 --ignore-daemonsets
     learned:
       en: The node is cordoned, so no new pods are scheduled there. But evicting its pod would violate the budget. kubectl retries every five seconds; leave it running.
       zh-CN: 节点已被封锁，不再接收新 Pod。但它上面的 Pod 不许驱逐，否则会违反预算。kubectl 每五秒重试一次，让它继续。
@@ -85,8 +85,8 @@ tasks:
       en: 'With a fourth web server, one can be evicted. Set `replicas: 4` in `servers.yaml` and apply it; kubectl is still trying to drain the node.'
       zh-CN: '有了第四个 Web 服务器，就可以撤走一个。在 `servers.yaml` 里写上 `replicas: 4` 并应用；kubectl 还在尝试腾空节点。'
     hint:
-      en: 'If you stopped the command, run it again: `kubectl drain node-1`'
-      zh-CN: 如果你已经结束了那个命令，就再执行一次：`kubectl drain node-1`
+      en: 'If you stopped the command, run it again: `kubectl drain node-1 --ignore-daemonsets`'
+      zh-CN: 如果你已经结束了那个命令，就再执行一次：`kubectl drain node-1 --ignore-daemonsets`
     goal:
       output:
         of: kubectl get pods -l app=web --field-selector spec.nodeName=node-1 -o name

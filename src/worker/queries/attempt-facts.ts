@@ -1,5 +1,5 @@
 // The pod's constraints and each node's resources at the start of a scheduling attempt, before any plugin has run.
-import { workloadOf } from '../../base/workload.ts';
+import { isBuiltInWorkload, workloadOf } from '../../base/workload.ts';
 import type {
   LabelSelector,
   NodeSelectorTerm,
@@ -152,14 +152,16 @@ export function nodesOf(
         )
         .map(({ port }) => port),
       claims: volumes.filter(({ selector }) => node && matchesNodeSelector(selector, node)).map(({ claim }) => claim),
-      residents: pods.map((resident) => ({
-        key: resident.key,
-        workload: workloadOf(resident.pod),
-        cpu: resident.requests.get('cpu'),
-        memory: resident.requests.get('memory'),
-        priority: resident.priority,
-        relations: relationsOf(pod, resident),
-      })),
+      residents: pods
+        .map((resident) => ({
+          key: resident.key,
+          workload: workloadOf(resident.pod),
+          cpu: resident.requests.get('cpu'),
+          memory: resident.requests.get('memory'),
+          priority: resident.priority,
+          relations: relationsOf(pod, resident),
+        }))
+        .filter(({ workload, cpu, memory, relations }) => !isBuiltInWorkload(workload) || cpu + memory + relations.length > 0),
       cpu: resourceUsageOn(info, 'cpu'),
       memory: resourceUsageOn(info, 'memory'),
       taints: (node?.spec?.taints ?? []).map(taintText),

@@ -1,9 +1,11 @@
 // The nodes of a large cluster as tiles, grouped by verdict.
-import { memo } from 'react';
+import { memo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AttemptNode } from '../../../../protocol/index.ts';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
+import { useSize } from '../../../shared/useSize.ts';
 import { useLabel } from './labels.ts';
+import { TileCanvas } from './TileCanvas.tsx';
 import styles from './Picture.module.css';
 
 const MAX_NAMED = 30;
@@ -12,7 +14,7 @@ const VERDICTS = ['chosen', 'feasible', 'pending', 'rejected'] as const;
 
 interface TileProps extends Pick<SceneNode, 'node' | 'verdict'> {
   readonly order: number;
-  readonly size: 'named' | 'medium' | 'small';
+  readonly size: 'named' | 'medium';
   /** The node also has a card, which carries its test id. */
   readonly enlarged: boolean;
   readonly onPick: (node: string) => void;
@@ -29,7 +31,7 @@ const Tile = memo(function Tile({ node, verdict, order, size, enlarged, onPick }
       data-testid={enlarged ? undefined : `decision-node-${node.name}`}
       data-tile={verdict}
       data-verdict={enlarged ? undefined : verdict}
-      style={size === 'small' ? { order } : { order, backgroundSize: `100% ${(100 * (all - free)) / (all || 1)}%` }}
+      style={{ order, backgroundSize: `100% ${(100 * (all - free)) / (all || 1)}%` }}
       onClick={() => onPick(node.name)}
     >
       {size === 'named' && node.name}
@@ -80,33 +82,48 @@ export function Tiles({ scene, enlarged, ...picker }: Props): React.JSX.Element 
   const plugins = [...new Set(scene.flatMap(({ rejection }) => rejection?.plugin ?? []))].sort();
   const orderOf = ({ verdict, rejection }: SceneNode): number =>
     VERDICTS.indexOf(verdict) + (rejection ? plugins.indexOf(rejection.plugin) : 0);
-  const groups = new Map<number, SceneNode & { readonly count: number }>();
-  for (const each of scene) groups.set(orderOf(each), { ...each, count: (groups.get(orderOf(each))?.count ?? 0) + 1 });
+  const groups = new Map<number, [SceneNode, ...SceneNode[]]>();
+  for (const each of scene) if (!groups.get(orderOf(each))?.push(each)) groups.set(orderOf(each), [each]);
+  const grid = useRef<HTMLDivElement>(null);
+  const { width } = useSize(grid);
   const decided = scene.some(({ verdict }) => verdict === 'feasible' || verdict === 'chosen');
   const size = scene.length <= MAX_NAMED ? 'named' : scene.length <= MAX_MEDIUM ? 'medium' : 'small';
   return (
     <section className={styles['overview']} aria-label={t('picture.allNodes')}>
-      <div className={styles['tiles']} data-size={size}>
-        {[...groups].map(([order, { verdict, rejection, count }]) => (
-          <p key={order} style={{ order }} data-group={verdict}>
-            <strong>
-              {rejection && `✕ ${label('rulesOut', rejection.plugin) ?? t('picture.verdict.rejected')}`}
-              {!rejection && t(verdict === 'pending' && !decided ? 'picture.candidates' : `picture.verdict.${verdict}`)} × {count}
-            </strong>{' '}
-            {rejection?.plugin}
-          </p>
-        ))}
-        {scene.map((each) => (
-          <Tile
-            key={each.node.name}
-            node={each.node}
-            verdict={each.verdict}
-            order={orderOf(each)}
-            size={size}
-            enlarged={enlarged.includes(each.node.name)}
-            onPick={picker.onPick}
-          />
-        ))}
+      <div ref={grid} className={styles['tiles']} data-size={size}>
+        {[...groups].map(
+          ([
+            order,
+            {
+              0: { verdict, rejection },
+              length: count,
+            },
+          ]) => (
+            <p key={order} style={{ order }} data-group={verdict}>
+              <strong>
+                {rejection && `✕ ${label('rulesOut', rejection.plugin) ?? t('picture.verdict.rejected')}`}
+                {!rejection && t(verdict === 'pending' && !decided ? 'picture.candidates' : `picture.verdict.${verdict}`)} × {count}
+              </strong>{' '}
+              {rejection?.plugin}
+            </p>
+          ),
+        )}
+        {size === 'small' &&
+          [...groups].map(([order, nodes]) => (
+            <TileCanvas key={order} nodes={nodes} verdict={nodes[0].verdict} width={width} order={order} onPick={picker.onPick} />
+          ))}
+        {size !== 'small' &&
+          scene.map((each) => (
+            <Tile
+              key={each.node.name}
+              node={each.node}
+              verdict={each.verdict}
+              order={orderOf(each)}
+              size={size}
+              enlarged={enlarged.includes(each.node.name)}
+              onPick={picker.onPick}
+            />
+          ))}
       </div>
       <NodePicker {...picker} />
     </section>
