@@ -38,7 +38,7 @@ export interface Result {
   readonly ok: boolean;
 }
 
-/** What a child process prints. */
+/** The JSON output of a child process. */
 export interface Measurement {
   readonly value: number;
   readonly peakMiB: number;

@@ -42,11 +42,11 @@ test.afterAll(() => {
   kubectl.remove();
 });
 
-/** The development server bundles what the page needs when it is asked for the first time. */
+/** The development server bundles dependencies on the first request. */
 async function openDevelopment(page: Page): Promise<void> {
   await page.goto('./?level=messages');
   await expect(page.getByTestId('node-node-3')).toHaveAttribute('data-state', 'ready', { timeout: 120_000 });
-  // The page has said to the bridge that it is there.
+  // The page has connected to the bridge.
   await expect.poll(async () => (await kubectl.run(['version'])).stdout).toContain('Server Version: v1.36.2');
 }
 
@@ -58,7 +58,7 @@ test(
       const narrator = page.getByTestId('narrator');
       await setSpeed(page, 'beats 0.25');
       expect(await kubectl.run(['apply', '-f', 'web.yaml'])).toEqual({ exitCode: 0, stdout: 'deployment.apps/web created\n', stderr: '' });
-      // The prompt is back long before the class has seen the request arrive.
+      // kubectl returns long before playback shows the request arriving.
       expect((await kubectl.run(['get', 'deployment', 'web', '-o', 'name'])).stdout).toBe('deployment.apps/web\n');
       await expect(page.getByTestId('stored-Deployment-web')).toHaveCount(0);
       await expect(narrator).toContainText('terminal', { timeout: 60_000 });

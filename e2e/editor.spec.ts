@@ -70,7 +70,7 @@ test(
       const marks = page.getByTestId('monaco-editor').locator('.squiggly-error, .squiggly-warning');
       await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndato: {}\n');
       await expect(marks.first()).toBeVisible();
-      // The schema has nothing against this one; only the API server knows.
+      // This passes the schema; only the API server rejects it.
       await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: Not_Valid\ndata: {a: b}\n');
       await expect(marks).toHaveCount(0);
       await page.getByTestId('apply').click();
@@ -80,7 +80,7 @@ test(
       const lines = page.getByTestId('monaco-editor').locator('.view-line');
       const [mark, line] = [await marks.first().boundingBox(), await lines.filter({ hasText: 'Not_Valid' }).boundingBox()];
       expect(Math.abs((mark?.y ?? 0) - (line?.y ?? 99))).toBeLessThan(12);
-      // Once the line is mended the mark has nothing to say any more.
+      // Fixing the line removes the marker.
       await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: valid\ndata: {a: b}\n');
       await expect(marks).toHaveCount(0);
     },
@@ -176,7 +176,7 @@ test(
       await hoverWord(page, 'Course');
       await expect(explained.first()).toBeVisible();
 
-      // Written in the same file, each served version has its own schema.
+      // With the CRD in the same file, each served version has its own schema.
       const second =
         '    - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {places: {type: integer}}}}}}}\n';
       await writeFile(page, `${definition(second)}---\n${course('seats: 12')}---\n${course('places: 12', 'v2')}`);
@@ -184,7 +184,7 @@ test(
       await writeFile(page, `${definition(second)}---\n${course('seats: many')}---\n${course('seats: 12', 'v2')}`);
       await expect(marks).toHaveCount(2);
 
-      // Served by the cluster, the definition need not be in the file.
+      // Once the cluster serves the CRD, it need not be in the file.
       await writeFile(page, definition());
       await page.getByTestId('apply').click();
       await expect(page.getByTestId('answer-line')).toHaveText(
@@ -202,7 +202,7 @@ test(
       await writeFile(page, course('seats: 12'));
       await expect(marks).toHaveCount(0);
 
-      // Without the definition nobody knows the kind any more.
+      // Without the CRD the kind is unknown again.
       await page.getByTestId('undo').click();
       await expect(marks).toHaveCount(1);
       await hoverWord(page, 'Course');

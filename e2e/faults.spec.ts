@@ -53,11 +53,11 @@ test(
       await expect(page.getByTestId('link-fault-kube-scheduler')).toHaveText('cut');
       await page.keyboard.press('Escape');
       await page.getByTestId('apply').click();
-      // Pods are made, and nobody finds them a node.
+      // Pods are created but not scheduled.
       await expect(page.getByTestId('pending-pods').locator('[data-testid^="pod-"]')).toHaveCount(3);
       await pause(page);
       await expect(pods(page, 'Running')).toHaveCount(0);
-      // By the clock, because beat by beat a cluster that waits for its connections to come back counts as at rest.
+      // Play by the clock: stepping treats a cluster that is waiting to reconnect as idle.
       await setSpeed(page, 'realtime 60');
       await page.getByTestId('link-fault-kube-scheduler').click();
       await expect(page.getByTestId('link-fault-kube-scheduler')).toHaveCount(0);
@@ -99,7 +99,7 @@ test(
   }),
 );
 
-/** Keeps the world's thread busy for so long, or for good. */
+/** Blocks the simulator's worker for the given time, or forever. */
 async function block(page: Page, ms: number): Promise<void> {
   await (
     await worldWorker(page)

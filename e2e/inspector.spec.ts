@@ -33,12 +33,12 @@ test(
       await expect.poll(() => versions.count()).toBeGreaterThan(3);
       await versions.nth(1).click();
       await expect(page.getByTestId('history-diff').locator('[data-kind=added]').filter({ hasText: 'nodeName: node-1' })).toHaveCount(1);
-      // Any two revisions: the last against the first has the binding and the address.
+      // The diff of the first and last revisions contains the binding and the IP address.
       await versions.last().click();
       await page.getByTestId('history-base').selectOption({ index: 1 });
       for (const line of ['nodeName: node-1', 'podIP:'])
         await expect(page.getByTestId('history-diff').locator('[data-kind=added]').filter({ hasText: line }).first()).toBeVisible();
-      // Parts that objects share in memory are written out.
+      // Values that objects share in memory are printed in full, not as YAML aliases.
       await expect(page.getByTestId('history-diff')).not.toContainText('&a1');
       await page.getByTestId('inspector-tab-why').click();
       await expect(page.getByTestId('stages')).toBeVisible();
@@ -63,7 +63,7 @@ test(
       await expect(inspector).toContainText('Allocated IP addresses');
       await page.getByTestId('component-kube-apiserver').getByRole('button').first().click();
       await expect(inspector.getByRole('listitem').filter({ hasText: 'kubelet ×3' })).toContainText(' · pods · ');
-      // Where a card has nothing of its own to click on, a click is for the card.
+      // A click on a card's background selects the card.
       const etcd = page.getByTestId('component-etcd');
       const { width = 0, height = 0 } = (await etcd.boundingBox()) ?? {};
       await etcd.click({ position: { x: width - 4, y: height - 4 } });
@@ -91,7 +91,7 @@ test(
       await expect(page.getByTestId('fan-out')).toContainText('kube-scheduler · ADDED');
       await expect(page.getByTestId('fan-out')).toContainText('kube-controller-manager · ADDED');
       await expectAccessible(page);
-      // Each part leads on: to the watch event, and from there to what it brought about.
+      // Links lead to the watch event, and from there to its effects.
       await page.getByTestId('fan-out').getByRole('button', { name: 'kube-scheduler · ADDED' }).click();
       await expect(page.getByTestId('inspector')).toContainText('ADDED pods');
     },

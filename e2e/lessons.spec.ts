@@ -55,7 +55,7 @@ test('a lesson notices what is done, and restores the previous cluster afterward
 test('a URL opens a lesson, and an unknown lesson is reported', async ({ page }) => {
   await openWorld(page, '?lesson=who-may-what&lang=zh-CN');
   await expect(page.getByTestId('lesson')).toContainText('任务 1 / 4');
-  // What the lesson presupposes cannot be undone.
+  // The lesson's set-up cannot be undone.
   await expect(page.getByTestId('undo')).toHaveAttribute('aria-disabled', 'true');
   await page.goto('./?lesson=nonsense&lang=en');
   await expect(page.getByText('There is no lesson “nonsense”')).toBeVisible();

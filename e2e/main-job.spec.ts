@@ -3,7 +3,7 @@ import { steps, test } from './journey.ts';
 import { expect, expectStored } from './support.ts';
 import { applyAndRun, messageRows, openMessages, openWorld, pause, playheadSaved, pods, setSpeed, writeFile } from './world.ts';
 
-/** Finds each of these messages after the one before it, and says which is missing. */
+/** Finds these messages in order, and reports the first missing one. */
 function expectOrder(rows: readonly Row[], wanted: readonly (readonly [string, (row: Row) => boolean])[]): void {
   let from = 0;
   for (const [name, fits] of wanted) {
@@ -72,7 +72,7 @@ test('a broken file names the place, keeps its text, works when fixed, and trave
   await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata: [a\n');
   await page.getByTestId('apply').click();
   await expect(page.getByTestId('answer')).toContainText('error parsing');
-  // One line is named, that of the editor.
+  // The error names only the editor's line number.
   await expect(page.getByTestId('answer-problem')).toContainText(/Line \d/);
   await expect(page.getByTestId('answer-problem')).not.toContainText(/yaml: line/);
   await writeFile(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\ndata:\n  a: b\n');

@@ -86,7 +86,7 @@ test.describe('without a connection', () => {
     await page.keyboard.press('Control+Backquote');
     await expect(page.getByTestId('panel-terminal').getByTestId('not-loaded')).toBeVisible();
     await page.unroute(/TerminalPanel.*\.js/);
-    // Some browsers keep in mind that a script was missing, until the page is loaded again.
+    // Some browsers cache a failed script load until the page is reloaded.
     await page.getByRole('button', { name: 'Reload' }).click();
     await expect(page.getByTestId('panel-terminal').getByTestId('terminal')).toBeVisible();
   });

@@ -57,7 +57,7 @@ test('preemption is shown candidate by candidate, and the history says what woke
   await page.getByTestId('scheduling-tab-steps').click();
   await page.getByTestId('station-filter').click();
   await page.getByTestId('walk-forward').click();
-  // One candidate after the other; the one before stays.
+  // Candidates appear one by one, and earlier ones stay visible.
   const panel = page.getByTestId('preemption');
   await expect(panel.locator('tbody tr')).toHaveCount(1);
   await page.getByTestId('walk-forward').click();
@@ -187,7 +187,7 @@ test(
         await expect(page.getByTestId('edit-problems')).toContainText('profiles[0].plugins.score.enabled[0].name');
         await expectAccessible(page);
       });
-      // The session noticed nothing of all that, and a configuration can be tried before it is applied.
+      // The what-if changes left the session unchanged, and a configuration can be tried before it is applied.
       await page.getByTestId('scheduling-tab-configuration').click();
       await expect(page.getByTestId('scheduler-configuration')).toContainText('This is the running configuration.');
       await page.getByTestId('template-packing').click();
@@ -237,7 +237,7 @@ test(
       await expect(page.getByTestId('row-groups').locator('li')).toHaveCount(3);
       await page.getByTestId('rows-nodes').click();
       const table = page.getByTestId('score-matrix');
-      // The best and the last, and how many stand between them.
+      // Shows the best and worst nodes, and the number of rows between them.
       await expect(table.locator('tbody tr')).toHaveCount(41);
       await expect(table).toContainText('60 nodes hidden');
       await expect(table.locator('tbody tr').first()).toHaveAttribute('data-winner', 'true');

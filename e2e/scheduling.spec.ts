@@ -4,7 +4,7 @@ import { steps, test } from './journey.ts';
 import { expect, settled } from './support.ts';
 import { openMessages, pods, setSpeed } from './world.ts';
 
-/** Five nodes: one tainted, one with another label, one that has a pod of the kind already, two that are free. */
+/** Five nodes: one tainted, one with another label, one that already runs a matching pod, and two empty ones. */
 async function fiveNodes(page: Page): Promise<void> {
   await openMessages(page);
   await setSpeed(page, 'beats 256');
@@ -63,7 +63,7 @@ test(
       await expect(page.getByTestId('excerpt-pod').locator('[data-marked]').first()).toContainText('disk');
       await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toHaveText(/disk: hdd/);
       await expect(page.getByTestId('excerpt-node').locator('[data-marked]')).toBeInViewport({ ratio: 1 });
-      // Columns have their places from the first step on.
+      // The columns do not move after the first step.
       const lastColumn = page.getByTestId('filter-matrix').locator('thead th').last();
       const place = await lastColumn.boundingBox();
       await page.getByTestId('walk-start').click();
@@ -76,7 +76,7 @@ test(
       const progress = page.getByTestId('walk-progress');
       await page.keyboard.press('ArrowRight');
       await expect(progress).toHaveText(/^2 \//);
-      // A link leads to the very step.
+      // A link opens the same step.
       await page.getByTestId('share').click();
       const linked = await page.context().newPage();
       await linked.goto(await page.getByTestId('share-address').inputValue());
@@ -110,7 +110,7 @@ test(
         await expect(page.getByTestId('question-answer')).toContainText(asked === 1 ? `The answer is ${right[about]}.` : 'Right.');
         await page.getByTestId('question-go-on').click();
       }
-      // The two nodes that are left are equal: nobody is asked to foresee a draw.
+      // The two remaining nodes tie, so no prediction is asked for.
       await expect(page.getByTestId('question')).toHaveCount(0);
       await expect(page.getByTestId('scheduling-outcome')).toHaveText(/^to node-[45]$/);
       await expect(page.getByTestId('predict-tally')).toHaveText('2 of 3 right');
@@ -201,7 +201,7 @@ test(
       await page.keyboard.press('Shift+ArrowLeft');
       await expect(now).toHaveAttribute('data-testid', first ?? '');
       expect(await step()).toBe(begin);
-      // Played to its end, it stops there.
+      // Playback stops at the last step.
       await page.getByTestId('walk-play').click();
       await expect(page.getByTestId('station-bind')).toHaveAttribute('aria-current', 'step', { timeout: 60_000 });
       await expect(page.getByTestId('result')).toContainText('wins with');
@@ -223,7 +223,7 @@ test(
       await expect(inspector).toContainText('node-2');
       // Nothing of the decision is covered.
       await close.click({ trial: true });
-      // Beside the stage there is no room for three: the decision comes back when it is asked for.
+      // Three panels do not fit, so the decision closes until it is opened again.
       await page.getByTestId('scheduling-beside').click();
       await inspect();
       await expect(close).toHaveCount(0);
@@ -249,7 +249,7 @@ test(
       await expect(page.getByTestId('station-bind')).toBeInViewport();
       await page.keyboard.press('Escape');
       await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
-      // A window with no room for both says so.
+      // The button is disabled in a window that is too narrow for both.
       await page.setViewportSize({ width: 1024, height: 768 });
       await page.getByTestId('open-scheduling-card').click();
       await showDetails(page);

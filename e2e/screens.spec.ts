@@ -3,7 +3,7 @@ import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
 import { applyAndPause, applyAndRun, moved, openMessages, pause, pods, resetCluster, setSpeed, writeFile } from './world.ts';
 
-/** Text on the stage in px on the screen, the smallest first; only what is really shown. */
+/** Returns the on-screen font sizes of the visible text on the stage, smallest first. */
 async function smallestLetters(page: Page): Promise<number> {
   return page.getByTestId('stage').evaluate((stage) => {
     const zoom = new DOMMatrix(getComputedStyle(stage.querySelector('.react-flow__viewport') as Element).transform).a;
@@ -14,7 +14,7 @@ async function smallestLetters(page: Page): Promise<number> {
   });
 }
 
-/** Controls of the transport that do not lie wholly inside it, in front of everything. */
+/** Returns the transport's controls that overflow it or are covered. */
 async function coveredControls(page: Page): Promise<readonly string[]> {
   return page
     .getByRole('toolbar')

@@ -145,7 +145,7 @@ test(
       await expect(page.getByTestId('answer')).toContainText('created');
       await expect(page.getByTestId('play')).toContainText('Play');
       await expect(pods(page, 'Succeeded')).toHaveCount(0);
-      // The reports of the nodes come first, after five minutes each.
+      // The nodes' five-minute status reports come first.
       await expect(async () => {
         if ((await page.getByTestId('play').textContent())?.includes('Play')) await page.getByTestId('play').click();
         await expect(pods(page, 'Succeeded')).toHaveCount(1, { timeout: 2000 });

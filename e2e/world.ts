@@ -47,7 +47,7 @@ export async function setSpeed(page: Page, pace: string): Promise<void> {
   await page.getByTestId('speed').selectOption(pace);
 }
 
-/** Applies what is in the editor and plays fast until so many pods run. */
+/** Applies the open file and plays fast until the given number of pods run. */
 export async function applyAndRun(page: Page, running: number): Promise<void> {
   await setSpeed(page, 'beats 256');
   await page.getByTestId('apply').click();
@@ -57,7 +57,7 @@ export async function applyAndRun(page: Page, running: number): Promise<void> {
 export async function pause(page: Page): Promise<void> {
   const button = page.getByTestId('play');
   await expect(async () => {
-    // In one go: a world that has come to rest in between would be played on by the click.
+    // Check and click in one task: if playback stopped in between, the click would restart it.
     await button.evaluate((each) => {
       if (each.textContent?.includes('Pause')) (each as HTMLElement).click();
     });
@@ -65,16 +65,16 @@ export async function pause(page: Page): Promise<void> {
   }).toPass();
 }
 
-/** Applies what is in the editor slowly, and stops as soon as it has begun. */
+/** Applies the open file at low speed, and pauses as soon as playback starts. */
 export async function applyAndPause(page: Page): Promise<void> {
   if ((await page.getByTestId('speed').count()) > 0) await setSpeed(page, 'beats 0.25');
   await page.getByTestId('apply').click();
-  // Pausing before it plays would let it play on.
+  // A pause before playback has started would have no effect.
   await expect(page.getByTestId('play')).toContainText('Pause');
   await pause(page);
 }
 
-/** The worker that holds the world; the editor has others. */
+/** Returns the simulator's worker, as opposed to the editor's workers. */
 export async function worldWorker(page: Page): Promise<Worker> {
   for (const worker of page.workers()) if ((await worker.evaluate(() => self.name)).startsWith('wheelhouse-world')) return worker;
   throw new Error('the page has no world');

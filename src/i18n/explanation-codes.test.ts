@@ -20,7 +20,7 @@ function codesIn(sources: readonly string[], ...patterns: readonly RegExp[]): re
   const found = sources.flatMap((source) =>
     patterns.flatMap((pattern) =>
       [...source.matchAll(pattern)].flatMap((match) => {
-        // What is compared with, as in `doing === 'add'`, is no code.
+        // The operand of a comparison, as in `doing === 'add'`, is not a code.
         const expression = (match[1] ?? '').replace(/[!=]==\s*'\w+'/g, '');
         return [...expression.matchAll(/'([a-zA-Z]+)'/g)].map((quoted) => quoted[1] ?? '');
       }),

@@ -60,7 +60,7 @@ export const flagsOf = (command: Command): readonly Flag[] => [
 
 export interface FoundCommand {
   /** undefined: kubectl itself. */ readonly command: Command | undefined;
-  /** What follows its words. */ readonly args: readonly string[];
+  /** The arguments after the command's name. */ readonly args: readonly string[];
 }
 
 /** Finds the command that the leading words name. Flags may appear before and between them. */

@@ -7,7 +7,7 @@ import { getRequest } from '../sim/client/requests.ts';
 import type { RequestSpec } from '../sim/client/requests.ts';
 import { KubectlError } from './errors.ts';
 
-/** What kubectl knows of a kind; `schema` is undefined for custom resources, whose patches are JSON merge patches. */
+/** A kind as kubectl sees it. `schema` is undefined for custom resources, whose patches are JSON merge patches. */
 export interface Mapping extends Pick<
   Kind,
   'group' | 'version' | 'kind' | 'plural' | 'singular' | 'shortNames' | 'categories' | 'namespaced' | 'subresources'

@@ -39,7 +39,7 @@ export interface Configure {
   readonly config: KubeConfig;
 }
 
-/** What `kubectl diff` compares: undefined stands for an object that does not exist. */
+/** The two versions that `kubectl diff` compares. Undefined stands for an object that does not exist. */
 export interface ObjectDiff {
   readonly object: string;
   readonly live: ApiObject | undefined;

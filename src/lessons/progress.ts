@@ -1,4 +1,4 @@
-// What the student has done in each task. It is saved with the lesson's cluster.
+// Records the student's progress in each task. It is saved with the lesson's cluster.
 import type { TaskRecord } from '../state/clusters/cluster.ts';
 import { useCluster } from '../state/clusters/current.ts';
 import { saveLessonProgress } from '../state/clusters/open.ts';

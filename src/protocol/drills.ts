@@ -32,7 +32,7 @@ export interface CauseLink {
 export interface DrillCausesAnswer {
   readonly type: 'drillCauses';
   readonly chain: readonly CauseLink[];
-  /** What was wrong with the application when the customer came. */
+  /** The application's fault at the time of the customer's request. */
   readonly problems: readonly Problem[];
   /** How far the customer's connection got. */
   readonly route: readonly Reason[];

@@ -52,7 +52,7 @@ export interface SavedSession {
 /** A teacher writes in one language; the ready demos have both. Always shown as plain text. */
 export type DemoText = string | { readonly en: string; readonly 'zh-CN': string };
 
-/** What the page shows during a chapter. */
+/** The state of the page during a chapter. */
 export interface ChapterScene {
   /** A view's id. One that this release does not have is ignored. */
   readonly view?: string | undefined;
@@ -65,7 +65,7 @@ export interface ChapterScene {
   readonly emphasis?: 'spotlight' | 'inspector' | undefined;
 }
 
-/** What a teacher has attached to an action's chapter, or a chapter that they added. */
+/** A teacher's additions to an action's chapter, or a chapter that they added. */
 export interface ChapterMark extends ChapterScene {
   /** The index of the action among the inputs that change something; -1 before the first. */
   readonly action: number;

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 
-/** What the inspector shows: an object by key, a component by actor id, or a message by id. */
+/** The inspector's subject: an object by key, a component by actor id, or a message by id. */
 export type Selection =
   | { readonly type: 'object'; readonly key: string }
   | { readonly type: 'component'; readonly actor: string }

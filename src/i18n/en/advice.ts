@@ -1,4 +1,4 @@
-// What to do about a problem in a manifest.
+// Advice on fixing problems in a manifest.
 export default {
   slip: {
     copied: 'Line {{line}} comes from the page you copied and is not part of the manifest.',

@@ -1,4 +1,4 @@
-// What to do about a problem in a manifest.
+// Advice on fixing problems in a manifest.
 export default {
   slip: {
     copied: '第 {{line}} 行是复制网页时带来的内容，不属于清单。',

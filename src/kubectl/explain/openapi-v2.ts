@@ -1,4 +1,4 @@
-// What explain prints with --output=plaintext-openapiv2 (models kubectl's pkg/explain and kube-openapi's util/proto).
+// Formats the output of kubectl explain --output=plaintext-openapiv2.
 import type { JsonObject } from '../../sim/api/generated/types.ts';
 import { apiVersionOf } from '../../sim/api/meta.ts';
 import { KubectlError } from '../errors.ts';

@@ -36,7 +36,7 @@ export type Node =
 export interface Template {
   readonly source: string;
   readonly nodes: readonly Node[];
-  /** What `define` and `block` name. */ readonly named: ReadonlyMap<string, readonly Node[]>;
+  /** The templates declared by `define` and `block`. */ readonly named: ReadonlyMap<string, readonly Node[]>;
 }
 
 /** A block that waits for its `{{end}}`. */

@@ -36,7 +36,7 @@ function threeSpread(now: Played): void {
   expect(nodes(now).size).toBe(3);
 }
 
-/** What each chapter's note and answer say about the cluster. */
+/** The claims that each chapter's note and answer make about the cluster. */
 const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   flow: [
     (now) => expect([now.pods.length, field(now, 'nodes', 'metadata.name').length]).toEqual([0, 3]),

@@ -9,7 +9,7 @@ import { Matcher } from './matcher.ts';
 
 type Cluster = Pick<WorldClient, 'query'>;
 
-/** What a goal needs to know about the task that it belongs to. */
+/** The task in which a goal is checked. */
 export interface TaskContext {
   /** The number of set-up inputs, which are not the student's. */
   readonly setupInputs: number;

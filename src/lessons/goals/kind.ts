@@ -9,7 +9,7 @@ export interface Evidence {
   readonly answers: readonly Answer[];
   /** The student's inputs during this task. */
   readonly inputs: readonly ObservedInput[];
-  /** What the student entered in the answer box. */
+  /** The text in the answer box. */
   readonly typedAnswer: string | undefined;
   readonly matcher: Matcher;
 }

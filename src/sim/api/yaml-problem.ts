@@ -6,7 +6,7 @@ import type { Token } from './yaml-tokens.ts';
 export interface YamlProblem {
   readonly offset: number;
   readonly message: string;
-  /** What kubectl adds to the 0-based line of `offset` when it names the line. Undefined if it names none. */
+  /** The amount that kubectl adds to the 0-based line of `offset` in its message. Undefined if it names no line. */
   readonly lineBase?: 0 | 1;
 }
 
@@ -90,7 +90,7 @@ class Layout {
   }
 }
 
-/** What precedes a token. */
+/** The context before a token. */
 interface Context {
   readonly text: string;
   readonly isJson: boolean;

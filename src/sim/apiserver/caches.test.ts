@@ -1,4 +1,4 @@
-// What clients see while a cache is being replaced or is catching up with etcd.
+// The clients' view while a cache is being replaced or is catching up with etcd.
 import { describe, expect, it } from 'vitest';
 import { allKinds } from '../api/kinds/index.ts';
 import type { ApiObject } from '../api/meta.ts';

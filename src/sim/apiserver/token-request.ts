@@ -28,7 +28,7 @@ const MIN_SECONDS = 600;
 const POD_SECONDS = 3607;
 const EXTENDED_SECONDS = 31_536_000;
 const MAX_SECONDS = 2 ** 32;
-/** What a token can be bound to: the resource of each kind, and whether it has a namespace. */
+/** The kinds that a token can be bound to: the resource of each, and whether it is namespaced. */
 const BOUND_TO: Readonly<Record<string, { readonly resource: string; readonly namespaced: boolean } | undefined>> = {
   Pod: { resource: 'pods', namespaced: true },
   Secret: { resource: 'secrets', namespaced: true },

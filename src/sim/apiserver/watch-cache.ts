@@ -12,7 +12,7 @@ import type { Resource } from './scheme.ts';
 import { RetryLater, failure } from '../api/status.ts';
 import { asVersion } from './stored-versions.ts';
 
-/** What a list or watch asks for. undefined selectors select everything. */
+/** The filter of a list or watch. An undefined selector selects everything. */
 export interface Scope {
   readonly namespace: string;
   /** Set when the field selector fixes metadata.name. */

@@ -55,7 +55,7 @@ export function negotiate(accept: string | undefined, streams: boolean): OutputF
   return notAcceptable();
 }
 
-/** What Go's strconv.ParseBool takes for true. */
+/** The strings that Go's strconv.ParseBool reads as true. */
 const TRUE: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 /** User agents that get indented output. */
 const READERS = ['curl', 'Wget', 'Mozilla/5.0'];

@@ -12,7 +12,7 @@ export interface List {
   readonly items: readonly ApiObject[];
 }
 
-/** What a row carries besides its cells (query parameter includeObject). */
+/** The part of its object that a row includes (query parameter includeObject). */
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
 /** Throws StatusError (400) for another value. */

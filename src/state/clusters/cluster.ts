@@ -5,7 +5,7 @@ export interface Moment {
   readonly atUs: number;
 }
 
-/** What the student did in one task of a lesson. */
+/** The student's progress in one task of a lesson. */
 export interface TaskRecord {
   /** How many different hints were shown. */
   readonly hints?: number;

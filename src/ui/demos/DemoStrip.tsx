@@ -116,7 +116,7 @@ function Presentation(): React.JSX.Element | null {
   );
 }
 
-/** What the room sees of a demo: the chapter's name, its command and its question. */
+/** The audience's view of a demo: the chapter's name, its command and its question. */
 export function DemoStrip(): React.JSX.Element {
   return useDemo(({ demo }) => demo.prepared !== undefined) ? <Detour /> : <Presentation />;
 }

@@ -96,7 +96,7 @@ function Help({ task }: { readonly task: Task }): React.JSX.Element | null {
   );
 }
 
-/** What the student can do while a task is open. */
+/** The controls of an unsolved task. */
 export function TaskControls({ task }: { readonly task: Task }): React.JSX.Element {
   const chosen = useLesson((state) => state.chosen);
   return (

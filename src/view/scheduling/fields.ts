@@ -21,7 +21,7 @@ const written = (document: Document): string => document.toString({ lineWidth: 0
 const scalar = (value: unknown): string => (typeof value === 'string' || typeof value === 'number' ? String(value) : '');
 const NONE: readonly never[] = [];
 
-/** What each container of a Pod requests; nothing while the text cannot be read. */
+/** Returns the requests of each container of a Pod; empty if the text cannot be parsed. */
 export function requestFields(text: string): readonly RequestField[] {
   const document = parsed(text);
   const containers = document?.getIn(['spec', 'containers']);

@@ -152,7 +152,7 @@ export function formulaOf({ detail }: Attempt, node: number, column: number): Sc
   };
 }
 
-/** What separates the winner from another node, plugin by plugin, the largest difference first; equal ones left out. */
+/** Lists the plugins whose scores differ between the winner and another node, the largest difference first. */
 export function differences(
   { detail }: Pick<Attempt, 'detail'>,
   winner: string,

@@ -1,4 +1,4 @@
-// What kubectl top prints (models kubectl's pkg/metricsutil).
+// Formats the tables of kubectl top.
 import { compare } from '../../../base/order.ts';
 import { milliValue, value } from '../../../sim/api/quantity.ts';
 import type { NodeMetrics, PodMetrics } from '../../../sim/api/metrics.ts';

@@ -4,7 +4,7 @@ import { findCondition } from '../../api/conditions.ts';
 import type { Lease, Node, NodeCondition } from '../../api/generated/types.ts';
 import type { Scope } from '../controller.ts';
 
-/** What the controller remembers of one node. Immutable. */
+/** The controller's last observation of one node. Immutable. */
 export interface NodeHealth {
   /** The Ready condition as last seen. */
   readonly ready: NodeCondition | undefined;

@@ -6,7 +6,7 @@ import { REPLICATION_CONTROLLERS, REPLICA_SETS } from '../../api/resources.ts';
 import { selectorOf, selectorOfLabels } from '../../api/selectors.ts';
 import type { Selector } from '../../api/selectors.ts';
 
-/** What a ReplicaSet and a ReplicationController have in common. */
+/** The common interface of a ReplicaSet and a ReplicationController. */
 export interface PodSet extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly minReadySeconds?: number; readonly template?: PodTemplateSpec };
   readonly status?: ReplicaSetStatus;

@@ -2,7 +2,7 @@ import { ConsistencyStore } from '../consistency.ts';
 import { Expectations } from '../expectations.ts';
 import { ReplicaCountCache } from './replica-counts.ts';
 
-/** What the controller remembers between syncs. */
+/** State that is kept between syncs. */
 export interface PodSetState {
   readonly expectations: Expectations;
   readonly consistency: ConsistencyStore;

@@ -146,7 +146,7 @@ export interface Attempt {
   readonly feasibleNodes: number;
   /** Index of the node at which the next cycle starts its search. */
   readonly nextStartNodeIndex: number;
-  /** What to write for a scheduled pod: volumes first, the binding last. */
+  /** The writes for a scheduled pod: volumes first, the binding last. */
   readonly writes: readonly BindWrite[];
   /** FitError without the PostFilter part. */
   readonly fitError?: string;

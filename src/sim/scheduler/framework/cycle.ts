@@ -278,7 +278,7 @@ export class Cycle implements PostFilterContext {
     return active;
   }
 
-  /** What that plugin's PreFilter computed. */
+  /** Returns the state that a plugin's PreFilter computed. */
   stateOf(entry: Entry): unknown {
     return this.states[entry.index];
   }

@@ -55,7 +55,7 @@ export function Situation({ found, only, about = '' }: SituationProps): React.JS
   );
 }
 
-/** What nodes had free, and their taints, labels and pods as far as they matter for this pod. */
+/** Lists the nodes' free resources, and the taints, labels and pods that matter for this pod. */
 export function Offers({ nodes, about = '' }: { readonly nodes: readonly AttemptNode[]; readonly about?: string }): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const shown = nodes.slice(0, NODES_SHOWN);

@@ -66,7 +66,7 @@ export function RecordPanel({
   );
 }
 
-/** What is free on a node before the pod takes its place, and after. */
+/** Shows a node's free resources before and after the pod is placed. */
 function roomAfter({ cpu, memory }: AttemptNode, requests: FoundAttempt['requests']): Readonly<Record<string, string>> {
   return {
     cpu: rounded(cpu.free, SIZES.cpu),
