@@ -23,6 +23,7 @@ export interface RuntimeSandbox {
   readonly attempt: number;
   readonly state: 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
   readonly hostNetwork: boolean;
+  readonly qosClass: QosClass;
   /** '' for host network. */
   readonly ip: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -122,6 +123,8 @@ export interface ContainerConfig extends ContainerLimits, Privileges {
   readonly workingDir: string;
   readonly names: PodNames;
   readonly terminationMessage: TerminationMessage;
+  /** The CPU request, from which the cgroup's weight follows. */
+  readonly cpuRequestMilli?: number;
   /** The PID namespace to share: another container's name, `pod`, HOST for the node's, or '' for none. */
   readonly seesProcessesOf: string;
   /** The pod's annotation that chooses how the process behaves (see behavior.ts); '' when it has none. */

@@ -39,7 +39,7 @@ import { privilegesOf } from './privileges.ts';
 import { logSyncError } from './log.ts';
 import type { PodActionsExplanation } from './pod-actions.ts';
 import { devicesOf } from './device-claims.ts';
-import { limitsOf, resourcesFor } from './resources.ts';
+import { amountOf, limitsOf, resourcesFor } from './resources.ts';
 import { hasTokens } from './pod-token.ts';
 import { countStart } from './state.ts';
 import type { Call, ContainerView, KubeletState, PodWorker, StartProgress, StartStep } from './state.ts';
@@ -230,6 +230,7 @@ function containerConfig(
     ...privilegesOf(worker.pod, spec),
     terminationMessage: terminationMessageOf(spec),
     ...limitsOf(resourcesFor(worker.pod, spec)),
+    cpuRequestMilli: amountOf(spec.resources, 'requests', 'cpu'),
     behavior: behaviorOf(worker.pod.metadata.annotations, view.name, view.kind === 'init'),
     ...(spec.resources?.claims && { devices: devicesOf(state, worker, spec) }),
     ...(isTask(worker.pod, view, spec) && { isTask: true }),

@@ -19,7 +19,7 @@ export function machineFrom(state: RuntimeState, record: ContainerRecord, reques
   return (atUs) => ({
     ...machineAt(state, record.container.startedUnixUs + atUs),
     ...(record.container.id === HOST && { node: servicesOf(state) }),
-    processes: processesOf(state, state.containers.get(record.container.id) ?? record, requestId, atUs, commandsOf),
+    processes: processesOf(state, state.containers.get(record.container.id) ?? record, requestId, atUs, runningCommands),
   });
 }
 
@@ -34,7 +34,7 @@ function servicesOf({ services, journal, sandboxes, containers, images }: Runtim
 }
 
 /** Returns the main process and its children. */
-const commandsOf: CommandsOf = (state, record, image, atUs) => {
+export const runningCommands: CommandsOf = (state, record, image, atUs) => {
   const { config, container } = record;
   const own = staticCommands(state, record, image, atUs);
   const words = [...config.command, ...config.args];

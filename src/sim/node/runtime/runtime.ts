@@ -8,6 +8,7 @@ import { NO_MACHINE } from '../args.ts';
 import type { NodeArgs } from '../args.ts';
 import type { DraRequest } from '../../wire/dra.ts';
 import { CRI_DOWN } from '../machine/files.ts';
+import { bootedLinux } from '../linux/state.ts';
 import { kubeletId } from '../../wire/actors.ts';
 import type { MachineMessage } from '../../wire/machine.ts';
 import type { CriRequest, ListContainerStatsRequest, ListRequest, ListResponse, StatusRequest, StatusResponse } from '../../wire/cri.ts';
@@ -83,6 +84,7 @@ function newState(nodeName: string, args: NodeArgs | undefined, proxyPrograms: r
     podCidr: '',
     sandboxSerial: 0,
     nextPid: FIRST_PID,
+    linux: bootedLinux(2),
     nextCallId: 1,
     bootUnixUs: 0,
     endedCpuNs: 0,

@@ -58,6 +58,7 @@ export function runPodSandbox(state: RuntimeState, { requestId, config }: RunPod
     attempt: config.attempt,
     state: 'SANDBOX_NOTREADY',
     hostNetwork: config.hostNetwork,
+    qosClass: config.qosClass,
     ip: '',
     namespaces: newNamespaces(state.sandboxSerial++, config.hostNetwork),
     pausePid: 0,

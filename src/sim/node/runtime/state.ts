@@ -19,6 +19,7 @@ import type {
 import type { CniResult } from '../../wire/cni.ts';
 import type { NetConnect, NetDialResponse } from '../../wire/network.ts';
 import type { LogOptions, StreamPart } from '../../wire/streams.ts';
+import type { LinuxState } from '../linux/state.ts';
 import type { ProcessPlan } from '../process/process.ts';
 import type { Answers } from '../../wire/programs.ts';
 import type { LogEntry } from '../process/server-logs.ts';
@@ -31,6 +32,8 @@ import type { ProxyProgram } from '../../net/proxy-program.ts';
 
 /** The CPU time that a server has spent on requests, and the Unix time in µs until which it is busy. */
 export interface RequestLoad {
+  /** The moving average of its CPU use, as of the latest request. */
+  readonly recent?: { readonly milli: number; readonly unixUs: number };
   readonly cpuNs: number;
   readonly busyUnixUs: number;
 }
@@ -129,6 +132,7 @@ export interface RuntimeState {
   /** Counts sandboxes: their namespaces get their numbers from it. */
   sandboxSerial: number;
   nextPid: number;
+  linux: LinuxState;
   readonly cores: number;
   /** Total memory, and the timer for when it will run low (0 if it will not). */
   readonly memoryBytes: number;

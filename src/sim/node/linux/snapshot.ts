@@ -1,0 +1,10 @@
+// The entry to the Linux model for views and for the kernel itself.
+import { runningCommands } from '../runtime/processes.ts';
+import type { RuntimeState } from '../runtime/state.ts';
+import { buildSnapshot } from './build-snapshot.ts';
+import type { LinuxSnapshot } from './model.ts';
+
+/** Returns a node's processes, namespaces, cgroups and sockets. It changes nothing. */
+export function snapshotOf(state: RuntimeState, unixUs: number): LinuxSnapshot {
+  return buildSnapshot(state, unixUs, runningCommands);
+}
