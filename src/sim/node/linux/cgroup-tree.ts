@@ -28,7 +28,8 @@ function weightOf({ linux }: RuntimeState, requestMilli: number): number {
   return linux.cgroupVersion === 1 ? shares / SHARES_PER_WEIGHT : 1 + Math.floor(((shares - 2) * 9999) / 262_142);
 }
 
-const requestOf = (records: readonly ContainerRecord[]): number => records.reduce((sum, { config }) => sum + (config.cpuRequestMilli ?? 0), 0);
+const requestOf = (records: readonly ContainerRecord[]): number =>
+  records.reduce((sum, { config }) => sum + (config.cpuRequestMilli ?? 0), 0);
 
 /** A pod has a limit only if each of its containers has one. */
 function totalLimit(records: readonly ContainerRecord[], limit: 'cpuLimitMilli' | 'memoryLimitBytes'): number {
@@ -45,7 +46,8 @@ export function cgroupTree(state: RuntimeState, records: readonly ContainerRecor
   };
   const resourcesOf = (path: string, members: readonly ContainerRecord[]): Partial<CgroupSettings> => ({
     weight: weightOf(state, requestOf(members)),
-    quotaUs: (totalLimit(members, 'cpuLimitMilli') * (state.linux.cgroups.get(path)?.settings.periodUs ?? DEFAULT_SETTINGS.periodUs)) / 1000,
+    quotaUs:
+      (totalLimit(members, 'cpuLimitMilli') * (state.linux.cgroups.get(path)?.settings.periodUs ?? DEFAULT_SETTINGS.periodUs)) / 1000,
     memoryLimitBytes: totalLimit(members, 'memoryLimitBytes'),
   });
   add('/', 'root');
