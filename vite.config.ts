@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { bridge } from './src/server/bridge-plugin.ts';
 import { policyHeader } from './src/server/framing.ts';
 import { generateDescriptions } from './tools/generate-descriptions.mjs';
+import { lessonSchemaFile } from './tools/lesson-schema-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
 
@@ -78,7 +79,7 @@ function policyHeaders(): Plugin {
 export default defineConfig({
   // Relative URLs let one build work under any path.
   base: './',
-  plugins: [react(), contentSecurityPolicy(), policyHeaders(), preloadFirstView(), serviceWorker(), bridge()],
+  plugins: [react(), contentSecurityPolicy(), policyHeaders(), preloadFirstView(), lessonSchemaFile(), serviceWorker(), bridge()],
   resolve: {
     // monaco-worker-manager still imports the paths from before Monaco's exports map.
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { LessonProgress } from '../state/clusters/cluster.ts';
 import { readStored } from '../state/storage.ts';
 import { drillId } from './drills/seed.ts';
+import type { LessonProblem } from './format/problems.ts';
 import type { Control, Lesson, Text } from './lesson.ts';
 
 export interface LessonState {
@@ -38,6 +39,16 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
 };
 
 export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, ...TASK_START }));
+
+type LessonDialog =
+  | { readonly kind: 'make' }
+  | { readonly kind: 'problems'; readonly name: string; readonly problems: readonly LessonProblem[] };
+
+export const useLessonDialog = create<{ readonly dialog: LessonDialog | undefined }>()(() => ({ dialog: undefined }));
+
+/** Starts the part of a link's fragment that contains a lesson. */
+export const LESSON_FRAGMENT = 'lesson=';
+export const hasLessonLink = (): boolean => globalThis.location.hash.startsWith(`#${LESSON_FRAGMENT}`);
 
 /** Whether the open lesson hides a control. All come back after its last task. */
 export function useIsHidden(control: Control): boolean {

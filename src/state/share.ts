@@ -7,9 +7,12 @@ const MAX_JSON_BYTES = 16 * 1024 * 1024;
 /** Deflate shrinks data by a factor of 1,032 at most, so one chunk inflates to about 4 MiB at most. */
 const CHUNK_BYTES = 4096;
 
-/** Encodes a session as the part of a link after `#s=`: deflated JSON in base64url. */
-export function encodeSession(session: SavedSession): string {
-  const bytes = deflateSync(strToU8(JSON.stringify(session)), { level: 9 });
+/** Encodes a session as the part of a link after `#s=`. */
+export const encodeSession = (session: SavedSession): string => encodeText(JSON.stringify(session));
+
+/** Deflates a text and encodes it in base64url. */
+export function encodeText(text: string): string {
+  const bytes = deflateSync(strToU8(text), { level: 9 });
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
@@ -37,10 +40,22 @@ function inflateWithinLimit(binary: string): Uint8Array | undefined {
   return bytes;
 }
 
+const fromBase64Url = (text: string): string => atob(text.replaceAll('-', '+').replaceAll('_', '/'));
+
+/** Reverses `encodeText`. Returns undefined if the text is damaged or too large. */
+export function decodeText(text: string): string | undefined {
+  try {
+    const bytes = inflateWithinLimit(fromBase64Url(text));
+    return bytes && strFromU8(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Decodes a link's session, or says why it cannot: `broken` (damaged or cut off), `version` (from a newer release) or `tooLarge`. */
 export function decodeSession(text: string): SavedSession | 'broken' | 'version' | 'tooLarge' {
   try {
-    const bytes = inflateWithinLimit(atob(text.replaceAll('-', '+').replaceAll('_', '/')));
+    const bytes = inflateWithinLimit(fromBase64Url(text));
     return bytes ? checkSession(JSON.parse(strFromU8(bytes))) : 'tooLarge';
   } catch {
     return 'broken';

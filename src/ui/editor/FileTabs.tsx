@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useIsHidden } from '../../lessons/state.ts';
 import { download, pickFiles } from '../files/actions.ts';
 import { foldEditor, showTerminal, useLayout } from '../frame/layout.ts';
 import { Button, IconButton } from '../shared/Button.tsx';
@@ -141,6 +142,7 @@ export function FileTabs({ onSamples }: { readonly onSamples: () => void }): Rea
   const hiddenIds = useHiddenFiles((state) => state.ids);
   const files = all.filter(({ id }) => id === activeId || !hiddenIds.has(id));
   const [renaming, setRenaming] = useState<string>();
+  const isTerminalHidden = useIsHidden('terminal');
   const terminal = useLayout((state) => state.terminalOpen);
   return (
     <div className={styles['strip']}>
@@ -155,6 +157,7 @@ export function FileTabs({ onSamples }: { readonly onSamples: () => void }): Rea
         icon="terminal"
         label={t('shell:panels.terminal')}
         aria-pressed={terminal}
+        unavailable={isTerminalHidden}
         data-testid="terminal-toggle"
         data-panel-control
         onClick={() => showTerminal(!terminal)}

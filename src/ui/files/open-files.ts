@@ -63,10 +63,15 @@ async function isHomework(picked: readonly PickedFile[]): Promise<boolean> {
   return false;
 }
 
+/** A manifest has none of these fields at its top level. */
+const isLesson = (text: string): boolean => /^tasks:/m.test(text) && /^(?:id|title):/m.test(text);
+
 async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   if (picked !== 'tooMany' && (await isHomework(picked))) return (await import('../homework/marking.ts')).markFiles(picked);
   const read = picked === 'tooMany' ? picked : await readFiles(picked);
   if (read === 'tooMany') return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
+  const [only] = picked !== 'tooMany' && picked.length === 1 ? picked : [];
+  if (only && isLesson(read.files[0]?.text ?? '')) return (await import('../lessons/open.ts')).openLessonBlob(only.blob, only.path);
   await addToEditor([...read.files, ...read.sessions.flatMap(({ files }) => files)]);
   const isProblem = read.refused.length > 0 || read.files.length + read.sessions.length === 0;
   if (isProblem) notifyUntilRead({ kind: 'problem', text: describe(read) });

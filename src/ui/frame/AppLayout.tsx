@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLesson } from '../../lessons/state.ts';
+import { useLesson, useLessonDialog } from '../../lessons/state.ts';
 import { isEmbedded } from '../../state/embed.ts';
 import { useMemoryPause } from '../../state/memory-pause.ts';
 import { usePorts } from '../ports.ts';
@@ -41,6 +41,7 @@ function Inspector({ place: Place }: { readonly place: ComponentType }): React.J
 }
 
 const LessonStrip = lazyComponent(async () => (await import('../lessons/LessonStrip.tsx')).LessonStrip);
+const LessonDialogs = lazyComponent(async () => (await import('../lessons/LessonDialogs.tsx')).LessonDialogs);
 const PanelTabs = lazyComponent(async () => (await import('./PanelTabs.tsx')).PanelTabs);
 const EmbedBar = lazyComponent(async () => (await import('./EmbedBar.tsx')).EmbedBar);
 const SearchDialog = lazyComponent(async () => (await import('../search/SearchDialog.tsx')).SearchDialog);
@@ -57,6 +58,7 @@ export function AppLayout({ places, editor }: LayoutProps): React.JSX.Element {
   const memoryPause = useMemoryPause((state) => state.pause);
   useViewAddress();
   const inLesson = useLesson((state) => state.lesson !== undefined);
+  const hasLessonDialog = useLessonDialog((state) => state.dialog !== undefined);
   const lessonFolded = useLayout((state) => state.lessonFolded);
   const port = usePorts((ports) => ports.shell);
   const isTabbed = useTabbed();
@@ -94,6 +96,7 @@ export function AppLayout({ places, editor }: LayoutProps): React.JSX.Element {
         <div id={OVERLAYS_ID} />
       </main>
       {memoryPause && <MemoryDialog pause={memoryPause} />}
+      {hasLessonDialog && <LessonDialogs />}
       {helping && <ShortcutSheet onClose={() => showHelp(false)} />}
       {searching && <SearchDialog onClose={() => showSearch(false)} />}
     </div>

@@ -2,6 +2,7 @@
 import { type ComponentType, type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
+import { useIsHidden } from '../../lessons/state.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { useWorld } from '../../state/store.ts';
 import { IconButton } from '../shared/Button.tsx';
@@ -94,8 +95,9 @@ function Right({ places }: { readonly places: PanelSlots }): React.JSX.Element {
 
 function EditorColumn({ editor, terminal: Terminal }: { readonly editor: ReactNode; readonly terminal: ComponentType }): React.JSX.Element {
   const { t } = useTranslation('shell');
+  const [hasEditor, hasTerminal] = [!useIsHidden('editor'), !useIsHidden('terminal')];
   const folded = useLayout((state) => state.editorFolded);
-  const terminal = useLayout((state) => state.terminalOpen);
+  const terminal = useLayout((state) => state.terminalOpen || !hasEditor) && hasTerminal;
   return (
     <>
       {folded && (
@@ -104,12 +106,14 @@ function EditorColumn({ editor, terminal: Terminal }: { readonly editor: ReactNo
         </div>
       )}
       <Group orientation="vertical" id="editor-rows" className={cx(styles['fill'], folded && styles['hidden'])} inert={folded}>
-        <Panel id="text" minSize="10rem">
-          <Region panel="editor" className={styles['editor']}>
-            {editor}
-          </Region>
-        </Panel>
-        {terminal && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
+        {hasEditor && (
+          <Panel id="text" minSize="10rem">
+            <Region panel="editor" className={styles['editor']}>
+              {editor}
+            </Region>
+          </Panel>
+        )}
+        {terminal && hasEditor && <SplitHandle id="resize-terminal" label={t('panels.resizeTerminal')} />}
         {terminal && (
           <Panel id="terminal" defaultSize="45%" minSize="8rem">
             <Region panel="terminal" className={styles['editor']}>
@@ -131,6 +135,8 @@ export function Columns({ places, editor }: LayoutProps): React.JSX.Element {
     if (width) fold.ref.current?.resize(`${width.percent}%`);
   }, [width, fold.ref]);
   const layout = useDefaultLayout({ id: 'columns', storage: layoutStorage });
+  const hidden = [useIsHidden('editor'), useIsHidden('terminal')];
+  if (hidden.every(Boolean)) return <Right places={places} />;
   return (
     <Group orientation="horizontal" id="columns" className={styles['fill']} {...layout}>
       <Panel

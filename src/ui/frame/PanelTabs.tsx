@@ -1,5 +1,6 @@
 // The layout for phones, tablets and embeds. A small screen shows one panel at a time; a wide embed shows its panels side by side.
 import { type ReactNode, useEffect, useState } from 'react';
+import { useIsHidden } from '../../lessons/state.ts';
 import { EMBED_PANELS, embedPanelsOf, isEmbedded } from '../../state/embed.ts';
 import { useWorld } from '../../state/store.ts';
 import { useCurrentView } from '../../state/views.ts';
@@ -56,13 +57,15 @@ export function PanelTabs({ places, editor }: LayoutProps): React.JSX.Element {
   const { terminal: Terminal, timeline: Timeline } = places;
   const isTabbed = useTabbed();
   const isTablet = useMediaQuery(TABLET);
-  const tab = useLayout((state) => (TABS.includes(state.tab) ? state.tab : 'view'));
+  const hidden: Partial<Record<PanelTab, boolean>> = { editor: useIsHidden('editor'), terminal: useIsHidden('terminal') };
+  const tabs = TABS.filter((each) => !hidden[each]);
+  const tab = useLayout((state) => (tabs.includes(state.tab) ? state.tab : 'view'));
   const hasLanes = useWorld((state) => state.level !== 'story');
   const isFolded = useLayout((state) => state.timelineFolded);
   const hasViewTabs = useViewTabs();
   useFollowApply(isTabbed && !isTablet);
   useKeyboardRoom();
-  const arrangement = !isTabbed && TABS.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
+  const arrangement = !isTabbed && tabs.length > 1 ? 'beside' : isTablet && tab !== 'view' ? 'above' : 'single';
   const isShown = (each: PanelTab): boolean => arrangement === 'beside' || each === tab || (arrangement === 'above' && each === 'view');
   return (
     <div className={styles['layout']}>
@@ -74,12 +77,12 @@ export function PanelTabs({ places, editor }: LayoutProps): React.JSX.Element {
             <Timeline />
           </Region>
         </Pane>
-        {TABS.includes('editor') && (
+        {tabs.includes('editor') && (
           <Pane tab="editor" isShown={isShown('editor')}>
             <Region panel="editor">{editor}</Region>
           </Pane>
         )}
-        {TABS.includes('terminal') && (
+        {tabs.includes('terminal') && (
           <Pane tab="terminal" isShown={isShown('terminal')}>
             <Region panel="terminal">
               <Terminal />
@@ -87,7 +90,7 @@ export function PanelTabs({ places, editor }: LayoutProps): React.JSX.Element {
           </Pane>
         )}
       </div>
-      {isTabbed && TABS.length > 1 && <TabBar tabs={TABS} current={tab} isViewShown={isShown('view')} />}
+      {isTabbed && tabs.length > 1 && <TabBar tabs={tabs} current={tab} isViewShown={isShown('view')} />}
     </div>
   );
 }

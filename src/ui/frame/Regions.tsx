@@ -2,6 +2,7 @@
 import { type ComponentType, type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isEmbedded } from '../../state/embed.ts';
+import { useIsHidden } from '../../lessons/state.ts';
 import { useScheduling } from '../../state/scheduling.ts';
 import { useWorld } from '../../state/store.ts';
 import { useCurrentView, useViews } from '../../state/views.ts';
@@ -74,7 +75,8 @@ function StageArea({ hasTabs }: { readonly hasTabs: boolean }): ReactNode {
   );
 }
 
-export function StageRegion({ hasTabs = true }: { readonly hasTabs?: boolean }): React.JSX.Element {
+export function StageRegion({ hasTabs: wantsTabs = true }: { readonly hasTabs?: boolean }): React.JSX.Element {
+  const hasTabs = !useIsHidden('views') && wantsTabs;
   const view = useCurrentView();
   return (
     <Region panel="stage" className={styles['stage']}>

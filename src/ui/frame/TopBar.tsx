@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../shared/Button.tsx';
 import type { IconName } from '../shared/Icon.tsx';
 import { lazyComponent } from '../shared/lazy.tsx';
-import { useLesson } from '../../lessons/state.ts';
+import { useIsHidden, useLesson } from '../../lessons/state.ts';
 import { showSystemNamespaces, useViews } from '../../state/views.ts';
 import { closeLessonMenu, openLessonMenu, useLessonMenu } from '../course/menu.ts';
 import { constant, useLive } from '../shared/live.ts';
@@ -199,6 +199,7 @@ export function TopBar(): React.JSX.Element {
   const port = usePorts((ports) => ports.shell);
   const presenter = usePreferences((state) => state.presenter);
   const narrow = useMediaQuery(SMALL) || presenter;
+  const hasFaults = !useIsHidden('faults');
   const isPhone = useMediaQuery(PHONE);
   const [dialog, setDialog] = useState<'share' | 'reset' | 'clusters'>();
   const close = (): void => setDialog(undefined);
@@ -227,7 +228,7 @@ export function TopBar(): React.JSX.Element {
               onClick={() => showSearch(true)}
             />
           )}
-          <FaultsMenu port={port} />
+          {hasFaults && <FaultsMenu port={port} />}
           <UndoButton port={port} iconOnly={narrow} />
           {narrow ? <NarrowActions {...actions} /> : <WideActions {...actions} />}
         </fieldset>

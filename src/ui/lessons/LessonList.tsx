@@ -9,6 +9,7 @@ import { DrillPicker } from '../drills/DrillPicker.tsx';
 import { GlossaryList } from '../glossary/GlossaryList.tsx';
 import { Homework } from '../homework/Homework.tsx';
 import { Dialog } from '../shared/Dialog.tsx';
+import { OwnLessonActions } from './OwnLessonActions.tsx';
 import { startLesson } from './start.ts';
 
 /** The Lessons menu: the course map, drills, homework and the glossary. */
@@ -20,7 +21,15 @@ export function LessonList({ onClose }: { readonly onClose: () => void }): React
     void startLesson(lesson);
   };
   return (
-    <Dialog size="broad" open onClose={onClose} title={t('title')} explain={t('explain')} testId="lesson-list">
+    <Dialog
+      size="broad"
+      open
+      onClose={onClose}
+      title={t('title')}
+      explain={t('explain')}
+      testId="lesson-list"
+      actions={tab === 'course' ? <OwnLessonActions onDone={onClose} /> : undefined}
+    >
       <Tabs.Root value={tab} onValueChange={(value) => openLessonMenu(value as MenuTab)}>
         <Tabs.List className={styles['tabs']} aria-label={t('title')}>
           {MENU_TABS.map((each) => (

@@ -7,7 +7,7 @@ import { configFromAddress, etcdMembersOf, isSameShape, withEtcdMembers } from '
 import type { EtcdMembers } from '../../state/config.ts';
 import { withoutDetour } from '../../state/demo.ts';
 import { isEmbedded } from '../../state/embed.ts';
-import { lessonInAddress, useLesson } from '../../lessons/state.ts';
+import { hasLessonLink, lessonInAddress, useLesson } from '../../lessons/state.ts';
 import { useWorld, world, type WorldState } from '../../state/store.ts';
 import type { SavedSession, SessionInput } from '../../protocol/index.ts';
 import { clearAnswer } from '../editor/answers.ts';
@@ -129,6 +129,7 @@ async function openPastedLink(): Promise<void> {
   const link = await takeLinkFromAddress();
   if (typeof link === 'string') reportBadLink(link);
   else if (link) await openSharedSession(link);
+  else if (hasLessonLink()) await (await import('../lessons/open.ts')).openLessonLink();
 }
 
 function saveOnLeaving(): void {
@@ -175,7 +176,7 @@ export async function connectSession(shown: Promise<void>): Promise<void> {
   const outcome = await opening;
   await whenOpened();
   connectPorts({ shell: framePort, editor: editorPort });
-  if (lesson && outcome !== 'superseded') await (await lessons()).openAddressedLesson(lesson);
+  if ((lesson || hasLessonLink()) && outcome !== 'superseded') await (await import('../lessons/open.ts')).openFromAddress(lesson);
   else if (demo !== null && !link && outcome !== 'superseded') await (await import('../demos/open.ts')).openAddressedDemo(demo);
   else if (scenario !== null && !link && outcome !== 'superseded') await (await scenarios()).openAddressedScenario(scenario);
   const hot = import.meta.hot;

@@ -1,6 +1,6 @@
 // Share links: making one, and opening the one in the address.
 import i18next from 'i18next';
-import { lessonInAddress, setLessonInAddress } from '../../lessons/state.ts';
+import { LESSON_FRAGMENT, lessonInAddress, setLessonInAddress } from '../../lessons/state.ts';
 import { type OpenOutcome, importCluster } from '../../state/clusters/open.ts';
 import type { LessonProgress } from '../../state/clusters/cluster.ts';
 import { isEmbedded } from '../../state/embed.ts';
@@ -17,22 +17,28 @@ const codec = () => import('../../state/share.ts');
 type DecodedLink = ReturnType<Awaited<ReturnType<typeof codec>>['decodeSession']>;
 
 export async function linkTo(session: SavedSession, lesson?: LessonProgress): Promise<URL> {
-  const { encodeSession } = await codec();
+  const { encodeSession, encodeText } = await codec();
   const address = new URL(globalThis.location.href);
   setLessonInAddress(address, lesson);
-  address.hash = `s=${encodeSession(session)}`;
+  const source = lesson?.source === undefined ? '' : `&${LESSON_FRAGMENT}${encodeText(lesson.source)}`;
+  address.hash = `s=${encodeSession(session)}${source}`;
   return address;
 }
+
+/** The lesson that came with the last link, if it is not built in. */
+let linkedLesson: string | undefined;
 
 /** Returns the session in the address, or why it cannot be read, and removes it from the address. */
 export async function takeLinkFromAddress(): Promise<DecodedLink | undefined> {
   const { hash } = globalThis.location;
   if (!hash.startsWith(LINK_PREFIX)) return undefined;
-  const { decodeSession } = await codec();
+  const { decodeSession, decodeText } = await codec();
   const { pathname, search } = globalThis.location;
   // An embed saves nothing, so a reload needs the link again.
   if (!isEmbedded) globalThis.history.replaceState(globalThis.history.state, '', pathname + search);
-  return decodeSession(hash.slice(LINK_PREFIX.length));
+  const [session = '', lesson] = hash.slice(LINK_PREFIX.length).split(`&${LESSON_FRAGMENT}`);
+  linkedLesson = lesson === undefined ? undefined : decodeText(lesson);
+  return decodeSession(session);
 }
 
 export function reportBadLink(problem: Extract<DecodedLink, string>): void {
@@ -52,7 +58,10 @@ async function showLastFile({ inputs }: SavedSession): Promise<void> {
 /** Opens a link's session as a new cluster, in the lesson that the address names. */
 export async function openLink(session: SavedSession): Promise<OpenOutcome> {
   const lesson = lessonInAddress(new URL(globalThis.location.href));
-  const outcome = await importCluster(session, { origin: 'link', ...(lesson && { lesson }) });
+  const outcome = await importCluster(session, {
+    origin: 'link',
+    ...(lesson && { lesson: { ...lesson, ...(linkedLesson !== undefined && { source: linkedLesson }) } }),
+  });
   if (outcome === 'opened') await showLastFile(session);
   return outcome;
 }

@@ -1,0 +1,58 @@
+// `wheelhouse check FILE`: validates lessons and solves them without a browser.
+import { readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { type TFunction, createInstance } from 'i18next';
+import en from '../i18n/en/lessons.ts';
+import zh from '../i18n/zh-CN/lessons.ts';
+import { parseLesson } from '../lessons/format/parse.ts';
+import { LessonError } from '../lessons/format/problems.ts';
+import { problemText, solveProblemText } from '../lessons/messages.ts';
+import { solveLesson } from '../lessons/run/solve.ts';
+import { hostDriver } from './host-driver.ts';
+import { UsageError } from './users.ts';
+
+const USAGE = `Usage: wheelhouse check [--lang en|zh-CN] FILE...
+
+Validates each lesson, runs its set-up, and solves its tasks with their solutions.
+Every goal must fail when its task begins and hold after the solution.
+Exits with 0 if all lessons pass, 1 if one does not, and 2 if a file cannot be read.`;
+
+/** Returns a lesson's problems, or else its number of tasks. */
+async function check(source: string, t: TFunction<'lessons'>): Promise<readonly string[] | number> {
+  try {
+    const lesson = parseLesson(source);
+    const { problems } = await solveLesson(lesson, hostDriver());
+    return problems.length > 0 ? problems.map((problem) => solveProblemText(problem, t)) : lesson.tasks.length;
+  } catch (error) {
+    if (!(error instanceof LessonError)) throw error;
+    return error.problems.map((problem) => problemText(problem, t));
+  }
+}
+
+/** Returns the exit code. */
+export async function checkLessons(args: string[], print: (line: string) => void = console.log): Promise<number> {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: { help: { type: 'boolean', short: 'h' }, lang: { type: 'string' } },
+  });
+  if (values.help) {
+    print(USAGE);
+    return 0;
+  }
+  const language = values.lang ?? (process.env['LANG']?.startsWith('zh') ? 'zh-CN' : 'en');
+  if (language !== 'en' && language !== 'zh-CN') throw new UsageError(`--lang ${language}: expected en or zh-CN`);
+  if (positionals.length === 0) throw new UsageError('expected a lesson file: wheelhouse check FILE');
+  const i18n = createInstance();
+  await i18n.init({ lng: language, resources: { en: { lessons: en }, 'zh-CN': { lessons: zh } }, interpolation: { escapeValue: false } });
+  const t = i18n.getFixedT(language, 'lessons');
+  let exitCode = 0;
+  for (const file of positionals) {
+    const result = await check(readFileSync(file, 'utf8'), t);
+    const lines = typeof result === 'number' ? [t('solve.passed', { tasks: result })] : result;
+    // A lesson's text must not send escape sequences to the terminal.
+    for (const line of lines) print(`${file}: ${line.replaceAll(/\p{Cc}/gu, ' ')}`);
+    if (typeof result !== 'number') exitCode = 1;
+  }
+  return exitCode;
+}
