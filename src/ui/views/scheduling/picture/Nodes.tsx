@@ -10,15 +10,21 @@ import styles from './Picture.module.css';
 
 const MAX_CARDS = 8;
 const ENLARGED = 3;
+const VERDICT_RANKS = { rejected: -2, pending: -1, feasible: 0 } as const;
 
 function rank({ verdict, victims, scores }: SceneNode): number {
   if (verdict === 'chosen' || victims.length > 0) return Number.MAX_SAFE_INTEGER;
-  return scores.reduce((sum, { points }) => sum + points, { rejected: -2, pending: -1, feasible: 0 }[verdict]);
+  return scores.reduce((sum, { points }) => sum + points, VERDICT_RANKS[verdict]);
 }
 
 /** The best nodes, then the one that the user picked or else one that the current filter rejects. */
 function enlargedOf(scene: readonly SceneNode[], picked: string, plugin: string): readonly SceneNode[] {
-  const best = scene.toSorted((a, b) => rank(b) - rank(a)).slice(0, ENLARGED);
+  const ranks = scene.map(rank);
+  const best = Array.from({ length: ENLARGED }).flatMap(() => {
+    const index = ranks.indexOf(Math.max(...ranks));
+    ranks[index] = -Infinity;
+    return scene[index] ?? [];
+  });
   const extra = scene.find(({ node }) => node.name === picked) ?? scene.find(({ rejection }) => rejection?.plugin === plugin);
   return extra && !best.includes(extra) ? best.with(-1, extra) : best;
 }
