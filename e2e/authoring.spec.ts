@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { EXAMPLE_LESSON } from '../src/testing/example-lesson.ts';
+import { handIn, markClass } from './homework.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openWorld, pods, setSpeed } from './world.ts';
@@ -21,7 +22,7 @@ const SCALE = 'kubectl scale deployment web --replicas=5';
 const made = { link: '', source: '' };
 
 test(
-  'a teacher makes a lesson from a session, and a student solves it',
+  'a teacher makes a lesson from a session, a student solves it, and the teacher marks it',
   steps({
     async 'the teacher solves the exercise and ticks its goal'(page) {
       await openWorld(page);
@@ -62,6 +63,20 @@ test(
       await page.getByTestId('lesson-next').click();
       await expect(page.getByTestId('lesson-debrief')).toContainText('You have finished “Five servers”');
     },
+
+    async 'the teacher marks the attempt, and one that only claims success fails'(page) {
+      const attempt = await handIn(page, '张三');
+      await page.keyboard.press('Escape');
+      await page.getByTestId('lesson-leave').click();
+      await expect(page.getByTestId('lesson')).toHaveCount(0);
+      await page.getByTestId('lessons').click();
+      await page.getByTestId('lessons-tab-homework').click();
+      await page.getByTestId('mark-files').setInputFiles(attempt);
+      await expect(page.getByTestId('mark-needs-lesson')).toBeVisible();
+      await page.getByTestId('mark-lesson-file').setInputFiles({ ...attempt, name: 'lesson.yaml', buffer: Buffer.from(made.source) });
+      await expect(page.getByTestId('mark-hints')).toHaveText('1');
+      await markClass(page, attempt, 1);
+    },
   }),
 );
 
@@ -89,6 +104,7 @@ test(
       await page.getByTestId('lesson-hint-text').getByRole('button', { name: 'kubectl scale' }).click();
       await expect(page.getByTestId('lesson-prediction')).toContainText('Which component');
       await expect(page.getByTestId('play')).toContainText('Play');
+      await expect(page.getByTestId('panel-narrator')).toContainText('ReplicaSet');
       await page.getByTestId('lesson-predict-0').click();
       await expect(page.getByTestId('lesson-prediction-result')).toContainText('Not quite');
       await page.getByTestId('lesson-watch').click();

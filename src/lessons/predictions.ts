@@ -1,5 +1,6 @@
 // Stops playback just before a story step, to ask what will happen in it.
 import { RAIL_STAGES, type StoryFrame } from '../protocol/index.ts';
+import { player } from '../state/playback.ts';
 import { useWorld, world } from '../state/store.ts';
 import type { Prediction } from './lesson.ts';
 import { currentContext, currentRecord, record } from './progress.ts';
@@ -7,7 +8,7 @@ import { useLesson } from './state.ts';
 
 const UNANSWERED = -1;
 
-export function isAbout({ before }: Prediction, { number, caption, rail }: StoryFrame): boolean {
+function isAbout({ before }: Prediction, { number, caption, rail }: StoryFrame): boolean {
   const stage = RAIL_STAGES.findIndex((name) => name === before);
   if (stage >= 0) return rail.states[stage] === 'active' || rail.failure?.stage === before;
   return before === number || before === caption.code;
@@ -25,7 +26,8 @@ export function stopForPrediction(frame: StoryFrame): void {
   const index = task.predictions.findIndex((each, i) => (answered[i] ?? UNANSWERED) === UNANSWERED && isAbout(each, frame));
   if (index < 0) return;
   useLesson.setState({ prediction: { index, chosen: undefined } });
-  // Its caption would give the answer away while the worker goes back.
+  // The step's caption would give the answer away while the worker goes back, and an ordinary pause would fetch it again.
+  player.pause('quiet');
   useWorld.setState({ frame: undefined, story: undefined });
   void world.seek({ position: frame.step.fromPosition });
 }
