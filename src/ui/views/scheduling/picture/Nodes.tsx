@@ -14,7 +14,7 @@ const VERDICT_RANKS = { rejected: -2, pending: -1, feasible: 0 } as const;
 
 function rank({ verdict, victims, scores }: SceneNode): number {
   if (verdict === 'chosen' || victims.length > 0) return Number.MAX_SAFE_INTEGER;
-  return scores.reduce((sum, { points }) => sum + points, VERDICT_RANKS[verdict]);
+  return scores.reduce<number>((sum, { points }) => sum + points, VERDICT_RANKS[verdict]);
 }
 
 /** The best nodes, then the one that the user picked or else one that the current filter rejects. */
