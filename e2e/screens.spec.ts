@@ -77,7 +77,7 @@ async function expectRoomForInspector(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('unfold-editor')).toHaveCount(0);
   await settled(page);
-  await head.dblclick({ position: { x: (box?.width ?? 0) - 20, y: 10 }, delay: 60 });
+  await head.dblclick({ position: { x: (box?.width ?? 0) - 20, y: 10 }, delay: 60, modifiers: ['Shift'] });
   await expect.poll(async () => (await page.getByTestId('node-node-3').boundingBox())?.height).toBeGreaterThan((node?.height ?? 0) * 1.3);
   await expect(page.getByTestId('inspector')).toContainText('node-3');
   await page.keyboard.press('Escape');
@@ -155,7 +155,7 @@ test(
         .getByTestId(name ?? '')
         .getByRole('button')
         .first()
-        .dblclick();
+        .dblclick({ modifiers: ['Shift'] });
       await expect(page.getByTestId(name ?? '').locator('[data-testid^="part-kubelet"]')).toBeVisible();
       await expect(page.getByTestId(name ?? '').getByTestId('sandbox-container')).toContainText('running');
       await page.getByTestId('zoom-fit').click();
@@ -262,7 +262,11 @@ test(
       await expect(pod).toHaveAttribute('title', /3 Insufficient cpu/);
     },
     'zoomed in, a pod shows its sandbox, containers and volumes': async (page) => {
-      await page.getByTestId('node-node-2').getByRole('button').first().dblclick();
+      await page
+        .getByTestId('node-node-2')
+        .getByRole('button')
+        .first()
+        .dblclick({ modifiers: ['Shift'] });
       const inside = page.getByTestId('node-node-2').locator('[data-testid^="pod-"]').first();
       await expect(inside.getByTestId('sandbox')).toContainText(/pause\s*10\.244\./);
       await expect(inside.getByTestId('sandbox-container')).toContainText('running');

@@ -9,6 +9,7 @@ import type { DiagnosisAnswer, DiagnosisQuery, LogsAnswer } from './diagnosis.ts
 import type { DrillCausesAnswer, DrillCausesQuery } from './drills.ts';
 import type { GameAnswer, GameQuery } from './game.ts';
 import type { UserInput } from './inputs.ts';
+import type { NodeInternalsAnswer } from './node-internals.ts';
 import type { AttemptAnswer, AttemptsAnswer, ConfigurationAnswer, NodeObjectAnswer, WhatIfAnswer, WhatIfEdits } from './scheduling.ts';
 import type { StoryStepAnswer } from './story.ts';
 
@@ -26,6 +27,8 @@ export type Query =
   | { readonly type: 'component'; readonly actor: string }
   /** Everything on one node: sandboxes, containers, volumes, addresses. */
   | { readonly type: 'node'; readonly node: string }
+  /** A node's kernel, workloads and images. */
+  | { readonly type: 'nodeInternals'; readonly node: string }
   /** A node's kube-proxy rules for a Service (`namespace/name`). Undefined selects the newest Service, and '' all of them. */
   | { readonly type: 'proxyRules'; readonly node: string; readonly service: string | undefined; readonly mode: ProxyMode | undefined }
   /** The user's objects and the links between them. */
@@ -186,6 +189,7 @@ export type Answer =
   | ExplainAnswer
   | ComponentAnswer
   | NodeAnswer
+  | NodeInternalsAnswer
   | ProxyRulesAnswer
   | AppsAnswer
   | RolloutAnswer

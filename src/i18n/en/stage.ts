@@ -118,7 +118,7 @@ export default {
     requested: '{{name}} requested: {{amount}}',
     label: '{{node}}, {{state}}, {{count}} pods',
     pods: 'Pods on {{node}}: {{count}}',
-    lookInside: 'Double-click to look inside',
+    lookInside: 'Double-click to open the Node view, or with Shift to zoom in',
     cpu: 'CPU',
     memory: 'Mem',
     podCount: 'Pods',

@@ -12,6 +12,7 @@ export { default as drills } from './drills.ts';
 export { default as homework } from './homework.ts';
 export { default as lessons } from './lessons.ts';
 export { default as phases } from './phases.ts';
+export { default as node } from './node.ts';
 export { default as rules } from './rules.ts';
 export { default as samples } from './samples.ts';
 export { default as scenarios } from './scenarios.ts';

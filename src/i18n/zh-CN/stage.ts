@@ -108,7 +108,7 @@ export default {
     requested: '{{name}} 已申请：{{amount}}',
     label: '{{node}}，{{state}}，{{count}} 个 Pod',
     pods: '{{node}} 上的 Pod：{{count}}',
-    lookInside: '双击查看内部',
+    lookInside: '双击打开节点视图，按住 Shift 双击则放大',
     cpu: 'CPU',
     memory: '内存',
     podCount: 'Pod',

@@ -1,7 +1,12 @@
 export default {
   label: '视图',
-  name: { flow: '流程', apps: '应用', scheduling: '调度' },
-  hint: { flow: '各个组件分别做了什么', apps: '你的对象以及它们之间的关系', scheduling: '调度器如何选择节点' },
+  name: { flow: '流程', apps: '应用', scheduling: '调度', node: '节点' },
+  hint: {
+    flow: '各个组件分别做了什么',
+    apps: '你的对象以及它们之间的关系',
+    scheduling: '调度器如何选择节点',
+    node: '一个节点上的进程、namespace 和 cgroup',
+  },
   bestSeenHere: '当前这一步在此视图中最清楚',
   showSystemItem: '显示系统命名空间',
   hideSystemItem: '隐藏系统命名空间',

@@ -8,9 +8,13 @@ const PLAYING_MS = 400;
 
 /**
  * Runs a query, and again whenever the playhead moves. Returns `undefined` until the first result or, with `lasting`, the result of the
- * previous query.
+ * previous query. A change of `tick` also runs it again, for results that depend on time alone.
  */
-export function useAnswer<T extends Answer['type']>(query: Query & { readonly type: T }, lasting = false): AnswerOf<T> | undefined {
+export function useAnswer<T extends Answer['type']>(
+  query: Query & { readonly type: T },
+  lasting = false,
+  tick = 0,
+): AnswerOf<T> | undefined {
   const position = useWorld((state) => state.model.position);
   const playing = useWorld((state) => state.playing);
   const ready = useWorld((state) => state.status === 'ready');
@@ -32,6 +36,6 @@ export function useAnswer<T extends Answer['type']>(query: Query & { readonly ty
     const again = playing && last.current.id === id;
     const timer = setTimeout(ask, again ? last.current.askedMs + PLAYING_MS - performance.now() : 0);
     return () => clearTimeout(timer);
-  }, [id, position, playing, ready]);
+  }, [id, position, playing, ready, tick]);
   return lasting || answer?.id === id ? answer?.answer : undefined;
 }

@@ -31,8 +31,20 @@ export function Countdown({ shown }: { readonly shown: ShownStep }): React.JSX.E
   const { wait } = shown.step;
   if (!wait) return null;
   const seconds = Math.round((left * (wait.untilUs - wait.fromUs)) / 1e6);
+  return <CountdownRing left={left} seconds={seconds} title={t(`wait.${wait.reason}`)} reason={wait.reason} />;
+}
+
+interface CountdownRingProps {
+  /** The share of the wait that is left, from 0 to 1. */
+  readonly left: number;
+  readonly seconds: number;
+  readonly title: string;
+  readonly reason?: string;
+}
+
+export function CountdownRing({ left, seconds, title, reason }: CountdownRingProps): React.JSX.Element {
   return (
-    <span className={styles['countdown']} role="timer" title={t(`wait.${wait.reason}`)} data-testid="countdown" data-reason={wait.reason}>
+    <span className={styles['countdown']} role="timer" title={title} data-testid="countdown" data-reason={reason}>
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <circle cx="8" cy="8" r="6" className={styles['track']} />
         <circle cx="8" cy="8" r="6" pathLength="1" strokeDasharray={`${left} 1`} className={styles['left']} />

@@ -7,6 +7,7 @@ import { inspect } from './actions.ts';
 import styles from './Cards.module.css';
 import { ActionMenu } from './Controls.tsx';
 import { useIsInFocus, useIsSelected } from './highlight.ts';
+import { openInNodeView } from '../open-node.ts';
 
 export function identityAttribute(workload: string): number | undefined {
   return workload === '' ? undefined : identityOf(workload);
@@ -58,7 +59,14 @@ export function CardFrame({ object, shape, workload, phase, controls, children }
         <div className={styles['body']}>{children}</div>
       ) : (
         <>
-          <button type="button" className={styles['body']} title={`${kind} ${name}`} aria-pressed={isSelected} onClick={() => inspect(key)}>
+          <button
+            type="button"
+            className={styles['body']}
+            title={`${kind} ${name}`}
+            aria-pressed={isSelected}
+            onClick={() => inspect(key)}
+            onDoubleClick={() => openInNodeView(key)}
+          >
             {children}
           </button>
           {controls}

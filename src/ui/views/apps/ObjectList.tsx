@@ -11,6 +11,7 @@ import { ActionMenu } from './Controls.tsx';
 import { NextRun } from './ObjectCard.tsx';
 import { summaryKey } from './PodCards.tsx';
 import { useFormat } from './texts.ts';
+import { openInNodeView } from '../open-node.ts';
 
 const PAGE = 200;
 const MAX_LINKS = 12;
@@ -56,7 +57,7 @@ function Item({ object, index }: { readonly object: AppObject; readonly index: L
         <b>{`${kind} ${name}`}</b>
       ) : (
         <>
-          <button type="button" onClick={() => inspect(key)}>{`${kind} ${name}`}</button>
+          <button type="button" onClick={() => inspect(key)} onDoubleClick={() => openInNodeView(key)}>{`${kind} ${name}`}</button>
           <ActionMenu object={object} />
         </>
       )}

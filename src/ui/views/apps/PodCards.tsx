@@ -10,6 +10,7 @@ import { CardFrame, WaitBadge, identityAttribute } from './CardFrame.tsx';
 import styles from './Cards.module.css';
 import { useIsInFocus, useIsSelected } from './highlight.ts';
 import type { CardProps } from './ObjectCard.tsx';
+import { openInNodeView } from '../open-node.ts';
 
 export const summaryKey = ({ namespace, name }: AppObject): string => `${namespace}/${name}`;
 
@@ -76,6 +77,7 @@ const Cell = memo(function Cell({ objectKey, pod, outdated }: CellProps): React.
       data-selected={isSelected || undefined}
       data-now={isInFocus || undefined}
       onClick={() => inspect(objectKey)}
+      onDoubleClick={() => openInNodeView(objectKey)}
     >
       <PhaseGlyph phase={pod.phase} decorative />
     </button>

@@ -16,6 +16,7 @@ import type { DotsData } from './flow-nodes.ts';
 import { useFocus } from './focus.ts';
 import { inspectNode } from './inspect.ts';
 import styles from './Dots.module.css';
+import { openInNodeView } from '../open-node.ts';
 
 /** Draws a large cluster on one canvas, with a square for each node. */
 export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Element {
@@ -47,7 +48,8 @@ export function Dots({ data, width = 0, height = 0 }: NodeProps): React.JSX.Elem
         }}
         onDoubleClick={(event) => {
           const tile = find(event);
-          if (tile) lookInside(tile.node);
+          if (tile && event.shiftKey) lookInside(tile.node);
+          else if (tile) openInNodeView(`nodes//${tile.node}`);
         }}
       />
       {pointed && (

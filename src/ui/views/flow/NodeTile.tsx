@@ -15,6 +15,7 @@ import { inspectComponent, inspectNode } from './inspect.ts';
 import { NodeControls } from './NodeControls.tsx';
 import styles from './NodeTile.module.css';
 import { PodList, usePodsOn } from './PodList.tsx';
+import { openInNodeView } from '../open-node.ts';
 
 // A pod's contents are shown only when zoomed in.
 const PodDetails = lazyComponent(async () => (await import('./PodDetail.tsx')).PodDetails);
@@ -61,7 +62,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
         aria-current={inspected || undefined}
         title={[headTitle(summary, stateText), t('node.lookInside')].join('\n')}
         onClick={() => inspectNode(node)}
-        onDoubleClick={() => lookInside(node)}
+        onDoubleClick={(event) => (event.shiftKey ? lookInside(node) : openInNodeView(`nodes//${node}`))}
       >
         <span className={styles['name']}>{nameOnTile(node, tile.width)}</span>
         {tile.style === 'stacked' && summary && state === 'ready' && !countdown && <Bars summary={summary} width={tile.width} />}

@@ -6,6 +6,7 @@ import { useAnswer } from '../../inspector/useAnswer.ts';
 import { PhaseGlyph } from '../../shared/PhaseGlyph.tsx';
 import { inspectPod } from './inspect.ts';
 import styles from './PodDetail.module.css';
+import { openInNodeView } from '../open-node.ts';
 
 const LINES_MAX = 4;
 
@@ -38,6 +39,7 @@ function PodDetail({ pod, inside }: { readonly pod: PodSummary; readonly inside:
       data-identity={identityOf(pod.workload)}
       title={`${pod.name} · ${pod.status} · ${pod.ready}/${pod.containers}`}
       onClick={() => inspectPod(pod.key)}
+      onDoubleClick={() => openInNodeView(`pods/${pod.key}`)}
     >
       <span className={styles['head']}>
         <PhaseGlyph phase={pod.phase} size={14} />

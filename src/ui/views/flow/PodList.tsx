@@ -12,6 +12,7 @@ import { Countdown } from '../../story/Countdown.tsx';
 import { useFocus, useIsInspected } from './focus.ts';
 import { inspectPod } from './inspect.ts';
 import styles from './PodList.module.css';
+import { openInNodeView } from '../open-node.ts';
 
 /** The pods to draw on a node; `''` gives those without one. */
 export function usePodsOn(node: string): readonly PodSummary[] {
@@ -93,6 +94,7 @@ const Pod = memo(function Pod({ pod, density, isDown }: PodProps): React.JSX.Ele
       onMouseEnter={askReason}
       onFocus={askReason}
       onClick={() => inspectPod(pod.key)}
+      onDoubleClick={() => openInNodeView(key)}
     >
       <PodFace pod={pod} density={density} isDown={isDown} isFocused={isFocused} />
     </button>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { SceneNode } from '../../../../view/scheduling/scene.ts';
+import { openInNodeView } from '../../open-node.ts';
 import { Columns, type Ghost } from './Columns.tsx';
 import { amountText, taintText, useLabel } from './labels.ts';
 import styles from './Picture.module.css';
@@ -44,10 +45,12 @@ interface CardProps extends Props {
   /** Replaces the taints and labels. */
   readonly tags?: React.ReactNode;
   readonly unmetered?: boolean;
+  /** A double click opens the node in the Node view. */
+  readonly canOpen?: boolean;
   readonly children?: React.ReactNode;
 }
 
-export function NodeCard({ scene, ghost, tags, unmetered = false, children }: CardProps): React.JSX.Element {
+export function NodeCard({ scene, ghost, tags, unmetered = false, canOpen, children }: CardProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const label = useLabel();
   const { node, verdict, rejection, scores } = scene;
@@ -56,7 +59,13 @@ export function NodeCard({ scene, ghost, tags, unmetered = false, children }: Ca
     (resource === 'cpu' || resource === 'memory') &&
     t('picture.short', { amount: amountText(resource, Number(wanted) + Number(used) - Number(capacity)) });
   return (
-    <div className={styles['node']} data-testid={`decision-node-${node.name}`} data-verdict={verdict}>
+    <div
+      className={styles['node']}
+      data-testid={`decision-node-${node.name}`}
+      data-verdict={verdict}
+      role="presentation"
+      onDoubleClick={canOpen ? () => openInNodeView(`nodes//${node.name}`) : undefined}
+    >
       <div className={styles['tags']}>
         <strong>{node.name}</strong>
         {tags ?? <Tags scene={scene} />}

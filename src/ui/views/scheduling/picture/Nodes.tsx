@@ -61,7 +61,7 @@ export function Nodes({ found, scene, step, nodes: all, guess, onGuess, onResize
   const card = (each: SceneNode): React.JSX.Element => {
     const { name } = each.node;
     return (
-      <NodeCard key={name} scene={each} ghost={ghost} tags={tags(name, () => setPicked(name))} unmetered={unmetered}>
+      <NodeCard key={name} scene={each} ghost={ghost} tags={tags(name, () => setPicked(name))} unmetered={unmetered} canOpen={!onGuess}>
         {onGuess && <button type="button" className={styles['pick']} aria-label={name} onClick={() => guessTile(name)} />}
         {guess === name && <em>{t('picture.guess')}</em>}
       </NodeCard>

@@ -18,6 +18,7 @@ import { usePlayback } from './usePlayback.ts';
 import { useWhatIf } from './useWhatIf.ts';
 import { Wires } from './Wires.tsx';
 import styles from './Picture.module.css';
+import { openInNodeView } from '../../open-node.ts';
 
 interface RailProps {
   readonly steps: readonly SceneStep[];
@@ -146,7 +147,12 @@ function Story({ found: actual, messageId, landing }: Props & { readonly landing
       {whatIf ? <Sliders found={actual} whatIf={whatIf} /> : <Rail steps={asking ? steps.slice(0, 1) : steps} index={index} goTo={goTo} />}
       <div className={styles['stage']} role="region" aria-label={t('picture.stage')} tabIndex={0}>
         <div className={styles['waiting']}>
-          <PodCard pod={found.pod} requests={found.requests} asks={found.asks} />
+          <PodCard
+            pod={found.pod}
+            requests={found.requests}
+            asks={found.asks}
+            onDoubleClick={() => openInNodeView(`pods/${found.pod.metadata.namespace}/${found.pod.metadata.name}`)}
+          />
           {!whatIf && <Queue pod={actual.pod} keys={queue} current={place} onRestart={() => goTo(0)} />}
         </div>
         <Nodes

@@ -5,8 +5,12 @@ import { identityOf } from '../../../../state/identity.ts';
 import { amountText } from './labels.ts';
 import styles from './Picture.module.css';
 
+interface PodCardProps extends Pick<FoundAttempt, 'pod' | 'requests' | 'asks'> {
+  readonly onDoubleClick?: () => void;
+}
+
 /** The waiting pod, with only what it asks for. */
-export function PodCard({ pod, requests, asks }: Pick<FoundAttempt, 'pod' | 'requests' | 'asks'>): React.JSX.Element {
+export function PodCard({ pod, requests, asks, onDoubleClick }: PodCardProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { priority, containers = [], volumes = [] } = pod.spec ?? {};
   const tags = [
@@ -20,7 +24,13 @@ export function PodCard({ pod, requests, asks }: Pick<FoundAttempt, 'pod' | 'req
     ...(priority ? [t('picture.priority', { priority })] : []),
   ];
   return (
-    <div className={`${styles['pod']} ${styles['tags']}`} data-identity={identityOf(workloadOf(pod))} data-testid="decision-pod">
+    <div
+      className={`${styles['pod']} ${styles['tags']}`}
+      data-identity={identityOf(workloadOf(pod))}
+      data-testid="decision-pod"
+      role="presentation"
+      onDoubleClick={onDoubleClick}
+    >
       <strong>{pod.metadata.name}</strong>
       {[...new Set(tags)].map((tag) => (
         <code key={tag}>{tag}</code>

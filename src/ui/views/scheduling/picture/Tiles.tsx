@@ -7,6 +7,7 @@ import { useSize } from '../../../shared/useSize.ts';
 import { useLabel } from './labels.ts';
 import { TileCanvas } from './TileCanvas.tsx';
 import styles from './Picture.module.css';
+import { openInNodeView } from '../../open-node.ts';
 
 const MAX_NAMED = 30;
 const MAX_MEDIUM = 200;
@@ -33,6 +34,7 @@ const Tile = memo(function Tile({ node, verdict, order, size, enlarged, onPick }
       data-verdict={enlarged ? undefined : verdict}
       style={{ order, backgroundSize: `100% ${(100 * (all - free)) / (all || 1)}%` }}
       onClick={() => onPick(node.name)}
+      onDoubleClick={() => openInNodeView(`nodes//${node.name}`)}
     >
       {size === 'named' && node.name}
     </button>

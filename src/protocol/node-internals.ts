@@ -1,0 +1,83 @@
+// What runs on one node, for the Node view. Times are virtual microseconds since the cluster started.
+import type { ContainerKind, ProbeType, VolumePhase } from '../sim/node/kubelet/state.ts';
+import type { LinuxSnapshot } from '../sim/node/linux/model.ts';
+
+export type { LinuxCgroup, LinuxProcess, LinuxSnapshot } from '../sim/node/linux/model.ts';
+export type { NamespaceType } from '../sim/wire/kernel.ts';
+
+export interface TimeSpan {
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+export interface NodeProbe {
+  readonly type: ProbeType;
+  /** The last attempt's result, or '' before the first. */
+  readonly lastResult: 'success' | 'failure' | '';
+  /** Consecutive failures, and how many of them make the probe fail. */
+  readonly failures: number;
+  readonly failureThreshold: number;
+  /** The wait for the next attempt, if one is scheduled. */
+  readonly next: TimeSpan | undefined;
+}
+
+export interface NodeContainer {
+  /** '' until the runtime has created it. */
+  readonly id: string;
+  readonly name: string;
+  readonly kind: ContainerKind;
+  readonly image: string;
+  readonly state: 'waiting' | 'pulling' | 'starting' | 'running' | 'stopping' | 'completed' | 'failed';
+  /** Why it failed, such as `OOMKilled` or `ImagePullBackOff`. */
+  readonly reason: string;
+  readonly exitCode: number | undefined;
+  readonly restarts: number;
+  readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[];
+  readonly probes: readonly NodeProbe[];
+  readonly backoff: (TimeSpan & { readonly of: 'restart' | 'pull' }) | undefined;
+}
+
+export interface NodeVolume {
+  readonly name: string;
+  /** The volume source's field name, such as `emptyDir`. */
+  readonly type: string;
+  readonly phase: VolumePhase;
+  readonly files: readonly { readonly path: string; readonly sizeBytes: number }[];
+}
+
+/** A pod, or a container started with `docker run`. */
+export interface NodeWorkload {
+  readonly id: string;
+  readonly kind: 'pod' | 'docker';
+  /** '' for a Docker container. */
+  readonly namespace: string;
+  readonly name: string;
+  /** '' unless a sandbox is ready. */
+  readonly sandboxId: string;
+  readonly isCreatingSandbox: boolean;
+  readonly hostNetwork: boolean;
+  readonly network: { readonly ip: string; readonly bridge: string; readonly hostVeth: string } | undefined;
+  /** In the order in which they start. */
+  readonly containers: readonly NodeContainer[];
+  readonly volumes: readonly NodeVolume[];
+  /** How long its running containers took to start. Undefined while none runs. */
+  readonly startUs: number | undefined;
+}
+
+export interface CachedImage {
+  readonly name: string;
+  readonly sizeBytes: number;
+  /** Bottom first. Shared layers have the same id. */
+  readonly layers: readonly { readonly id: string; readonly sizeBytes: number; readonly createdBy: string }[];
+}
+
+export interface NodeInternalsAnswer {
+  readonly type: 'nodeInternals';
+  readonly node: string;
+  /** Undefined while the node is off. */
+  readonly linux: LinuxSnapshot | undefined;
+  readonly workloads: readonly NodeWorkload[];
+  readonly images: readonly CachedImage[];
+  /** Images that the kubelet is pulling. */
+  readonly pulls: readonly string[];
+}

@@ -1,0 +1,73 @@
+import { Fragment } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NamespaceType } from '../../../protocol/index.ts';
+import type { ProcessRow } from '../../../view/node/processes.ts';
+import { formatCpu } from '../../../view/node/units.ts';
+import styles from './Boxes.module.css';
+
+const MAX_ROWS = 12;
+/** From this many millicores a process shows its CPU use. */
+const BUSY_MILLI = 50;
+
+function Process({ row: { process, label, depth, count, cpuMilli } }: { readonly row: ProcessRow }): React.JSX.Element {
+  const { t } = useTranslation('node');
+  const { pid, innerPid, command, state, uid, wantedMilli } = process;
+  const isBusy = Math.max(cpuMilli, wantedMilli) >= BUSY_MILLI;
+  return (
+    <li
+      className={styles['process']}
+      style={{ marginLeft: `${depth * 0.625}rem` }}
+      title={`${command}\nUID ${uid}`}
+      data-testid={`process-${label}`}
+      data-child={depth > 0 || undefined}
+      data-state={state}
+      data-busy={isBusy || undefined}
+    >
+      <code>
+        {label}
+        {count > 1 && ` ×${count}`}
+      </code>
+      {isBusy && <b>{formatCpu(cpuMilli)}</b>}
+      {(state === 'Z' || state === 'T') && <b>{t(`process.${state}`)}</b>}
+      <span>{innerPid === pid || depth > 0 ? `PID ${innerPid}` : t('process.pids', { innerPid, pid })}</span>
+    </li>
+  );
+}
+
+export function Processes({ rows }: { readonly rows: readonly ProcessRow[] }): React.ReactNode {
+  const { t } = useTranslation('node');
+  const hidden = rows.slice(MAX_ROWS).reduce((sum, { count }) => sum + count, 0);
+  return (
+    rows.length > 0 && (
+      <ul className={styles['processes']}>
+        {rows.slice(0, MAX_ROWS).map((row) => (
+          <Process key={row.process.pid} row={row} />
+        ))}
+        {hidden > 0 && <li className={styles['note']}>{t('process.more', { number: hidden })}</li>}
+      </ul>
+    )
+  );
+}
+
+interface NamespacesProps {
+  readonly label: string;
+  readonly types: readonly NamespaceType[];
+}
+
+/** A list such as "own pid · mnt", in which each namespace explains itself. */
+export function Namespaces({ label, types }: NamespacesProps): React.ReactNode {
+  const { t } = useTranslation('node');
+  return (
+    types.length > 0 && (
+      <span className={styles['namespaces']}>
+        {label}
+        {types.map((type, i) => (
+          <Fragment key={type}>
+            {i === 0 ? ' ' : ' · '}
+            <abbr title={t(`namespace.${type}`)}>{type}</abbr>
+          </Fragment>
+        ))}
+      </span>
+    )
+  );
+}

@@ -1,0 +1,55 @@
+// Chooses the cgroups that get a gauge, and the one event worth a sentence.
+import type { LinuxCgroup, LinuxSnapshot, NodeWorkload } from '../../protocol/index.ts';
+
+export interface CgroupRow extends LinuxCgroup {
+  /** How many of its ancestors have a row. */
+  readonly depth: number;
+}
+
+export type CgroupNote =
+  | { readonly type: 'throttled'; readonly name: string; readonly cgroup: LinuxCgroup }
+  | { readonly type: 'oomKill'; readonly name: string; readonly cgroup: LinuxCgroup };
+
+const CPU_MILLI = 1000;
+const SLICES = ['/user.slice', '/system.slice', '/kubepods.slice'];
+/** For how long an OOM kill is mentioned. */
+const RECENT_US = 120e6;
+
+const isBelow = (path: string, ancestor: string): boolean => path.startsWith(`${ancestor}/`);
+const topOf = (path: string): string => `/${path.split('/')[1] ?? ''}`;
+
+/** Lists the user's own cgroups first, then the slices with the given workloads below them. */
+export function cgroupRows({ cgroups }: LinuxSnapshot, workloads: readonly NodeWorkload[]): readonly CgroupRow[] {
+  const pods = cgroups.filter(({ kind, ownerId }) => kind === 'pod' && workloads.some(({ sandboxId }) => sandboxId === ownerId));
+  // The only container of a pod would repeat the pod's row.
+  const containerIds = new Set(
+    workloads.flatMap(({ kind, containers }) => (kind === 'docker' || containers.length > 1 ? containers.map(({ id }) => id) : [])),
+  );
+  const isShown = (cgroup: LinuxCgroup): boolean => {
+    const { kind, path, ownerId, processCount, cpuLimitMilli, memoryLimitBytes } = cgroup;
+    if (kind === 'system') return (SLICES.includes(path) && processCount > 0) || cpuLimitMilli > 0 || memoryLimitBytes > 0;
+    if (kind === 'qos') return pods.some((pod) => isBelow(pod.path, path));
+    return kind === 'custom' || pods.includes(cgroup) || (kind === 'container' && containerIds.has(ownerId));
+  };
+  const shown = cgroups.filter(isShown);
+  return shown
+    .toSorted((a, b) => SLICES.indexOf(topOf(a.path)) - SLICES.indexOf(topOf(b.path)))
+    .map((cgroup) => ({ ...cgroup, depth: shown.filter(({ path }) => isBelow(cgroup.path, path)).length }));
+}
+
+/** Returns the millicores of a full CPU gauge: whole CPUs, the same for all rows so that they can be compared. */
+export function cpuScaleOf(rows: readonly LinuxCgroup[], cores: number): number {
+  const highest = Math.max(CPU_MILLI, ...rows.flatMap(({ wantedMilli, cpuLimitMilli }) => [wantedMilli, cpuLimitMilli]));
+  return Math.min(cores, Math.ceil(highest / CPU_MILLI - 0.05)) * CPU_MILLI;
+}
+
+export function cgroupNote(linux: LinuxSnapshot, rows: readonly LinuxCgroup[]): CgroupNote | undefined {
+  const kill = linux.oomKills.at(-1);
+  const limited = linux.cgroups.find(({ path }) => path === kill?.limitedCgroup);
+  if (kill && limited && limited.memoryLimitBytes > 0 && linux.unixUs - kill.unixUs < RECENT_US)
+    return { type: 'oomKill', name: kill.name, cgroup: limited };
+  const cgroup = rows.find(({ isThrottled }) => isThrottled);
+  const members = linux.processes.filter(({ cgroups }) => cgroup && isBelow(`${cgroups.cpu}/`, cgroup.path));
+  const [busiest] = members.toSorted((a, b) => b.wantedMilli - a.wantedMilli);
+  return cgroup && busiest && { type: 'throttled', name: busiest.name, cgroup };
+}
